@@ -8,6 +8,7 @@ using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
+using KvHttp.Transactions;
 using KvHttp.Watches;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Builder;
@@ -33,7 +34,11 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
         var batches = new BatchRunner(settings, gate, admission, node.Meter, log);
-        var batch = new BatchRoute(settings, grants, batches, admission, discards);
+        var batch = new BatchRoute(settings, grants, new BatchCheck(settings), batches, admission, discards);
+        var transactions = new TransactionRunner(settings, gate, admission);
+        var transaction =
+            new BatchRoute(settings, grants, new TransactionCheck(settings), transactions, admission, discards);
+        var view = new ViewRoute(settings, grants, gate, admission);
         var range = new RangeRoute(settings, grants, node.Front, admission, log);
         var pages = new PageReader(settings, node.Front, admission, log);
         var keys = new KeysRoute(settings, grants, pages, admission);
@@ -46,6 +51,8 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
 
         MapStore("/v0/entity", entity.HandleAsync).Require(Role.Read);
         MapStore("/v0/batch", batch.HandleAsync).Require(Role.Read);
+        MapStore("/v0/transaction", transaction.HandleAsync).Require(Role.Read);
+        MapStore("/v0/view", view.HandleAsync).Require(Role.Read);
         MapStore("/v0/entities", RoutePolicies.GetOrHead(range.HandleAsync)).Require(Role.Read);
         MapStore("/v0/keys", RoutePolicies.ReadOrDelete(keys.HandleAsync, deletion.HandleAsync)).Require(Role.Read);
         MapStore(ServerEvents.Route, RoutePolicies.GetOrHead(watch.HandleAsync)).Require(Role.Read);

@@ -36,6 +36,10 @@ internal sealed class ScriptedFront
         var (ack, from) = request is WatchKey ? Quorum.Majority(3) : request.Quorum;
         var version = Version.Of(FirstMillisecond + _counter / 1000, _counter++ % 1000, 1);
         var current = _entries.GetValueOrDefault(request.Key)?.Tag;
+        if (request is TransactionRequest transaction)
+            return Commit(transaction, version);
+        if (request is ViewRequest)
+            return request is CloseView ? new ViewClosed() : new ViewOpen(version);
         if (request.Condition?.Holds(current) == false)
             return new ConditionFailed(current, ack, from);
         switch (request)
@@ -54,6 +58,34 @@ internal sealed class ScriptedFront
                 return _entries.TryGetValue(request.Key, out var entry)
                     ? new Found(entry, ack, from)
                     : new NotFound(ack, from);
+        }
+    }
+
+    private ClientReply Commit(TransactionRequest request, Version version)
+    {
+        var (ack, from) = request.Quorum;
+        foreach (var (index, operation) in request.Operations.Index())
+        {
+            var live = _entries.GetValueOrDefault(operation.Key);
+            if (!operation.Holds(live))
+                return new TransactionRefused(index, live?.Tag, ack, from);
+        }
+
+        return new Committed([.. request.Operations.Select(operation => Apply(operation, version))], ack, from);
+    }
+
+    private Entry? Apply(TransactionOperation operation, Version version)
+    {
+        switch (operation.Verb)
+        {
+            case TransactionVerb.Put:
+                var put = Entry.Put(operation.Key, version, operation.Value, FirstMillisecond + operation.TimeToLive);
+                return _entries[operation.Key] = put;
+            case TransactionVerb.Delete:
+                _entries.TryRemove(operation.Key, out _);
+                return Entry.Tombstone(operation.Key, version);
+            default:
+                return _entries.GetValueOrDefault(operation.Key);
         }
     }
 

@@ -16,6 +16,7 @@ internal sealed class GrantCheck
     private const string NoWrite = "the API key may not write this key";
     private const string NoPrefixWrite = "the API key may not write all keys with this prefix";
     private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
+    private const string NoView = "the API key may not read all keys of this view";
     private const int MaxNamedPrefixes = 8;
 
     private readonly (SecureSettings Settings, AccessRefusals Refusals, RevocationChecks Revocations)? _secured;
@@ -40,6 +41,19 @@ internal sealed class GrantCheck
     /// <summary>Whoever may write the prefix as a key may write all keys that begin with it.</summary>
     public ProblemDocument? CheckPrefixWrite(HttpContext context, Key prefix) =>
         Check(context, prefix, static (caller, prefix) => caller.MayWrite(prefix), NoPrefixWrite);
+
+    /// <summary>For a prefix that only the store knows. The result may be used on any thread, at any time.</summary>
+    public Func<KeyPrefix, bool> MayRead(HttpContext context)
+    {
+        if (_secured is not ({ Enforce: true, Access: var access }, _, _))
+            return static _ => true;
+        var caller = CallerIn(access.Keys, context);
+        return prefix => caller?.MayRead(prefix) == true;
+    }
+
+    /// <summary>Words and counts the refusal after <see cref="MayRead"/> has denied a view's prefix.</summary>
+    public ProblemDocument RefuseView(HttpContext context) =>
+        Check(context, false, static (_, isGranted) => isGranted, NoView) ?? Problems.Forbidden(NoView);
 
     /// <summary>Repeats a passed check whenever the API keys change, until the result is disposed.</summary>
     /// <returns>Null if access is not enforced.</returns>

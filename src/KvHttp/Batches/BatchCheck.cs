@@ -10,18 +10,25 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Batches;
 
 /// <summary>Checks everything about a batch that can be known before its body is read.</summary>
-internal sealed class BatchCheck(HttpSettings settings)
+internal class BatchCheck(HttpSettings settings)
 {
     /// <summary>Room for a fully escaped key, and an operation's other members.</summary>
     private const int Envelope = 8 * Key.MaxBytes;
-
-    private readonly EntityCheck _entities = new(settings);
 
     public int MaxBodySize { get; } =
         Math.Max(settings.Batch.MaxBodySize, int.CreateSaturating(EncodedSize(settings.MaxValueSize) + Envelope));
 
     public ProblemDocument TooLarge => field ??= Problems.BatchTooLarge(
-        $"the body exceeds {MaxBodySize} bytes (kv.batch.max-body-size): split the batch");
+        $"the body exceeds {MaxBodySize} bytes (kv.batch.max-body-size): {Remedy}");
+
+    protected HttpSettings Settings => settings;
+
+    protected EntityCheck Entities { get; } = new(settings);
+
+    protected virtual string Name => "batch";
+
+    /// <summary>For a body that is too large.</summary>
+    protected virtual string Remedy => "split the batch";
 
     /// <param name="common">The quorum and timeout of all operations; it has no key.</param>
     /// <returns>Null, or why the request is refused.</returns>
@@ -30,20 +37,19 @@ internal sealed class BatchCheck(HttpSettings settings)
         (common, charset) = (default, Encoding.UTF8);
         return request.Method is not "POST"
             ? Problems.MethodNotAllowed(request.Method, "POST")
-            : JsonBody.CheckType(request.ContentType, out charset)
+            : JsonBody.CheckType(request.ContentType, out charset, Name)
                 ?? CheckParameters(request.QueryString, out common)
                 ?? CheckHeaders(request.Headers);
     }
 
-    /// <summary>Base64 in PEM's lines, the shortest in use: 48 bytes take 64 characters and an escaped CRLF.</summary>
-    private static long EncodedSize(int bytes) => (bytes + 47L) / 48 * 68;
+    /// <summary>Makes the parser for one body.</summary>
+    public virtual BatchParser NewParser(EntityOptions common) => new(settings, common);
 
-    private ProblemDocument? CheckParameters(QueryString parameters, out EntityOptions common)
+    protected virtual ProblemDocument Malformed(string detail) => Problems.BadBatch(detail);
+
+    protected virtual ProblemDocument? Resolve(in EntityQuery query, out EntityOptions common)
     {
         common = default;
-        var query = default(EntityQuery);
-        if (QueryText.ReadAll(parameters.Value, ref query) is { } malformed)
-            return Problems.BadParameter(malformed);
         if (query.IsIncrement)
         {
             var name = query.IncrementParameter;
@@ -54,19 +60,31 @@ internal sealed class BatchCheck(HttpSettings settings)
         var misplaced = query.Ttl != 0 ? "ttl" : query.KeepsExpiry ? "keepExpiry" : null;
         return misplaced is not null
             ? Problems.BadParameter(new(misplaced, $"{misplaced} does not apply to a batch: set it on each put"))
-            : _entities.Resolve(Operation.Get, query, out common);
+            : Entities.Resolve(Operation.Get, query, out common);
+    }
+
+    /// <summary>Base64 in PEM's lines, the shortest in use: 48 bytes take 64 characters and an escaped CRLF.</summary>
+    private static long EncodedSize(int bytes) => (bytes + 47L) / 48 * 68;
+
+    private ProblemDocument? CheckParameters(QueryString parameters, out EntityOptions common)
+    {
+        common = default;
+        var query = default(EntityQuery);
+        return QueryText.ReadAll(parameters.Value, ref query) is { } malformed
+            ? Problems.BadParameter(malformed)
+            : Resolve(query, out common);
     }
 
     private ProblemDocument? CheckHeaders(IHeaderDictionary headers)
     {
         if (WriteConditions.AreIn(headers))
-            return Problems.BadBatch("a batch cannot have conditional headers: use ifMatch or ifNoneMatch instead");
+            return Malformed($"a {Name} cannot have conditional headers: use ifMatch or ifNoneMatch instead");
         if (BatchExpiry.In(headers) is null)
-            return Problems.BadBatch($"{BatchExpiry.Header} must be a time in Unix milliseconds");
+            return Malformed($"{BatchExpiry.Header} must be a time in Unix milliseconds");
         if (!EntityCheck.IsPlain(headers.ContentEncoding))
-            return Problems.ContentEncodingUnsupported.WithDetail("send the batch without a Content-Encoding");
+            return Problems.ContentEncodingUnsupported.WithDetail($"send the {Name} without a Content-Encoding");
         if (headers is { ContentLength: null, TransferEncoding.Count: 0 })
-            return Problems.LengthRequired.WithDetail("a batch needs a body, with a Content-Length or in chunks");
+            return Problems.LengthRequired.WithDetail($"a {Name} needs a body, with a Content-Length or in chunks");
         return headers.ContentLength > MaxBodySize ? TooLarge : null;
     }
 }

@@ -3,14 +3,13 @@ using KvHttp.Responses;
 namespace KvHttp.Batches;
 
 /// <summary>Ends the parsing of a batch at its first fault.</summary>
-internal sealed class BatchException(ProblemDocument problem) : Exception(problem.Detail)
+internal sealed class BatchException(string detail) : Exception(detail)
 {
-    public BatchException(string detail)
-        : this(Problems.BadBatch(detail))
-    {
-    }
+    public BatchException(ProblemDocument problem)
+        : this(problem.Detail) => Problem = problem;
 
-    public ProblemDocument Problem => problem;
+    /// <summary>Null = the body is malformed, as the message says.</summary>
+    public ProblemDocument? Problem { get; }
 
     /// <summary>The member at fault; null = the one that is being read.</summary>
     public string? Member { get; init; }

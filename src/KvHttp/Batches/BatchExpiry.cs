@@ -17,6 +17,12 @@ internal static class BatchExpiry
         : long.TryParse(text.ToString(), NumberStyles.None, CultureInfo.InvariantCulture, out var time) ? time
         : null;
 
+    /// <returns>Null while work may start.</returns>
+    public static string? WhyLate(long expiry, TimeProvider time) =>
+        time.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late
+            ? $"the time in {Header} passed {late} ms ago by this node's clock"
+            : null;
+
     /// <summary>Lets the client state the next expiry by this node's clock. A proxy may replace <c>Date</c>.</summary>
     public static void TellTime(HttpResponse response, TimeProvider time) =>
         response.Headers[TimeHeader] = time.GetUtcNow().ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);

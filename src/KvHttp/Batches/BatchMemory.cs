@@ -42,6 +42,13 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
         return null;
     }
 
+    /// <summary>Charges a committed transaction's values, which cannot be dropped, even beyond the budget.</summary>
+    public void KeepResults(long size)
+    {
+        _results.Resize(2 * size);
+        ResultSize = size;
+    }
+
     public void Dispose()
     {
         Body.Dispose();

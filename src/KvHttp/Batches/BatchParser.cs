@@ -12,7 +12,7 @@ namespace KvHttp.Batches;
 /// before they could be counted, and word its errors in terms of .NET types.
 /// </summary>
 /// <param name="common">The quorum and timeout of all operations.</param>
-internal sealed class BatchParser(HttpSettings settings, EntityOptions common)
+internal class BatchParser(HttpSettings settings, EntityOptions common)
 {
     private const string Root = "operations";
 
@@ -24,6 +24,10 @@ internal sealed class BatchParser(HttpSettings settings, EntityOptions common)
     // Where the reader is, for the problem document.
     private int? _index;
     private string? _member;
+
+    protected virtual bool MayBeEmpty => true;
+
+    protected virtual string WhyKeysDiffer => "operations run in no fixed order";
 
     /// <returns>Null, or why the batch is refused.</returns>
     public ProblemDocument? Parse(byte[] body, Encoding charset, out IReadOnlyList<BatchOperation> operations)
@@ -38,20 +42,39 @@ internal sealed class BatchParser(HttpSettings settings, EntityOptions common)
         }
         catch (BatchException fault)
         {
-            return Locate(fault.Problem, fault.Member ?? _member);
+            return Locate(fault.Problem ?? Malformed(fault.Message), fault.Member ?? _member);
         }
         catch (JsonException error)
         {
             var detail = body.Length == 0
                 ? "the body is empty"
                 : $"invalid or incomplete JSON at line {error.LineNumber + 1}, byte {error.BytePositionInLine + 1}";
-            return Locate(Problems.BadBatch(detail), _member);
+            return Locate(Malformed(detail), _member);
         }
         catch (DecoderFallbackException error)
         {
-            return Problems.BadBatch($"the body does not match its charset near byte {error.Index + 1}: send UTF-8");
+            return Malformed($"the body does not match its charset near byte {error.Index + 1}: send UTF-8");
         }
     }
+
+    protected virtual ProblemDocument Malformed(string detail) => Problems.BadBatch(detail);
+
+    /// <returns>Null if another operation may follow so many.</returns>
+    protected virtual ProblemDocument? WhyFull(int count) => count == settings.Batch.MaxOperations
+        ? Problems.BatchTooLarge($"there are more than {count} (kv.batch.max-operations): split the batch")
+        : null;
+
+    /// <summary>Reads an operation up to the end of its object.</summary>
+    protected virtual BatchOperation ReadMembers(ref Utf8JsonReader json, EntityOptions options, EntityCheck check)
+    {
+        var draft = default(OperationDraft);
+        while (NextMember(ref json) is { } member)
+            draft.Take(member, ref json, settings.MaxValueSize);
+        return draft.Complete(options, check);
+    }
+
+    /// <returns>The name of the operation's next member, whose value the reader is at; null at its end.</returns>
+    protected string? NextMember(ref Utf8JsonReader json) => NextMember(ref json, _seen);
 
     /// <summary>The reader has the whole body, so it throws if that ends early.</summary>
     private static JsonTokenType Next(ref Utf8JsonReader json) => json.Read() ? json.TokenType : JsonTokenType.None;
@@ -80,33 +103,28 @@ internal sealed class BatchParser(HttpSettings settings, EntityOptions common)
             throw new BatchException("expected an array");
         while (Next(ref json) != JsonTokenType.EndArray)
         {
-            if (_operations.Count == settings.Batch.MaxOperations)
-            {
-                throw new BatchException(Problems.BatchTooLarge(
-                    $"there are more than {_operations.Count} (kv.batch.max-operations): split the batch"));
-            }
-
+            if (WhyFull(_operations.Count) is { } full)
+                throw new BatchException(full);
             (_index, _member) = (_operations.Count, null);
             _operations.Add(ReadOperation(ref json));
             (_index, _member) = (null, Root);
         }
+
+        if (_operations.Count == 0 && !MayBeEmpty)
+            throw new BatchException("expected at least one operation");
     }
 
     private BatchOperation ReadOperation(ref Utf8JsonReader json)
     {
         if (json.TokenType != JsonTokenType.StartObject)
             throw new BatchException("expected an object");
-        var draft = default(OperationDraft);
         _seen.Clear();
-        while (NextMember(ref json, _seen) is { } member)
-            draft.Take(member, ref json, settings.MaxValueSize);
-
-        var operation = draft.Complete(common, _check);
+        var operation = ReadMembers(ref json, common, _check);
         var key = operation.Options.Key;
         if (_indexes.TryAdd(key, _operations.Count))
             return operation;
         _member = "key";
-        throw new BatchException($"operation {_indexes[key]} has the same key, and operations run in no fixed order");
+        throw new BatchException($"operation {_indexes[key]} has the same key, and {WhyKeysDiffer}");
     }
 
     /// <summary>Moves to the value of the object's next member.</summary>

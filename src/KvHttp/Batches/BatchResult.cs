@@ -15,7 +15,7 @@ internal readonly record struct BatchResult(
     private static readonly ProblemDocument NoMatch =
         Problems.ReadConditionFailed.WithDetail("the condition in ifMatch does not hold");
 
-    private long? ExpiresAt { get; init; } = Entry?.ExpiresAt;
+    public long? ExpiresAt { get; init; } = Entry?.ExpiresAt;
 
     /// <summary>A counter is sent like any value: as a JSON number, many parsers would round it above 2^53.</summary>
     private ReadOnlyMemory<byte>? Value { get; init; } = Entry?.Value;

@@ -11,8 +11,9 @@ using Microsoft.AspNetCore.Http;
 namespace KvHttp.Batches;
 
 /// <summary>
-/// <c>/v0/batch</c>: reads and checks the whole batch, runs it, and sends the results. A batch counts as open only
-/// while it runs, so slow clients cannot take all places; the memory budget bounds uploads and downloads.
+/// <c>/v0/batch</c>, and with another check and runner <c>/v0/transaction</c>: reads and checks the whole batch, runs
+/// it, and sends the results. A batch counts as open only while it runs, so slow clients cannot take all places; the
+/// memory budget bounds uploads and downloads.
 /// </summary>
 internal sealed class BatchRoute
 {
@@ -21,17 +22,18 @@ internal sealed class BatchRoute
 
     private readonly HttpSettings _settings;
     private readonly GrantCheck _grants;
-    private readonly BatchRunner _runner;
+    private readonly IBatchRunner _runner;
     private readonly Admission _admission;
     private readonly DiscardPace _discards;
     private readonly BatchCheck _check;
     private readonly BodyReader _bodies;
 
     public BatchRoute(
-        HttpSettings settings, GrantCheck grants, BatchRunner runner, Admission admission, DiscardPace discards)
+        HttpSettings settings, GrantCheck grants, BatchCheck check, IBatchRunner runner, Admission admission,
+        DiscardPace discards)
     {
         (_settings, _grants, _runner, _admission, _discards) = (settings, grants, runner, admission, discards);
-        _check = new BatchCheck(settings);
+        _check = check;
         _bodies = new BodyReader(settings, admission, _check.MaxBodySize, _check.TooLarge);
     }
 
@@ -57,7 +59,7 @@ internal sealed class BatchRoute
             memory.Body.Resize(0);
             await _discards.RefuseAsync(context, unread);
         }
-        else if (new BatchParser(_settings, common).Parse(body, charset, out var operations) is { } malformed)
+        else if (_check.NewParser(common).Parse(body, charset, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await RefuseAllAsync(context, operations, refusal);

@@ -231,13 +231,8 @@ internal sealed class BatchRun(
         // A batch that outlasted the drain would lose the results of all its operations.
         if (exchange.IsDraining)
             return Problems.Unavailable(Admission.Stopping, settings.RetryAfter, isWrite);
-        if (settings.TimeProvider.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late)
-        {
-            return Problems.Unavailable(
-                $"the time in {BatchExpiry.Header} passed {late} ms ago by this node's clock", settings.RetryAfter,
-                isWrite);
-        }
-
+        if (BatchExpiry.WhyLate(expiry, settings.TimeProvider) is { } late)
+            return Problems.Unavailable(late, settings.RetryAfter, isWrite);
         if (left > TimeSpan.Zero)
             return isWrite ? null : memory.WhyFull;
         return Problems.Unavailable(

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace KvHttp.Batches;
 
 /// <summary>Admits and counts batches, and gives each a <see cref="BatchRun"/>.</summary>
-internal sealed class BatchRunner
+internal sealed class BatchRunner : IBatchRunner
 {
     private readonly HttpSettings _settings;
     private readonly EntityGate _gate;
@@ -29,9 +29,6 @@ internal sealed class BatchRunner
             "Operations in accepted batches.");
     }
 
-    /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
-    /// <param name="left">The time in which operations may start.</param>
-    /// <returns>A result for each operation, or why none has run.</returns>
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {

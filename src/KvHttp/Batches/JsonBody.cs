@@ -11,13 +11,14 @@ internal static class JsonBody
     private static readonly Encoding Utf16BigEndian = Strict("utf-16be");
 
     /// <summary>A browser posts other types to any origin without asking, so any web page could write.</summary>
+    /// <param name="subject">The kind of request, for the message.</param>
     /// <returns>Null, or why the request is refused.</returns>
-    public static ProblemDocument? CheckType(string? contentType, out Encoding charset)
+    public static ProblemDocument? CheckType(string? contentType, out Encoding charset, string subject = "batch")
     {
         charset = Encoding.UTF8;
         if (!MediaTypeHeaderValue.TryParse(contentType, out var type)
             || !type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase))
-            return Problems.MediaTypeUnsupported("a batch needs the header Content-Type: application/json");
+            return Problems.MediaTypeUnsupported($"a {subject} needs the header Content-Type: application/json");
 
         var name = HeaderUtilities.RemoveQuotes(type.Charset).ToString().ToLowerInvariant();
         try

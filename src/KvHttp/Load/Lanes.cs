@@ -14,6 +14,9 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     /// <summary>The places of a scan that may return a full page. The smallest scan takes one.</summary>
     public const int FullScan = 8;
 
+    /// <summary>The places of the largest transaction: the ballots for writing all its keys.</summary>
+    public const int FullTransaction = 2 * TransactionRequest.MaxOperations + 2;
+
     /// <summary>Keeps a journal busy; more would only use up its deadline at the replicas.</summary>
     private const long UnansweredBytes = 32 << 20;
 
@@ -46,6 +49,16 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     public Lane Batches { get; } = new(
         (long)settings.Batch.MaxOpen * settings.Batch.Concurrency,
         "batches arrive faster than the node can run them (kv.batch.max-open)");
+
+    /// <summary>
+    /// They wait for their rivals, which is no sign of load, so they stay out of <see cref="Writes"/>. Each arrival
+    /// sets the limit, never below the first.
+    /// </summary>
+    public Lane Transactions { get; } = new(FullTransaction, "transactions arrive faster than the node can run them");
+
+    /// <summary>Apart from transactions, so that a crowd of those cannot keep a view from being renewed.</summary>
+    public Lane Views { get; } = new(
+        4 * ViewRequest.MaxOpen, "requests for views arrive faster than the node can serve them");
 
     /// <summary>One place for each byte of a large value, until its write is answered.</summary>
     public Lane LargeWrites { get; } = new(

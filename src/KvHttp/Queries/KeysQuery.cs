@@ -14,6 +14,7 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
     private long _limit = Math.Min(DefaultLimit, maxLimit);
     private long _values;
     private long _sizes;
+    private Version? _view;
 
     public readonly KeyPrefix Prefix => KeyPrefix.Of(_prefix);
 
@@ -26,6 +27,8 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
 
     public readonly bool WantsSizes => _sizes == 1;
 
+    public readonly Version? View => _view;
+
     /// <summary>Null without a delimiter.</summary>
     public readonly FolderRule? Folders => _delimiter is null ? null : new(_prefix?.Utf8.Length ?? 0, _delimiter);
 
@@ -33,7 +36,11 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
     public static ParameterError? Parse(ReadOnlySpan<char> query, int maxLimit, out KeysQuery parsed)
     {
         parsed = new KeysQuery(maxLimit);
-        return QueryText.ReadAll(query, ref parsed);
+        if (QueryText.ReadAll(query, ref parsed) is { } error)
+            return error;
+        return parsed._view is not null && parsed._delimiter is not null
+            ? new ParameterError("delimiter", "a listing through a view has no folders: omit delimiter")
+            : null;
     }
 
     public ParameterError? Take(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer) => name switch
@@ -45,6 +52,7 @@ internal struct KeysQuery(int maxLimit) : IQueryParameters
         "sizes" => Once("sizes") ?? QueryText.ReadNumber("sizes", value, buffer, min: 0, max: 1, out _sizes),
         "delimiter" => Once("delimiter")
             ?? (value.IsEmpty ? null : QueryText.ReadKey("delimiter", value, buffer, out _delimiter)),
+        "view" => Once("view") ?? QueryText.ReadView("view", value, buffer, out _view),
         _ => QueryText.ReadEscaped(name, value, buffer, ref this),
     };
 

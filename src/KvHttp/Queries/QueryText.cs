@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Unicode;
 using KvMessages;
 
@@ -76,6 +77,18 @@ internal static class QueryText
         if (!Utf8.IsValid(buffer[..length]))
             return new ParameterError(name, "the key is not valid UTF-8");
         key = Key.FromUtf8(buffer[..length]);
+        return null;
+    }
+
+    /// <param name="view">Null when there is an error.</param>
+    public static ParameterError? ReadView(string name, ReadOnlySpan<char> value, Span<byte> buffer, out Version? view)
+    {
+        view = null;
+        if (PercentDecoder.Decode(value, buffer[..MaxWord], out var length) != PercentDecoder.Outcome.Done
+            || length != 2 * sizeof(ulong)
+            || !ulong.TryParse(buffer[..length], NumberStyles.AllowHexSpecifier, null, out var id))
+            return new ParameterError(name, $"{name} must be the 16 hexadecimal digits of a view");
+        view = new Version(id);
         return null;
     }
 

@@ -25,8 +25,11 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The query parameter at fault.</summary>
     public string? Parameter { get; init; }
 
-    /// <summary>The index of the batch's operation at fault, from 0.</summary>
+    /// <summary>The index of the operation at fault in a batch or transaction, from 0.</summary>
     public int? Operation { get; init; }
+
+    /// <summary>The tag of the value for which a transaction's condition is false.</summary>
+    public string? Version { get; init; }
 
     /// <summary>The JSON member at fault.</summary>
     public string? Member { get; init; }

@@ -182,6 +182,20 @@ internal static class Problems
         Kind + "results-too-large", "Results Too Large", 413,
         $"the values read have reached {maxSize} bytes (kv.batch.max-result-size): request this key again");
 
+    public static ProblemDocument BadTransaction(string detail) =>
+        new(Kind + "bad-transaction", "Bad Transaction", 400, detail);
+
+    public static readonly ProblemDocument ViewNotNeeded = new(
+        Kind + "view-not-needed", "View Not Needed", 409,
+        "the ring has never written a transaction: list without a view, and ask for one again at the end");
+
+    public static readonly ProblemDocument ViewClosed = new(
+        Kind + "view-closed", "View Closed", 410,
+        "the view is closed or has expired: open another, and list from the start");
+
+    public static readonly ProblemDocument OutsideView =
+        BadParameter(new("prefix", "prefix must begin with the prefix of the view"));
+
     public static readonly ProblemDocument DeletionHasCondition = new(
         Kind + "condition-unsupported", "Condition Unsupported", 400,
         "the deletion of a prefix takes no condition: omit the header, or send conditional deletes in a batch");
@@ -253,7 +267,7 @@ internal static class Problems
         new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
 
     private static bool IsWrite(ClientRequest request) =>
-        request is PutEntity or DeleteEntity or AddEntity or ExpireEntity;
+        request is PutEntity or DeleteEntity or AddEntity or ExpireEntity or TransactionRequest;
 
     private static bool IsWrite(string method) => method is "PUT" or "PATCH" or "DELETE" or "POST";
 

@@ -1,3 +1,5 @@
+using KvMessages.Client;
+
 namespace KvHttp.Settings;
 
 /// <summary>The HTTP listener's settings; the defaults match <c>kv.http</c>.</summary>
@@ -25,6 +27,10 @@ public sealed record HttpSettings
 
     /// <summary>The <c>timeout</c> of a request that names none: <c>kv.replication.deadline</c>.</summary>
     public TimeSpan DefaultTimeout { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>The same for a transaction, or a request for a view.</summary>
+    internal TimeSpan TransactionTimeout =>
+        TimeSpan.FromTicks(Math.Min(TransactionRequest.Deadlines * DefaultTimeout.Ticks, MaxTimeout.Ticks));
 
     /// <summary>
     /// The <c>from</c> of a request that names none, at most the nodes in the ring; null = all of them.

@@ -32,6 +32,15 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
 
     public ProblemDocument RefusalOf(ClientRequest request) => request is GetEntity ? _noReads : _noWrites;
 
+    /// <summary>The lower of the limits of reads and writes. They recover even if only this method is called.</summary>
+    public long PresentLimit()
+    {
+        var now = _time.GetElapsedTime(0);
+        _reads.Advance(now);
+        _writes.Advance(now);
+        return Math.Min(_reads.Lane.Limit, _writes.Lane.Limit);
+    }
+
     /// <summary>A large value needs this pass until it is answered; other requests get an empty one.</summary>
     public ValueTask<Admission.Pass> AdmitValueAsync(int size, TimeSpan timeout, HttpContext? client) =>
         size <= MemoryBudget.SmallValue
@@ -47,6 +56,18 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
             return null;
         var outcome = await new PendingReply(front, _time, queue).AskAsync(request, PatienceFor(request));
         return Leave(request, ticket, outcome);
+    }
+
+    /// <summary>
+    /// For a request that has its places in a lane of its own. Its duration says nothing about the load, so the limits
+    /// learn nothing from it. The caller continues in the pool, where it may encode megabytes.
+    /// </summary>
+    public async Task<ClientReply> AskAdmittedAsync(ClientRequest request)
+    {
+        var pending = new PendingReply(
+            front, _time, static work => ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: false));
+        var outcome = await pending.AskAsync(request, PatienceFor(request));
+        return OutageNote.AddTo(ReplyOf(request, outcome), settings);
     }
 
     /// <summary>Takes a place for a request, which must then <see cref="Leave"/>.</summary>
@@ -85,13 +106,7 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
         ticket.Pass.Dispose();
         if (request.NeedsBallot)
             _ballots.Leave(request.Key);
-        var reply = outcome switch
-        {
-            ClientReply answer => answer,
-            ReceiveTimeout or Status.Failure { Cause: TimeoutException } => Unanswered(request),
-            Status.Failure { Cause: { } cause } => throw cause,
-            _ => throw new InvalidOperationException($"unexpected reply from a coordinator: {outcome}"),
-        };
+        var reply = ReplyOf(request, outcome);
         if (reply is NotEnoughReplicas)
         {
             ticket.Limit?.CountFailed(_time.GetElapsedTime(0) - ticket.Began);
@@ -107,11 +122,20 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) =>
         Problems.Unavailable(Lanes.Overloaded, settings.RetryAfter, isWrite);
 
+    private ClientReply ReplyOf(ClientRequest request, object outcome) => outcome switch
+    {
+        ClientReply answer => answer,
+        ReceiveTimeout or Status.Failure { Cause: TimeoutException } => Unanswered(request),
+        Status.Failure { Cause: { } cause } => throw cause,
+        _ => throw new InvalidOperationException($"unexpected reply from a coordinator: {outcome}"),
+    };
+
     private NotEnoughReplicas Unanswered(ClientRequest request)
     {
         HttpLog.NotAnswered(log, request.GetType().Name, PatienceFor(request));
+        var isUnknown = request is not TransactionRequest { Writes: false };
         return new NotEnoughReplicas(
-            request.Quorum.Ack, 0, request.Quorum.From, OutcomeUnknown: true, "the request was not answered in time");
+            request.Quorum.Ack, 0, request.Quorum.From, isUnknown, "the request was not answered in time");
     }
 
     /// <summary>A request's place, and what its lane learns from when it leaves.</summary>

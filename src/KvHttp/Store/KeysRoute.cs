@@ -41,6 +41,7 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
                 KeysOnly = !query.WantsValues,
                 Folders = query.Folders,
                 WantsSizes = query.WantsSizes,
+                View = query.View,
             },
         };
     }
@@ -75,6 +76,9 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         if (reply is not RangeChunk last)
             return reply;
         context.Response.Headers["Kv-Acks"] = AcksText.Of(last.Acks, last.From);
+        // An older node ignores the parameter, which its client must be able to tell.
+        if (listing.View is { } view)
+            context.Response.Headers["Kv-View"] = view.ToString();
         WriteEnd(json, listing.Folders is null ? null : folders, last.Next);
         return null;
     }

@@ -22,7 +22,8 @@ internal static class RequestLoad
     {
         var (request, status) = (context.Request, context.Response.StatusCode);
         // A batch that was refused unread counts once, for its client.
-        var isUnreadBatch = route is "/v0/batch" && status != 200 && !context.Items.ContainsKey(Counted);
+        var isUnreadBatch =
+            route is "/v0/batch" or "/v0/transaction" && status != 200 && !context.Items.ContainsKey(Counted);
         if (!isUnreadBatch && route is not ("/v0/entity" or "/v0/keys" or "/v0/entities"))
             return;
         var counts = CountsOf(isWrite: request.Method is not ("GET" or "HEAD"), status, BytesOf(context));

@@ -62,6 +62,15 @@ public sealed class RoleTests
         new("POST", "/v0/batch", Writers, Body: Batch("get a/1", "delete a/2")),
         new("POST", "/v0/batch?id=a/1", ReadersOfAll, Body: Batch("get a/1", "get b/1")),
         new("POST", "/v0/batch", Admins, Body: Batch("delete a/1", "delete b/1")),
+        new("POST", "/v0/transaction", Readers, 412, Check("a/1")),
+        new("POST", "/v0/transaction", ReadersOfB, 412, Check("b/1")),
+        new("POST", "/v0/transaction", Writers, Body: Batch("get a/1", "delete a/2")),
+        new("POST", "/v0/transaction", ReadersOfAll, Body: Batch("get a/1", "get b/1")),
+        new("POST", "/v0/transaction", Admins, Body: Batch("delete a/1", "delete b/1")),
+        new("POST", "/v0/view?prefix=a/", Readers, 201),
+        new("POST", "/v0/view", ReadersOfAll, 201),
+        new("PUT DELETE", "/v0/view?id=0000000000000001", AnyReaders, 204),
+        new("GET", "/v0/keys?prefix=a/&view=0000000000000001", Readers),
         new("GET HEAD OPTIONS", "/unknown", Admins, 400),
         new("OPTIONS", "*", Everyone, 400),
         new("GET", "/health/../metrics", Monitors),
@@ -134,13 +143,15 @@ public sealed class RoleTests
         Assert.Contains("all keys with this prefix", answer.Problem().GetProperty("detail").GetString());
     }
 
-    [Fact]
-    public async Task A_refused_batch_names_the_operation_and_the_grants_of_its_caller()
+    [Theory]
+    [InlineData("/v0/batch")]
+    [InlineData("/v0/transaction")]
+    public async Task A_refused_batch_names_the_operation_and_the_grants_of_its_caller(string path)
     {
         await using var listener = await Listener.StartAsync(new FakeAccess().Settings);
 
         var answer = await listener.SendAsync(
-            "POST", "/v0/batch", Batch("get a/1", "delete a/2"), As("reader"), "Content-Type: application/json");
+            "POST", path, Batch("get a/1", "delete a/2"), As("reader"), "Content-Type: application/json");
 
         Assert.Equal(1, answer.Problem().GetProperty("operation").GetInt32());
         Assert.EndsWith("may read \"a/\" and write nothing", answer.Problem().GetProperty("detail").GetString());
@@ -173,6 +184,8 @@ public sealed class RoleTests
 
     private static string Batch(params string[] operations) => System.Text.Json.JsonSerializer.Serialize(
         new { operations = operations.Select(one => new { op = one.Split(' ')[0], key = one.Split(' ')[1] }) });
+
+    private static string Check(string key) => $$"""{"operations":[{"op":"check","key":"{{key}}","ifMatch":"*"}]}""";
 
     private sealed record Row(string Methods, string Target, string Allowed, int Status = 200, string? Body = null);
 }

@@ -15,19 +15,23 @@ internal static class Batch
 
     public static string Gets(int count) => Of(Enumerable.Range(0, count).Select(i => $"{{'op':'get','key':'k{i}'}}"));
 
-    public static string Request(string? body, string query = "", string headers = Json) =>
-        Listener.Request("POST", "/v0/batch" + query, body?.Replace('\'', '"'), headers);
+    public static string Request(string? body, string query = "", string headers = Json, string path = "/v0/batch") =>
+        Listener.Request("POST", path + query, body?.Replace('\'', '"'), headers);
 
     public static async Task<RawResponse> PostAsync(
-        this Listener listener, string? body, string query = "", string headers = Json)
+        this Listener listener, string? body, string query = "", string headers = Json, string path = "/v0/batch")
     {
         using var client = await listener.ConnectAsync();
-        await client.SendAsync(Request(body, query, headers));
+        await client.SendAsync(Request(body, query, headers, path));
         var response = await client.ReadAsync();
         return response.Status == 200
             ? response with { Body = [.. (await client.ReadChunksAsync()).SelectMany(chunk => chunk)] }
             : response;
     }
+
+    public static Task<RawResponse> TransactAsync(
+        this Listener listener, string? body, string query = "", string headers = Json) =>
+        listener.PostAsync(body, query, headers, "/v0/transaction");
 
     public static JsonNode[] Results(this RawResponse response)
     {

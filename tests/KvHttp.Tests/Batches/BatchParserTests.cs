@@ -12,6 +12,8 @@ public sealed class BatchParserTests
     [InlineData("{'op':'get'}", "key", "missing")]
     [InlineData("{'op':'GET'}", "op", "get, put, delete, add or expire")]
     [InlineData("{'op':'get','\\u006fp':'put'}", "op", "twice")]
+    [InlineData("{'op':'check'}", "op", "get, put, delete, add or expire")]
+    [InlineData("{'ifValue':''}", "ifValue", "unknown member")]
     [InlineData("{'ifmatch':'*'}", "ifmatch", "unknown member")]
     [InlineData("{'\\ud800':1}", null, "surrogate")]
     [InlineData("{'key':'\\ud800'}", "key", "surrogate")]

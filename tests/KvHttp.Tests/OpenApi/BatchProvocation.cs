@@ -3,9 +3,10 @@ using KvHttp.Tests.Batches;
 
 namespace KvHttp.Tests.OpenApi;
 
+/// <summary>Makes a listener give any answer to a batch or a transaction.</summary>
 internal static class BatchProvocation
 {
-    public static async Task<RawResponse> ProvokeAsync(HttpSettings settings, string problem)
+    public static async Task<RawResponse> ProvokeAsync(HttpSettings settings, string path, string problem)
     {
         await using var listener = await Listener.StartAsync(problem switch
         {
@@ -14,17 +15,25 @@ internal static class BatchProvocation
             "unavailable" => settings with { Batch = new() { MaxOpen = 0 } },
             _ => settings,
         });
+        // The condition in the example of a transaction.
+        if (problem == "")
+            await listener.SendAsync("PUT", "/v0/entity?id=a", "100");
+        Provocation.Prepare(listener, problem);
         var example = ApiDescription.At(
-            "paths", "/v0/batch", "post", "requestBody", "content", "application/json", "example").GetRawText();
+            "paths", path, "post", "requestBody", "content", "application/json", "example").GetRawText();
         return await (problem switch
         {
-            "bad-batch" => listener.PostAsync("{}"),
-            "bad-parameter" => listener.PostAsync(example, "?ack=9"),
-            "length-required" => listener.PostAsync(null),
-            "media-type-unsupported" => listener.PostAsync(example, headers: "Content-Type: text/plain"),
-            "content-encoding-unsupported" =>
-                listener.PostAsync(example, headers: Batch.Json + "\r\nContent-Encoding: gzip"),
-            _ => listener.PostAsync(example),
+            "bad-batch" or "bad-transaction" => Post("{}"),
+            "bad-parameter" => Post(example, "?ack=9"),
+            "length-required" => Post(null),
+            "batch-too-large" when path == "/v0/transaction" =>
+                Post(null, headers: Batch.Json + "\r\nContent-Length: 99999999"),
+            "media-type-unsupported" => Post(example, headers: "Content-Type: text/plain"),
+            "content-encoding-unsupported" => Post(example, headers: Batch.Json + "\r\nContent-Encoding: gzip"),
+            _ => Post(example),
         });
+
+        Task<RawResponse> Post(string? body, string query = "", string headers = Batch.Json) =>
+            listener.PostAsync(body, query, headers, path);
     }
 }

@@ -31,8 +31,9 @@ public sealed class OpenApiTests
         // Only a 415 that is about the content coding may have Accept-Encoding (RFC 9110, 12.5.3).
         var headers = NamesIn(described, "headers").Where(_ => problem != "media-type-unsupported");
         // Kv-Version-Time takes the place of ETag after a missed window, which WindowTests shows.
+        // Kv-View needs a view, as in ViewTests.
         Assert.Equal(
-            headers.Except(["Kv-Ring", "Kv-Version-Time"]).Order(),
+            headers.Except(["Kv-Ring", "Kv-Version-Time", "Kv-View"]).Order(),
             Headers.Where(name => answer[name] is not null).Order());
         Assert.Equal("none", answer["Kv-Ring"]);
         if (answer["Content-Type"] is { } type)
@@ -88,6 +89,9 @@ public sealed class OpenApiTests
 
         Assert.Equal(defaults.MaxTimeout.TotalMilliseconds, timeout.GetProperty("maximum").GetInt32());
         Assert.Equal(defaults.DefaultTimeout.TotalMilliseconds, timeout.GetProperty("default").GetInt32());
+        Assert.Equal(
+            defaults.TransactionTimeout.TotalMilliseconds,
+            ApiDescription.At("components", "parameters", "transactionTimeout", "schema", "default").GetInt32());
         Assert.Equal(defaults.MaxValueSize, value.GetProperty("maxLength").GetInt32());
         Assert.All(["id", "start", "end"], key => Assert.Equal(
             Key.MaxBytes,

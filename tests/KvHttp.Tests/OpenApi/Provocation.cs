@@ -17,8 +17,10 @@ internal static class Provocation
             return await ProvokeRebindingAsync(method, path);
         if ((method, path) is ("DELETE", "/v0/keys"))
             return await DeletionProvocation.ProvokeAsync(SettingsFor(problem), problem, HeadersFor(status, problem));
-        if (path == "/v0/batch" && problem != "other-ring")
-            return await BatchProvocation.ProvokeAsync(SettingsFor(problem), problem);
+        if (path is "/v0/batch" or "/v0/transaction" && problem != "other-ring")
+            return await BatchProvocation.ProvokeAsync(SettingsFor(problem), path, problem);
+        if (path == "/v0/view")
+            return await ProvokeViewAsync(method, problem);
         await using var listener = await Listener.StartAsync(SettingsFor(problem));
         if (path is "/v0/entities" or "/v0/keys")
             listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
@@ -62,6 +64,14 @@ internal static class Provocation
         return await client.ReadAsync();
     }
 
+    private static async Task<RawResponse> ProvokeViewAsync(string method, string problem)
+    {
+        await using var listener = await Listener.StartAsync(SettingsFor(problem));
+        Prepare(listener, problem);
+        var query = problem == "bad-parameter" ? "?timeout=0" : method == "POST" ? "" : "?id=0000000000000001";
+        return await listener.SendAsync(method, "/v0/view" + query, null, HeadersFor("", problem));
+    }
+
     private static async Task<RawResponse> ProvokeRefusalAsync(string method, string path, string problem)
     {
         await using var listener = await Listener.StartAsync(new FakeAccess().Settings);
@@ -91,7 +101,7 @@ internal static class Provocation
         _ => Listener.Settings,
     };
 
-    private static void Prepare(Listener listener, string problem)
+    public static void Prepare(Listener listener, string problem)
     {
         switch (problem)
         {
@@ -115,6 +125,15 @@ internal static class Provocation
             case "counter-out-of-bounds":
                 listener.Front.Answer = _ => new NotAdded(AddRefusal.OutOfBounds, 2, 3);
                 break;
+            case "view-not-needed":
+                listener.Front.Answer = _ => new ViewNotNeeded();
+                break;
+            case "view-closed":
+                listener.Front.Answer = _ => new ViewClosed();
+                break;
+            case "results-too-large":
+                listener.Front.Answer = _ => new ResultsTooLarge(5 << 20);
+                break;
             case "not-implemented":
                 listener.Front.Answer = _ => new Unsupported("the storage of node-b cannot keep tags");
                 break;
@@ -133,6 +152,7 @@ internal static class Provocation
         (_, "other-ring") => ["Kv-Ring: 0000000000000001"],
         (_, "bad-condition") => ["If-Match: unquoted"],
         (_, "transfer-encoding-unsupported") => ["Transfer-Encoding: gzip, chunked"],
+        (_, "media-type-unsupported") => ["Origin: http://other.example"],
         (_, "part-unsupported") => ["Content-Range: bytes 0-0/3"],
         (_, "content-encoding-unsupported") => ["Content-Encoding: gzip"],
         (_, "value-too-large") => [$"Content-Length: {Listener.Settings.MaxValueSize + 1}"],

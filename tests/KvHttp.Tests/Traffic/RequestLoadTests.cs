@@ -57,6 +57,21 @@ public sealed class RequestLoadTests
     }
 
     [Fact]
+    public async Task A_transaction_counts_as_a_batch_does()
+    {
+        var body = Batch.Of("{'op':'check','key':'a','ifNoneMatch':'*'}", "{'op':'put','key':'b','value':'aGk='}");
+
+        var load = await SampleAsync(Listener.Settings, async listener =>
+        {
+            await listener.TransactAsync(body);
+            await listener.TransactAsync("{}");
+        });
+
+        Assert.Equal(["key a: 1 0 0 0", "key b: 0 1 0 2"], RowsOf(load.Keys));
+        Assert.Equal([" 127.0.0.1: 1 2 0 2"], RowsOf(load.Clients));
+    }
+
+    [Fact]
     public async Task A_client_is_its_api_key_and_its_address()
     {
         var load = await SampleAsync(new FakeAccess().Settings, async listener =>

@@ -1,0 +1,14 @@
+using KvHttp.Responses;
+using Microsoft.AspNetCore.Http;
+
+namespace KvHttp.Batches;
+
+/// <summary>Admits and runs the operations that a <see cref="BatchRoute"/> has checked.</summary>
+internal interface IBatchRunner
+{
+    /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
+    /// <param name="left">What reading the body has left of the timeout.</param>
+    /// <returns>A result for each operation, or the one problem that answers all.</returns>
+    Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left);
+}

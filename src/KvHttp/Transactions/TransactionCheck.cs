@@ -1,0 +1,42 @@
+using KvHttp.Batches;
+using KvHttp.Queries;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvHttp.Traffic;
+
+namespace KvHttp.Transactions;
+
+/// <summary>A transaction has a batch's headers and body limit, but only the default quorum.</summary>
+internal sealed class TransactionCheck(HttpSettings settings) : BatchCheck(settings)
+{
+    protected override string Name => "transaction";
+
+    protected override string Remedy => "send a smaller transaction, and compare large values by ifMatch";
+
+    public override BatchParser NewParser(EntityOptions common) => new TransactionParser(Settings, common);
+
+    protected override ProblemDocument Malformed(string detail) => Problems.BadTransaction(detail);
+
+    protected override ProblemDocument? Resolve(in EntityQuery query, out EntityOptions common)
+    {
+        common = default;
+        if (Misplaced(query) is { } misplaced)
+            return Problems.BadParameter(misplaced);
+        if (Entities.Resolve(Operation.Get, query, out common) is { } problem)
+            return problem;
+        var unfit = QuorumRule.RequireDefault(
+            common.Given, Settings.CurrentDefaultFrom, Settings.NodesInRing(), "a transaction");
+        var timeout = query.Timeout == 0 ? Settings.TransactionTimeout : common.Timeout;
+        common = common with { Given = default, Timeout = timeout };
+        return unfit is null ? null : Problems.BadParameter(unfit);
+    }
+
+    private static ParameterError? Misplaced(in EntityQuery query)
+    {
+        if (query.Ttl != 0)
+            return new ParameterError("ttl", "ttl does not apply to a transaction: set it on each put");
+        var name = query.IsIncrement ? query.IncrementParameter : query.KeepsExpiry ? "keepExpiry" : null;
+        return name is null ? null : new ParameterError(name, $"{name} does not apply to a transaction: omit it");
+    }
+}

@@ -1,0 +1,72 @@
+using System.Text.Json;
+using KvHttp.Batches;
+using KvHttp.Store;
+using KvHttp.Traffic;
+using KvMessages;
+using KvMessages.Client;
+
+namespace KvHttp.Transactions;
+
+/// <summary>Collects the members of a transaction's operation, and checks that they go together.</summary>
+internal struct TransactionDraft
+{
+    private const string Conditions = "ifMatch, ifNoneMatch or ifValue";
+
+    private TransactionVerb? _verb;
+    private Key? _key;
+    private byte[]? _value;
+    private long? _ttl;
+    private Condition? _condition;
+    private ReadOnlyMemory<byte>? _ifValue;
+
+    private readonly bool HasCondition => _condition is not null || _ifValue is not null;
+
+    /// <exception cref="BatchException">The member is unknown or malformed, or a second condition.</exception>
+    public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
+    {
+        "op" => this with { _verb = VerbOf(ref json) },
+        "key" => this with { _key = MemberValues.KeyOf(ref json) },
+        "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
+        "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
+        "ifMatch" or "ifNoneMatch" or "ifValue" when HasCondition =>
+            throw new BatchException($"an operation takes only one condition: {Conditions}"),
+        "ifMatch" => this with { _condition = MemberValues.PatternOf(ref json, comparesWeakly: false).Match() },
+        "ifNoneMatch" => this with { _condition = MemberValues.PatternOf(ref json, comparesWeakly: true).NoneMatch() },
+        "ifValue" => this with { _ifValue = ExpectedValueOf(ref json, maxValueSize) },
+        _ => throw new BatchException($"unknown member in a transaction; expected op, key, value, ttl, {Conditions}"),
+    };
+
+    /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
+    public readonly BatchOperation Complete(in EntityOptions common, EntityCheck check)
+    {
+        var verb = _verb ?? throw Fault("op", "the member is missing");
+        var key = _key ?? throw Fault("key", "the member is missing");
+        var (isPut, isCheck) = (verb == TransactionVerb.Put, verb == TransactionVerb.Check);
+        if (isPut != (_value is not null))
+            throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
+        if (_ttl > 0 && !isPut)
+            throw Fault("ttl", "only a put may have this member");
+        if (isCheck && !HasCondition)
+            throw Fault("op", $"a check needs a condition: {Conditions}");
+
+        var operation = isPut ? Operation.Put : verb == TransactionVerb.Delete ? Operation.Delete : Operation.Get;
+        var options = common with { Operation = operation, Key = key, Condition = _condition };
+        return new(check.WithTimeToLive(options, _ttl ?? 0), _value) { IsCheck = isCheck, IfValue = _ifValue };
+    }
+
+    private static TransactionVerb VerbOf(ref Utf8JsonReader json) => MemberValues.Text(ref json) switch
+    {
+        "check" => TransactionVerb.Check,
+        "get" => TransactionVerb.Get,
+        "put" => TransactionVerb.Put,
+        "delete" => TransactionVerb.Delete,
+        _ => throw new BatchException("expected check, get, put or delete"),
+    };
+
+    /// <summary>Null is refused: a value that a client failed to read must not make a write unconditional.</summary>
+    private static ReadOnlyMemory<byte> ExpectedValueOf(ref Utf8JsonReader json, int maxSize) =>
+        MemberValues.ValueOf(ref json, maxSize)
+        ?? throw new BatchException("expected Base64; for a key without a value, send ifNoneMatch with *");
+
+    private static BatchException Fault(string member, string detail) => new(detail) { Member = member };
+}

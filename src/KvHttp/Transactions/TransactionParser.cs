@@ -1,0 +1,39 @@
+using System.Text.Json;
+using KvHttp.Batches;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvMessages.Client;
+
+namespace KvHttp.Transactions;
+
+/// <summary>Parses one transaction: a batch's body, with other operations and limits.</summary>
+internal sealed class TransactionParser(HttpSettings settings, EntityOptions common) : BatchParser(settings, common)
+{
+    private readonly int _maxSize = settings.MaxValueSize;
+    private long _size;
+
+    protected override bool MayBeEmpty => false;
+
+    protected override string WhyKeysDiffer => "a key may appear only once: give one operation the condition";
+
+    protected override ProblemDocument Malformed(string detail) => Problems.BadTransaction(detail);
+
+    protected override ProblemDocument? WhyFull(int count) => count == TransactionRequest.MaxOperations
+        ? Malformed($"there are more than {count}, the limit of a transaction")
+        : null;
+
+    protected override BatchOperation ReadMembers(ref Utf8JsonReader json, EntityOptions options, EntityCheck check)
+    {
+        var draft = default(TransactionDraft);
+        while (NextMember(ref json) is { } member)
+            draft.Take(member, ref json, _maxSize);
+        var operation = draft.Complete(options, check);
+        _size += operation.Value.Length;
+        if (_size <= _maxSize)
+            return operation;
+        var detail = $"the new values up to this one total {_size} bytes, but those of a transaction may total only "
+            + $"{_maxSize} (kv.http.max-value-size)";
+        throw new BatchException(Problems.TooLarge(_maxSize).WithDetail(detail)) { Member = "value" };
+    }
+}

@@ -1,0 +1,78 @@
+using System.Text;
+using KvHttp.Access;
+using KvHttp.Batches;
+using KvHttp.Load;
+using KvHttp.Queries;
+using KvHttp.Requests;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using KvHttp.Traffic;
+using KvMessages.Client;
+using Microsoft.AspNetCore.Http;
+
+namespace KvHttp.Transactions;
+
+/// <summary><c>/v0/view</c>: POST opens a view, PUT renews it, and DELETE closes it.</summary>
+internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, EntityGate gate, Admission admission)
+{
+    private readonly EntityCheck _entities = new(settings);
+
+    public ValueTask HandleAsync(HttpContext context)
+    {
+        var (method, parameters) = (context.Request.Method, context.Request.QueryString.Value);
+        if (method is not ("POST" or "PUT" or "DELETE"))
+            return context.RefuseAsync(Problems.MethodNotAllowed(method, "POST, PUT, DELETE"));
+        if (ViewQuery.Parse(parameters, needsId: method is not "POST", settings.MaxTimeout, out var query) is { } error)
+            return context.RefuseAsync(Problems.BadParameter(error));
+        if (method is "POST" && CheckOpening(context, query) is { } refusal)
+            return context.RefuseAsync(refusal);
+        if (_entities.Resolve(Operation.Get, default, out var usual) is { } notReady)
+            return context.RefuseAsync(notReady);
+
+        var exchange = Exchange.Of(context);
+        exchange.Span = RequestSpan.Begin(exchange);
+        return AnswerAsync(
+            context,
+            RequestOf(context, query) with { Quorum = usual.Quorum, Given = usual.Given, Span = exchange.Span });
+    }
+
+    /// <summary>A browser sends a POST that is not JSON to any origin, so any web page could take all views.</summary>
+    private ProblemDocument? CheckOpening(HttpContext context, ViewQuery query) =>
+        grants.Check(context, caller => caller.MayRead(query.Prefix))
+        ?? (context.Request.Headers.Origin.Count > 0
+            ? JsonBody.CheckType(context.Request.ContentType, out _, "POST from a web page")
+            : null);
+
+    private ViewRequest RequestOf(HttpContext context, ViewQuery query)
+    {
+        var timeout = query.Timeout ?? settings.TransactionTimeout;
+        return context.Request.Method switch
+        {
+            "POST" => new OpenView(query.Prefix, timeout),
+            "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
+            _ => new CloseView(query.Id, grants.MayRead(context), timeout),
+        };
+    }
+
+    private async ValueTask AnswerAsync(HttpContext context, ViewRequest request)
+    {
+        var reply = await AskAsync(context, request);
+        if (request is OpenView && reply is ViewOpen open)
+            await context.SendAsync(201, ContentTypes.Json, Encoding.ASCII.GetBytes($"{{\"view\":\"{open.Id}\"}}"));
+        else if ((request, reply) is (RenewView, ViewOpen) or (CloseView, ViewClosed))
+            context.Send(204, contentLength: null);
+        else if (reply is ViewForbidden)
+            await context.RefuseAsync(grants.RefuseView(context));
+        else
+            await EntityReply.WriteAsync(context, request, reply, settings.TimeProvider);
+    }
+
+    private async Task<ClientReply> AskAsync(HttpContext context, ViewRequest request)
+    {
+        using var pass = await admission.EnterAsync(new(admission.Lanes.Views, Places: 1), request.Timeout, context);
+        return pass.Refusal is { } reason
+            ? new Unavailable(reason, settings.RetryAfter)
+            : await gate.AskAdmittedAsync(request with { Timeout = pass.LeftOf(request.Timeout) });
+    }
+}
