@@ -6,6 +6,7 @@ using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
+using KvNode.Ring;
 
 namespace KvNode.Ballots;
 
@@ -20,6 +21,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     private readonly ReplicaAsks _asks;
     private readonly Alarm _alarm;
     private readonly Activity? _span;
+    private readonly TimeSpan _clientUntil;
     private TimeSpan _until;
     private TimeSpan _timerDue;
     private RequestTimer? _deadline;
@@ -32,7 +34,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         _write = new ConditionalWrite(plan, _shared.WriteClock, this);
         _asks = new ReplicaAsks(Context, _shared, plan.Request);
         _alarm = new Alarm(_shared.Time, Self);
-        _until = plan.Unfinished?.Until ?? Now + plan.Request.Timeout;
+        _until = _clientUntil = plan.Unfinished?.Until ?? Now + plan.Request.Timeout;
         _span = Spans.BeginUnder(plan.Request.Span, "kv.ballots", ActivityKind.Internal);
     }
 
@@ -57,8 +59,8 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
             case YourReply served:
                 _write.OnReply(served.Reply);
                 break;
-            case Found or NotFound:
-                _write.OnRead((ClientReply)message);
+            case Stored { Entry: null or { Intent: null } } read:
+                _write.OnRead(read.SeenAt(_shared.WriteClock.ExpiryTime));
                 break;
             case ClientReply failure:
                 _write.OnFailure(failure);
@@ -94,7 +96,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         _write.End();
     }
 
-    void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Node, TimeLeft));
+    void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Node, RingLevel.Conditions, TimeLeft, Self));
 
     Turn? IBallotHost.EnterQueue()
     {
@@ -140,9 +142,19 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     void IBallotHost.Answer(ClientReply reply)
     {
         _reply.MarkAnswered();
-        if (!_plan.IsClosing)
-            _plan.Node.Metrics.CountReply(reply);
-        _plan.ReplyTo.Tell(reply, Self);
+        var (plan, self) = (_plan, Self);
+        if (plan.IsClosing || plan.Request.IsStep)
+            plan.ReplyTo.Tell(reply, self);
+        else if (reply is Stored met)
+            _shared.Intents.Finish(plan.Request, met, _clientUntil, TellClient);
+        else
+            TellClient(reply);
+
+        void TellClient(ClientReply answer)
+        {
+            plan.Node.Metrics.CountReply(answer);
+            plan.ReplyTo.Tell(answer, self);
+        }
     }
 
     public void LeaveQueue()

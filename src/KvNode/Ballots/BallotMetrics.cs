@@ -7,13 +7,10 @@ namespace KvNode.Ballots;
 /// <summary>Counts the ballots of this node's coordinators, and how their requests end. Thread-safe.</summary>
 internal sealed class BallotMetrics
 {
+    private readonly OutcomeCounts _outcomes = new();
     private long _ballots;
     private long _conflicts;
     private long _overdue;
-    private long _applied;
-    private long _refused;
-    private long _notApplied;
-    private long _unknown;
 
     public BallotMetrics(Meter meter, OpenPromises promises)
     {
@@ -23,7 +20,7 @@ internal sealed class BallotMetrics
             "kv.ballot.conflicts", () => Volatile.Read(ref _conflicts), "{ballot}",
             "Ballots preempted by another ballot or a newer write.");
         meter.CreateObservableCounter(
-            "kv.ballot.writes", ByOutcome, "{request}",
+            "kv.ballot.writes", _outcomes.Measure, "{request}",
             "Conditional writes, increments, expiry changes, and plain writes that needed a ballot, by outcome.");
         meter.CreateObservableCounter(
             "kv.promises.overdue", () => Volatile.Read(ref _overdue), "{promise}",
@@ -38,20 +35,5 @@ internal sealed class BallotMetrics
 
     public void CountOverdue() => Interlocked.Increment(ref _overdue);
 
-    public void CountReply(ClientReply reply) => _ = reply switch
-    {
-        Written or Added => Interlocked.Increment(ref _applied),
-        ConditionFailed or NotAdded => Interlocked.Increment(ref _refused),
-        NotEnoughReplicas { OutcomeUnknown: true } => Interlocked.Increment(ref _unknown),
-        _ => Interlocked.Increment(ref _notApplied),
-    };
-
-    private static Measurement<long> Of(string outcome, ref long count) =>
-        new(Volatile.Read(ref count), new KeyValuePair<string, object?>("outcome", outcome));
-
-    private IEnumerable<Measurement<long>> ByOutcome() =>
-    [
-        Of("applied", ref _applied), Of("refused", ref _refused), Of("not_applied", ref _notApplied),
-        Of("unknown", ref _unknown),
-    ];
+    public void CountReply(ClientReply reply) => _outcomes.Count(reply);
 }

@@ -51,7 +51,7 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     /// <summary>The quorum read that may refuse the request.</summary>
     public GetEntity ToRead(Activity? span) =>
-        new(Request.Key, default, Request.Timeout) { Given = Request.Given, Span = span };
+        new(Request.Key, default, Request.Timeout) { Given = Request.Given, Span = span, IsStep = true };
 
     public LocalCopy FindCopy() => Node.FindCopy(Request.Key);
 

@@ -36,6 +36,12 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         Lifting,
     }
 
+    /// <summary>Whether the new value is made from the basis, as a sum is.</summary>
+    public bool UsesBasis { get; init; }
+
+    /// <inheritdoc cref="AmendEntity.Change"/>
+    public Func<Entry, Entry>? Amendment { get; init; }
+
     public Acceptors Acceptors => acceptors;
 
     public Version Ballot => ballot;
@@ -66,6 +72,9 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         .Where(position => _acceptances[position] is not (Journaled or Superseded));
 
     private ReplicaReply?[] Answers => _phase == Phase.Preparing ? _promises : _acceptances;
+
+    /// <summary>A write that does not look at its basis simply overwrites an intent.</summary>
+    private bool IsBlocked => _basis?.Intent is not null && (condition is not null || UsesBasis);
 
     /// <summary>Counts an answer to the prepare. A repeated answer counts once.</summary>
     public void AddPromise(int position, ReplicaReply answer) => _promises[position] ??= answer;
@@ -120,6 +129,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _mayLearnMore = Array.Exists(_promises, answer => answer is null or Superseded);
         Live = basis?.IsLiveAt(now) == true ? basis : null;
         _isImpatient = false;
+        if (Amendment is not null || IsBlocked)
+            return Lift(basis);
         if (_isFirm && _fate == Fate.Dead && IsTrue())
         {
             (_phase, Attempt) = (Phase.Writing, new Attempt(ballot, IsTraceable: true));
@@ -132,11 +143,14 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     private BallotStep Lift(Entry? basis)
     {
         (_phase, Lifted) = (Phase.Lifting, basis?.Lift(ballot) ?? Entry.Tombstone(key, ballot));
+        Lifted = Amendment?.Invoke(Lifted) ?? Lifted;
         return BallotStep.Lift;
     }
 
     private BallotStep AfterLift()
     {
+        if (Amendment is not null)
+            return IsAccepted ? BallotStep.Amended : WithoutMajority();
         if (_fate == Fate.Applied)
             return BallotStep.Applied;
         if (!_isFirm && !IsAccepted)
@@ -146,6 +160,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         if (_fate == Fate.Undecided)
             return _mayLearnMore ? BallotStep.Conflict : BallotStep.Undecided;
         Attempt = Attempt.None;
+        if (IsBlocked)
+            return BallotStep.Blocked;
         return IsTrue() ? BallotStep.Continue : BallotStep.Refused;
     }
 

@@ -49,7 +49,11 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 
         var isTraceable = _attempt.Ring is { } sentIn && plan.Replication.HasSameReplicas(ring, sentIn);
         var attempt = new Attempt(_attempt.Tag, isTraceable);
-        var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt);
+        var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt)
+        {
+            UsesBasis = plan.Request is AddEntity,
+            Amendment = (plan.Request as AmendEntity)?.Change,
+        };
         Last = new Ballot((Last?.Number ?? 0) + 1, quorum, ring, host);
         _began ??= host.Now;
         // The leader has waited longest. Within its own time alone, no ballot might ever get through a backlog.
@@ -73,7 +77,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public BallotStep Next()
     {
         var step = Last!.Quorum.Next(clock.ExpiryTime);
-        if (step is BallotStep.Write or BallotStep.Continue)
+        if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
         {
             // Any earlier attempt is dead, and buried under a firm entry.
             _group?.Disband();

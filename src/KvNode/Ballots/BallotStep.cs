@@ -21,6 +21,12 @@ internal enum BallotStep
     /// <summary>The condition does not hold for <see cref="BallotQuorum.LiveTag"/>, and nothing is applied.</summary>
     Refused,
 
+    /// <summary>The basis has an intent, so nothing can be judged on it. Nothing is applied.</summary>
+    Blocked,
+
+    /// <summary>A majority holds the changed basis of an <see cref="AmendEntity"/>.</summary>
+    Amended,
+
     /// <summary>The lift has made the newest entry firm. The next ballot can build on it at once.</summary>
     Continue,
 

@@ -84,7 +84,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Refuse(MemoryLease.Refusal);
     }
 
-    /// <summary>The level cannot be raised, or the read has failed. No attempt is open in either case.</summary>
+    /// <summary>The level cannot be raised, or the read has failed or met an intent. No attempt is open.</summary>
     public void OnFailure(ClientReply failure)
     {
         if (Stage is ConditionalStage.AwaitingLevel or ConditionalStage.Reading)
@@ -160,7 +160,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Refuse(Apart);
         else if (plan.IsClosing && _ballots.Last is { } last && plan.IsRelieved(last.Quorum.Ballot))
             Fail("a later write closes the promise");
-        else if (!isFresh)
+        else if (!isFresh || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
             Vote();
         else if (Yields())
             Pause(BallotPause.Shortest);
@@ -231,6 +231,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
                 break;
             case BallotStep.Refused:
                 Answer(See(quorum.LiveTag, quorum.Acks, from));
+                break;
+            case BallotStep.Blocked or BallotStep.Amended:
+                Answer(new Stored(quorum.Lifted, quorum.Acks, from));
                 break;
             case BallotStep.Continue:
                 Pause(TimeSpan.Zero);

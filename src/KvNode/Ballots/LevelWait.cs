@@ -7,24 +7,24 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Has the ring raised to the level of conditions, for a request that has found it below. It sends its parent
-/// <see cref="LevelReached"/>, or the client's refusal.
+/// Has the ring raised to a level, for a request that has found it below. It sends <see cref="LevelReached"/>, or the
+/// client's refusal.
 /// </summary>
 /// <param name="timeout">How long the nodes may take to hear of each other.</param>
-internal sealed class LevelWait(Balloting node, TimeSpan timeout) : UntypedActor, IWithTimers
+internal sealed class LevelWait(Balloting node, RingLevel level, TimeSpan timeout, IActorRef replyTo)
+    : UntypedActor, IWithTimers
 {
-    private static readonly RaiseLevel Raise = new(RingLevel.Conditions);
-
-    private string _reason = "the ring is not ready for conditional writes yet";
+    private string _reason =
+        $"the ring is not ready for {(level == RingLevel.Transactions ? "transactions" : "conditional writes")} yet";
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(Balloting node, TimeSpan timeout) =>
-        Akka.Actor.Props.Create(() => new LevelWait(node, timeout));
+    public static Props Props(Balloting node, RingLevel level, TimeSpan timeout, IActorRef replyTo) =>
+        Akka.Actor.Props.Create(() => new LevelWait(node, level, timeout, replyTo));
 
     protected override void PreStart()
     {
-        Timers.StartPeriodicTimer("ask", Raise, TimeSpan.Zero, node.Settings.Patience);
+        Timers.StartPeriodicTimer("ask", new RaiseLevel(level), TimeSpan.Zero, node.Settings.Patience);
         Timers.StartSingleTimer("end", Deadline.Passed, timeout);
     }
 
@@ -58,7 +58,7 @@ internal sealed class LevelWait(Balloting node, TimeSpan timeout) : UntypedActor
 
     private void End(object result)
     {
-        Context.Parent.Tell(result, Self);
+        replyTo.Tell(result, Self);
         Context.Stop(Self);
     }
 }

@@ -12,6 +12,9 @@ internal static class Precheck
     /// <param name="now">The time by which expiry is judged, in milliseconds since the Unix epoch.</param>
     public static bool IsNeeded(ClientRequest request, LocalCopy copy, long now)
     {
+        // A ballot could only lift the intent, and would delay its transaction.
+        if (copy.Entry?.Intent is not null)
+            return request.NeedsBallot;
         var live = copy.Entry?.IsLiveAt(now) == true ? copy.Entry : null;
         if (request.Condition is not { } condition)
             return request is AddEntity add && Counter.Refusal(Counter.Read(live), add) is not null;

@@ -4,6 +4,7 @@ using KvMessages.Client;
 using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;
+using KvNode.Transactions;
 
 namespace KvNode.Hosting;
 
@@ -13,6 +14,7 @@ internal sealed class Coordinators : IBatchCoordinators
     private readonly Replication _shared;
     private readonly Balloting _ballots;
     private readonly RangeSource _ranges;
+    private readonly Transacting _transactions;
     private readonly Action<UnfinishedWrite> _finishByBallot;
 
     /// <summary>Null until the first request.</summary>
@@ -21,10 +23,13 @@ internal sealed class Coordinators : IBatchCoordinators
     /// <summary>The open requests of batches, less the one that each batch's actor stands for.</summary>
     private int _sharers;
 
-    public Coordinators(Balloting ballots, RangeSource ranges) =>
-        (_shared, _ballots, _ranges, _finishByBallot) = (ballots.Shared, ballots, ranges, FinishByBallot);
+    public Coordinators(Balloting ballots, RangeSource ranges, Transacting transactions)
+    {
+        (_shared, _ballots, _ranges, _transactions) = (ballots.Shared, ballots, ranges, transactions);
+        _finishByBallot = FinishByBallot;
+    }
 
-    public int Count => (_parent?.Count ?? 0) + Volatile.Read(ref _sharers);
+    public int Count => (_parent?.Count ?? 0) + Volatile.Read(ref _sharers) + _transactions.Count;
 
     /// <inheritdoc cref="RequestParent.Ended"/>
     public Task Ended => _parent?.Ended ?? Task.CompletedTask;
@@ -34,6 +39,10 @@ internal sealed class Coordinators : IBatchCoordinators
         _parent ??= new RequestParent(front);
         if (request is GetEntity get)
             Spawn(request, ReadCoordinator.Props(get, replyTo, _shared));
+        else if (request is TransactionRequest transaction)
+            _transactions.Start(transaction, replyTo);
+        else if (request is ViewRequest view)
+            _transactions.Start(view, replyTo);
         else if (!request.NeedsBallot)
             Spawn(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
         else
@@ -58,8 +67,9 @@ internal sealed class Coordinators : IBatchCoordinators
 
     public void StopAll() => _parent?.Stop();
 
-    public Props OfRange(RangeEntities range, IActorRef replyTo) =>
-        RangeCoordinator.Props(range, replyTo, _shared, _ranges);
+    public Props OfRange(RangeEntities range, IActorRef replyTo) => range.Listing?.View is null
+        ? RangeCoordinator.Props(range, replyTo, _shared, _ranges)
+        : ViewPageStream.Props(_transactions, range, replyTo);
 
     private void StartTogether(IActorContext front, List<BatchedRequest> requests)
     {

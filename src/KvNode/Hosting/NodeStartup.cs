@@ -19,6 +19,7 @@ using KvNode.Requests;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Telemetry;
+using KvNode.Transactions;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
@@ -97,6 +98,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
         handoff.Start(shared, storage.OpenHints());
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
+        var transactions = TransactionStartup.Start(
+            node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval);
         var reporter = admin.StartReporter(repair.Context, store, handoff.Counters, settings.Zone);
 
         await peers.GreetAsync(settings.Peers, settings.Common, history.Witness);
@@ -105,7 +108,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);
         var cluster = ClusterStartup.Start(
             node, settings.Membership, AkkaLayer.For(settings), peers.Table, repair.SchedulerOf);
-        return new Services(ballots, ranges.Source, reporter, cluster);
+        return new Services(new Coordinators(ballots, ranges.Source, transactions), reporter, cluster);
     }
 
     /// <summary>Starts metrics, HTTP and the commands of <c>pbm</c>, and reports that the node has started.</summary>
@@ -118,15 +121,14 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             settings.Zone);
 
         var http = new HttpStartup(node, settings, context.Shared);
-        var coordinators = new Coordinators(services.Ballots, services.Ranges);
-        var front = http.StartFront(coordinators, identity.Folder.Grace);
+        var front = http.StartFront(services.Coordinators, identity.Folder.Grace);
         var listener = await http.ListenAsync(front, services.Reporter, traffic);
 
         var backup = new LiveBackup(node, settings, store.Table);
         await admin.StartCommandsAsync(
             settings.Pbm, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(node, front, coordinators, listener, context.Shared);
+        return new NodeHost(node, front, services.Coordinators, listener, context.Shared);
     }
 
     private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
@@ -152,5 +154,5 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         RepairStartup Repair);
 
     /// <summary>What answers clients and operators.</summary>
-    private sealed record Services(Balloting Ballots, RangeSource Ranges, IActorRef Reporter, IActorRef? Cluster);
+    private sealed record Services(Coordinators Coordinators, IActorRef Reporter, IActorRef? Cluster);
 }

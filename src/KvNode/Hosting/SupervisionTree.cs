@@ -27,6 +27,7 @@ using KvNode.Storage.Postgres;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
 using KvNode.Storage.Trees;
+using KvNode.Transactions;
 using KvNode.Watches;
 using static KvNode.Lifecycle.OnFailure;
 
@@ -73,6 +74,7 @@ internal static class SupervisionTree
         Part.Of<RowLoader>("row-loader", RestartsSoon),
         Part.Of<PageServer>("ranges", RestartsSoon, Part.Of<RangeReader>("range-reader", RestartsSoon)),
         Part.Of<PromiseCloser>("promise-closer", RestartsSoon),
+        Part.Of<Finisher>("finisher", Restarts),
         Part.Of<Sweeper>("sweeper", Restarts),
         Part.Of<Scrubber>("scrubber", Restarts),
         Part.Of<IndexBuilder>("index-builder", Restarts),

@@ -100,12 +100,14 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
                 return reason;
         }
 
-        if (_putRefusal is { } refusal && request is PutEntity or AddEntity or ExpireEntity)
+        if (_putRefusal is { } refusal
+            && request is PutEntity or AddEntity or ExpireEntity or TransactionRequest { Puts: true })
             return refusal;
         var refusals = Refusals;
         if (refusals.Count == 0)
             return null;
-        var isWrite = request is PutEntity or DeleteEntity or AddEntity or ExpireEntity;
+        var isWrite = request is PutEntity or DeleteEntity or AddEntity or ExpireEntity
+            or TransactionRequest { Writes: true };
         return refusals.Values.FirstOrDefault(refusal => isWrite || !refusal.OnlyWrites)?.Reason;
     }
 }

@@ -34,6 +34,10 @@ internal sealed class MergeSource
     /// <summary>The bytes of the value that <see cref="Head"/> has on its node.</summary>
     public int HeadSize => _rows[_at].Size;
 
+    /// <summary>The unmerged keys that have an intent on this node.</summary>
+    public IEnumerable<Key> MarkedKeys =>
+        _rows.Skip(_at).Where(static row => row.Entry.Intent is not null).Select(static row => row.Entry.Key);
+
     public bool HasEnded => _isLastPage && _at == _rows.Count;
 
     public bool IsDry => Head is null && !HasEnded;

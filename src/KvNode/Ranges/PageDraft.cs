@@ -57,7 +57,8 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
     /// <returns>False: the row belongs to the next page.</returns>
     public bool TryAdd(Entry row)
     {
-        var isDead = page.Abridgement is { } abridgement && !row.IsLiveAt(abridgement.Now);
+        // An intent may stand for a committed value.
+        var isDead = page.Abridgement is { } abridgement && !row.IsLiveAt(abridgement.Now) && row.Intent is null;
         var folder = isDead ? null : page.Abridgement?.Folders?.FolderOf(row.Key);
         var entry = page.KeysOnly || isDead || folder is not null ? row.WithoutValue() : row;
         var bytes = ScannedPage.SizeOf(entry);

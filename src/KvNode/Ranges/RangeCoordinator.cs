@@ -3,7 +3,6 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ranges;
 
@@ -24,8 +23,7 @@ internal sealed class RangeCoordinator : UntypedActor
     /// <summary>The open request at each node.</summary>
     private IActorRef?[] _asks = [];
 
-    /// <summary>Why each node is left out; null = it is scanned.</summary>
-    private string?[] _faults = [];
+    private RangeFaults _faults = null!;
 
     private IActorRef[] _targets = [];
 
@@ -58,7 +56,7 @@ internal sealed class RangeCoordinator : UntypedActor
             _last = listing.AfterStart ? listing.Folders?.Behind(_request.Start) ?? _request.Start : null;
         }
 
-        _merge = new RangeMerge(plan.Sources.Length, _request.Limit, _now, _budget, _request.Listing?.Folders);
+        _merge = NewMerge(_request.Limit);
         _asker = plan.ReplyTo;
     }
 
@@ -84,6 +82,13 @@ internal sealed class RangeCoordinator : UntypedActor
             case PageLate late when late.Round == _round && _outstanding > 0:
                 OnLate();
                 break;
+            case MarkedRead { Reply: Resolved resolved } read:
+                _merge.Marked!.Set(read.Keys, resolved.Entries);
+                HandOut(TakeChunk());
+                break;
+            case MarkedRead failed:
+                Fail(failed.Reply);
+                break;
             case NextChunk when _asker is null:
                 _asker = Sender;
                 Proceed();
@@ -102,9 +107,16 @@ internal sealed class RangeCoordinator : UntypedActor
 
     protected override void PostStop() => _timer?.Cancel();
 
+    /// <summary>Like a read below a majority, a local range ignores intents.</summary>
+    private RangeMerge NewMerge(long limit) =>
+        new(_plan.Sources.Length, limit, _now, _budget, _request.Listing?.Folders)
+        {
+            Marked = _request.IsCluster && _plan.Quorum.IsMajority ? new(_request.Listing is { KeysOnly: true }) : null,
+        };
+
     private void Begin()
     {
-        (_asks, _faults) = (new IActorRef?[_plan.Sources.Length], new string?[_plan.Sources.Length]);
+        (_asks, _faults) = (new IActorRef?[_plan.Sources.Length], new RangeFaults(_plan));
         _targets = _request.IsCluster
             ? [.. _plan.Sources.Select(peer => peer.Replicas)]
             : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
@@ -120,16 +132,18 @@ internal sealed class RangeCoordinator : UntypedActor
         foreach (var ask in _asks.OfType<IActorRef>())
             Context.Stop(ask);
         (_plan, _outstanding) = (_plan.Renewed(), 0);
-        _merge = new RangeMerge(_plan.Sources.Length, _merge.Left, _now, _budget, _request.Listing?.Folders);
+        _merge = NewMerge(_merge.Left);
         Begin();
     }
 
-    /// <summary>Hands out the merged entries, or asks for more pages if there are none.</summary>
+    /// <summary>Hands out the merged entries, or fetches what the merge lacks if there are none.</summary>
     private void Proceed()
     {
         var chunk = TakeChunk();
         if (chunk.Entries.Count > 0 || chunk.IsLast)
             HandOut(chunk);
+        else if (_merge.KeysToRead() is { Count: > 0 } marked)
+            ReadMarked(marked);
         else
             AskForPages();
     }
@@ -195,16 +209,15 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void LeaveOut(int source, string reason)
     {
-        _faults[source] = reason;
+        _faults.Add(source, reason);
         _merge.LeaveOut(source);
     }
 
     private void OnPages()
     {
-        if (WhyIncomplete() is { } reply)
+        if (_faults.WhyIncomplete() is { } reply)
         {
-            _asker!.Tell(reply, Self);
-            Context.Stop(Self);
+            Fail(reply);
         }
         else if (_outstanding == 0)
         {
@@ -214,36 +227,16 @@ internal sealed class RangeCoordinator : UntypedActor
         }
     }
 
-    private ClientReply? WhyIncomplete()
+    private void ReadMarked(IReadOnlyList<Key> keys)
     {
-        if (Array.TrueForAll(_faults, static fault => fault is null))
-            return null;
-        if (!_request.IsCluster)
-            return new Unavailable($"this node cannot read the range: {_faults[0]}", RetryAfter);
-        var lacking = RangeCoverage.Lacking(_plan.Ring, _plan.Quorum, IsScanned);
-        if (_plan.Ring.Former is { } former)
-        {
-            lacking ??= RangeCoverage.Lacking(
-                former, partition => FormerQuorums.Of(_plan.Ring, partition, _plan.Quorum, _plan.Shared.Settings),
-                IsScanned);
-        }
-
-        return lacking is { } found ? NotEnough(found) : null;
+        var (self, until) = (Self, Context.System.Scheduler.MonotonicClock + _request.Timeout);
+        _plan.Shared.Intents.Read(keys, until, reply => self.Tell(new MarkedRead(keys, reply), self));
     }
 
-    private TimeSpan RetryAfter => _plan.Shared.Settings.RetryAfter;
-
-    private bool IsScanned(RingMember member) => _faults[_plan.SourceOf(member)] is null;
-
-    private NotEnoughReplicas NotEnough(RangeCoverage lacking)
+    private void Fail(ClientReply reply)
     {
-        var (needed, from) = _plan.Quorum;
-        var faults = _plan.Sources.Select((source, i) => (source.Member.Address, Fault: _faults[i]))
-            .Where(source => source.Fault is not null).Select(source => $"{source.Address}: {source.Fault}");
-        return new NotEnoughReplicas(
-            needed, lacking.Scanned, from, OutcomeUnknown: false,
-            $"partition {lacking.Partition} has {lacking.Scanned} of {needed} replicas that can be scanned: "
-                + string.Join("; ", faults));
+        _asker!.Tell(reply, Self);
+        Context.Stop(Self);
     }
 
     private RangeChunk TakeChunk()
@@ -253,7 +246,7 @@ internal sealed class RangeCoordinator : UntypedActor
         (_last, _next) = (_merge.Last ?? _last, _merge.Next ?? _next);
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
-        var scanned = _request.IsCluster ? _faults.Count(static fault => fault is null) : 0;
+        var scanned = _request.IsCluster ? _faults.Scanned : 0;
         var next = isLast && !_merge.HasEnded ? _next : null;
         return new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next, Sizes = sizes };
     }
@@ -268,4 +261,6 @@ internal sealed class RangeCoordinator : UntypedActor
 
     /// <summary>Not all nodes have sent their pages of this round.</summary>
     private sealed record PageLate(int Round) : INoSerializationVerificationNeeded;
+
+    private sealed record MarkedRead(IReadOnlyList<Key> Keys, ClientReply Reply) : INoSerializationVerificationNeeded;
 }

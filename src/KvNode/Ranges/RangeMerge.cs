@@ -24,6 +24,9 @@ internal sealed class RangeMerge(
     /// <summary>The last key, if it is dead and names its folder, which as <c>after</c> it would skip.</summary>
     private Key? _deadName;
 
+    /// <summary>The merge stops at a key with an intent until that is found here; null = it ignores intents.</summary>
+    public MarkedKeys? Marked { get; init; }
+
     /// <summary>How many entries may still be shown.</summary>
     public long Left { get; private set; } = limit;
 
@@ -38,6 +41,8 @@ internal sealed class RangeMerge(
 
     /// <summary>True: the range, or the listing's page, is complete.</summary>
     public bool IsDone => Left == 0 || HasEnded || IsOutOfBudget;
+
+    private int KeysAtOnce => (int)Math.Min(Left, MarkedKeys.AtOnce);
 
     private bool IsOutOfBudget => budget is not null
         && (budget.IsSpent || Array.Exists(_sources, source => source.IsDry && !budget.AllowsScanAfter(source.Pages)));
@@ -71,8 +76,11 @@ internal sealed class RangeMerge(
     {
         var shown = new List<Entry>();
         var size = 0L;
-        while (Left > 0 && Lowest() is { Head: { } newest } holder)
+        while (Left > 0 && Lowest() is { Head: { } head } holder && Marked?.Lacks(head) != true)
         {
+            var (newest, valueSize) = head.Intent is null || Marked is null
+                ? (head, holder.HeadSize)
+                : Marked.InPlaceOf(head);
             var folder = folders?.FolderOf(newest.Key);
             if (!newest.IsLiveAt(now))
             {
@@ -88,12 +96,17 @@ internal sealed class RangeMerge(
                 || budget?.TryAdmit(bytes) == false)
                 break;
             shown.Add(entry);
-            sizes?.Add(holder.HeadSize);
+            sizes?.Add(valueSize);
             PassShown(entry.Key, folder);
         }
 
         return shown;
     }
+
+    /// <summary>If <see cref="Marked"/> lacks the next key: that one, and those with intents behind it.</summary>
+    public List<Key> KeysToRead() => Lowest()?.Head is { } head && Marked?.Lacks(head) == true
+        ? [.. _sources.SelectMany(source => source.MarkedKeys).Distinct().Order().Take(KeysAtOnce)]
+        : [];
 
     /// <returns>Whether there are any.</returns>
     private bool RewindThoseThatMayHide(Key key)

@@ -12,13 +12,17 @@ internal sealed class SnapshotScan : IDisposable
 {
     private readonly ISeekingCursor _rows;
 
+    /// <summary>A range of clients' keys ends where the hidden ones begin.</summary>
+    private readonly bool _isOfClients;
+
     /// <summary>The key whose row is left out, if any.</summary>
     private Key? _after;
 
     private Entry? _next;
     private bool _hasNext;
 
-    private SnapshotScan(ISeekingCursor rows, Key? after) => (_rows, _after) = (rows, after);
+    private SnapshotScan(ISeekingCursor rows, ScanPage first) =>
+        (_rows, _after, _isOfClients) = (rows, first.AfterStart ? first.Start : null, !first.Start.IsHidden);
 
     /// <summary>True when the scan has reached the end of the range.</summary>
     public bool IsUsedUp { get; private set; }
@@ -27,7 +31,7 @@ internal sealed class SnapshotScan : IDisposable
     /// <param name="first">The page that will be read first.</param>
     /// <exception cref="EntryTableException">The table fails.</exception>
     public static SnapshotScan Begin(IEntryReader reader, ScanPage first) =>
-        new(ReopeningCursor.Scan(reader, first.Start, first.End), first.AfterStart ? first.Start : null);
+        new(ReopeningCursor.Scan(reader, first.Start, first.End), first);
 
     /// <param name="page">What is asked for; its start has to be where the page before ended.</param>
     /// <param name="maxRows">The page ends after examining this many entries, however few it returns.</param>
@@ -37,7 +41,7 @@ internal sealed class SnapshotScan : IDisposable
         var draft = new PageDraft(page, maxRows);
         while (draft.HasRoom)
         {
-            if (Peek() is not { } row)
+            if (Peek() is not { } row || (_isOfClients && row.Key.IsHidden))
             {
                 IsUsedUp = true;
                 return draft.Finish(isLast: true);

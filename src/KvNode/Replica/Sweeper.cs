@@ -70,6 +70,12 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
 
     private void BuryPage()
     {
+        while (_isSweeping && _unanswered == 0)
+            BuryOrPassPage();
+    }
+
+    private void BuryOrPassPage()
+    {
         IReadOnlyList<Entry> expired;
         try
         {
@@ -89,8 +95,12 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         }
 
         _last = expired[^1];
-        _unanswered = expired.Count;
-        foreach (var entry in expired)
+        // A tombstone would erase the intent, and with it a write that may be committed.
+        var byIntent = expired.ToLookup(entry => entry.Intent is not null);
+        if (byIntent.Contains(true))
+            Context.System.EventStream.Publish(new ExpiredIntents([.. byIntent[true].Select(entry => entry.Key)]));
+        _unanswered = byIntent[false].Count();
+        foreach (var entry in byIntent[false])
             partitions.Tell(new WriteReplica(entry.Expire()), Self);
     }
 

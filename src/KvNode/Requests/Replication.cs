@@ -33,6 +33,13 @@ public sealed record Replication(
     /// </summary>
     public IHintSink? Hints { get; init; }
 
+    /// <summary>Is set before the node serves clients.</summary>
+    internal IIntentResolver Intents
+    {
+        get => field ?? throw new InvalidOperationException("a request met an intent before transactions had started");
+        set;
+    }
+
     /// <inheritdoc cref="Storage.State.IEntryState.CachedVersion"/>
     internal Func<Key, Version> CachedVersion { get; init; } = static _ => Version.None;
 

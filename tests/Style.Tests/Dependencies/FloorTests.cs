@@ -20,6 +20,7 @@ public sealed class FloorTests
 
         (3, "History", ["Repair", "Requests", "Membership"]),
         (3, "Repair", ["Requests", "Membership", "Clustering"]),
+        (3, "Transactions", ["Ballots", "Ranges", "Requests", "Membership"]),
         (3, "Ballots", ["Requests", "Membership"]),
         (3, "Watches", ["Ranges", "Requests"]),
         (3, "Ranges", ["Requests"]),

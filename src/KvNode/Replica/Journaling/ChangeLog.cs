@@ -33,8 +33,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
     public void Append(IReadOnlyList<Entry> committed)
     {
-        // Neither changes the result of a read: a purge removes a tombstone, or a row that its node does not own.
-        foreach (var entry in committed.Where(static entry => !entry.IsPromise && !entry.IsPurge))
+        // None changes what a client reads: a purge removes a tombstone, or a row that its node does not own.
+        foreach (var entry in committed.Where(static one => !one.IsPromise && !one.IsPurge && !one.Key.IsHidden))
         {
             _changes.Add(Change.Of(entry));
             Bytes += entry.Key.Utf8.Length + Overhead;

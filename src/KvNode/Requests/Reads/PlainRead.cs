@@ -38,6 +38,9 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     private bool MayHedge => _stage == Stage.Asking && _quorum.Unasked > 0;
 
+    /// <summary>For a majority, an entry with an intent is not the answer yet, even if it has expired.</summary>
+    private bool IsUnresolved => plan.Request.IsStep || (Newest?.Intent is not null && plan.Quorum.IsMajority);
+
     private Unavailable NoMemory => new(MemoryLease.Refusal, plan.Settings.RetryAfter);
 
     /// <inheritdoc cref="ReadQuorum.HasHeard"/>
@@ -142,7 +145,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
             reply = NoMemory;
         }
 
-        host.Answer(reply);
+        host.Answer(reply is Found or NotFound && IsUnresolved ? new Stored(Newest, reply.Acks, reply.From) : reply);
         if (reply is Found or NotFound && _quorum.Unasked is var others and > 0
             && plan.Extra.TryCompare(others, plan.OwnMedian))
         {

@@ -65,7 +65,19 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
     void IReadHost.Answer(ClientReply reply)
     {
         _reply.MarkAnswered();
-        _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), _coordinator.Self);
+        if (reply is Stored met && !_plan.Request.IsStep)
+            Resolve(met);
+        else
+            _plan.ReplyTo.Tell(_plan.Directed is null ? reply : OutcomeOf(reply), _coordinator.Self);
+    }
+
+    /// <summary>The final reply is no older than what this read has heard.</summary>
+    private void Resolve(Stored met)
+    {
+        var (replyTo, self, heard) = (_plan.ReplyTo, _coordinator.Self, _plan.Directed is null ? null : OutcomeOf(met));
+        _plan.Shared.Intents.Finish(
+            _plan.Request, met, _coordinator.Until,
+            reply => replyTo.Tell(heard is null ? reply : heard with { Reply = reply }, self));
     }
 
     private ReadOutcome OutcomeOf(ClientReply reply) => new(

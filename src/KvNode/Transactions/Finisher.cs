@@ -1,0 +1,118 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Replica;
+using KvNode.Ring;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Transactions;
+
+/// <summary>
+/// Clears away what transactions leave on this node: commits whose coordinator has died, intents that keep an expired
+/// value from being swept, and the images of closed views.
+/// </summary>
+internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : UntypedActor, IWithTimers
+{
+    public const string Name = "finisher";
+
+    /// <summary>A sweep passes the tombstones of all earlier images, so it rests this many times its length.</summary>
+    private const int Rest = 50;
+
+    private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(3);
+
+    private readonly ILoggingAdapter _log = Context.GetLogger();
+    private readonly CommitRecovery _recovery = new();
+
+    /// <summary>A series of failures is logged once.</summary>
+    private readonly HashSet<Chore> _failing = [];
+
+    private enum Chore
+    {
+        Commits,
+        Intents,
+        Images,
+    }
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart()
+    {
+        Context.System.EventStream.Subscribe<ExpiredIntents>(Self);
+        Schedule(Chore.Commits, TimeSpan.Zero);
+        Schedule(Chore.Images, TimeSpan.Zero);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Due due when !node.Ballots.Shared.Ring.Allows(RingLevel.Transactions):
+                Schedule(due.Chore, TimeSpan.Zero);
+                break;
+            case Due { Chore: Chore.Commits }:
+                Run(Chore.Commits, _recovery.RunAsync);
+                break;
+            case Due:
+                Run(Chore.Images, registers => ImageSweep.RunAsync(registers.Host, node.Timeout));
+                break;
+            case ExpiredIntents expired:
+                Run(Chore.Intents, registers => new KeyReader(registers).GetAllAsync(expired.Keys));
+                break;
+            case Done done:
+                OnDone(done);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private void Run(Chore chore, Func<Registers, Task> procedure)
+    {
+        var self = Self;
+        node.Run(null, async host =>
+        {
+            var (began, fault) = (host.Now, (string?)null);
+            try
+            {
+                await procedure(new Registers(host, began + node.Timeout));
+            }
+            catch (StepFailedException failure)
+            {
+                fault = failure.Message;
+            }
+            finally
+            {
+                self.Tell(new Done(chore, host.Now - began, fault), self);
+            }
+        });
+    }
+
+    private void OnDone(Done done)
+    {
+        if (done.Fault is null)
+            _failing.Remove(done.Chore);
+        else if (_failing.Add(done.Chore))
+            Warn(done.Chore, done.Fault);
+        // The sweeper finds expired intents again by itself.
+        if (done.Chore != Chore.Intents)
+            Schedule(done.Chore, done.Fault is null ? done.Took : TimeSpan.Zero);
+    }
+
+    private void Warn(Chore chore, string fault)
+    {
+        if (chore == Chore.Commits)
+            _log.Warning(TransactionEvents.CommitStays, fault);
+        else
+            _log.Warning(TransactionEvents.RemainsStay, fault);
+    }
+
+    private void Schedule(Chore chore, TimeSpan took)
+    {
+        var pause = chore == Chore.Commits ? RecoveryInterval : sweepInterval + (Rest * took);
+        Timers.StartSingleTimer(chore, new Due(chore), pause);
+    }
+
+    private sealed record Due(Chore Chore) : INoSerializationVerificationNeeded;
+
+    private sealed record Done(Chore Chore, TimeSpan Took, string? Fault) : INoSerializationVerificationNeeded;
+}

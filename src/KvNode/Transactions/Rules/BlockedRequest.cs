@@ -1,0 +1,59 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ballots;
+using KvNode.Requests;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// Finishes a GET, a conditional write or an increment that has met an intent. By now it holds neither its key's turn
+/// nor a promise, which the transaction would need in order to end.
+/// </summary>
+internal sealed class BlockedRequest(ClientRequest request, Registers registers)
+{
+    private const string Context = "waiting for a transaction that holds the key";
+
+    /// <summary>Reads the keys of a range that have intents.</summary>
+    /// <returns><see cref="Resolved"/>, or a failure.</returns>
+    public static async Task<ClientReply> ReadAsync(IReadOnlyList<Key> keys, Registers registers)
+    {
+        try
+        {
+            return new Resolved(await new KeyReader(registers).GetAllAsync(keys));
+        }
+        catch (StepFailedException failure)
+        {
+            return failure.NotApplied("waiting for a transaction that holds a key of the range");
+        }
+    }
+
+    /// <param name="met">What a majority holds, with its intent.</param>
+    public async Task<ClientReply> RunAsync(Stored met)
+    {
+        try
+        {
+            ClientReply reply = met;
+            while (reply is Stored blocked)
+                reply = await PassAsync(blocked);
+            return reply;
+        }
+        catch (StepFailedException failure)
+        {
+            return failure.NotApplied(Context);
+        }
+    }
+
+    private async Task<ClientReply> PassAsync(Stored blocked)
+    {
+        var outcomes = new Outcomes(registers);
+        var outcome = await outcomes.LearnAsync(blocked.Entry!.Intent!, own: null);
+        var entry = await new KeyReader(registers, outcomes).ReadAgainAsync(request.Key, outcome);
+        var read = (blocked with { Entry = entry }).SeenAt(registers.Host.Clock.ExpiryTime);
+        if (request is GetEntity)
+            return read;
+        if (Precheck.Refusal(request, read) is { } refusal)
+            return refusal;
+        await outcome.SettleAsync(registers, [request.Key]);
+        return await registers.RunAsync(request);
+    }
+}

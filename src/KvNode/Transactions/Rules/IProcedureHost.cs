@@ -1,0 +1,71 @@
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Requests;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// All that the rules of this folder know of their node. Each is a <em>procedure</em>: a sequence of <em>steps</em>,
+/// which are ordinary requests for one key. No task of the host fails, each ends soon after its timeout at the latest,
+/// and no two parts of a procedure run at the same instant.
+/// </summary>
+internal interface IProcedureHost
+{
+    /// <summary>The time of a monotonic clock.</summary>
+    TimeSpan Now { get; }
+
+    IWriteClock Clock { get; }
+
+    /// <summary>The ring's default quorum.</summary>
+    Quorum Quorum { get; }
+
+    /// <summary>Whether this node's ring allows intents and hidden keys.</summary>
+    bool HasLevel { get; }
+
+    /// <summary>How long tombstones stay at least; null = for ever.</summary>
+    TimeSpan? Grace { get; }
+
+    /// <summary>Runs a step. For a page of a listing, the reply is one chunk with all its entries.</summary>
+    Task<ClientReply> RunAsync(ClientRequest step);
+
+    /// <summary>Reads <see cref="HiddenKeys.Views"/> like a step. Other callers may share that read.</summary>
+    Task<ClientReply> ReadViewsAsync(TimeSpan timeout);
+
+    /// <returns>Null once <see cref="HasLevel"/> holds; otherwise the client's refusal.</returns>
+    Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout);
+
+    /// <summary>Asks this node's own replicas.</summary>
+    Task<ReplicaReply> AskOwnAsync(ReplicaRequest request);
+
+    Task PauseAsync(TimeSpan pause);
+
+    /// <returns>A slot of this node, which the caller must return; null if all stayed busy.</returns>
+    Task<OwnSlot?> TakeSlotAsync(TimeSpan timeout);
+
+    void ReturnSlot(OwnSlot slot);
+
+    /// <summary>Whether the intent's coordinator is known to be down. Safety never rests on it.</summary>
+    bool HasLost(Intent intent);
+
+    /// <summary>Whether this node is a replica of the key.</summary>
+    bool Owns(Key key);
+
+    /// <summary>Charges the values that the procedure holds.</summary>
+    /// <returns>Null if they fit; otherwise the client's refusal.</returns>
+    ClientReply? Charge(long bytes);
+
+    void Count(TransactionEvent happened);
+}
+
+internal enum TransactionEvent
+{
+    /// <summary>A transaction has started over.</summary>
+    Retry,
+
+    /// <summary>A request has aborted a transaction that was in its way.</summary>
+    Abort,
+
+    /// <summary>A commit was finished for its coordinator.</summary>
+    Recovery,
+}

@@ -1,0 +1,65 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ballots;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// Steps with one deadline. Each treats its key as a linearizable register, and leaves intents as they are. One that
+/// cannot succeed throws <see cref="StepFailedException"/>.
+/// </summary>
+/// <param name="until">By the host's clock.</param>
+internal sealed class Registers(IProcedureHost host, TimeSpan until)
+{
+    private static readonly TimeSpan ShortestCleanup = TimeSpan.FromSeconds(10);
+
+    private long _held;
+
+    public IProcedureHost Host => host;
+
+    /// <summary>Whole milliseconds, since messages quote it.</summary>
+    /// <exception cref="StepFailedException">None is left.</exception>
+    public TimeSpan TimeLeft => (long)(until - host.Now).TotalMilliseconds is var left and > 0
+        ? TimeSpan.FromMilliseconds(left)
+        : throw Failure("the timeout has passed");
+
+    /// <summary>For steps that no client waits for. One that is in a hurry must not leave intents to others.</summary>
+    public static Registers ForCleanup(IProcedureHost host, TimeSpan timeout = default) =>
+        new(host, host.Now + (timeout > ShortestCleanup ? timeout : ShortestCleanup));
+
+    public async Task<Entry?> ReadAsync(Key key) => Hold(await RunAsync(new GetEntity(key, default, default)));
+
+    /// <summary>Begins after this call, however many callers share it.</summary>
+    public async Task<ViewList> ReadViewsAsync() => ViewList.In(Hold(await host.ReadViewsAsync(TimeLeft)));
+
+    /// <inheritdoc cref="AmendEntity"/>
+    /// <returns>What a majority holds.</returns>
+    public async Task<Entry> AmendAsync(Key key, Func<Entry, Entry> change) =>
+        Hold(await RunAsync(new AmendEntity(key, change)))!;
+
+    /// <returns><see cref="Written"/>, <see cref="ConditionFailed"/>, or a failure with an unknown outcome.</returns>
+    public async Task<ClientReply> WriteAsync(Key key, Condition condition, ReadOnlyMemory<byte> value)
+    {
+        var reply = await RunAsync(new PutEntity(key, default, default, value, null) { Condition = condition });
+        return reply is Written or ConditionFailed or NotEnoughReplicas { OutcomeUnknown: true }
+            ? reply
+            : throw new StepFailedException(reply);
+    }
+
+    /// <summary>Runs any request as a step, and returns any reply.</summary>
+    public Task<ClientReply> RunAsync(ClientRequest request) => host.RunAsync(
+        request with { Quorum = host.Quorum, Given = default(Quorum), Timeout = TimeLeft, IsStep = true });
+
+    public StepFailedException Failure(string reason) =>
+        new(new NotEnoughReplicas(host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false, reason));
+
+    private Entry? Hold(ClientReply reply)
+    {
+        if (reply is not Stored { Entry: var entry })
+            throw new StepFailedException(reply);
+        _held += entry?.Value.Length ?? 0;
+        return _held > MemoryBudget.SmallValue && host.Charge(_held) is { } refusal
+            ? throw new StepFailedException(refusal)
+            : entry;
+    }
+}

@@ -1,0 +1,49 @@
+using KvMessages;
+using KvMessages.Client;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// The register that decides one transaction after another. It is only written conditionally, so of a commit and an
+/// abort only one applies.
+/// </summary>
+internal sealed class Slot(ushort number, Registers registers)
+{
+    private readonly Key _key = HiddenKeys.Slot(number);
+
+    /// <inheritdoc cref="Registers.WriteAsync"/>
+    public Task<ClientReply> CommitAsync(Commit commit) =>
+        registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes());
+
+    /// <summary>Aborts the slot's last transaction if it is running, and settles it if it has committed.</summary>
+    /// <param name="known">Its probable tag, while it is open or its commit is settled; null = not known.</param>
+    /// <returns>A new id, which nobody else has.</returns>
+    public async Task<Version> ReopenAsync(Version? known)
+    {
+        for (; ; known = null)
+        {
+            var tag = known ?? (await SettleAsync() is { IsTombstone: false } record ? record.Tag : null);
+            if (await OpenAsync(tag) is Written written)
+                return written.Version;
+        }
+    }
+
+    /// <summary>Settles and removes a commit, if there is one. It leaves a running transaction alone.</summary>
+    public async Task FinishAsync()
+    {
+        if (await SettleAsync() is { Value.IsEmpty: false } record && await OpenAsync(record.Tag) is Written)
+            registers.Host.Count(TransactionEvent.Recovery);
+    }
+
+    /// <returns>The slot's entry. If that is a commit, it is settled.</returns>
+    private async Task<Entry?> SettleAsync()
+    {
+        var record = await registers.ReadAsync(_key);
+        if (Commit.In(record) is { } commit)
+            await new Outcome(number, commit.Id, commit).SettleAsync(registers, commit.Entries.Keys);
+        return record;
+    }
+
+    private Task<ClientReply> OpenAsync(Version? tag) =>
+        registers.WriteAsync(_key, tag is { } present ? Condition.Match(present) : Condition.Absent, default);
+}

@@ -1,0 +1,21 @@
+using KvMessages.Client;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>A step has failed, and so has its procedure.</summary>
+internal sealed class StepFailedException(ClientReply reply) : Exception(reply switch
+{
+    NotEnoughReplicas failure => failure.Detail,
+    Unavailable refusal => refusal.Detail,
+    Unsupported refusal => refusal.Detail,
+    _ => $"a step got the unexpected reply {reply.GetType().Name}",
+})
+{
+    public ClientReply Reply => reply;
+
+    /// <summary>The answer to a request of which nothing is applied, whatever has become of the step.</summary>
+    /// <param name="context">Precedes the step's own explanation.</param>
+    public ClientReply NotApplied(string context) => reply is NotEnoughReplicas failure
+        ? failure with { OutcomeUnknown = false, Detail = $"{context}: {Message}" }
+        : reply;
+}

@@ -1,0 +1,56 @@
+using KvMessages.Client;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// One transaction: a series of <see cref="TransactionAttempt"/>s, until one has an answer or time is up.
+/// docs/design/transactions.md has the rules and their reasons.
+/// </summary>
+internal sealed class Transaction(TransactionRequest request, IProcedureHost host)
+{
+    /// <param name="answer">Is called once, by the deadline. The task ends later, when the slot is free.</param>
+    public async Task RunAsync(Action<ClientReply> answer)
+    {
+        var until = host.Now + request.Timeout;
+        // A clock that gives no version refuses the ballots too, and says why.
+        var age = host.Clock.TryNext(out var version) ? version : new Version(ulong.MaxValue);
+        var cleanups = new List<Task>();
+        for (var retries = 0; ; retries++)
+        {
+            // Busy writers would otherwise starve a transaction that reads their keys.
+            var marksAll = retries > 0 && host.HasLevel;
+            var attempt = new TransactionAttempt(request, new Registers(host, until), age, marksAll);
+            var reply = await TryAsync(attempt, retries);
+            if (reply is not null)
+                answer(reply);
+            cleanups.Add(attempt.CleanUpAsync(Registers.ForCleanup(host, request.Timeout)));
+            if (reply is not null)
+                break;
+            host.Count(TransactionEvent.Retry);
+            if (!cleanups[^1].IsCompleted && until - host.Now is var left && left > TimeSpan.Zero)
+                await Task.WhenAny(cleanups[^1], host.PauseAsync(left));
+        }
+
+        await Task.WhenAll(cleanups);
+    }
+
+    private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, int retries)
+    {
+        try
+        {
+            return await attempt.RunAsync();
+        }
+        catch (StepFailedException failure) when (attempt.MayBeCommitted)
+        {
+            var (needed, from) = host.Quorum;
+            var acks = Math.Min(failure.Reply.Acks, needed - 1);
+            return new NotEnoughReplicas(
+                needed, acks, from, OutcomeUnknown: true, $"{attempt.Doing}: {failure.Message}");
+        }
+        catch (StepFailedException failure)
+        {
+            return failure.NotApplied(
+                retries == 0 ? attempt.Doing : $"{attempt.Doing}, after {retries} conflicts with other requests");
+        }
+    }
+}

@@ -1,0 +1,175 @@
+using KvMessages;
+using KvMessages.Client;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// One try of a transaction, in the order of the protocol. A plain write simply overwrites an intent, so the attempt
+/// sets all its intents and then verifies them. It takes effect between these two steps.
+/// </summary>
+/// <param name="marksAll">Also marks the keys that it only reads.</param>
+internal sealed class TransactionAttempt(TransactionRequest request, Registers registers, Version age, bool marksAll)
+{
+    private readonly IProcedureHost _host = registers.Host;
+    private readonly Outcomes _outcomes = new(registers);
+    private readonly TimeSpan _began = registers.Host.Now;
+
+    private readonly TransactionKey[] _keys =
+        [.. request.Operations.Select(operation => new TransactionKey(operation, marksAll || operation.Writes))];
+
+    /// <summary>Its id is a tag by which the slot may be reopened at once.</summary>
+    private OwnSlot? _slot;
+
+    private Intent? _intent;
+    private bool _isSettled;
+
+    /// <summary>For the explanation of a failure.</summary>
+    public string Doing { get; private set; } = "reading the keys";
+
+    public bool MayBeCommitted { get; private set; }
+
+    private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
+
+    private IEnumerable<TransactionKey> WrittenKeys => _keys.Where(key => key.Operation.Writes);
+
+    /// <returns>Null if the transaction has to start over.</returns>
+    /// <exception cref="StepFailedException">See <see cref="MayBeCommitted"/>.</exception>
+    public async Task<ClientReply?> RunAsync()
+    {
+        await Task.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.IsToBeMarked).Select(ReadAsync));
+        if (RefusalAt(_host.Clock.ExpiryTime) is { } early)
+            return early;
+        if (Array.Exists(_keys, key => key.IsToBeMarked) && await MarkAllAsync() is { } overtaken)
+            return overtaken;
+
+        Doing = "verifying the keys";
+        var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;
+        if (Array.IndexOf(await Task.WhenAll(_keys.Select(VerifyAsync)), false) >= 0)
+            return null;
+        var now = _host.Clock.ExpiryTime;
+        if (RefusalAt(now) is { } late)
+            return late;
+        if (!request.Writes)
+            return ResultsAt(now, commit: null);
+
+        Doing = "keeping the present values for a snapshot";
+        await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);
+        return await CommitAsync() is { } commit ? ResultsAt(now, commit) : null;
+    }
+
+    /// <summary>Reopens and returns the slot, and removes the intents. Call it once, after any run.</summary>
+    public async Task CleanUpAsync(Registers cleanup)
+    {
+        if (_slot is not { } slot)
+            return;
+        Version? id = null;
+        if (_intent is not null)
+            await TryAsync(async () => id = await new Slot(slot.Number, cleanup).ReopenAsync(slot.Id));
+        _host.ReturnSlot(slot with { Id = id });
+        // Reopening has settled a commit, so any intent that is left counts as aborted.
+        if (_intent is { } intent && !_isSettled && (id is not null || !MayBeCommitted))
+        {
+            var marked = _keys.Where(key => key.MayBeMarked).Select(key => key.Key);
+            await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, marked));
+        }
+    }
+
+    private static async Task TryAsync(Func<Task> step)
+    {
+        try
+        {
+            await step();
+        }
+        catch (StepFailedException)
+        {
+            // As after a crash: readers remove aborted intents, and the slot's owners finish a commit or report it.
+        }
+    }
+
+    private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key);
+
+    /// <returns>A refusal, if a key has changed since it was read.</returns>
+    private async Task<ClientReply?> MarkAllAsync()
+    {
+        Doing = "opening a record for the outcome";
+        if (!_host.HasLevel && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
+            return refusal;
+        _slot = await _host.TakeSlotAsync(registers.TimeLeft)
+            ?? throw registers.Failure($"this node was busy with {HiddenKeys.SlotsPerNode} other transactions");
+        _slot = _slot with { Id = _slot.Id ?? await new Slot(_slot.Number, registers).ReopenAsync(known: null) };
+        _intent = new Intent(_slot.Number, _slot.Id.Value, age);
+
+        Doing = "locking the keys";
+        var refusals = await Task.WhenAll(_keys.Where(key => key.IsToBeMarked).Select(key => MarkAsync(key, _intent)));
+        return Array.Find(refusals, one => one is not null) ?? RefusalAt(_host.Clock.ExpiryTime);
+    }
+
+    /// <returns>Null once the key is marked. A doomed attempt stops early, since rivals would wait for it.</returns>
+    private async Task<ClientReply?> MarkAsync(TransactionKey key, Intent own)
+    {
+        for (Outcome? outcome = null; ;)
+        {
+            var known = outcome;
+            key.MayBeMarked = true;
+            var entry = await registers.AmendAsync(key.Key, basis => Marked(known?.Settle(basis) ?? basis, own));
+            if (entry.Intent == own)
+            {
+                (key.Entry, key.FutureTag) = (entry.Unmark(), entry.Version);
+                return null;
+            }
+
+            key.MayBeMarked = false;
+            outcome = await _outcomes.LearnAsync(entry.Intent!, own);
+            if (key.Operation.HasCondition)
+                key.Entry = await Reader.ReadAgainAsync(key.Key, outcome);
+            if (RefusalAt(_host.Clock.ExpiryTime) is { } refusal)
+                return refusal;
+        }
+    }
+
+    private static Entry Marked(Entry basis, Intent own) => basis.Intent is null ? basis.Mark(own) : basis;
+
+    private async Task<bool> VerifyAsync(TransactionKey key)
+    {
+        if (key.IsToBeMarked)
+            return (await registers.ReadAsync(key.Key))?.Intent == _intent;
+        var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
+        // A key without a row may have been written, deleted and purged in between.
+        if (first is null && second is null)
+            return !(_host.Now - _began >= _host.Grace / 2);
+        return first?.Tag == second?.Tag && first?.IsTombstone == second?.IsTombstone;
+    }
+
+    /// <returns>Null if the transaction was aborted first.</returns>
+    private async Task<Commit?> CommitAsync()
+    {
+        Doing = "committing";
+        var entries = WrittenKeys.ToDictionary(key => key.Key, key => key.NewEntry(_host.Clock));
+        var commit = new Commit(_intent!.Id, entries);
+        var reply = await new Slot(_intent.Slot, registers).CommitAsync(commit);
+        if (reply is ConditionFailed)
+            return null;
+        MayBeCommitted = true;
+        if (reply is not Written written)
+            throw new StepFailedException(reply);
+
+        Doing = "storing the committed values";
+        var marked = _keys.Where(key => key.IsToBeMarked).Select(key => key.Key);
+        await new Outcome(_intent.Slot, _intent.Id, commit).SettleAsync(registers, marked);
+        (_slot, _isSettled) = (_slot! with { Id = written.Version }, true);
+        return commit;
+    }
+
+    /// <summary>One false condition refuses the transaction, at whichever moment its key was read.</summary>
+    private ClientReply? RefusalAt(long now)
+    {
+        if (Array.FindIndex(_keys, key => key.IsRefusedAt(now)) is var index and >= 0)
+            return new TransactionRefused(index, _keys[index].LiveAt(now)?.Tag, _host.Quorum.Ack, _host.Quorum.From);
+        var bytes = _keys.Sum(key => (long)(key.LiveAt(now)?.Value.Length ?? 0));
+        return bytes > request.MaxResultSize ? new ResultsTooLarge(bytes) : null;
+    }
+
+    private Committed ResultsAt(long now, Commit? commit) => new(
+        [.. _keys.Select(key => key.Operation.Writes ? commit!.Entries[key.Key] : key.LiveAt(now))],
+        _host.Quorum.Ack, _host.Quorum.From);
+}

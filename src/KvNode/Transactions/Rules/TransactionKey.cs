@@ -1,0 +1,43 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Requests;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>What a <see cref="TransactionAttempt"/> knows of one of its keys.</summary>
+internal sealed class TransactionKey(TransactionOperation operation, bool isToBeMarked)
+{
+    public TransactionOperation Operation => operation;
+
+    public Key Key => operation.Key;
+
+    public bool IsToBeMarked => isToBeMarked;
+
+    /// <summary>Whether a replica may hold the attempt's intent.</summary>
+    public bool MayBeMarked { get; set; }
+
+    /// <summary>The ballot that has marked the key. Whatever overwrites the intent has a higher version.</summary>
+    public Version FutureTag { get; set; }
+
+    public bool IsKnown { get; private set; }
+
+    /// <summary>Its state at some moment of the attempt, without an intent; null = it had no row.</summary>
+    public Entry? Entry
+    {
+        get;
+        set => (field, IsKnown) = (value, true);
+    }
+
+    public Entry? LiveAt(long now) => Entry?.IsLiveAt(now) == true ? Entry : null;
+
+    public bool IsRefusedAt(long now) => IsKnown && !operation.Holds(LiveAt(now));
+
+    /// <summary>What a put or a delete stores. A time to live counts from now.</summary>
+    public Entry NewEntry(IWriteClock clock)
+    {
+        if (operation.Verb == TransactionVerb.Delete)
+            return Entry.Tombstone(Key, FutureTag);
+        var put = new PutEntity(Key, default, default, operation.Value, operation.ExpiresAt);
+        return clock.Stamp(put with { TimeToLive = operation.TimeToLive }, FutureTag);
+    }
+}

@@ -1,0 +1,53 @@
+using System.Buffers.Binary;
+using KvMessages;
+
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// The value of <see cref="HiddenKeys.Views"/>: for each open view its id, expiry and prefix, as <see cref="Fields"/>.
+/// </summary>
+/// <param name="Tag">Null = the key has no value.</param>
+internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
+{
+    private const int Numbers = 2 * sizeof(ulong);
+
+    public static ViewList Empty { get; } = new([], Tag: null);
+
+    public static ViewList In(Entry? entry)
+    {
+        if (entry is not { IsTombstone: false, Value: var rest })
+            return Empty;
+        var open = new List<View>();
+        while (!rest.IsEmpty)
+        {
+            var (id, expiresAt) = (new Version(Fields.TakeNumber(ref rest)), (long)Fields.TakeNumber(ref rest));
+            var prefix = Fields.Take(ref rest);
+            open.Add(new View(id, expiresAt, KeyPrefix.Of(prefix.IsEmpty ? null : Key.FromUtf8(prefix.Span))));
+        }
+
+        return new ViewList(open, entry.Tag);
+    }
+
+    public static byte[] ToBytes(IReadOnlyList<View> open)
+    {
+        var bytes = new byte[open.Sum(view => Numbers + Fields.Header + view.Prefix.Utf8.Length)];
+        var rest = bytes.AsSpan();
+        foreach (var view in open)
+        {
+            BinaryPrimitives.WriteUInt64BigEndian(rest, view.Id.Value);
+            BinaryPrimitives.WriteInt64BigEndian(rest[sizeof(ulong)..], view.ExpiresAt);
+            rest = rest[Numbers..];
+            view.Prefix.Utf8.Span.CopyTo(Fields.Reserve(ref rest, view.Prefix.Utf8.Length));
+        }
+
+        return bytes;
+    }
+
+    public View? Find(Version id) => Open.FirstOrDefault(view => view.Id == id);
+
+    public List<View> UnexpiredAt(long now) => [.. Open.Where(view => view.ExpiresAt > now)];
+}
+
+/// <summary>A cut between transactions. Those after it keep <see cref="Images"/> of the keys with its prefix.</summary>
+/// <param name="ExpiresAt">From then on any node may close it; it counts until one has.</param>
+internal sealed record View(Version Id, long ExpiresAt, KeyPrefix Prefix);

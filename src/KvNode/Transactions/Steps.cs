@@ -1,0 +1,91 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ballots;
+using KvNode.Lifecycle;
+using KvNode.Ranges;
+using KvNode.Requests;
+using KvNode.Ring;
+
+namespace KvNode.Transactions;
+
+/// <summary>Gives each step of the node's procedures the ordinary coordinator of its kind. Thread-safe.</summary>
+/// <param name="actors">Their parent. They outlive their replies, and so may outlive their procedure.</param>
+internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ranges, RequestParent actors)
+{
+    /// <summary>Steps may have this share of the requests that can be open at a peer.</summary>
+    private const int ShareOfPeer = 4;
+
+    /// <summary>A coordinator answers at its deadline and says why, unless it has crashed.</summary>
+    private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
+
+    private readonly Replication _shared = ballots.Shared;
+    private readonly StepWindow _window = new(Math.Max(1, ballots.Shared.Settings.Health.MaxInFlight / ShareOfPeer));
+
+    public Quorum Quorum => Quorum.Majority(_shared.Settings.ReplicasIn(_shared.Ring));
+
+    private TimeSpan Now => node.System.Scheduler.MonotonicClock;
+
+    /// <summary>Starts a step for one key as soon as the <see cref="StepWindow"/> has room.</summary>
+    public void Queue(ClientRequest step, Action<ClientReply> then)
+    {
+        if (_window.TryEnter())
+        {
+            Start(step, Leave);
+            return;
+        }
+
+        var until = Now + step.Timeout;
+        _window.Await(new Call(node.System, step.Timeout, message =>
+        {
+            if (message is Deadline)
+                then(Late(step.Timeout));
+            else
+                Start(step with { Timeout = TimeUntil(until) }, Leave);
+        }));
+
+        void Leave(ClientReply reply)
+        {
+            _window.Leave();
+            then(reply);
+        }
+    }
+
+    public void ReadViews(TimeSpan until, Action<ClientReply> then) => Start(
+        new GetEntity(HiddenKeys.Views, default, TimeUntil(until)) { Given = default(Quorum), IsStep = true }, then);
+
+    public void Start(ClientRequest step, Action<ClientReply> then)
+    {
+        // A client's write has paid for its value already.
+        var lease = step.Memory?.Share() ?? node.ClientMemory.Lease();
+        step = step with { Memory = lease };
+        var call = Await(step, then);
+        var coordinator = step switch
+        {
+            GetEntity get => ReadCoordinator.Props(get, call, _shared),
+            RangeEntities range => RangeCoordinator.Props(range, call, _shared, ranges),
+            _ => new BallotPlan(step, call, ballots).ToProps(),
+        };
+        actors.Spawn(coordinator, lease);
+    }
+
+    public void Continue(RangeEntities range, RangeChunk last, Action<ClientReply> then) =>
+        last.Stream.Tell(NextChunk.Instance, Await(range, then));
+
+    /// <param name="then">Gets null once the level is reached.</param>
+    public void RaiseLevel(TimeSpan timeout, Action<ClientReply?> then)
+    {
+        var call = new Call(
+            node.System, timeout + Slack, reply => then(reply is Deadline ? Late(timeout) : reply as ClientReply));
+        actors.Spawn(LevelWait.Props(ballots, RingLevel.Transactions, timeout, call));
+    }
+
+    public NotEnoughReplicas Late(TimeSpan timeout, bool isUnknown = false) =>
+        new(Quorum.Ack, 0, Quorum.From, isUnknown, Deadline.Explain(timeout));
+
+    private TimeSpan TimeUntil(TimeSpan until) =>
+        TimeSpan.FromMilliseconds(Math.Max(1, (long)(until - Now).TotalMilliseconds));
+
+    private Call Await(ClientRequest step, Action<ClientReply> then) => new(
+        node.System, step.Timeout + Slack,
+        reply => then(reply as ClientReply ?? Late(step.Timeout, step is not (GetEntity or RangeEntities))));
+}

@@ -1,0 +1,102 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ballots;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Ranges;
+using KvNode.Requests;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Transactions;
+
+/// <summary>
+/// Starts the procedures of a node, and holds what they share. Read <see cref="TransactionAttempt"/> next. Thread-safe.
+/// </summary>
+internal sealed class Transacting : IIntentResolver
+{
+    private readonly RequestParent _procedures;
+    private readonly RequestParent _steps;
+    private int _count;
+
+    public Transacting(NodeContext node, Balloting ballots, RangeSource ranges, RingGrace grace)
+    {
+        (Context, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
+        var (actors, guardian) = (RequestActors.Of(node.System), ((ExtendedActorSystem)node.System).Guardian);
+        (_procedures, _steps) = (new RequestParent(actors, guardian), new RequestParent(actors, guardian));
+        Steps = new Steps(node, ballots, ranges, _steps);
+        Slots = new SlotQueue(new SlotPool(ballots.Shared.Peers.Self.Member.Ordinal), HasMajority);
+        ViewReads = new SharedRead(Steps.ReadViews);
+        Metrics = new TransactionMetrics(node.Meter, Slots);
+    }
+
+    public NodeContext Context { get; }
+
+    public Balloting Ballots { get; }
+
+    public RangeSource Ranges { get; }
+
+    public RingGrace Grace { get; }
+
+    public Steps Steps { get; }
+
+    public SlotQueue Slots { get; }
+
+    public SharedRead ViewReads { get; }
+
+    public TransactionMetrics Metrics { get; }
+
+    /// <summary>For work that no client waits for.</summary>
+    public TimeSpan Timeout => TransactionRequest.Deadlines * Ballots.Shared.Settings.Deadline;
+
+    /// <summary>The procedures that have not ended. The front reads it for every request.</summary>
+    public int Count => Volatile.Read(ref _count);
+
+    public void Start(TransactionRequest request, IActorRef replyTo) =>
+        Run(request, host => new Transaction(request, host).RunAsync(reply =>
+        {
+            Metrics.Count(reply);
+            replyTo.Tell(reply, ActorRefs.NoSender);
+        }));
+
+    public void Start(ViewRequest request, IActorRef replyTo) => Run(request, async host => replyTo.Tell(
+        await new Views(new Registers(host, host.Now + request.Timeout)).RunAsync(request), ActorRefs.NoSender));
+
+    public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
+        Run(request, async host => answer(await new BlockedRequest(request, new Registers(host, until)).RunAsync(met)));
+
+    public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>
+        Run(null, async host => answer(await BlockedRequest.ReadAsync(keys, new Registers(host, until))));
+
+    /// <param name="request">Its memory stays charged until the procedure has ended; null = no client waits.</param>
+    public void Run(ClientRequest? request, Func<IProcedureHost, Task> procedure) => _procedures.Spawn(
+        ProcedureActor.Props(async () =>
+        {
+            using var host = new ProcedureHost(this, request?.Span);
+            Interlocked.Increment(ref _count);
+            try
+            {
+                await procedure(host);
+            }
+            finally
+            {
+                Interlocked.Decrement(ref _count);
+            }
+        }),
+        request?.Memory?.Share());
+
+    /// <summary>What is cut off is finished by other nodes, as after a crash.</summary>
+    public async Task StopAsync()
+    {
+        _procedures.Stop();
+        await _procedures.Ended;
+        _steps.Stop();
+        await _steps.Ended;
+    }
+
+    private bool HasMajority(ushort slot)
+    {
+        var acceptors = Acceptors.Of(Ballots.Shared.Ring, HiddenKeys.Slot(slot).Partition, Ballots.Shared.Settings);
+        return acceptors.IsMajority(position => Ballots.WhyDown(acceptors.Nodes[position]) is null);
+    }
+}

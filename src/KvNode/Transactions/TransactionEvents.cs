@@ -1,0 +1,19 @@
+using KvNode.Logging;
+
+[assembly: LogsEvents(typeof(KvNode.Transactions.TransactionEvents))]
+
+namespace KvNode.Transactions;
+
+/// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
+internal static class TransactionEvents
+{
+    [LogEvent(2951, "reason")]
+    public const string CommitStays =
+        "cannot finish committed transactions for their coordinators, and keeps trying: {0}. Nothing is lost; "
+        + "start the nodes that are down";
+
+    [LogEvent(2952, "reason")]
+    public const string RemainsStay =
+        "cannot remove what ended transactions and snapshots have left on this node, and tries again with the next "
+        + "sweep: {0}";
+}

@@ -1,0 +1,31 @@
+using System.Diagnostics.Metrics;
+using KvMessages.Client;
+using KvNode.Ballots;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Transactions;
+
+/// <summary>Counts this node's transactions, and what it does about those of others. Thread-safe.</summary>
+internal sealed class TransactionMetrics
+{
+    private readonly OutcomeCounts _outcomes = new();
+    private readonly long[] _events = new long[Enum.GetValues<TransactionEvent>().Length];
+
+    public TransactionMetrics(Meter meter, SlotQueue slots)
+    {
+        meter.CreateObservableCounter(
+            "kv.transactions", _outcomes.Measure, "{transaction}", "Transactions that this node ran, by outcome.");
+        Add("kv.transaction.retries", TransactionEvent.Retry, "Attempts repeated after a conflict.");
+        Add("kv.transaction.aborts", TransactionEvent.Abort, "Attempts aborted by a request that they held up.");
+        Add("kv.transaction.recoveries", TransactionEvent.Recovery, "Commits finished for a lost or slow coordinator.");
+        meter.CreateObservableGauge(
+            "kv.transaction.slots.busy", () => slots.Busy, "{slot}", "Slots in use, of this node's 64.");
+
+        void Add(string name, TransactionEvent counted, string description) => meter.CreateObservableCounter(
+            name, () => Volatile.Read(ref _events[(int)counted]), "{transaction}", description);
+    }
+
+    public void Count(ClientReply reply) => _outcomes.Count(reply);
+
+    public void Count(TransactionEvent happened) => Interlocked.Increment(ref _events[(int)happened]);
+}

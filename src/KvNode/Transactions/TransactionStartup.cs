@@ -1,0 +1,30 @@
+using Akka.Actor;
+using KvNode.Ballots;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Ranges;
+
+namespace KvNode.Transactions;
+
+/// <summary>Starts what transactions need, and lets the node's other requests pass their intents.</summary>
+internal static class TransactionStartup
+{
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(2);
+
+    public static Transacting Start(
+        NodeContext node, Balloting ballots, RangeSource ranges, RingGrace grace, TimeSpan sweepInterval)
+    {
+        var transacting = new Transacting(node, ballots, ranges, grace);
+        ballots.Shared.Intents = transacting;
+        var finisher = node.System.ActorOf(Props.Create(() => new Finisher(transacting, sweepInterval)), Finisher.Name);
+        node.Stop.Add(
+            StopPhase.EndRequests, "transactions", StopTimeout, () => End().WaitAsync(StopTimeout, node.Time));
+        return transacting;
+
+        async Task End()
+        {
+            await finisher.GracefulStop(StopTimeout);
+            await transacting.StopAsync();
+        }
+    }
+}

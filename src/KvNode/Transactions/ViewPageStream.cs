@@ -1,0 +1,75 @@
+using Akka.Actor;
+using KvMessages.Client;
+using KvNode.Requests;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Transactions;
+
+/// <summary>
+/// Hands out a <see cref="ViewPage"/>. That takes several scans, so meanwhile its reader gets empty chunks as signs of
+/// life.
+/// </summary>
+internal sealed class ViewPageStream(Transacting node, RangeEntities request, IActorRef replyTo)
+    : UntypedActor, IWithTimers
+{
+    /// <summary>Null while the reader has yet to ask for the next chunk.</summary>
+    private IActorRef? _asker = replyTo;
+
+    private ClientReply? _page;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    public static Props Props(Transacting node, RangeEntities request, IActorRef replyTo) =>
+        Akka.Actor.Props.Create(() => new ViewPageStream(node, request, replyTo));
+
+    protected override void PreStart()
+    {
+        var self = Self;
+        node.Run(request, async host =>
+        {
+            try
+            {
+                self.Tell(new Read(await new ViewPage(request, request.Listing!.View!.Value, host).ReadAsync()), self);
+            }
+            catch
+            {
+                // The procedure's actor reports the exception.
+                self.Tell(EndRange.Instance, self);
+                throw;
+            }
+        });
+        Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, (request.FirstTimeout ?? request.Timeout) / 2);
+    }
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Read read:
+                _page = read.Page;
+                break;
+            case NextChunk:
+                _asker = Sender;
+                Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, request.Timeout / 2);
+                break;
+            case Deadline when _asker is not null:
+                _asker.Tell(new RangeChunk([], IsLast: false, Self, 0, 0), Self);
+                _asker = null;
+                Timers.StartSingleTimer(nameof(Deadline), EndRange.Instance, node.Ranges.Settings.IdleTimeout);
+                break;
+            case EndRange:
+                Context.Stop(Self);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+
+        if (_page is null || _asker is null)
+            return;
+        _asker.Tell(_page, Self);
+        Context.Stop(Self);
+    }
+
+    private sealed record Read(ClientReply Page) : INoSerializationVerificationNeeded;
+}
