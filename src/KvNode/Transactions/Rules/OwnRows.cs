@@ -24,6 +24,6 @@ internal sealed class OwnRows((Key Start, Key End) range, Registers registers)
         if (reply is not ScannedPage page)
             throw registers.Failure(((ReplicaFailed)reply).Reason);
         (_after, HasMore) = (page.Next, page.Next is not null);
-        return page.Entries.Zip(page.Sizes!).Where(row => host.Owns(row.First.Key)).ToList();
+        return [.. page.Entries.Select((entry, i) => (entry, page.Sizes![i])).Where(row => host.Owns(row.entry.Key))];
     }
 }
