@@ -11,6 +11,7 @@ namespace KvHistory.Files;
 /// op START END cCLIENT nNODE put|delete|get|add "KEY" "VALUE"|- ACK/FROM OUTCOME VERSION|- STATUS|-
 /// range START END cCLIENT nNODE own|cluster "FIRST" "END"|- LIMIT|- complete|broken|left EARLIEST LATEST COUNT
 /// watch SINCE AT cCLIENT nNODE reset|change|synced|polled|unchanged "KEY" EARLIEST LATEST
+/// call START END cCLIENT nNODE transaction|singlekey|listing|snapshot OUTCOME
 /// fault AT "WHAT"
 /// event AT "WHAT"
 /// </code>
@@ -22,6 +23,9 @@ namespace KvHistory.Files;
 /// milliseconds. Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.
 /// A listing of folders ends with <c>folders "DELIMITER"</c>.
 /// A watch that has read a value goes on with <c>found</c> and such an entry.
+/// A call goes on with its <c>status</c>, <c>opened</c> and <c>clocks</c>, the number of its parts, and each as
+/// <c>KIND "KEY"</c>, its <c>if</c>, <c>equals</c>, <c>failed</c>, <c>by</c>, <c>expires</c> and <c>slack</c>, and
+/// <c>"VALUE"|- VERSION|-</c>.
 /// </summary>
 public static class HistoryFile
 {

@@ -61,6 +61,9 @@ internal sealed class HistoryReader
             case "watch":
                 _entries.Add(WatchLine.Read(words));
                 break;
+            case "call":
+                _entries.Add(CallLine.Read(words));
+                break;
             case var other:
                 throw new FormatException($"\"{other}\" is unknown");
         }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using KvHistory.Transactions;
 
 namespace KvHistory.Files;
 
@@ -20,6 +21,7 @@ internal static class HistoryWriter
         Operation operation => Line(operation),
         RangeRead range => RangeLine.Write(range),
         WatchNotice notice => WatchLine.Write(notice),
+        RecordedCall call => CallLine.Write(call),
         Fault fault => string.Create(CultureInfo.InvariantCulture, $"fault {fault.At} {QuotedText.Quote(fault.What)}"),
         Event other => string.Create(CultureInfo.InvariantCulture, $"event {other.At} {QuotedText.Quote(other.What)}"),
         _ => throw new ArgumentException($"a history file has no {entry.GetType().Name}", nameof(entry)),

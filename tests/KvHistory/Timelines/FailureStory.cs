@@ -1,4 +1,5 @@
 using KvHistory.Promises;
+using KvHistory.Transactions;
 
 namespace KvHistory.Timelines;
 
@@ -15,7 +16,8 @@ public static class FailureStory
     {
         var keys = history.Operations.Select(operation => operation.Key).ToHashSet();
         var key = objections.SelectMany(objection => objection.Split(BetweenWords)).FirstOrDefault(keys.Contains);
-        return key is null
+        // A transaction is understood only with its other keys.
+        return key is null || history.Entries.OfType<RecordedCall>().Any(call => call.Parts.Any(one => one.Key == key))
             ? Timeline.Of(history.Entries)
             : $"{key}:\n{Timeline.Of([.. history.Entries, .. Held(key, disks)], key)}";
     }

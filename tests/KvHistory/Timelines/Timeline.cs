@@ -1,4 +1,5 @@
 using System.Globalization;
+using KvHistory.Transactions;
 
 namespace KvHistory.Timelines;
 
@@ -34,6 +35,7 @@ public static class Timeline
         Operation operation => operation.Key == key,
         RangeRead range => range.IsInRange(key),
         WatchNotice notice => notice.Concerns(key),
+        RecordedCall call => call.Parts.Any(part => part.Key == key),
         _ => true,
     };
 
@@ -77,6 +79,12 @@ public static class Timeline
         [
             new(range.Start, range.Client, IsEnd: false, $"┌ {range.Question} n{range.Node}"),
             new(range.End, range.Client, IsEnd: true, $"└ {range.Answer}"),
+        ],
+        // Too long for a lane.
+        RecordedCall call =>
+        [
+            new(call.Start, null, IsEnd: false, $"── c{call.Client} asks n{call.Node}: {call.Question}"),
+            new(call.End, null, IsEnd: false, $"── c{call.Client} gets: {call.Answer}"),
         ],
         WatchNotice notice => [new(notice.At, null, IsEnd: false, "── " + notice.Text)],
         Fault fault => [new(fault.At, null, IsEnd: false, "── fault: " + fault.What)],
