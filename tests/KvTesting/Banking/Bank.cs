@@ -77,7 +77,8 @@ public sealed record Bank(string Prefix, int Accounts)
         {
             var accounts = await AwaitAudit(node);
             var applied = (await node.List(Receipts)).ConvertAll(Decode<Transfer>);
-            if (!accounts.SequenceEqual(await AwaitAudit(node)))
+            var afterwards = await AwaitAudit(node);
+            if (!accounts.SequenceEqual(afterwards))
                 continue;
             Assert.Equal(
                 Numbers.Select(number => OpeningBalance + applied.Sum(transfer => transfer.EffectOn(number))),
