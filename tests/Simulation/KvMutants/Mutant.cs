@@ -36,6 +36,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether clients send batches too.</summary>
     public bool HasBatches { get; init; }
 
+    /// <summary>Whether clients run transactions, and save snapshots.</summary>
+    public bool HasTransactions { get; init; }
+
     /// <summary>Whether only one node fails at a time.</summary>
     public bool IsCalm { get; init; }
 

@@ -54,6 +54,7 @@ internal sealed class Search
             "--watches", mutant.HasWatches.ToString(),
             "--increments", mutant.HasIncrements.ToString(),
             "--batches", mutant.HasBatches.ToString(),
+            "--transactions", mutant.HasTransactions.ToString(),
             "--calm", mutant.IsCalm.ToString(),
             "--zones", mutant.HasZones.ToString(),
             "--slow", "false",

@@ -1,5 +1,6 @@
 using Simulator;
 using KvHistory;
+using KvHistory.Transactions;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Clients;
@@ -60,6 +61,28 @@ internal sealed class Client
             Try(batch.Operations, attempt: 0);
         else if (request is PlannedRange range)
             _service.Read(range, Finish);
+        else if (request is PlannedTransaction transaction)
+            _service.Transact(transaction, _tags.PartsOf(transaction), FinishTransaction);
+        else if (request is PlannedSave save)
+            _service.Save(save, FinishSave);
+    }
+
+    private void FinishTransaction(RecordedCall? call)
+    {
+        if (call is not null)
+        {
+            _history.Add(call);
+            _tags.Learn(call);
+        }
+
+        Next();
+    }
+
+    private void FinishSave(IReadOnlyList<HistoryEntry> entries)
+    {
+        foreach (var entry in entries)
+            _history.Add(entry);
+        Next();
     }
 
     private void Finish(RangeRead? range)

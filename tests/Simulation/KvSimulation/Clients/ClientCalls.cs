@@ -71,7 +71,7 @@ internal static class ClientCalls
         _ => throw new InvalidOperationException($"{reply} is no answer to a single key"),
     };
 
-    private static Condition? ConditionOf(Precondition? condition) => condition switch
+    public static Condition? ConditionOf(Precondition? condition) => condition switch
     {
         null => null,
         { Tag: { } tag } => Condition.Match(new Version(tag)),

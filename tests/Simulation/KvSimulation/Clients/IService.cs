@@ -1,4 +1,5 @@
 using KvHistory;
+using KvHistory.Transactions;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Clients;
@@ -13,4 +14,10 @@ internal interface IService
     /// Reads a range; <paramref name="done"/> is called exactly once, later, with nothing when nobody could be asked.
     /// </summary>
     void Read(PlannedRange range, Action<RangeRead?> done);
+
+    /// <summary>Runs a transaction; <paramref name="done"/> is called as for a range.</summary>
+    void Transact(PlannedTransaction planned, IReadOnlyList<KeyPart> parts, Action<RecordedCall?> done);
+
+    /// <summary>Saves a snapshot; <paramref name="done"/> is called exactly once, with lines for the history.</summary>
+    void Save(PlannedSave planned, Action<IReadOnlyList<HistoryEntry>> done);
 }

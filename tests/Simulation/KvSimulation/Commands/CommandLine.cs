@@ -49,6 +49,9 @@ internal static class CommandLine
     private static readonly Option<bool?> Batches =
         new("--batches") { Description = "whether clients send batches too [default: drawn]" };
 
+    private static readonly Option<bool?> Transactions =
+        new("--transactions") { Description = "whether clients run transactions and save snapshots [default: drawn]" };
+
     private static readonly Option<bool?> Calm =
         new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
 
@@ -114,7 +117,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -154,12 +157,15 @@ internal static class CommandLine
     {
         var calm = parsed.GetValue(Calm);
         var changesMembers = calm != true && (parsed.GetValue(Members) ?? MemberProfile.IsDrawn(seed));
-        var watches = parsed.GetValue(Watches);
+        var (watches, transactions) = (parsed.GetValue(Watches), parsed.GetValue(Transactions));
+        var needsDefaults = watches == true || transactions == true;
         var drawn = changesMembers
-            ? MemberProfile.Of(seed, parsed.GetValue(Nodes), watches == true, parsed.GetValue(Copies))
+            ? MemberProfile.Of(seed, parsed.GetValue(Nodes), needsDefaults, parsed.GetValue(Copies))
             : calm ?? CalmProfile.IsDrawn(seed) ? CalmProfile.Of(seed) : Profile.Of(seed);
         if (HasZones(parsed, seed))
             drawn = ZoneProfile.Of(drawn, parsed.GetValue(Nodes));
+        if (transactions == true && drawn.Conditions == ConditionUse.Refused)
+            drawn = drawn with { Conditions = ConditionUse.Mixed };
         drawn = drawn.On(LatenciesOf(parsed, drawn));
         return drawn with
         {
@@ -171,6 +177,7 @@ internal static class CommandLine
             Watches = watches ?? drawn.Watches,
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
+            Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,

@@ -38,13 +38,18 @@ internal sealed class DataLosses(Cluster cluster)
             _backups.TryAdd(machine, []);
             var disk = machine.Hardware.Disk;
             var lineage = HistoryText.Read(new SimulatedHistory(disk).Value).Lineage ?? new Lineage(0, 0);
-            lineage = lineage with { Time = Math.Max(lineage.Time, machine.Clock.Highest) };
+            var hasTransactions = HasTransactions(machine);
+            lineage = lineage with
+            {
+                Time = Math.Max(lineage.Time, machine.Clock.Highest),
+                HasTransactions = hasTransactions,
+            };
             var share = FolderShare.Of(
                 machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value,
                 new SimulatedRestore(disk).Value);
             _backups[machine].Add(new Backup(
                 [.. DurableEntries.Of(disk)], new SimulatedCeiling(disk).Value, lineage,
-                new RestoredBackup(machine.Address, lineage.Ring, share)));
+                new RestoredBackup(machine.Address, lineage.Ring, share) { HasTransactions = hasTransactions }));
         }
     }
 
@@ -70,6 +75,11 @@ internal sealed class DataLosses(Cluster cluster)
 
     public static bool HasOneCopy(RingState ring) =>
         ring.Members.Length == 1 || RingMove.Former(ring).Length == 1 || RingMove.Next(ring).Length == 1;
+
+    /// <summary>As the format of a real folder says.</summary>
+    private static bool HasTransactions(Machine machine) =>
+        StoredRings.OnDisk(machine)?.Allows(RingLevel.Transactions) == true
+        || RestoreRecord.Read(new SimulatedRestore(machine.Hardware.Disk).Value)?.Backup?.HasTransactions == true;
 
     private sealed record Backup(Entry[] Entries, long Ceiling, Lineage Lineage, RestoredBackup Source);
 }

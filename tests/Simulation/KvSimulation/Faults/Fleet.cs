@@ -47,7 +47,9 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
 
     /// <summary>Whether the node refuses old data, since the ring has given up writes or dead nodes.</summary>
     public bool IsRightlyRefused(Machine machine) =>
-        machine.StartFailure?.Contains("cannot be restored into this ring", StringComparison.Ordinal) == true
+        machine.StartFailure is { } failure
+        && (failure.Contains("cannot be restored into this ring", StringComparison.Ordinal)
+            || failure.Contains("belongs to another ring, and includes transactions", StringComparison.Ordinal))
         && (Setbacks.Count > 0 || cluster.Rings.Merged.Nodes.Any(node => node.IsDead));
 
     public void Note(string what) => history.Add(new Event(world.Ticks, $"operator: {what}"));

@@ -8,7 +8,8 @@ namespace KvSimulation.Plans;
 /// these keys are quorums of the ring's copies, as conditional writes are.
 /// </summary>
 internal sealed class ConditionPlanner(RunOptions options)
-    : OperationPlanner(options, "conditions", FirstNumber, options.IsCalm ? 1 : options.Members is null ? 3 : 5)
+    : OperationPlanner(
+        options, "conditions", FirstNumber, options.RaceShare * (options.IsCalm ? 1 : options.Members is null ? 3 : 5))
 {
     /// <summary>Clients of their own, so that other requests do not delay the start of a race.</summary>
     public const int Clients = 6;

@@ -10,7 +10,7 @@ namespace KvSimulation.Plans;
 /// powers are used up, the next key follows.
 /// </summary>
 internal sealed class CounterPlanner(RunOptions options)
-    : OperationPlanner(options, "counters", FirstNumber, options.Members is null ? 1.5 : 3)
+    : OperationPlanner(options, "counters", FirstNumber, options.RaceShare * (options.Members is null ? 1.5 : 3))
 {
     public const int Clients = 8;
 
@@ -25,7 +25,8 @@ internal sealed class CounterPlanner(RunOptions options)
 
     private int _number = FirstNumber;
 
-    public static bool IsCounter(string key) => key.StartsWith(KeyPrefix, StringComparison.Ordinal);
+    public static bool IsCounter(string key) =>
+        key.StartsWith(KeyPrefix, StringComparison.Ordinal) || TransactionKeys.IsCounter(key);
 
     public override IEnumerable<PlannedOperation> Plan()
     {

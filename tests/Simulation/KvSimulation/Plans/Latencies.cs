@@ -14,6 +14,14 @@ internal sealed record Latencies(TimeSpan RoundTrip, TimeSpan Sync, int? SlowNod
     /// <summary>A write asks for the version and is restamped; a read asks again and writes back.</summary>
     public const int PlainRounds = 4;
 
+    /// <summary>Nine that the client waits for, and those that open a slot, write images or try a ballot again.
+    /// </summary>
+    public const int TransactionRounds = 20;
+
+    /// <summary>A request that meets an intent waits for half of its time, and must abort and read in the rest.
+    /// </summary>
+    public const int IntentRounds = 18;
+
     /// <summary>In this time a node has given up on a silent peer.</summary>
     private static readonly TimeSpan Detection = TimeSpan.FromSeconds(1.5);
 
@@ -25,6 +33,9 @@ internal sealed record Latencies(TimeSpan RoundTrip, TimeSpan Sync, int? SlowNod
 
     /// <summary>What they add to a round of messages, whose commit may have to wait for the one before.</summary>
     public TimeSpan Round => RoundTrip + (2 * Sync);
+
+    /// <summary>About how long a transaction takes that nothing disturbs.</summary>
+    public TimeSpan Transaction => QuickRound + (6 * Round) + (3 * RoundTrip);
 
     /// <summary>So long after its fault or its start, a node must be of full use again.</summary>
     public TimeSpan Recovery => TimeSpan.FromSeconds(2) + (PlainRounds * Round);

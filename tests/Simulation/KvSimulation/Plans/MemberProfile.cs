@@ -24,7 +24,7 @@ internal static class MemberProfile
     public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "kind of run").Chance(0.5);
 
     /// <param name="nodes">The first members; null = drawn.</param>
-    /// <param name="watches">True = only quorums that watches can join are drawn.</param>
+    /// <param name="watches">True = only quorums that watches and transactions can join are drawn.</param>
     /// <param name="copies">Of each key, 2 or 3; null = drawn.</param>
     public static RunOptions Of(ulong seed, int? nodes = null, bool watches = false, int? copies = null)
     {

@@ -30,7 +30,8 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
         }
     }
 
-    private static double ShareOf(RunOptions run) => run.HasIncrements ? 0.3 : run.HasConditions ? 0.5 : 1;
+    private static double ShareOf(RunOptions run) =>
+        run.HasTransactions ? 0.2 : run.HasIncrements ? 0.3 : run.HasConditions ? 0.5 : 1;
 
     private TimeSpan InStep(TimeSpan at) => at - new TimeSpan(at.Ticks % Options.Beat.Ticks);
 

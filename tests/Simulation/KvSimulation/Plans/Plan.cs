@@ -13,6 +13,14 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
 
     public IEnumerable<PlannedFault> Faults => Elements.OfType<PlannedFault>();
 
+    /// <summary>All that clients use, in order.</summary>
+    public IReadOnlyList<string> Keys =>
+    [
+        .. Operations.Select(operation => operation.Key)
+            .Union(Elements.OfType<PlannedTransaction>().SelectMany(one => one.Steps).Select(step => step.Key))
+            .Order(StringComparer.Ordinal),
+    ];
+
     public static Plan Of(RunOptions options)
     {
         List<PlannedOperation> races =
@@ -20,18 +28,22 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. options.HasConditions ? new ConditionPlanner(options).Plan() : [],
             .. options.HasIncrements ? new CounterPlanner(options).Plan() : [],
         ];
+        var transactions = options.HasTransactions ? new TransactionPlanner(options).Requests() : [];
+        var (atBallots, atTransactions) = (new FaultAim(options, races), new TransactionAim(options, transactions));
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
             .. new BriefPlanner(options).Plan(),
             .. races,
+            .. transactions,
             .. options.HasHeldLease ? new LeasePlanner(options).Plan() : [],
             .. new RangePlanner(options).Plan(),
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. options.IsCalm
                 ? new FaultPlanner(
                     options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
-                : OverlappingFaults(options, new FaultAim(options, races)),
+                    .Select(atTransactions.Aim)
+                : OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim),
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
             .. new RoutinePlanner(options).Plan(),
@@ -42,21 +54,21 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
 
-    private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, FaultAim aim)
+    private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, Func<PlannedFault, PlannedFault> aim)
     {
         // Each version of the ring starts the stage of a move anew.
         var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
         return
         [
             .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan()
-                .Select(aim.Aim),
+                .Select(aim),
             .. new FaultPlanner(
                 options, "gradual faults", FaultKinds.Gradual, Rarer * options.FaultInterval, -1_000_000).Plan(),
             .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
             .. new FaultPlanner(
                 options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
             .. new FaultPlanner(options, "outages", FaultKinds.Outage, Rarer * options.FaultInterval, -7_000_000).Plan()
-                .Select(aim.Aim),
+                .Select(aim),
             .. new FaultPlanner(options, "exceptions", FaultKinds.Exception, options.FaultInterval, -9_000_000).Plan(),
         ];
     }

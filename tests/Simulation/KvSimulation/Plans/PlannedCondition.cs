@@ -12,4 +12,7 @@ internal enum PlannedCondition
 
     /// <summary>The tag of the last answer to this client, which is often stale.</summary>
     OwnTag,
+
+    /// <summary>In a transaction: the value of the last answer to any client.</summary>
+    LatestValue,
 }

@@ -52,7 +52,8 @@ internal sealed record PlannedOperation(
     public bool UsesDefaults { get; init; }
 
     /// <summary>Whether some values of its key expire.</summary>
-    public bool IsOfBriefKey => Key.StartsWith(BriefPlanner.KeyPrefix, StringComparison.Ordinal);
+    public bool IsOfBriefKey =>
+        Key.StartsWith(BriefPlanner.KeyPrefix, StringComparison.Ordinal) || TransactionKeys.Contains(Key);
 
     /// <summary>What the n-th try writes.</summary>
     public string ValueOf(int attempt) => Value ?? $"{Number}.{attempt}";

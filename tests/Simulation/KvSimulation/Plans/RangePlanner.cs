@@ -52,7 +52,7 @@ internal sealed class RangePlanner(RunOptions options)
             Limit: _chance.Chance(0.3) ? 1 + _chance.Next(options.ColdKeys / 2) : null,
             Chunks: _chance.Chance(0.4) ? 1 + _chance.Next(3) : null)
         {
-            Timeout = TimeSpan.FromSeconds(2) + (Latencies.PlainRounds * options.Latencies.Round),
+            Timeout = options.RangeTimeout,
         };
     }
 

@@ -27,9 +27,10 @@ internal sealed record RunOptions
 
     public int Clients { get; init; } = 6;
 
-    /// <summary>With those of the conditional writes, the counters and the held lease, in this order.</summary>
+    /// <summary>With those of the conditional writes, the counters, transactions and the held lease, in turn.</summary>
     public int AllClients => Clients + (HasConditions ? ConditionPlanner.Clients : 0)
-        + (HasIncrements ? CounterPlanner.Clients : 0) + (HasHeldLease ? LeasePlanner.Clients : 0);
+        + (HasIncrements ? CounterPlanner.Clients : 0) + (HasTransactions ? TransactionPlanner.Clients : 0)
+        + (HasHeldLease ? LeasePlanner.Clients : 0);
 
     public ConditionUse Conditions { get; init; }
 
@@ -53,6 +54,22 @@ internal sealed record RunOptions
     public bool HasWatches => Watches && Members is not { DefaultShare: 0 };
 
     public bool HasBatches { get; init; }
+
+    public bool Transactions { get; init; }
+
+    /// <inheritdoc cref="HasConditions"/>
+    public bool HasTransactions =>
+        Transactions && Conditions != ConditionUse.Refused && Members is not { DefaultShare: 0 };
+
+    /// <summary>Transactions take the place of most races for single keys, so that a run costs the same.</summary>
+    public double RaceShare => HasTransactions ? 0.35 : 1;
+
+    /// <summary>What a request needs besides, if it may meet the intent of a transaction that has stalled.</summary>
+    public TimeSpan IntentDelay =>
+        HasTransactions ? Latencies.Deadline(Latencies.IntentRounds, hasFault: true) : TimeSpan.Zero;
+
+    /// <summary>How long the store may take for a chunk of a range.</summary>
+    public TimeSpan RangeTimeout => TimeSpan.FromSeconds(2) + (Latencies.PlainRounds * Latencies.Round) + IntentDelay;
 
     public bool LongGrace { get; init; }
 
@@ -98,11 +115,12 @@ internal sealed record RunOptions
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
+        .. HasTransactions ? DrawnSettings.OfTransactions(Latencies) : [],
         .. UsesCopiesOfRing && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
     ];
 
     /// <summary>These must meet the requests that give their own number. Zones use it in their founding move.</summary>
-    private bool UsesCopiesOfRing => HasConditions || HasWatches || Zones is not null;
+    private bool UsesCopiesOfRing => HasConditions || HasWatches || HasTransactions || Zones is not null;
 
     /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>
     public RunOptions On(Latencies latencies) => !latencies.IsSlow ? this : this with
@@ -136,6 +154,7 @@ internal sealed record RunOptions
         ["set"] = string.Join(" ", Set),
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
         ["timeout"] = Text(Timeout.TotalSeconds),
+        ["transactions"] = HasTransactions ? "true" : "false",
         ["watches"] = HasWatches ? "true" : "false",
         ["zones"] = Zones?.ToString() ?? "none",
     };

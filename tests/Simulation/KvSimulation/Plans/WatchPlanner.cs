@@ -17,13 +17,18 @@ internal sealed class WatchPlanner(RunOptions options) : OperationPlanner(option
 
     public IEnumerable<PlannedRequest> Requests()
     {
-        var narrow = Pick("cold", "cold1", "hot", BriefPlanner.KeyPrefix);
+        var narrow = Options.HasTransactions
+            ? TransactionKeys.Prefix
+            : Pick("cold", "cold1", "hot", BriefPlanner.KeyPrefix);
+        string[] polled = Options.HasTransactions
+            ? [.. TransactionKeys.Under(TransactionKeys.PrefixOf(generation: 0))]
+            : ["hot0", "brief0", .. ConditionPlanner.Keys];
         return
         [
             .. Watches(FirstClient, watch => Stream(watch, "")),
             .. Watches(FirstClient + 1, watch => Stream(watch, narrow)),
             .. Watches(FirstClient + 2, watch => Poll(watch, watch.Key)),
-            .. Watches(FirstClient + 3, watch => Poll(watch, Pick(["hot0", "brief0", .. ConditionPlanner.Keys]))),
+            .. Watches(FirstClient + 3, watch => Poll(watch, Pick(polled))),
         ];
     }
 

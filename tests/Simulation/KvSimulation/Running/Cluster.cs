@@ -1,10 +1,12 @@
 using Simulator;
 using KvHistory;
+using KvHistory.Transactions;
 using KvMessages;
 using KvMessages.Client;
 using KvNode.Ring;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
+using KvSimulation.Transactions;
 
 namespace KvSimulation.Running;
 
@@ -105,7 +107,7 @@ internal sealed class Cluster : IService
     /// <param name="ring">Null = the first one.</param>
     public IReadOnlyList<int> ReplicasOf(string key, int copies, HashRing? ring = null)
     {
-        var replicas = (ring ?? Founded).Owners(Key.Of(key).Partition, copies).AsSpan().ToArray();
+        var replicas = (ring ?? Founded).Owners(KeyNames.Parse(key).Partition, copies).AsSpan().ToArray();
         return [.. replicas.Select(replica => MachineAt(replica.Address).Number).Order()];
     }
 
@@ -155,6 +157,12 @@ internal sealed class Cluster : IService
         var request = RangeCalls.RequestOf(range, _options.Copies);
         open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
     }
+
+    public void Transact(PlannedTransaction planned, IReadOnlyList<KeyPart> parts, Action<RecordedCall?> done) =>
+        new OpenTransaction(_world, this, _options, planned, parts).Begin(done);
+
+    public void Save(PlannedSave planned, Action<IReadOnlyList<HistoryEntry>> done) =>
+        new OpenSave(_world, this, _options, planned, done).Begin();
 
     private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)
     {
@@ -212,7 +220,7 @@ internal sealed class Cluster : IService
             return FirstUp(request.Node);
         var isCareless = request.Number % 10 == 0 && (request.Client < _options.AllClients || request is PlannedWatch);
         var isQuorum = request is PlannedOperation { Quorum.IsMajority: true } or PlannedRange { IsCluster: true }
-            or PlannedWatch;
+            or PlannedWatch or PlannedTransaction or PlannedSave;
         var fitting = (isCareless ? InRing : Members).Concat(Strays.Accountable(isQuorum))
             .Where(machine => usesDefaults || machine.Node!.Replication.Ring.Members.Length >= _options.Copies)
             .ToList();

@@ -46,7 +46,7 @@ internal sealed class DiskInspector
     public ReplicaSnapshot SnapshotOf(Machine machine) => new(
         machine.Number,
         _world.Ticks,
-        DurableEntries.Of(machine.Hardware.Disk).ToDictionary(entry => entry.Key.ToString(), HeldEntry.Of));
+        DurableEntries.Of(machine.Hardware.Disk).ToDictionary(entry => KeyNames.Of(entry.Key), HeldEntry.Of));
 
     /// <summary>Counts the keys that had a tombstone, and are on no disk now.</summary>
     public int DroppedTombstones() => _snapshots.SelectMany(snapshot => snapshot.Entries)

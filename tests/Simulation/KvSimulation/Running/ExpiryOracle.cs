@@ -46,7 +46,8 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
 
     private static NewExpiry NewExpiryOf(Answer asPut) => new(asPut.ExpiresAt!.Value, asPut.ExpirySlack);
 
-    private Func<Answer, Answer> ObservePut(Machine machine, long timeToLive)
+    /// <summary>Begins with a write; the function adds the bounds of its expiry to the answer.</summary>
+    public Func<Answer, Answer> ObservePut(Machine machine, long timeToLive)
     {
         var (start, isAlone, isInformed) = (world.Now, IsAlone(machine), _informed.Contains(machine.Hardware.Process));
         return answer =>

@@ -40,13 +40,16 @@ internal sealed class OpenRange
     /// <summary>Gets how it has ended, and what the node has answered in place of a chunk.</summary>
     public required Action<RangeOutcome, ClientReply?> Ended { get; init; }
 
+    /// <summary>Between two pages of a listing.</summary>
+    public TimeSpan Pause { get; init; }
+
     /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
-    public void Ask(object question)
+    public void Ask(object question, TimeSpan pause = default)
     {
         if (question is RangeEntities request)
             (_request, _stream) = (request, null);
-        _patience = _world.After(_planned.Timeout + Grace, () => End(RangeOutcome.Broken));
-        _world.After(_way(), () => Deliver(question), _process);
+        _patience = _world.After(pause + _planned.Timeout + Grace, () => End(RangeOutcome.Broken));
+        _world.After(pause + _way(), () => Deliver(question), _process);
     }
 
     private void Deliver(object question)
@@ -75,7 +78,7 @@ internal sealed class OpenRange
         _stream = chunk.Stream;
         _items.AddRange(chunk.Entries.Select(RangeCalls.ItemOf));
         if (chunk is { IsLast: true, Next: { } next } && _request is { Listing: not null })
-            Ask(RangeCalls.PageAfter(_request, next));
+            Ask(RangeCalls.PageAfter(_request, next), Pause);
         else if (chunk.IsLast)
             End(RangeOutcome.Complete);
         else if (++_chunks == _planned.Chunks)

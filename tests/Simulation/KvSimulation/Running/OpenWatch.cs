@@ -154,6 +154,8 @@ internal sealed class OpenWatch(
     private void Note(string reached, NoticeKind kind, TimeSpan since, Key? key = null, Entry? found = null)
     {
         cluster.Reached.Add($"watch: {reached}{(since > _start ? " past the timeout" : "")}");
+        if (key is { IsHidden: true })
+            cluster.Answers.Object($"{watcher} was told of {key}");
         watcher.Take(new WatchNotice
         {
             Client = watcher.Planned.Client,

@@ -4,6 +4,7 @@ using KvMessages.Replica;
 using KvNode.Ring;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
+using KvSimulation.Transactions;
 using Simulator;
 
 namespace KvSimulation.Running;
@@ -23,6 +24,8 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     /// <summary>The ring's first ballot needs every node. This is when all were seen to be past that.</summary>
     private TimeSpan? _ballotsSince;
 
+    public TransactionProgress Transactions { get; } = new(cluster, options);
+
     public void NoteLevel(TimeSpan now) => _ballotsSince ??=
         cluster.InUse.All(machine => machine.Node?.Replication.Ring.Allows(RingLevel.Conditions) == true) ? now : null;
 
@@ -37,10 +40,12 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     public void Observe(PlannedOperation planned, Operation operation, Answer answer)
     {
         _contention.Add(operation, planned.Timeout);
+        Transactions.Observe(operation, planned.Timeout);
         var start = new TimeSpan(operation.Start);
         var faulty = cluster.Health.FaultySince(start);
         var rounds = operation.NeedsBallot ? Latencies.BallotRounds : Latencies.PlainRounds;
-        var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0);
+        var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0)
+            + (TransactionKeys.Contains(operation.Key) ? options.IntentDelay : TimeSpan.Zero);
         if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
             && (!operation.NeedsBallot || _ballotsSince + options.Latencies.Round < start))
             _due.Add(new Due(operation, faulty, answer.Reason, IsBatched: planned.Batch is not null));
@@ -60,7 +65,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     /// <summary>Call it once, when all operations have ended: only then is it known which were contended.</summary>
     public IReadOnlyList<string> Judge()
     {
-        foreach (var (operation, faulty, reason, isBatched) in _due.Where(due => !_contention.Affects(due.Operation)))
+        foreach (var (operation, faulty, reason, isBatched) in _due.Where(due => !HasRival(due.Operation)))
         {
             Count(KindOf(operation), faulty);
             if (isBatched)
@@ -69,10 +74,17 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
                 Object($"{operation}: {reason}", faulty);
         }
 
-        foreach (var due in _due.Where(due => _contention.IsAmongWaitersOnly(due.Operation)))
+        foreach (var due in _due.Where(due => IsAmongWaitersOnly(due.Operation)))
             JudgeWaiter(due.Operation);
-        return _objections;
+        return [.. _objections, .. Transactions.Judge()];
     }
+
+    /// <summary>A transaction is no excuse for a read, not even one whose coordinator has died.</summary>
+    private bool HasRival(Operation operation) =>
+        _contention.Affects(operation) || (operation.IsWrite && Transactions.Affects(operation));
+
+    private bool IsAmongWaitersOnly(Operation operation) =>
+        !TransactionKeys.Contains(operation.Key) && _contention.IsAmongWaitersOnly(operation);
 
     private void JudgeWaiter(Operation waiter)
     {
@@ -93,6 +105,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
 
     private string KindOf(Operation operation) => operation switch
     {
+        { Kind: OperationKind.Get } when Transactions.Affects(operation) => "read beside a transaction",
         { Kind: OperationKind.Get } => "read",
         { Kind: OperationKind.Add } => "increment",
         { Condition: null } => "write",

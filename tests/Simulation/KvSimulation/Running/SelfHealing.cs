@@ -23,10 +23,15 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
     public IReadOnlyList<int> OwnersOf(string key) => cluster.ReplicasOf(key, playbook.Copies.Wanted, _ring);
 
     /// <exception cref="SimulationException">The ring has not healed; the message says what is left.</exception>
-    public void Await()
+    public void AwaitMoves()
     {
         Await(Unfinished);
         _ring = cluster.Members.First().Node!.Replication.Ring;
+    }
+
+    /// <inheritdoc cref="AwaitMoves"/>
+    public void AwaitCopies()
+    {
         Await(Leftovers);
         // A value that expires meanwhile becomes a tombstone on one replica first, which is a real difference.
         var expiring = Snapshots().SelectMany(held => held.Entries.Values).Count(entry => entry.ExpiresAt is not null);

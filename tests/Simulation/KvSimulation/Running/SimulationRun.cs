@@ -1,12 +1,11 @@
 using Simulator;
 using KvHistory;
 using KvHistory.Promises;
-using KvHistory.Watches;
 using KvNode.Hints;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Verdicts;
+using KvSimulation.Transactions;
 
 namespace KvSimulation.Running;
 
@@ -22,9 +21,6 @@ internal sealed class SimulationRun
 
     /// <summary>So that peers which were cut off are heard of again.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
-
-    /// <summary>How far clocks that drift may get beyond what they are set to.</summary>
-    private static readonly TimeSpan Drift = TimeSpan.FromSeconds(1);
 
     private readonly Plan _plan;
     private readonly SimulationWorld _world;
@@ -110,7 +106,10 @@ internal sealed class SimulationRun
         _operator?.Playbook.Runner.Clear();
         Wait(() => _cluster.AllUp, "the cluster has not healed");
         _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
-        _healing?.Await();
+        _healing?.AwaitMoves();
+        if (_plan.Options.HasTransactions)
+            new TransactionRemains(_world, _cluster, OwnersOf) { AwaitsSweep = _healing is not null }.Await();
+        _healing?.AwaitCopies();
         var inspector = new ReplicaInspector(_world, _cluster);
         inspector.AwaitPromises(Keys);
         // Else one could arrive at some of the replicas while they are compared.
@@ -120,15 +119,18 @@ internal sealed class SimulationRun
         _watchers.Await();
         _idle.Await();
         var last = new LastRequests(_plan.Options, _cluster.Members.Count());
+        SettleIntents(last);
         Perform(last.Reads(Keys), "the last reads");
         _disks.PollAll();
         var replicas = inspector.Read(Keys);
         Finish(last);
+        FinishTransactions();
         _idle.Await();
         var answers = _cluster.Answers;
         return ResultOf(
             [
-                .. Judge(replicas), .. WatchCopies.Objections(_history.Entries.OfType<WatchNotice>(), replicas),
+                .. new RunVerdict(_world, _cluster, _plan.Options, _history, _operator?.Fleet)
+                    .Objections(replicas, _disks.Snapshots, OwnersOf),
                 .. answers.Objections, .. answers.AtRest(_cluster.Machines),
             ],
             replicas);
@@ -147,8 +149,30 @@ internal sealed class SimulationRun
         if (!isDrill)
             return;
         _drill.End();
-        Wait(() => _cluster.AllUp && _cluster.InUse.All(machine => machine.HasNoHints), "the zone has not recovered");
+        AwaitRecovery();
     }
+
+    /// <summary>A read removes an aborted intent in the background, which must be over before replicas are compared.
+    /// </summary>
+    private void SettleIntents(LastRequests last)
+    {
+        if (!_plan.Options.HasTransactions)
+            return;
+        Perform(last.Reads(Keys.Where(TransactionKeys.Contains)), "the reads past intents");
+        _idle.Await();
+    }
+
+    private void FinishTransactions()
+    {
+        if (Keys.Where(TransactionKeys.Contains).GroupBy(TransactionKeys.PrefixOf).LastOrDefault() is not { } keys)
+            return;
+        new LastTransactions(_world, _cluster, _plan.Options, _history, last => Perform(last, "the last transactions"))
+            .Run([.. keys], copies: OwnersOf(keys.First()).Count);
+        AwaitRecovery();
+    }
+
+    private void AwaitRecovery() =>
+        Wait(() => _cluster.AllUp && _cluster.InUse.All(machine => machine.HasNoHints), "the drill has not ended");
 
     private void PlanRequests()
     {
@@ -196,6 +220,7 @@ internal sealed class SimulationRun
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
     {
         _disks.Count(_reached);
+        TransactionCounts.AddTo(_reached);
         var extra = _cluster.Machines.SelectMany(machine => machine.Extra).ToList();
         _reached.Add("hedge", (int)extra.Sum(asks => asks.Hedges));
         _reached.Add("comparison", (int)extra.Sum(asks => asks.Comparisons));
@@ -220,37 +245,12 @@ internal sealed class SimulationRun
         _reached.Add("hint dropped", (int)hints.Dropped);
     }
 
-    private IReadOnlyList<string> Judge(IReadOnlyList<ReplicaSnapshot> snapshots)
-    {
-        // All clocks are right again.
-        var now = _cluster.Machines[0].Clock.Now;
-        var byClient = _history.Operations.ToLookup(operation => operation.Client);
-        var load = _history.Operations.Where(operation => operation.Client < _clients.Length);
-        return new Judge(
-            [.. load],
-            [.. _history.Entries.OfType<RangeRead>()],
-            [.. byClient[LastRequests.ReaderOf(_plan.Options)]],
-            [.. snapshots.Select(snapshot => snapshot.AsOf(now))],
-            _disks.Snapshots,
-            key => _healing?.OwnersOf(key) ?? _cluster.ReplicasOf(key, _plan.Options.Copies),
-            new VersionBound(_world.Options.Epoch, _cluster.Machines[0].MaxDrift + Drift))
-        {
-            LastWrites = [.. byClient[LastRequests.WriterOf(_plan.Options)]],
-            Watched = new WatchReads(_history.Operations, _plan.Options.Copies)
-                .Of(_history.Entries.OfType<WatchNotice>()),
-            KeepsTags = _plan.Options.Conditions != ConditionUse.Refused,
-            Zones = [.. _cluster.Zones.OfMembers().Select(zone => zone.Select(machine => machine.Number).ToList())],
-            RowsGo = _healing is not null,
-            LastLoss = _operator?.Fleet.LastLoss ?? 0,
-            Emptied = _operator?.Fleet.Emptied,
-            Setbacks = _operator?.Fleet.Setbacks ?? [],
-        }.Objections();
-    }
+    private IReadOnlyList<int> OwnersOf(string key) =>
+        _healing?.OwnersOf(key) ?? _cluster.ReplicasOf(key, _plan.Options.Copies);
 
     private bool IsSlow => _plan.Options.Latencies.IsSlow;
 
-    private IReadOnlyList<string> Keys =>
-        [.. _plan.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
+    private IReadOnlyList<string> Keys => _plan.Keys;
 
     private void Perform(IEnumerable<PlannedRequest> requests, string name)
     {

@@ -32,7 +32,8 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
     public void Resumed(PlannedWatch watch, Machine machine, TimeSpan syncedAt, bool isReset)
     {
         // A token dates from the start of its round, which is at most a timeout earlier.
-        if (world.Now - syncedAt + watch.Timeout >= machine.Watch.Linger || !IsDue(watch, machine, syncedAt, out _))
+        if (world.Now - syncedAt + watch.Timeout + options.IntentDelay >= machine.Watch.Linger
+            || !IsDue(watch, machine, syncedAt, out _))
             return;
         cluster.Reached.Add("progress: resumed");
         if (isReset)
@@ -48,7 +49,8 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
     public void Ended(PlannedWatch watch, Machine machine, ClientReply reason)
     {
         if (IsDue(watch, machine, world.Now - watch.Timeout, out var faulty)
-            && watch.Timeout >= options.Latencies.Deadline(Latencies.PlainRounds, faulty.Count > 0))
+            && watch.Timeout >= options.IntentDelay
+                + options.Latencies.Deadline(Latencies.PlainRounds, faulty.Count > 0))
             Object(watch, machine, $"ended by {reason}");
     }
 

@@ -43,6 +43,8 @@ internal sealed class SimulatedState : IDirectTable
 
     public bool KeepsTags => true;
 
+    public bool KeepsIntents => true;
+
     public JournalMark Mark => _content.Mark;
 
     public Version Highest => _content.Highest;

@@ -35,6 +35,8 @@ internal sealed class SimulatedTable : IEntryTable
 
     public bool KeepsTags { get; }
 
+    public bool KeepsIntents => KeepsTags;
+
     /// <summary>The file of a disk that holds the table.</summary>
     public static SimulatedFile<TableState> FileOf(SimulatedDisk disk) =>
         disk.Open("entries", static () => new TableState(), TableState.Copy);

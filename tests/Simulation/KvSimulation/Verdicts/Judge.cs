@@ -100,7 +100,12 @@ internal sealed class Judge(
             .. Comebacks.Objections(registers, held, bound),
             .. Expiry.Objections(withRanges),
             .. KnownReads.Objections(withRanges),
-            .. Ranges.Objections(read, all, RowsGo ? _ => [] : replicasOf),
+            .. Ranges.Objections(read.Where(range => range.IsCluster), all, replicasOf),
+            // A node's own range ignores intents, so it may lack what a read has found past one.
+            .. Ranges.Objections(
+                read.Where(range => !range.IsCluster),
+                [.. all.Where(operation => operation.IsWrite || !TransactionKeys.Contains(operation.Key))],
+                RowsGo ? _ => [] : replicasOf),
         ];
     }
 

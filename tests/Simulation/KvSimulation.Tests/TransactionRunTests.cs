@@ -1,0 +1,72 @@
+using KvSimulation.Plans;
+using KvSimulation.Running;
+
+namespace KvSimulation.Tests;
+
+/// <summary>Whole runs with transactions, judged by all checkers.</summary>
+public sealed class TransactionRunTests
+{
+    private static readonly string[] Kinds =
+    [
+        "transaction: applied", "transaction: refused", "transaction: not applied", "transaction: unknown",
+        "read-only transaction: applied", "transaction: started over", "transaction: aborted by another request",
+        "transaction: settled before its answer", "snapshot: with images", "snapshot: view closed",
+        "progress: transaction", "progress: read beside a transaction", "progress: transactions without a node",
+    ];
+
+    [SimulatedFact]
+    public void Transactions_keep_the_guarantees_in_a_few_seeds()
+    {
+        var reached = Run(Profiles(seed: 1));
+
+        Assert.True(reached["transaction: applied"] > 20, $"too few were applied: {reached}");
+    }
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void Transactions_keep_the_guarantees_and_reach_their_rare_situations()
+    {
+        var slow = CalmProfile.Of(7).On(new Latencies(TimeSpan.FromMilliseconds(150), TimeSpan.Zero));
+
+        var reached = Run([.. new ulong[] { 2, 3, 4, 5, 6 }.SelectMany(Profiles), slow, ZoneProfile.Of(Profile.Of(8))]);
+
+        Assert.All(Kinds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
+    }
+
+    [Fact]
+    public void Transactions_have_names_of_their_own_and_many_faults_strike_during_one()
+    {
+        var options = new RunOptions
+        {
+            Seed = 5,
+            Transactions = true,
+            HasBatches = true,
+            Faults = FaultKinds.Sudden,
+            Length = TimeSpan.FromMinutes(2),
+        };
+
+        var plan = Plan.Of(options);
+
+        var aimed = plan.Faults.Count(fault => plan.Requests.OfType<PlannedTransaction>()
+            .Any(one => fault.At >= one.At && fault.At <= one.At + options.Latencies.Transaction));
+        Assert.Distinct(plan.Elements.Select(element => element.Number));
+        Assert.InRange(aimed, plan.Faults.Count() / 3, plan.Faults.Count());
+        Assert.DoesNotContain(Plan.Of(options with { Transactions = false }).Keys, TransactionKeys.Contains);
+    }
+
+    private static IEnumerable<RunOptions> Profiles(ulong seed) =>
+        [Profile.Of(seed), CalmProfile.Of(seed), MemberProfile.Of(seed, watches: true)];
+
+    private static Tally Run(IEnumerable<RunOptions> profiles)
+    {
+        var reached = new Tally();
+        foreach (var profile in profiles)
+        {
+            var options = profile with { Transactions = true, Conditions = ConditionUse.Mixed };
+            var result = SimulationRun.Of(Plan.Of(options with { HasBatches = profile.Seed % 2 == 0 }));
+            Assert.True(result.Objections.Count == 0, $"seed {options.Seed}: {string.Join('\n', result.Objections)}");
+            reached.Add(result.Reached.Counts);
+        }
+
+        return reached;
+    }
+}

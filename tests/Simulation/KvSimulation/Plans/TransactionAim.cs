@@ -1,0 +1,36 @@
+using Simulator;
+
+namespace KvSimulation.Plans;
+
+/// <summary>
+/// Delays most faults until the next transaction that writes is under way, as <see cref="FaultAim"/> does for ballots.
+/// Half of the crashes and pauses then strike its coordinator.
+/// </summary>
+internal sealed class TransactionAim(RunOptions options, IEnumerable<PlannedRequest> requests)
+{
+    private const double Share = 0.75;
+
+    private readonly SimulationRandom _chance = new(options.Seed, "aim at transactions");
+
+    private readonly List<PlannedTransaction> _targets =
+    [
+        .. requests.OfType<PlannedTransaction>().Where(one => one is { Writes: true, AwaitsSwitch: false })
+            .Where(one => one.At + options.Latencies.Transaction < options.Length).OrderBy(one => one.At),
+    ];
+
+    public PlannedFault Aim(PlannedFault planned)
+    {
+        // A long run has long pauses between its transactions, which must not lose their faults.
+        if (_targets.Find(one => one.At >= planned.At) is not { } target
+            || target.At - planned.At > 2 * options.FaultInterval || !_chance.Chance(Share))
+            return planned;
+        var fault = planned.Fault switch
+        {
+            Crash when _chance.Chance(0.5) => new Crash(target.Node),
+            Pause when _chance.Chance(0.5) => new Pause(target.Node),
+            _ => planned.Fault,
+        };
+        var delay = _chance.Between(TimeSpan.Zero, options.Latencies.Transaction);
+        return planned with { At = target.At + delay, Fault = fault };
+    }
+}

@@ -1,0 +1,59 @@
+using KvMessages.Client;
+using KvSimulation.Running;
+using Simulator;
+
+namespace KvSimulation.Transactions;
+
+/// <summary>One request on its way: the first of reply, broken connection and lost patience ends it.</summary>
+/// <param name="done">Called exactly once; with null if there is no reply.</param>
+internal sealed class OpenRequest(SimulationWorld world, Cluster cluster, Machine machine, Action<ClientReply?> done)
+{
+    private WorldEvent? _patience;
+    private bool _isDone;
+
+    /// <summary>Gets the reply at the moment when the node gives it, even if the client has left.</summary>
+    public Action<ClientReply>? Given { get; init; }
+
+    public void Ask(ClientRequest request, TimeSpan patience)
+    {
+        _patience = world.After(patience, () => End(null));
+        machine.Hardware.Process.Died += () => world.After(cluster.Way(), () => End(null));
+        world.After(cluster.Way(), () => Deliver(request), machine.Hardware.Process);
+    }
+
+    private void Deliver(ClientRequest request)
+    {
+        if (!machine.IsUp)
+        {
+            End(null);
+            return;
+        }
+
+        var asked = machine.Ask(request);
+        cluster.Answers.Observe(machine, request, asked);
+        asked.ContinueWith(
+            reply => Return(reply.IsCompletedSuccessfully ? reply.Result : null),
+            CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+    }
+
+    private void Return(ClientReply? reply)
+    {
+        if (reply is not null)
+        {
+            cluster.Answered?.Invoke(reply);
+            // As an event of the world: an exception in this continuation would be lost.
+            world.After(TimeSpan.Zero, () => Given?.Invoke(reply));
+        }
+
+        world.After(cluster.Way(), () => End(reply));
+    }
+
+    private void End(ClientReply? reply)
+    {
+        if (_isDone)
+            return;
+        _isDone = true;
+        world.Cancel(_patience!);
+        done(reply);
+    }
+}

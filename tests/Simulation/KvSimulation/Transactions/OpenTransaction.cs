@@ -1,0 +1,116 @@
+using System.Text;
+using KvHistory;
+using KvHistory.Transactions;
+using KvMessages;
+using KvMessages.Client;
+using KvSimulation.Clients;
+using KvSimulation.Plans;
+using KvSimulation.Running;
+using Simulator;
+
+namespace KvSimulation.Transactions;
+
+/// <summary>Between a transaction that a client wants and knows, and the messages of the store.</summary>
+/// <param name="parts">One for each of the planned steps.</param>
+internal sealed class OpenTransaction(
+    SimulationWorld world, Cluster cluster, RunOptions options, PlannedTransaction planned,
+    IReadOnlyList<KeyPart> parts)
+{
+    /// <param name="done">Called exactly once, later; with nothing when nobody could be asked.</param>
+    public void Begin(Action<RecordedCall?> done)
+    {
+        if (cluster.Choose(planned, usesDefaults: true) is not { } machine)
+        {
+            world.After(cluster.Way(), () => done(null));
+            return;
+        }
+
+        cluster.Progress.Transactions.NoteLevel(world.Now);
+        var record = Recorder(machine);
+        var request = new TransactionRequest(
+            [.. parts.Zip(planned.Steps, OperationOf)], Quorum.Majority(options.Copies), planned.Timeout);
+        new OpenRequest(world, cluster, machine, reply => done(record(reply))) { Given = RequireSettled }
+            .Ask(request with { Given = new Quorum(0, 0) }, planned.Patience);
+    }
+
+    private TransactionOperation OperationOf(KeyPart part, PlannedStep step)
+    {
+        var verb = part.Kind switch
+        {
+            OperationKind.Put => TransactionVerb.Put,
+            OperationKind.Delete => TransactionVerb.Delete,
+            _ when step.Condition != PlannedCondition.None && planned.Number % 2 == 0 => TransactionVerb.Check,
+            _ => TransactionVerb.Get,
+        };
+        var operation = new TransactionOperation(verb, Key.Of(part.Key))
+        {
+            Value = Encoding.ASCII.GetBytes(part.Value ?? ""),
+            TimeToLive = (long?)step.TimeToLive?.TotalMilliseconds,
+            Condition = ClientCalls.ConditionOf(part.Condition),
+        };
+        return part.IfValue is { } expected
+            ? operation with { IfValue = new ReadOnlyMemory<byte>(Encoding.ASCII.GetBytes(expected)) }
+            : operation;
+    }
+
+    /// <summary>Begins with the call; the function makes its line of the history.</summary>
+    private Func<ClientReply?, RecordedCall> Recorder(Machine machine)
+    {
+        var (start, clocks) = (world.Now, cluster.Expiry.ObserveReads(machine));
+        var expiries = planned.Steps.Select(step => step.TimeToLive is { } life
+            ? cluster.Expiry.ObservePut(machine, (long)life.TotalMilliseconds)
+            : null).ToList();
+        return reply =>
+        {
+            var answer = AnswerOf(machine.Number, reply);
+            var call = new RecordedCall
+            {
+                Client = planned.Client,
+                Node = machine.Number,
+                Parts = [.. expiries.Select((expiry, index) => PartOf(index, expiry?.Invoke(answer), reply))],
+                Outcome = answer.Outcome!.Value,
+                Start = start.Ticks,
+                End = world.Ticks,
+                Status = answer.Status,
+                Clocks = clocks(start),
+            };
+            cluster.Progress.Transactions.Observe(planned, call, answer.Reason);
+            return call;
+        };
+    }
+
+    private static Answer AnswerOf(int node, ClientReply? reply) => reply switch
+    {
+        null => new Answer(node, Outcome.Unknown),
+        Committed => new Answer(node, Outcome.Acknowledged),
+        TransactionRefused => new Answer(node, Outcome.Refused) { Status = 412 },
+        _ => ClientCalls.AnswerOf(node, reply),
+    };
+
+    /// <param name="expiry">Has the bounds of a time to live.</param>
+    private KeyPart PartOf(int index, Answer? expiry, ClientReply? reply)
+    {
+        var part = parts[index] with { ExpiresAt = expiry?.ExpiresAt, ExpirySlack = expiry?.ExpirySlack ?? 0 };
+        if (reply is TransactionRefused refusal && refusal.Operation == index)
+            return part with { HasFailed = true, Tag = refusal.Tag?.Value };
+        if ((reply as Committed)?.Results[index] is not { } entry)
+            return part;
+        return part.IsWrite
+            ? part with { Tag = entry.Tag.Value }
+            : part with { Value = RangeCalls.ItemOf(entry).Value, Tag = entry.Tag.Value, ExpiresAt = entry.ExpiresAt };
+    }
+
+    /// <summary>Where members change, it is not known which disks count at this moment.</summary>
+    private void RequireSettled(ClientReply reply)
+    {
+        if (reply is not Committed committed || options.Members is not null || !planned.Writes)
+            return;
+        var rows = new DurableRows(cluster, key => cluster.ReplicasOf(key, options.Copies));
+        cluster.Reached.Add("transaction: settled before its answer");
+        foreach (var written in committed.Results.Where((_, index) => parts[index].IsWrite))
+        {
+            if (rows.IsUnsettled(written!))
+                cluster.Answers.Object($"{written!.Key}: a majority still has the intent of the answered {planned}");
+        }
+    }
+}

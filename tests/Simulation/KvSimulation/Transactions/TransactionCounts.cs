@@ -1,0 +1,29 @@
+using System.Diagnostics.Metrics;
+using KvSimulation.Running;
+
+namespace KvSimulation.Transactions;
+
+/// <summary>What no client sees, from the nodes' metrics. Those of a node that has shut down are gone.</summary>
+internal static class TransactionCounts
+{
+    private static readonly Dictionary<string, string> Kinds = new()
+    {
+        ["kv.transaction.retries"] = "transaction: started over",
+        ["kv.transaction.aborts"] = "transaction: aborted by another request",
+        ["kv.transaction.recoveries"] = "transaction: commit finished by another node",
+    };
+
+    public static void AddTo(Tally reached)
+    {
+        using var listener = new MeterListener();
+        listener.InstrumentPublished = (instrument, self) =>
+        {
+            if (Kinds.ContainsKey(instrument.Name))
+                self.EnableMeasurementEvents(instrument);
+        };
+        listener.SetMeasurementEventCallback<long>(
+            (instrument, count, _, _) => reached.Add(Kinds[instrument.Name], (int)count));
+        listener.Start();
+        listener.RecordObservableInstruments();
+    }
+}

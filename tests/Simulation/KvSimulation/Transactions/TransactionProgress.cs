@@ -1,0 +1,92 @@
+using KvHistory;
+using KvHistory.Transactions;
+using KvNode.Ring;
+using KvSimulation.Plans;
+using KvSimulation.Running;
+
+namespace KvSimulation.Transactions;
+
+/// <summary>
+/// A transaction must succeed if its node and a majority of every key are healthy, its timeout fits the hardware, and
+/// no other request for its keys is under way. A 412 is a success.
+/// </summary>
+internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
+{
+    private readonly List<Visit> _visits = [];
+    private readonly List<(PlannedTransaction Planned, Visit Visit, bool HasFault, string? Failure)> _due = [];
+    private readonly List<string> _objections = [];
+
+    /// <summary>The ring's first intent needs every node. This is when all were seen to be past that.</summary>
+    private TimeSpan? _intentsSince;
+
+    public void NoteLevel(TimeSpan now) => _intentsSince ??=
+        cluster.InUse.All(one => one.Node?.Replication.Ring.Allows(RingLevel.Transactions) == true) ? now : null;
+
+    /// <summary>The operation has just ended.</summary>
+    public void Observe(Operation operation, TimeSpan timeout)
+    {
+        var until = Until(operation.Start, operation.End, operation.IsDecided, timeout);
+        if (TransactionKeys.Contains(operation.Key))
+            _visits.Add(new Visit([operation.Key], operation.Start, operation.End, until, Call: null));
+    }
+
+    /// <summary>The transaction has just ended.</summary>
+    public void Observe(PlannedTransaction planned, RecordedCall call, string? reason)
+    {
+        var until = Until(call.Start, call.End, call.IsDecided, planned.Timeout);
+        _visits.Add(new Visit([.. call.Parts.Select(part => part.Key)], call.Start, call.End, until, call));
+        cluster.Reached.Add($"{(call.Writes ? "transaction" : "read-only transaction")}: {OutcomeOf(call)}");
+        var failure = call.IsDecided ? null : $"{call}: {reason}";
+        var faulty = cluster.Health.FaultySince(new TimeSpan(call.Start));
+        if (planned.MustSucceed && failure is not null)
+            _objections.Add($"no progress after all had healed: {failure}");
+        else if (cluster.Health.ServesAllKeys(call.Node, faulty) && HasNoExcuse(planned, new TimeSpan(call.Start)))
+            _due.Add((planned, _visits[^1], faulty.Count > 0, failure));
+    }
+
+    /// <summary>Whether the ballots of a transaction, or those that clear its intents away, may have met it.</summary>
+    public bool Affects(Operation write) => _visits.Exists(other => other.Call is { } call
+        && other.Keys.Contains(write.Key) && other.Start < write.End && (other.Until > write.Start || !call.IsDecided));
+
+    /// <summary>Call it once, when all requests have ended: only then is it known which had rivals.</summary>
+    public IReadOnlyList<string> Judge()
+    {
+        foreach (var (planned, visit, hasFault, failure) in _due)
+        {
+            var earlier = _visits.FindAll(other => !ReferenceEquals(other, visit)
+                && other.Start < visit.End && other.Keys.Intersect(visit.Keys).Any());
+            var mayMeetIntent = earlier.Exists(other => other.Call is { IsDecided: false });
+            var deadline = options.Latencies.Deadline(Latencies.TransactionRounds, hasFault)
+                + (mayMeetIntent ? options.IntentDelay : TimeSpan.Zero);
+            if (planned.Timeout < deadline || earlier.Exists(other => other.Until > visit.Start))
+                continue;
+            cluster.Reached.Add(hasFault ? "progress: transaction beside a fault" : "progress: transaction");
+            if (failure is not null)
+                _objections.Add($"no progress without a rival: {failure}");
+        }
+
+        return _objections;
+    }
+
+    /// <summary>On slow hardware a watcher's listing may lack the time to wait for a transaction.</summary>
+    private bool HasNoExcuse(PlannedTransaction planned, TimeSpan start) => planned.Patience > planned.Timeout
+        && (!planned.Writes || _intentsSince + options.Latencies.Round < start)
+        && !(options.HasWatches && options.Latencies.IsSlow);
+
+    private static string OutcomeOf(RecordedCall call) => call switch
+    {
+        { IsAcknowledged: true } => "applied",
+        { IsDecided: true } => "refused",
+        { Outcome: Outcome.Refused } => "not applied",
+        _ => "unknown",
+    };
+
+    /// <summary>Intents are cleared away after the answer, and a request that has failed may leave promises.</summary>
+    private long Until(long start, long end, bool isDecided, TimeSpan timeout) => isDecided
+        ? end + options.Latencies.Transaction.Ticks
+        : start + (timeout + options.Latencies.Transaction + options.Latencies.Recovery).Ticks;
+
+    /// <param name="Until">When all its work has ended.</param>
+    /// <param name="Call">Null = it is no transaction.</param>
+    private sealed record Visit(IReadOnlyList<string> Keys, long Start, long End, long Until, RecordedCall? Call);
+}
