@@ -78,6 +78,9 @@ internal sealed class Machine
     /// <summary>Of its last start.</summary>
     public WatchSettings Watch { get; private set; } = null!;
 
+    /// <summary>Of the reads that its node makes by itself.</summary>
+    public TimeSpan Deadline { get; private set; }
+
     /// <summary>When its node last began to serve.</summary>
     public TimeSpan ServesSince { get; private set; }
 
@@ -108,7 +111,7 @@ internal sealed class Machine
         (_open, StartedWith) = (0, Config with { Zone = Zone });
         // Each start reads its configuration anew: the incarnation is in it.
         var settings = StartedWith.Of(Hardware);
-        (MaxDrift, Watch) = (settings.Clock.MaxDrift, settings.Watch);
+        (MaxDrift, Watch, Deadline) = (settings.Clock.MaxDrift, settings.Watch, settings.Replication.Deadline);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
         Then(start, _ => OnStarted(process, start));

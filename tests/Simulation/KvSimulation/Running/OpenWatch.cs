@@ -147,7 +147,10 @@ internal sealed class OpenWatch(
     /// </summary>
     private TimeSpan DueAt(TimeSpan time)
     {
-        var due = TimeSpan.FromSeconds(Math.Floor((time - request.Timeout - Grace).TotalSeconds));
+        // A long poll's wait may end while it is still reading.
+        var isReadLonger = request is WatchKey && machine.Deadline > request.Timeout + Grace;
+        var lag = (isReadLonger ? machine.Deadline : request.Timeout) + Grace;
+        var due = TimeSpan.FromSeconds(Math.Floor((time - lag).TotalSeconds));
         return due > _start && due > _process.GoesOnSince ? due : _start;
     }
 
