@@ -39,6 +39,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["hint-store"] = spec => spec.DeliversHints(),
         ["releases"] = spec => spec.IsWokenByItsTimer("releases"),
         ["journal-syncer"] = spec => spec.IsWokenByItsTimer("journal-syncer"),
+        ["finisher"] = spec => spec.IsWokenByItsTimer("finisher"),
         ["ring"] = spec => spec.IsRefilled(),
         ["mover"] = spec => spec.IsRefilled(),
         ["cluster"] = spec => spec.JoinsTheCluster(),

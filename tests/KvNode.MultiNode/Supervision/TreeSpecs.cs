@@ -11,7 +11,7 @@ public sealed class TreeSpecs
     [
         "BallotCoordinator", "BatchCoordinator", "ClusterInquiry", "KeyHandover", "KeyInquiry", "LevelWait", "NodeAsk",
         "RangeCoordinator", "ReadCoordinator", "ReplicaAsk", "StreamPort", "VersionProbe", "WriteCoordinator",
-        "LoadSampler",
+        "LoadSampler", "ProcedureActor", "ViewPageStream",
     ];
 
     /// <summary>Their parents are Akka's, which restart them.</summary>

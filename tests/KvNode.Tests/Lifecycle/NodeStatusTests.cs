@@ -65,6 +65,23 @@ public sealed class NodeStatusTests
         Assert.Null(_status.WhyRefused(Get));
     }
 
+    [Theory]
+    [InlineData(nameof(TransactionVerb.Get), null, null)]
+    [InlineData(nameof(TransactionVerb.Delete), "a wrong clock", null)]
+    [InlineData(nameof(TransactionVerb.Put), "a wrong clock", "a full disk")]
+    public void A_transaction_is_refused_as_its_operations_would_be(string verb, string? byClock, string? byDisk)
+    {
+        var request = new TransactionRequest(
+            [new(TransactionVerb.Get, Key.Of("other")), new(Enum.Parse<TransactionVerb>(verb), Put.Key)],
+            All, Put.Timeout);
+
+        _status.Set("clock", new Refusal("a wrong clock", OnlyWrites: true));
+        Assert.Equal(byClock, _status.WhyRefused(request));
+        _status.Set("clock", null);
+        _status.PutRefusal = "a full disk";
+        Assert.Equal(byDisk, _status.WhyRefused(request));
+    }
+
     [Fact]
     public void A_failing_check_makes_the_node_not_ready_but_refuses_nothing()
     {

@@ -21,6 +21,9 @@ internal sealed class ListedRing(params Entry[][] stores)
     /// <summary>The node that knows neither abridgements nor sizes; -1 = none.</summary>
     public int Older { get; init; } = -1;
 
+    /// <summary>What a quorum read finds for a key with an intent.</summary>
+    public Func<Key, Entry?> Read { get; init; } = key => throw new InvalidOperationException($"{key} has no intent");
+
     public int Rounds { get; private set; }
 
     /// <summary>The entries that all nodes have sent.</summary>
@@ -64,20 +67,29 @@ internal sealed class ListedRing(params Entry[][] stores)
             Listing = new ListingPage(AfterStart: false, KeysOnly: true) { Folders = folders, WantsSizes = true },
         };
         var budget = new ListingBudget(ScanLimit, int.MaxValue, MaxScans);
-        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders);
+        var marked = new MarkedKeys(keysOnly: true);
+        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Marked = marked };
         var orders = new PageOrders(
             request, merge, [.. _tables.Select(_ => new PageQuota(1, _tables.Length, ChunkSize))],
             new RangeSettings(1, ChunkSize, ScanLimit, time, time, time, Threads: 1), RangeSamples.Now);
         while (!merge.IsDone)
         {
             Assert.True(++Rounds < 10_000, "the listing does not end");
-            foreach (var source in Enumerable.Range(0, _tables.Length).Where(orders.WantsPage))
-                Ask(orders, source, after);
+            if (merge.KeysToRead() is { Count: > 0 } keys)
+                marked.Set(keys, [.. keys.Select(Read)]);
+            else
+                AskAll(orders, after);
             var sizes = new List<int>();
             listed.AddRange(merge.Take(int.MaxValue, sizes).Select((entry, i) => NameOf(entry, sizes[i], folders)));
         }
 
         return merge.HasEnded ? null : Assert.IsType<Key>(merge.Next);
+    }
+
+    private void AskAll(PageOrders orders, Key? after)
+    {
+        foreach (var source in Enumerable.Range(0, _tables.Length).Where(orders.WantsPage))
+            Ask(orders, source, after);
     }
 
     private void Ask(PageOrders orders, int source, Key? after)

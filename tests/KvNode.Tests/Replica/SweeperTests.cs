@@ -7,6 +7,7 @@ using KvNode.Replica;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Tests.Clock;
+using KvNode.Tests.Requests;
 using KvNode.Tests.Storage;
 using static KvNode.Tests.Storage.Samples;
 
@@ -80,6 +81,17 @@ public sealed class SweeperTests : ActorTest
         Answer(sweeper, second);
 
         ExpectTombstones(sweeper, "c");
+    }
+
+    [Fact]
+    public void An_entry_with_an_intent_is_not_buried_but_handed_to_a_reader()
+    {
+        Fill(ProbeResolver.Marked(Tombstone("a", 1)), ProbeResolver.Marked(Put("b", 1, Due)), Put("c", 1, Due));
+        Sys.EventStream.Subscribe(TestActor, typeof(ExpiredIntents));
+
+        ExpectTombstones(Start(batch: 2), "c");
+
+        Assert.Equal(["a", "b"], ExpectMsg<ExpiredIntents>().Keys.Select(key => key.ToString()));
     }
 
     [Fact]

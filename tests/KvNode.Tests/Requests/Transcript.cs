@@ -21,6 +21,7 @@ internal sealed class Transcript
         ConditionFailed => "condition failed",
         NotEnoughReplicas failure => failure.OutcomeUnknown ? "unknown" : "not applied",
         Unavailable => "unavailable",
+        Stored => "stored",
         _ => reply.ToString(),
     };
 

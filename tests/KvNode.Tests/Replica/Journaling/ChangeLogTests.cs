@@ -28,6 +28,17 @@ public sealed class ChangeLogTests
         Assert.Equal(Enumerable.Range(13, changes ?? 0), page.Entries.Select(one => (int)one.Version.Milliseconds));
     }
 
+    [Fact]
+    public void Not_even_a_watcher_of_all_keys_hears_of_a_hidden_one()
+    {
+        var log = new ChangeLog(7, capacity: 1 << 20);
+
+        log.Append([Entry.Put(HiddenKeys.Slot(0), new Version(1), default), Put("k", 2)]);
+
+        var page = log.Read(ChangeFilter.Of(KeyPrefix.Empty), new ChangeCursor(7, 0));
+        Assert.Equal(Key.Of("k"), Assert.Single(page.Entries).Key);
+    }
+
     [Theory]
     [InlineData("k", 5000)]
     [InlineData("other", 0)]

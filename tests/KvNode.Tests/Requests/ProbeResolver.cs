@@ -1,0 +1,22 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Requests;
+
+namespace KvNode.Tests.Requests;
+
+/// <summary>Leaves the requests that meet an intent to the test, as <see cref="HandedOver"/>.</summary>
+internal sealed class ProbeResolver(IActorRef probe) : IIntentResolver
+{
+    /// <summary>The entry with an intent of some transaction.</summary>
+    public static Entry Marked(Entry entry) => entry.Mark(new Intent(Slot: 0, new Version(2), new Version(1)));
+
+    public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
+        Read([met.Entry!.Key], until, answer);
+
+    public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>
+        probe.Tell(new HandedOver(keys, answer), ActorRefs.NoSender);
+}
+
+internal sealed record HandedOver(IReadOnlyList<Key> Keys, Action<ClientReply> Answer)
+    : INoSerializationVerificationNeeded;

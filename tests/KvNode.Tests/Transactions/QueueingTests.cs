@@ -1,0 +1,80 @@
+using KvNode.Requests;
+using KvNode.Transactions;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Tests.Transactions;
+
+/// <summary>Waiting for a slot, and for room in the window of steps.</summary>
+public sealed class QueueingTests : ActorTest
+{
+    private readonly List<string> _served = [];
+
+    [Fact]
+    public void Steps_enter_the_window_in_their_order_and_one_whose_time_has_passed_takes_no_room()
+    {
+        var window = new StepWindow(width: 2);
+        Assert.Equal((true, true, false), (window.TryEnter(), window.TryEnter(), window.TryEnter()));
+        window.Await(Overdue());
+        window.Await(Waiter("first"));
+        window.Await(Waiter("second"));
+        Assert.Empty(_served);
+
+        window.Leave();
+        Assert.Equal(["first"], _served);
+        Assert.False(window.TryEnter());
+        window.Leave();
+        window.Leave();
+
+        Assert.Equal(["first", "second"], _served);
+        Assert.Equal((true, false), (window.TryEnter(), window.TryEnter()));
+    }
+
+    [Fact]
+    public void A_step_enters_at_once_if_the_last_one_has_left_since_it_tried()
+    {
+        var window = new StepWindow(width: 1);
+
+        window.Await(Waiter("first"));
+
+        Assert.Equal(["first"], _served);
+        Assert.False(window.TryEnter());
+    }
+
+    [Fact]
+    public void Slots_are_handed_out_in_order_and_none_is_lost_to_a_waiter_whose_time_has_passed()
+    {
+        var slots = new SlotQueue(new SlotPool(ordinal: 0), hasMajority: number => number == 5);
+        var usable = new OwnSlot(5, new Version(1));
+        slots.Await(Waiter("first"));
+        slots.Await(Overdue());
+        slots.Await(Waiter("second"));
+        slots.Await(Overdue());
+        Assert.Equal(["first"], _served);
+
+        slots.Return(usable);
+        Assert.Equal(["first", "second"], _served);
+        Assert.Equal((1, false), (slots.Busy, slots.IsFree(5)));
+        slots.Return(usable);
+
+        Assert.Equal((0, true), (slots.Busy, slots.IsFree(5)));
+    }
+
+    [Fact]
+    public void A_call_without_an_answer_gets_its_deadline_and_nothing_after_that()
+    {
+        var call = new Call(Sys, TimeSpan.FromMilliseconds(1), message => TestActor.Tell(message, TestActor));
+
+        ExpectMsg<Deadline>();
+
+        Assert.False(call.TryAnswer("late"));
+    }
+
+    private Call Waiter(string name) => new(Sys, TimeSpan.FromHours(1), _ => _served.Add(name));
+
+    private Call Overdue()
+    {
+        var call = new Call(Sys, TimeSpan.FromHours(1), _ => { });
+        Assert.True(call.TryAnswer(Deadline.Passed));
+        return call;
+    }
+}

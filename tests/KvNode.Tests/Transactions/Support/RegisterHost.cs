@@ -1,0 +1,115 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvMessages.Replica;
+using KvNode.Ballots;
+using KvNode.Ranges;
+using KvNode.Requests;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Tests.Transactions;
+
+/// <summary>
+/// Gives each step of a <see cref="Procedure"/> its name. For the key <c>a</c> these are <c>read a</c>, <c>mark a</c>,
+/// <c>settle a</c>, <c>write a</c> and <c>image a</c>. The others are <c>read slot</c>, <c>open slot</c> (which also
+/// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>pause</c>,
+/// and <c>scan</c> and <c>bury</c> for the node's own rows.
+/// </summary>
+internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IProcedureHost
+{
+    private readonly RegisterRing _ring = node.Ring;
+    private readonly SlotPool _slots = node.Slots;
+
+    public TimeSpan Now => _ring.Now;
+
+    public IWriteClock Clock => _ring;
+
+    public Quorum Quorum => RegisterRing.Majority;
+
+    public bool HasLevel => _ring.HasLevel;
+
+    public TimeSpan? Grace => _ring.Grace;
+
+    public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
+        ? await ListAsync(range)
+        : (ClientReply)await procedure.Queue(NameOf(step), () => _ring.Apply(step));
+
+    public Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
+        RunAsync(new GetEntity(HiddenKeys.Views, Quorum, timeout));
+
+    public Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout)
+    {
+        _ring.HasLevel = _ring.LevelRefusal is null;
+        return Task.FromResult(_ring.LevelRefusal);
+    }
+
+    public async Task<ReplicaReply> AskOwnAsync(ReplicaRequest request) =>
+        await procedure.Queue(request is ScanPage ? "scan" : "bury", () => _ring.Apply(request)) as ReplicaReply
+            ?? new ReplicaFailed(Procedure.Fault);
+
+    public Task PauseAsync(TimeSpan pause)
+    {
+        var due = Now + pause;
+        return procedure.Queue("pause", () => _ring.Now = due > Now ? due : Now, due);
+    }
+
+    public Task<OwnSlot?> TakeSlotAsync(TimeSpan timeout) => Task.FromResult(_slots.Take(_ => true));
+
+    public void ReturnSlot(OwnSlot slot) => _slots.Return(slot);
+
+    public bool HasLost(Intent intent) => _ring.Nodes[intent.Slot / HiddenKeys.SlotsPerNode].IsDown;
+
+    public bool Owns(Key key) => true;
+
+    public ClientReply? Charge(long bytes) =>
+        bytes > _ring.Memory ? new Unavailable(MemoryLease.Refusal, TimeSpan.Zero) : null;
+
+    public void Count(TransactionEvent happened) => _ring.Events.Add(happened);
+
+    private static string NameOf(ClientRequest step) => step switch
+    {
+        GetEntity => $"read {NameOf(step.Key)}",
+        AmendEntity amend when amend.Change(Entry.Tombstone(step.Key, Version.None)).Intent is null =>
+            $"settle {step.Key}",
+        AmendEntity => $"mark {step.Key}",
+        PutEntity put when HiddenKeys.IsSlot(step.Key) => put.Value.IsEmpty ? "open slot" : "commit",
+        _ when step.Key.IsHidden && !step.Key.Equals(HiddenKeys.Views) => $"image {HiddenKeys.SubjectOf(step.Key)}",
+        _ => $"write {NameOf(step.Key)}",
+    };
+
+    private static string NameOf(Key key) =>
+        HiddenKeys.IsSlot(key) ? "slot" : key.Equals(HiddenKeys.Views) ? "views" : key.ToString();
+
+    private async Task<ClientReply> ListAsync(RangeEntities range)
+    {
+        var listing = range.Listing ?? new ListingPage(AfterStart: false, KeysOnly: false);
+        var scan = new ScanPage(range.Start, listing.AfterStart, range.End, LiveAt: null, int.MaxValue, int.MaxValue)
+        {
+            KeysOnly = listing.KeysOnly,
+            WantsSizes = true,
+        };
+        var reply = await procedure.Queue(range.Start.IsHidden ? "list images" : "list keys", () => _ring.Apply(scan));
+        return reply is ScannedPage page ? await MergeAsync(range, listing, page) : (ClientReply)reply;
+    }
+
+    private async Task<ClientReply> MergeAsync(RangeEntities range, ListingPage listing, ScannedPage page)
+    {
+        var marked = new MarkedKeys(listing.KeysOnly);
+        var merge = new RangeMerge(sources: 1, range.Limit, _ring.ExpiryTime) { Marked = marked };
+        merge.Add(0, page);
+        var sizes = listing.WantsSizes ? new List<int>() : null;
+        var entries = merge.Take(int.MaxValue, sizes);
+        while (!merge.IsDone)
+        {
+            var keys = merge.KeysToRead();
+            var reply = await BlockedRequest.ReadAsync(keys, new Registers(this, Now + range.Timeout));
+            if (reply is not Resolved resolved)
+                return reply;
+            marked.Set(keys, resolved.Entries);
+            entries.AddRange(merge.Take(int.MaxValue, sizes));
+        }
+
+        var chunk = new RangeChunk(entries, IsLast: true, ActorRefs.Nobody, Quorum.Ack, Quorum.From);
+        return chunk with { Next = merge.HasEnded ? null : merge.Next, Sizes = sizes };
+    }
+}

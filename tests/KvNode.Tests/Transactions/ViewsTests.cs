@@ -1,0 +1,151 @@
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Tests.Transactions;
+
+/// <summary>Opening, renewing and closing views, and sweeping their images.</summary>
+public sealed class ViewsTests : ViewStoryTest
+{
+    private IEnumerable<Version> OpenViews => ViewList.In(Ring.Row(HiddenKeys.Views)).Open.Select(view => view.Id);
+
+    [Fact]
+    public void Four_views_may_be_open_and_one_that_is_closed_makes_room()
+    {
+        Version[] views = [Open(), Open(), Open(), Open()];
+        Assert.Contains("4 views are open already", ReplyOf<Unavailable>(Opening()).Detail);
+
+        Assert.Equal(nameof(ViewClosed), Close(views[0]).Finish());
+
+        Version[] expected = [.. views[1..], Open()];
+        Assert.Equal(expected, OpenViews);
+        Assert.DoesNotContain(views[0], expected);
+    }
+
+    [Fact]
+    public void Views_that_are_opened_at_the_same_time_both_stay()
+    {
+        var slow = Opening().Before("write views");
+        var quick = Open();
+
+        Version[] expected = [quick, ReplyOf<ViewOpen>(slow).Id];
+
+        Assert.Equal(expected, OpenViews);
+    }
+
+    [Fact]
+    public void A_view_that_is_not_renewed_counts_until_somebody_closes_it()
+    {
+        var (abandoned, renewed) = (Open(), Open());
+        Ring.Now += ViewRequest.Lifetime / 2;
+        Assert.Equal(new ViewOpen(renewed), ReplyOf<ViewOpen>(Renew(renewed)));
+        Ring.Now += ViewRequest.Lifetime / 2;
+        PutBoth("1").Finish();
+        Assert.Equal("a=0 b=0", Page(abandoned).Finish());
+
+        Open();
+
+        Assert.Equal(nameof(ViewClosed), Page(abandoned).Finish());
+        Assert.Equal(nameof(ViewClosed), Renew(abandoned).Finish());
+        Assert.Equal("a=0 b=0", Page(renewed).Finish());
+    }
+
+    [Fact]
+    public void Whoever_may_not_read_its_prefix_can_neither_renew_nor_close_a_view()
+    {
+        var view = Open("a");
+        var list = Ring.Row(HiddenKeys.Views);
+
+        ReplyOf<ViewForbidden>(Other.Send(new RenewView(view, MayRead, Patience)));
+        ReplyOf<ViewForbidden>(Other.Send(new CloseView(view, MayRead, Patience)));
+
+        Assert.Same(list, Ring.Row(HiddenKeys.Views));
+
+        static bool MayRead(KeyPrefix prefix) => prefix.ToString() != "a";
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_an_unknown_outcome_exactly_one_view_is_opened_and_closed(bool isApplied)
+    {
+        var view = ReplyOf<ViewOpen>(Opening().LeaveUnknown("write views", isApplied)).Id;
+        Assert.Equal(view, Assert.Single(OpenViews));
+
+        Assert.Equal(nameof(ViewClosed), Close(view).LeaveUnknown("write views", isApplied).Finish());
+
+        Assert.Empty(OpenViews);
+    }
+
+    [Fact]
+    public void Below_the_level_no_view_is_needed_but_only_a_scan_can_tell()
+    {
+        Ring.HasLevel = false;
+
+        Assert.Equal("not applied", Opening().Fail("list keys").Finish());
+        Assert.Equal(nameof(ViewNotNeeded), Opening().Finish());
+        Assert.Equal(nameof(ViewClosed), Renew(new Version(7)).Finish());
+
+        Assert.False(Ring.HasLevel);
+        Assert.DoesNotContain(Ring.Rows, row => row.Key.IsHidden);
+    }
+
+    [Fact]
+    public void A_node_that_learns_of_the_level_by_that_scan_opens_a_view()
+    {
+        Ring.HasLevel = false;
+        var opening = Opening().Before("list keys");
+
+        Ring.HasLevel = true;
+
+        Assert.Equal(nameof(ViewOpen), opening.Finish());
+    }
+
+    [Fact]
+    public void A_sweep_buries_the_images_of_closed_and_of_expired_views()
+    {
+        var closed = Open("a");
+        Open("b");
+        PutBoth("1").Finish();
+        Close(closed).Finish();
+
+        Other.SweepImages().Finish();
+        Assert.Equal("b", Imaged);
+        Ring.Now += ViewRequest.Lifetime;
+        Other.SweepImages().Finish();
+
+        Assert.Empty(Imaged);
+        Assert.Empty(OpenViews);
+    }
+
+    [Fact]
+    public void A_sweep_goes_on_behind_its_first_page()
+    {
+        var view = Open();
+        foreach (var keys in Enumerable.Range(0, 300).Chunk(TransactionRequest.MaxOperations))
+            Begin([.. keys.Select(key => Put($"k{key}", "1"))]).Finish();
+        Close(view).Finish();
+        Assert.Equal(300, Imaged.Split(' ').Length);
+
+        Other.SweepImages().Finish();
+
+        Assert.Empty(Imaged);
+    }
+
+    [Theory]
+    [InlineData("scan")]
+    [InlineData("read views")]
+    [InlineData("bury")]
+    public void A_sweep_that_may_have_left_images_fails(string step)
+    {
+        var view = Open("a");
+        PutBoth("1").Finish();
+        Close(view).Finish();
+
+        var failure = Assert.Throws<StepFailedException>(() => Other.SweepImages().Fail(step));
+
+        Assert.Equal((Procedure.Fault, "a"), (failure.Message, Imaged));
+    }
+
+    private Procedure Renew(Version view) => Other.Send(new RenewView(view, _ => true, Patience));
+}
