@@ -1,0 +1,110 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs of the views that snapshots read. Each is named after the rule it breaks.</summary>
+internal static class ViewMutants
+{
+    private const string Rules = "src/KvNode/Transactions/Rules/";
+    private const string Attempt = Rules + "TransactionAttempt.cs";
+    private const string Images = Rules + "Images.cs";
+    private const string Page = Rules + "ViewPage.cs";
+    private const string Sweep = Rules + "ImageSweep.cs";
+    private const string Mark = "if (Array.Exists(_keys, key => key.IsToBeMarked)";
+    private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
+    private const string Keep =
+        "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);";
+    private const string ListKeys = "var keys = await ListAsync(";
+    private const string CheckView =
+        "var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();";
+    private const string Find = "var images = await rows.NextAsync();";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "views-after-intents",
+            "A transaction reads the views before it sets its intents",
+            new Edit(Attempt, ReadViews, ""),
+            new Edit(Attempt, Mark, ReadViews + Mark))
+        {
+            Test = "CutTests.A_transaction_that_has_begun_but_marked_nothing_lies_behind_a_new_view",
+        },
+        new(
+            "views-before-verify",
+            "A transaction reads the views after it has verified its keys",
+            new Edit(Attempt, ReadViews, ""),
+            new Edit(Attempt, Keep, ReadViews + Keep))
+        {
+            Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
+        },
+        new(
+            "image-after-verify",
+            "A transaction keeps images before it has verified its keys",
+            new Edit(Attempt, Keep, ""),
+            new Edit(Attempt, ReadViews, ReadViews + Keep))
+        {
+            Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
+        },
+        new(
+            "image-before-commit",
+            "A transaction keeps its images after it has committed",
+            new Edit(Attempt, "return await CommitAsync() is", "return made is"),
+            new Edit(Attempt, Keep, "var made = await CommitAsync();" + Keep))
+        {
+            Test = "CutTests.No_new_value_shows_before_its_image_is_there",
+        },
+        new(
+            "images-after-keys",
+            "A page scans the images before the keys",
+            new Edit(Page, "var images = await ListAsync(ImagesUpTo(keys.Next));", ""),
+            new Edit(Page, ListKeys, "var images = await ListAsync(ImagesUpTo(null));" + ListKeys))
+        {
+            Test = "CutTests.A_page_finds_the_image_of_every_new_value_that_it_has_scanned",
+        },
+        new(
+            "first-image-stays",
+            "A later transaction overwrites a key's image",
+            new Edit(Images, "Condition.Absent", "Condition.NoneMatch()"))
+        {
+            Test = "CutTests.A_second_transaction_does_not_bring_in_half_of_the_first",
+        },
+        new(
+            "image-for-each-view",
+            "Only the last view gets images",
+            new Edit(Images, "in views.Open", "in views.Open.TakeLast(1)"))
+        {
+            Test = "CutTests.Each_open_view_has_its_own_cut",
+        },
+        new(
+            "image-of-absent",
+            "A key that is created gets no image",
+            new Edit(Images, "where view.Prefix", "where !entry.IsTombstone && view.Prefix"))
+        {
+            Test = "CutTests.A_rename_behind_the_view_neither_adds_the_new_key_nor_removes_the_old_one",
+        },
+        new(
+            "image-of-deleted",
+            "A page ignores the image of a key that is deleted by now",
+            new Edit(Page, "former.IsLiveAt(now)", "former.IsLiveAt(now) && rows.ContainsKey(former.Key)"))
+        {
+            Test = "CutTests.A_rename_behind_the_view_neither_adds_the_new_key_nor_removes_the_old_one",
+        },
+        new(
+            "view-checked-last",
+            "A page checks its view before it scans",
+            new Edit(Page, CheckView, ""),
+            new Edit(Page, ListKeys, CheckView + ListKeys))
+        {
+            Test = "CutTests.A_page_whose_view_is_closed_meanwhile_shows_nothing",
+        },
+        new(
+            "sweep-finds-first",
+            "A sweep reads the views before it looks for images",
+            new Edit(Sweep, "await new Views(registers).ReadAndPruneAsync()", "early"),
+            new Edit(
+                Sweep,
+                Find,
+                "var early = await new Views(new Registers(host, host.Now + timeout)).ReadAndPruneAsync();" + Find))
+        {
+            Test = "CutTests.A_sweep_spares_the_images_of_a_view_that_has_opened_since_it_began",
+        },
+    ];
+}
