@@ -14,8 +14,8 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
 {
     public const string Name = "finisher";
 
-    /// <summary>A sweep passes the tombstones of all earlier images, so it rests this many times its length.</summary>
-    private const int Rest = 50;
+    /// <summary>A sweep passes the tombstones of all earlier images, and waits longer for each page of them.</summary>
+    private static readonly TimeSpan RestPerPage = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(3);
 
@@ -24,6 +24,9 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
 
     /// <summary>A series of failures is logged once.</summary>
     private readonly HashSet<Chore> _failing = [];
+
+    /// <summary>Only the sweep writes it, before it reports that it is done.</summary>
+    private int _emptyPages;
 
     private enum Chore
     {
@@ -37,8 +40,8 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe<ExpiredIntents>(Self);
-        Schedule(Chore.Commits, TimeSpan.Zero);
-        Schedule(Chore.Images, TimeSpan.Zero);
+        Schedule(Chore.Commits);
+        Schedule(Chore.Images);
     }
 
     protected override void OnReceive(object message)
@@ -46,13 +49,13 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
         switch (message)
         {
             case Due due when !node.Ballots.Shared.Ring.Allows(RingLevel.Transactions):
-                Schedule(due.Chore, TimeSpan.Zero);
+                Schedule(due.Chore);
                 break;
             case Due { Chore: Chore.Commits }:
                 Run(Chore.Commits, _recovery.RunAsync);
                 break;
             case Due:
-                Run(Chore.Images, registers => ImageSweep.RunAsync(registers.Host, node.Timeout));
+                Run(Chore.Images, async steps => _emptyPages = await ImageSweep.RunAsync(steps.Host, node.Timeout));
                 break;
             case ExpiredIntents expired:
                 Run(Chore.Intents, registers => new KeyReader(registers).GetAllAsync(expired.Keys));
@@ -71,10 +74,10 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
         var self = Self;
         node.Run(null, async host =>
         {
-            var (began, fault) = (host.Now, (string?)null);
+            string? fault = null;
             try
             {
-                await procedure(new Registers(host, began + node.Timeout));
+                await procedure(new Registers(host, host.Now + node.Timeout));
             }
             catch (StepFailedException failure)
             {
@@ -82,7 +85,7 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
             }
             finally
             {
-                self.Tell(new Done(chore, host.Now - began, fault), self);
+                self.Tell(new Done(chore, fault), self);
             }
         });
     }
@@ -95,7 +98,7 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
             Warn(done.Chore, done.Fault);
         // The sweeper finds expired intents again by itself.
         if (done.Chore != Chore.Intents)
-            Schedule(done.Chore, done.Fault is null ? done.Took : TimeSpan.Zero);
+            Schedule(done.Chore);
     }
 
     private void Warn(Chore chore, string fault)
@@ -106,13 +109,13 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
             _log.Warning(TransactionEvents.RemainsStay, fault);
     }
 
-    private void Schedule(Chore chore, TimeSpan took)
+    private void Schedule(Chore chore)
     {
-        var pause = chore == Chore.Commits ? RecoveryInterval : sweepInterval + (Rest * took);
+        var pause = chore == Chore.Commits ? RecoveryInterval : sweepInterval + (_emptyPages * RestPerPage);
         Timers.StartSingleTimer(chore, new Due(chore), pause);
     }
 
     private sealed record Due(Chore Chore) : INoSerializationVerificationNeeded;
 
-    private sealed record Done(Chore Chore, TimeSpan Took, string? Fault) : INoSerializationVerificationNeeded;
+    private sealed record Done(Chore Chore, string? Fault) : INoSerializationVerificationNeeded;
 }

@@ -17,6 +17,7 @@ internal sealed class Transacting : IIntentResolver
 {
     private readonly RequestParent _procedures;
     private readonly RequestParent _steps;
+    private readonly TransactionRunner _runner;
     private int _count;
 
     public Transacting(NodeContext node, Balloting ballots, RangeSource ranges, RingGrace grace)
@@ -28,6 +29,7 @@ internal sealed class Transacting : IIntentResolver
         Slots = new SlotQueue(new SlotPool(ballots.Shared.Peers.Self.Member.Ordinal), HasMajority);
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
+        _runner = new TransactionRunner(this);
     }
 
     public NodeContext Context { get; }
@@ -52,18 +54,20 @@ internal sealed class Transacting : IIntentResolver
     /// <summary>The procedures that have not ended. The front reads it for every request.</summary>
     public int Count => Volatile.Read(ref _count);
 
-    public void Start(TransactionRequest request, IActorRef replyTo) =>
-        Run(request, host => new Transaction(request, host).RunAsync(reply =>
-        {
-            Metrics.Count(reply);
-            replyTo.Tell(reply, ActorRefs.NoSender);
-        }));
+    public void Start(TransactionRequest request, IActorRef replyTo) => _runner.Start(request, replyTo);
 
     public void Start(ViewRequest request, IActorRef replyTo) => Run(request, async host => replyTo.Tell(
         await new Views(new Registers(host, host.Now + request.Timeout)).RunAsync(request), ActorRefs.NoSender));
 
     public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
-        Run(request, async host => answer(await new BlockedRequest(request, new Registers(host, until)).RunAsync(met)));
+        Run(request, async host =>
+        {
+            var reply = await new BlockedRequest(request, new Registers(host, until)).RunAsync(met);
+            answer(reply);
+            // Over slow links, no request of the key may have the time to abort a transaction and remove its intent.
+            if (reply is NotEnoughReplicas)
+                await BlockedRequest.ReadAsync([request.Key], Registers.ForCleanup(host));
+        });
 
     public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>
         Run(null, async host => answer(await BlockedRequest.ReadAsync(keys, new Registers(host, until))));

@@ -7,14 +7,20 @@ namespace KvNode.Transactions.Rules;
 internal static class ImageSweep
 {
     /// <param name="timeout">For each page.</param>
+    /// <returns>How many pages had nothing but tombstones.</returns>
     /// <exception cref="StepFailedException">Images may be left.</exception>
-    public static async Task RunAsync(IProcedureHost host, TimeSpan timeout)
+    public static async Task<int> RunAsync(IProcedureHost host, TimeSpan timeout)
     {
+        var emptyPages = 0;
         for (var rows = new OwnRows(HiddenKeys.Images, new Registers(host, TimeSpan.MaxValue)); rows.HasMore;)
         {
             var images = await rows.NextAsync();
             if (images.Count == 0)
+            {
+                emptyPages++;
                 continue;
+            }
+
             // In this order: an image of a view that has opened since the list was read would be taken for old.
             var registers = new Registers(host, host.Now + timeout);
             var views = await new Views(registers).ReadAndPruneAsync();
@@ -23,5 +29,7 @@ internal static class ImageSweep
             if (replies.OfType<ReplicaFailed>().FirstOrDefault() is { } failed)
                 throw registers.Failure(failed.Reason);
         }
+
+        return emptyPages;
     }
 }

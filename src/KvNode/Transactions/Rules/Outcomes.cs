@@ -34,8 +34,10 @@ internal sealed class Outcomes(Registers registers)
             var record = await registers.ReadAsync(slot);
             if (record?.Tag != intent.Id)
                 return Outcome.Of(intent, Commit.In(record));
-            var nextLook = _host.Now + pause + (_host.Now - askedAt);
-            if (nextLook < abortAt && !_host.HasLost(intent))
+            // An abort takes two round trips. One that cannot end in time would only hinder the commit.
+            var roundTrip = _host.Now - askedAt;
+            var waits = _host.Now + pause + roundTrip < abortAt || registers.TimeLeft < 2 * roundTrip;
+            if (waits && !_host.HasLost(intent))
                 await _host.PauseAsync(pause);
             else if (await TryAbortAsync(slot, intent))
                 return Outcome.Aborted(intent);
