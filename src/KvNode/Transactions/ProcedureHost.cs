@@ -16,6 +16,7 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
     private readonly ActorSystem _system = node.Context.System;
     private readonly Replication _shared = node.Ballots.Shared;
     private readonly MemoryLease _memory = node.Context.ClientMemory.Lease();
+    private readonly List<ITimer> _pauses = [];
 
     public TimeSpan Now => _system.Scheduler.MonotonicClock;
 
@@ -51,7 +52,9 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
     {
         var over = new TaskCompletionSource();
         await using var timer = _shared.Time.CreateTimer(_ => over.SetResult(), null, pause, Timeout.InfiniteTimeSpan);
+        _pauses.Add(timer);
         await over.Task;
+        _pauses.Remove(timer);
     }
 
     public async Task<OwnSlot?> TakeSlotAsync(TimeSpan timeout) =>
@@ -75,7 +78,11 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
 
     public void Count(TransactionEvent happened) => node.Metrics.Count(happened);
 
-    public void Dispose() => _memory.Dispose();
+    public void Dispose()
+    {
+        _memory.Dispose();
+        _pauses.ForEach(timer => timer.Dispose());
+    }
 
     private static Task<T> AwaitAsync<T>(Action<Action<T>> start)
     {

@@ -20,7 +20,7 @@ public sealed class BlockedWriteTests : BallotTest
         Put(Condition.Absent);
         Answer<PrepareReplica>(Marked, Marked);
         Assert.Equal(Marked.Entry!.Intent, Answer<WriteReplica>(Taken, Taken, Taken).Entry.Intent);
-        var waiting = ExpectMsg<HandedOver>();
+        var waiting = ExpectMsg<PassedOn>();
 
         Put(Condition.Absent);
         Answer<PrepareReplica>();
@@ -41,7 +41,7 @@ public sealed class BlockedWriteTests : BallotTest
             Stage.ProbeOf(replica).Reply(new Held(Marked.Entry));
         }
 
-        Assert.Equal(Stage.Key, Assert.Single(ExpectMsg<HandedOver>().Keys));
+        Assert.Equal(Stage.Key, Assert.Single(ExpectMsg<PassedOn>().Keys));
         Assert.False(Stage.Client.HasMessages);
     }
 

@@ -27,7 +27,7 @@ public sealed class MarkedRangeTests : RangeCoordinatorTest
         Assert.Same(failure, Client.ExpectMsg<ClientReply>());
     }
 
-    private HandedOver ReachIntent()
+    private PassedOn ReachIntent()
     {
         Stage.Shared.Intents = new ProbeResolver(TestActor);
         Start();
@@ -37,7 +37,7 @@ public sealed class MarkedRangeTests : RangeCoordinatorTest
         var first = Client.ExpectMsg<RangeChunk>();
         Assert.Equal(["k1 2"], Shown(first));
         Client.Send(first.Stream, NextChunk.Instance);
-        var read = ExpectMsg<HandedOver>();
+        var read = ExpectMsg<PassedOn>();
         Assert.Equal(marked.Key, Assert.Single(read.Keys));
         return read;
     }

@@ -37,7 +37,7 @@ public sealed class MarkedReadTests : ActorTest
         Hold(ProbeResolver.Marked(Entries[entry]), "a:1", "b:1");
         var committed = new Found(Entry.Put(Stage.Key, Version.Of(7, 0, 0), new byte[2]), 2, 3);
 
-        ExpectMsg<HandedOver>().Answer(committed);
+        ExpectMsg<PassedOn>().Answer(committed);
 
         Assert.Same(committed, _stage.Client.ExpectMsg<ClientReply>());
     }

@@ -5,7 +5,7 @@ using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;
 
-/// <summary>Leaves the requests that meet an intent to the test, as <see cref="HandedOver"/>.</summary>
+/// <summary>Leaves the requests that meet an intent to the test, as <see cref="PassedOn"/>.</summary>
 internal sealed class ProbeResolver(IActorRef probe) : IIntentResolver
 {
     /// <summary>The entry with an intent of some transaction.</summary>
@@ -15,8 +15,8 @@ internal sealed class ProbeResolver(IActorRef probe) : IIntentResolver
         Read([met.Entry!.Key], until, answer);
 
     public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>
-        probe.Tell(new HandedOver(keys, answer), ActorRefs.NoSender);
+        probe.Tell(new PassedOn(keys, answer), ActorRefs.NoSender);
 }
 
-internal sealed record HandedOver(IReadOnlyList<Key> Keys, Action<ClientReply> Answer)
+internal sealed record PassedOn(IReadOnlyList<Key> Keys, Action<ClientReply> Answer)
     : INoSerializationVerificationNeeded;

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvMessages.Client;
 using KvNode.Transactions.Rules;
 
@@ -87,6 +88,21 @@ public sealed class VerificationTests : StoryTest
         Assert.Equal("refused by 0", fenced.Finish());
         Assert.Null(Assert.IsType<TransactionRefused>(fenced.Reply).Tag);
         Assert.Equal("a=0 b=0", LocalRows);
+    }
+
+    [Fact]
+    public void A_lease_that_is_renewed_meanwhile_is_not_judged_by_its_former_expiry()
+    {
+        var lease = new PutEntity(Key.Of("lease"), default, Patience, Texts.Bytes("mine"), null) { TimeToLive = 1000 };
+        Ring.Apply(lease);
+        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("mark a");
+
+        Ring.Now += TimeSpan.FromMilliseconds(600);
+        Ring.Apply(lease);
+        Ring.Now += TimeSpan.FromMilliseconds(600);
+
+        fenced.Finish();
+        Assert.IsType<Committed>(fenced.Reply);
     }
 
     [Fact]

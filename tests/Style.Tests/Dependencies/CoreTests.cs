@@ -30,12 +30,23 @@ public sealed class CoreTests
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
-        "FolderRule", "PageDraft", "MergeSource", "RangeMerge",
+        "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "MarkedKeys", "Intent", "HiddenKeys",
     ];
 
     [Theory]
     [MemberData(nameof(Cores))]
     public void A_core_uses_no_actors_storage_network_threads_or_time(string file) => AssertFreeOf(file, Impure);
+
+    public static TheoryData<string> RulesOfTransactions =>
+    [
+        .. SourceTree.CSharp("src/KvNode/Transactions/Rules")
+            .Select(file => Path.GetFileNameWithoutExtension(file.Path)),
+    ];
+
+    [Theory]
+    [MemberData(nameof(RulesOfTransactions))]
+    public void A_procedure_is_a_core_that_awaits_its_host(string file) =>
+        AssertFreeOf(file, Impure.Replace("Threading", @"Threading(?!\.Tasks)", StringComparison.Ordinal));
 
     [Theory]
     [InlineData("CeilingFile")]

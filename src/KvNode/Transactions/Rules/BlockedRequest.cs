@@ -45,9 +45,8 @@ internal sealed class BlockedRequest(ClientRequest request, Registers registers)
 
     private async Task<ClientReply> PassAsync(Stored blocked)
     {
-        var outcomes = new Outcomes(registers);
-        var outcome = await outcomes.LearnAsync(blocked.Entry!.Intent!, own: null);
-        var entry = await new KeyReader(registers, outcomes).ReadAgainAsync(request.Key, outcome);
+        var outcome = await new Outcomes(registers).LearnAsync(blocked.Entry!.Intent!, own: null);
+        var entry = await new KeyReader(registers).ReadAgainAsync(request.Key, outcome, request.NeedsBallot);
         var read = (blocked with { Entry = entry }).SeenAt(registers.Host.Clock.ExpiryTime);
         if (request is GetEntity)
             return read;

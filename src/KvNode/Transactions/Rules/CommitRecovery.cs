@@ -21,6 +21,6 @@ internal sealed class CommitRecovery
         var overdue = commits.FindAll(commit => _seen.Contains(commit.Tag));
         _seen = [.. commits.Select(commit => commit.Tag)];
         var slots = overdue.Select(commit => new Slot(HiddenKeys.NumberOf(commit.Key), registers));
-        await Task.WhenAll(slots.Select(slot => slot.FinishAsync()));
+        await Fork.WhenAll(slots.Select(slot => slot.FinishAsync()));
     }
 }

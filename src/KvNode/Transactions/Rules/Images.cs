@@ -12,7 +12,7 @@ internal static class Images
 {
     /// <param name="views">As read after all intents were set, and before they were verified.</param>
     /// <param name="replaced">The verified entries of the written keys.</param>
-    public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced) => Task.WhenAll(
+    public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced) => Fork.WhenAll(
         from view in views.Open
         from entry in replaced
         where view.Prefix.Matches(entry.Key)

@@ -18,18 +18,19 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
         return entry?.Intent is { } intent ? await ReadAgainAsync(key, await outcomes.LearnAsync(intent, own)) : entry;
     }
 
-    public Task<Entry?[]> GetAllAsync(IEnumerable<Key> keys) => Task.WhenAll(keys.Select(key => GetAsync(key)));
+    public Task<Entry?[]> GetAllAsync(IEnumerable<Key> keys) => Fork.WhenAll(keys.Select(key => GetAsync(key)));
 
     /// <summary>
     /// Follows a quorum read that has met an intent. Any other intent that it meets now was set during the request, on
     /// the value that was current then.
     /// </summary>
-    public async Task<Entry?> ReadAgainAsync(Key key, Outcome outcome)
+    /// <param name="willAmend">The caller will probably remove the intent itself.</param>
+    public async Task<Entry?> ReadAgainAsync(Key key, Outcome outcome, bool willAmend = false)
     {
         if (await registers.ReadAsync(key) is not { } entry)
             return null;
         // A commit has its slot's owners to settle it. If this fails, the next read tries again.
-        if (outcome.Commit is null && outcome.Decides(entry))
+        if (!willAmend && outcome.Commit is null && outcome.Decides(entry))
             _ = Registers.ForCleanup(registers.Host).RunAsync(new AmendEntity(key, outcome.Settle));
         return outcome.Settle(entry).Unmark();
     }

@@ -29,5 +29,5 @@ internal sealed record Outcome(ushort Slot, Version Id, Commit? Commit)
 
     /// <summary>Afterwards no quorum finds the intent on these keys.</summary>
     public Task SettleAsync(Registers registers, IEnumerable<Key> keys) =>
-        Task.WhenAll(keys.Select(key => registers.AmendAsync(key, Settle)));
+        Fork.WhenAll(keys.Select(key => registers.SettleAsync(key, this)));
 }

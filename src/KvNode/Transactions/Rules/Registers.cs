@@ -13,7 +13,8 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
 {
     private static readonly TimeSpan ShortestCleanup = TimeSpan.FromSeconds(10);
 
-    private long _held;
+    /// <summary>The bytes of each large value that the procedure may still hold.</summary>
+    private Dictionary<Key, int>? _held;
 
     public IProcedureHost Host => host;
 
@@ -37,9 +38,14 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public async Task<Entry> AmendAsync(Key key, Func<Entry, Entry> change) =>
         Hold(await RunAsync(new AmendEntity(key, change)))!;
 
+    /// <summary>Amends without keeping the result, so that a commit does not fail for lack of memory.</summary>
+    public async Task SettleAsync(Key key, Outcome outcome) =>
+        Expect(await RunAsync(new AmendEntity(key, outcome.Settle)));
+
     /// <returns><see cref="Written"/>, <see cref="ConditionFailed"/>, or a failure with an unknown outcome.</returns>
     public async Task<ClientReply> WriteAsync(Key key, Condition condition, ReadOnlyMemory<byte> value)
     {
+        Charge(key, value.Length);
         var reply = await RunAsync(new PutEntity(key, default, default, value, null) { Condition = condition });
         return reply is Written or ConditionFailed or NotEnoughReplicas { OutcomeUnknown: true }
             ? reply
@@ -53,13 +59,22 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public StepFailedException Failure(string reason) =>
         new(new NotEnoughReplicas(host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false, reason));
 
+    private static Stored Expect(ClientReply reply) => reply as Stored ?? throw new StepFailedException(reply);
+
     private Entry? Hold(ClientReply reply)
     {
-        if (reply is not Stored { Entry: var entry })
-            throw new StepFailedException(reply);
-        _held += entry?.Value.Length ?? 0;
-        return _held > MemoryBudget.SmallValue && host.Charge(_held) is { } refusal
-            ? throw new StepFailedException(refusal)
-            : entry;
+        var entry = Expect(reply).Entry;
+        if (entry is not null)
+            Charge(entry.Key, entry.Value.Length);
+        return entry;
+    }
+
+    private void Charge(Key key, int bytes)
+    {
+        if (bytes <= MemoryBudget.SmallValue)
+            return;
+        (_held ??= [])[key] = bytes;
+        if (host.Charge(_held.Values.Sum(held => (long)held)) is { } refusal)
+            throw new StepFailedException(refusal);
     }
 }

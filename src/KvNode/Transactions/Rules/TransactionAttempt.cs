@@ -15,7 +15,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private readonly TimeSpan _began = registers.Host.Now;
 
     private readonly TransactionKey[] _keys =
-        [.. request.Operations.Select(operation => new TransactionKey(operation, marksAll || operation.Writes))];
+        [.. request.Operations.Select(one => new TransactionKey(one, marksAll || one.Writes, registers.Host.Clock))];
 
     /// <summary>Its id is a tag by which the slot may be reopened at once.</summary>
     private OwnSlot? _slot;
@@ -36,25 +36,26 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     /// <exception cref="StepFailedException">See <see cref="MayBeCommitted"/>.</exception>
     public async Task<ClientReply?> RunAsync()
     {
-        await Task.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.IsToBeMarked).Select(ReadAsync));
-        if (RefusalAt(_host.Clock.ExpiryTime) is { } early)
+        await Fork.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.IsToBeMarked).Select(ReadAsync));
+        if (Refusal() is { } early)
             return early;
         if (Array.Exists(_keys, key => key.IsToBeMarked) && await MarkAllAsync() is { } overtaken)
             return overtaken;
 
         Doing = "verifying the keys";
         var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;
-        if (Array.IndexOf(await Task.WhenAll(_keys.Select(VerifyAsync)), false) >= 0)
+        var takesEffectAt = _host.Clock.ExpiryTime;
+        if (Array.IndexOf(await Fork.WhenAll(_keys.Select(VerifyAsync)), false) >= 0)
             return null;
-        var now = _host.Clock.ExpiryTime;
-        if (RefusalAt(now) is { } late)
+        Array.ForEach(_keys, key => key.KnownAt = takesEffectAt);
+        if (Refusal() is { } late)
             return late;
         if (!request.Writes)
-            return ResultsAt(now, commit: null);
+            return Results(commit: null);
 
         Doing = "keeping the present values for a snapshot";
         await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);
-        return await CommitAsync() is { } commit ? ResultsAt(now, commit) : null;
+        return await CommitAsync() is { } commit ? Results(commit) : null;
     }
 
     /// <summary>Reopens and returns the slot, and removes the intents. Call it once, after any run.</summary>
@@ -100,8 +101,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         _intent = new Intent(_slot.Number, _slot.Id.Value, age);
 
         Doing = "locking the keys";
-        var refusals = await Task.WhenAll(_keys.Where(key => key.IsToBeMarked).Select(key => MarkAsync(key, _intent)));
-        return Array.Find(refusals, one => one is not null) ?? RefusalAt(_host.Clock.ExpiryTime);
+        var refusals = await Fork.WhenAll(_keys.Where(key => key.IsToBeMarked).Select(key => MarkAsync(key, _intent)));
+        return Array.Find(refusals, one => one is not null) ?? Refusal();
     }
 
     /// <returns>Null once the key is marked. A doomed attempt stops early, since rivals would wait for it.</returns>
@@ -121,8 +122,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
             key.MayBeMarked = false;
             outcome = await _outcomes.LearnAsync(entry.Intent!, own);
             if (key.Operation.HasCondition)
-                key.Entry = await Reader.ReadAgainAsync(key.Key, outcome);
-            if (RefusalAt(_host.Clock.ExpiryTime) is { } refusal)
+                key.Entry = await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true);
+            if (Refusal() is { } refusal)
                 return refusal;
         }
     }
@@ -144,7 +145,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private async Task<Commit?> CommitAsync()
     {
         Doing = "committing";
-        var entries = WrittenKeys.ToDictionary(key => key.Key, key => key.NewEntry(_host.Clock));
+        var entries = WrittenKeys.ToDictionary(key => key.Key, key => key.NewEntry());
         var commit = new Commit(_intent!.Id, entries);
         var reply = await new Slot(_intent.Slot, registers).CommitAsync(commit);
         if (reply is ConditionFailed)
@@ -161,15 +162,15 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     }
 
     /// <summary>One false condition refuses the transaction, at whichever moment its key was read.</summary>
-    private ClientReply? RefusalAt(long now)
+    private ClientReply? Refusal()
     {
-        if (Array.FindIndex(_keys, key => key.IsRefusedAt(now)) is var index and >= 0)
-            return new TransactionRefused(index, _keys[index].LiveAt(now)?.Tag, _host.Quorum.Ack, _host.Quorum.From);
-        var bytes = _keys.Sum(key => (long)(key.LiveAt(now)?.Value.Length ?? 0));
+        if (Array.FindIndex(_keys, key => key.IsRefused) is var index and >= 0)
+            return new TransactionRefused(index, _keys[index].Live?.Tag, _host.Quorum.Ack, _host.Quorum.From);
+        var bytes = _keys.Sum(key => (long)(key.Live?.Value.Length ?? 0));
         return bytes > request.MaxResultSize ? new ResultsTooLarge(bytes) : null;
     }
 
-    private Committed ResultsAt(long now, Commit? commit) => new(
-        [.. _keys.Select(key => key.Operation.Writes ? commit!.Entries[key.Key] : key.LiveAt(now))],
+    private Committed Results(Commit? commit) => new(
+        [.. _keys.Select(key => key.Operation.Writes ? commit!.Entries[key.Key] : key.Live)],
         _host.Quorum.Ack, _host.Quorum.From);
 }

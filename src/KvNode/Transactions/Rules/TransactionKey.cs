@@ -5,7 +5,7 @@ using KvNode.Requests;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>What a <see cref="TransactionAttempt"/> knows of one of its keys.</summary>
-internal sealed class TransactionKey(TransactionOperation operation, bool isToBeMarked)
+internal sealed class TransactionKey(TransactionOperation operation, bool isToBeMarked, IWriteClock clock)
 {
     public TransactionOperation Operation => operation;
 
@@ -25,15 +25,18 @@ internal sealed class TransactionKey(TransactionOperation operation, bool isToBe
     public Entry? Entry
     {
         get;
-        set => (field, IsKnown) = (value, true);
+        set => (field, IsKnown, KnownAt) = (value, true, clock.ExpiryTime);
     }
 
-    public Entry? LiveAt(long now) => Entry?.IsLiveAt(now) == true ? Entry : null;
+    /// <summary>The time by which its expiry is judged. At a later one, a lease may have been renewed.</summary>
+    public long KnownAt { get; set; }
 
-    public bool IsRefusedAt(long now) => IsKnown && !operation.Holds(LiveAt(now));
+    public Entry? Live => Entry?.IsLiveAt(KnownAt) == true ? Entry : null;
+
+    public bool IsRefused => IsKnown && !operation.Holds(Live);
 
     /// <summary>What a put or a delete stores. A time to live counts from now.</summary>
-    public Entry NewEntry(IWriteClock clock)
+    public Entry NewEntry()
     {
         if (operation.Verb == TransactionVerb.Delete)
             return Entry.Tombstone(Key, FutureTag);

@@ -81,7 +81,7 @@ internal static class TransactionMutants
             "A GET applies an outcome to the entry that it has read before",
             new Edit(
                 Rules + "BlockedRequest.cs",
-                "await new KeyReader(registers, outcomes).ReadAgainAsync(request.Key, outcome)",
+                "await new KeyReader(registers).ReadAgainAsync(request.Key, outcome, request.NeedsBallot)",
                 "outcome.Settle(blocked.Entry)"))
         {
             Test = "WaitingTests.A_reader_that_finds_the_slot_reopened_does_not_take_the_commit_for_aborted",
