@@ -37,16 +37,12 @@ public sealed class CoreTests
     [MemberData(nameof(Cores))]
     public void A_core_uses_no_actors_storage_network_threads_or_time(string file) => AssertFreeOf(file, Impure);
 
-    public static TheoryData<string> RulesOfTransactions =>
-    [
-        .. SourceTree.CSharp("src/KvNode/Transactions/Rules")
-            .Select(file => Path.GetFileNameWithoutExtension(file.Path)),
-    ];
-
-    [Theory]
-    [MemberData(nameof(RulesOfTransactions))]
-    public void A_procedure_is_a_core_that_awaits_its_host(string file) =>
-        AssertFreeOf(file, Impure.Replace("Threading", @"Threading(?!\.Tasks)", StringComparison.Ordinal));
+    [Fact]
+    public void The_rules_of_transactions_are_cores_that_await_their_host() =>
+        Types().That().Are(Product.TypesUnder("src/KvNode/Transactions/Rules/"))
+            .Should().NotDependOnAnyTypesThat()
+            .HaveFullNameMatching(Impure.Replace("Threading", @"Threading(?!\.Tasks)", StringComparison.Ordinal))
+            .Check(Product.Architecture);
 
     [Theory]
     [InlineData("CeilingFile")]

@@ -27,6 +27,10 @@ internal static class Product
     public static IObjectProvider<IType> TypesInFile(string name) =>
         Matching(type => Path.GetFileNameWithoutExtension(Paths.GetValueOrDefault(type)) == name, $"lie in {name}.cs");
 
+    public static IObjectProvider<IType> TypesUnder(string folder) => Matching(
+        type => Paths.GetValueOrDefault(type)?.StartsWith(folder, StringComparison.Ordinal) == true,
+        $"lie under {folder}");
+
     /// <summary>By the type's file, since a released type keeps its namespace when the file moves.</summary>
     /// <returns>Null for a generated type, and for one of another project.</returns>
     public static string? FolderOf(IType type, string project) =>
