@@ -9,6 +9,21 @@ public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
     /// <summary>One for each node. They neither retry nor fail over.</summary>
     public IReadOnlyList<KvClient> Clients { get; }
 
+    /// <summary>
+    /// The first transaction raises the ring's level, and is slow on a cold node. No test should depend on whether
+    /// another has run it.
+    /// </summary>
+    public override async Task InitializeAsync()
+    {
+        await base.InitializeAsync();
+        foreach (var client in Clients)
+        {
+            await Eventually.Holds(
+                () => client.Transact(new { op = "delete", key = "nothing" }), answer => answer.IsSuccess,
+                "a transaction through each node", Eventually.Patience);
+        }
+    }
+
     public override Task DisposeAsync()
     {
         foreach (var client in Clients)

@@ -1,20 +1,14 @@
 using System.Text.RegularExpressions;
-using Akka.Kv.Client;
 
 namespace KvCluster.Tests.Conditions;
 
 /// <summary>Runs docs/use/transactions.md.</summary>
 [Collection(nameof(SharedRing))]
 [Needs(Need.Curl)]
-public sealed class TransactionRecipeTests(SharedRing ring) : IAsyncLifetime
+public sealed class TransactionRecipeTests(SharedRing ring)
 {
     private static readonly RecipePage Basics = new("recipes.md");
     private static readonly RecipePage Page = new("transactions.md");
-
-    /// <summary>The client waits for the ring's first transaction to be admitted, and curl does not.</summary>
-    public Task InitializeAsync() => ring.Client.TransactAsync([KvOperation.Delete("nothing")]);
-
-    public Task DisposeAsync() => Task.CompletedTask;
 
     [Fact]
     public async Task Each_example_prints_what_the_page_says()

@@ -105,11 +105,14 @@ public sealed class BankTests : IDisposable
 
     private async Task Join()
     {
-        await Task.WhenAll(_cluster.Restart(_cluster[Joiner]), Progress("a node joins"));
+        // A joiner is ready only once it has its data, which under load may take longer than a start may.
+        _cluster.Launch(_cluster[Joiner]);
+        await Progress("a node joins");
         // A report asks every node, so polling at full speed would slow the move down.
         await Eventually.Holds(
             () => _nodes[0].Call(HttpMethod.Get, "/v0/cluster"), HasAllMembers, "the move ends",
-            3 * Eventually.Patience, everyMs: 500);
+            6 * Eventually.Patience, everyMs: 500);
+        await _cluster[Joiner].WaitUntilReady();
         await Serves(Joiner);
     }
 

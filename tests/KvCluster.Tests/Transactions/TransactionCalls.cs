@@ -3,7 +3,10 @@ using System.Text.Json.Nodes;
 
 namespace KvCluster.Tests.Transactions;
 
-/// <summary>Requests that are repeated while a node, cold or busy, says that it has done nothing.</summary>
+/// <summary>
+/// Requests that are repeated until a node, cold or busy, serves them. A transaction with an unknown outcome cannot
+/// apply after its repetition, which ends it first.
+/// </summary>
 internal static class TransactionCalls
 {
     public static object Put(string key, string value) => new { op = "put", key, value = Bytes(value) };
@@ -22,7 +25,7 @@ internal static class TransactionCalls
     public static async Task<string> Expect(int status, Func<Task<Answer>> send)
     {
         var answer = await Eventually.Holds(
-            send, sent => !sent.IsUnserved || sent.IsUnknown, "an answer", Eventually.Patience, everyMs: 100);
+            send, sent => !sent.IsUnserved, "an answer", Eventually.Patience, everyMs: 100);
         Assert.True((int?)answer.Status == status, $"expected {status}, and got {answer}");
         return answer.Body;
     }

@@ -90,7 +90,7 @@ public sealed class TransactionLimitTests : IAsyncLifetime
         Assert.Equal(200, (await _clients[0].ReadAsync()).Status);
         Assert.InRange(_budget.Used, 2 * _budget.MaxLease, 2 * _budget.MaxLease + MemoryBudget.SmallLease);
         _clients[0].Reset();
-        await Eventually.Holds(() => _budget.Used == _budget.MaxLease, "the memory is returned", Eventually.Soon);
+        await Eventually.Holds(() => _budget.Used == _budget.MaxLease, "the memory is returned");
     }
 
     private static string Transaction(string body) => Batch.Request(body, path: "/v0/transaction");

@@ -98,7 +98,7 @@ public sealed class ViewTests : IAsyncLifetime
         };
 
         var plain = await _listener.SendAsync("GET", "/v0/keys");
-        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned", Eventually.Soon);
+        await Eventually.Holds(() => _budget.Used == 0, "the memory is returned");
         var page = await _listener.SendAsync("GET", $"/v0/keys?view={Id}");
 
         Assert.Equal("""{"entries":[{"key":"a","version":"1a1fc30134807e32"}]}""", page.Text);

@@ -212,7 +212,9 @@ public sealed class LevelTests : IDisposable
     private static async Task<Answer> Transact(NodeHost node)
     {
         using var client = new KvClient(UrlOf(node));
-        return await client.Transact(new { op = "put", key = "k", value = "v"u8.ToArray() });
+        var put = new { op = "put", key = "k", value = "v"u8.ToArray() };
+        return await Eventually.Holds(
+            () => client.Transact(put), answer => !answer.IsUnserved, "a transaction is served", Eventually.Patience);
     }
 
     private static Uri UrlOf(NodeHost node) => new($"http://127.0.0.1:{node.HttpPort}");

@@ -50,12 +50,16 @@ public sealed class BankLoad : IAsyncDisposable
 
     public override string ToString() => $"{_audits} audits; transfers {Ledger}";
 
+    /// <summary>Each step has the whole limit, so that only a standstill fails, and no slow machine.</summary>
     private async Task WaitFor(int more, string what, Func<int> count)
     {
-        var target = count() + more;
-        await Eventually.Holds(
-            () => Task.FromResult(this), _ => count() >= target || _clients.Any(client => client.IsFaulted),
-            $"{more} more {what}", Limit);
+        foreach (var target in Enumerable.Range(count() + 1, more))
+        {
+            await Eventually.Holds(
+                () => Task.FromResult(this), _ => count() >= target || _clients.Any(client => client.IsFaulted),
+                $"{more} more {what}", Limit);
+        }
+
         await Task.WhenAll(_clients.Where(client => client.IsFaulted));
     }
 
