@@ -10,8 +10,8 @@ namespace Akka.Kv.Client.Transactions;
 /// <param name="quorum">Parameters of the query; empty for the ring's default.</param>
 internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> operations)
 {
-    /// <summary>An attempt's timeout covers two of a node's deadlines, and a transaction may take five.</summary>
-    private const double AttemptsPerTransaction = 2.5;
+    /// <summary>An attempt covers two of a node's deadlines, and a transaction or a view may take five.</summary>
+    public const double AttemptsPerTransaction = 2.5;
 
     /// <summary>The node's part of an attempt. The rest is for its answer, which may say "not applied".</summary>
     private const double NodeShare = 0.8;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Akka.Kv.Client.Transactions;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.Messages;
@@ -59,6 +60,7 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan patience, Ac
         var page = new Request(HttpMethod.Get, $"/v0/keys?{_query}&limit=1");
         var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ring.Closed).ConfigureAwait(false);
         var open = new Request(HttpMethod.Post, $"/v0/view?{_query}") { Body = ReadOnlyMemory<byte>.Empty };
-        return await ring.Sender.SendAsync(node, open, IdIn, ring.Timeouts.Attempt, ring.Closed).ConfigureAwait(false);
+        var timeout = ring.Timeouts.Attempt * Transaction.AttemptsPerTransaction;
+        return await ring.Sender.SendAsync(node, open, IdIn, timeout, ring.Closed).ConfigureAwait(false);
     }
 }

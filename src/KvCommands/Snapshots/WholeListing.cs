@@ -18,7 +18,7 @@ internal sealed class WholeListing(
 
     private const int MaxAttempts = 3;
 
-    private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(10);
 
     private readonly ViewOpener _opener = new(client.Ring, prefix, patience, note);
     private volatile View? _view;
