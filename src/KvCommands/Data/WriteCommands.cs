@@ -67,8 +67,10 @@ internal static class WriteCommands
         var expected = condition == KvCondition.Absent ? "no value"
             : condition == KvCondition.Present ? "a value"
             : condition?.ToString();
-        return new(
-            ExitCode.ConditionFailed, $"Nothing was written: the key '{key}'{place} {state}; expected {expected}.");
+        var finding = condition?.Base64 is null ? $"{state}; expected {expected}"
+            : found is null ? "is missing or has expired, but its condition needs a certain value"
+            : "has another value than its condition needs";
+        return new(ExitCode.ConditionFailed, $"Nothing was written: the key '{key}'{place} {finding}.");
     }
 
     private static async Task PutAsync(ParseResult parsed, KvClient client)

@@ -19,8 +19,6 @@ internal sealed record TransactionRequest(
     public long MaxResultSize { get; init; } = long.MaxValue;
 
     public bool Writes => Operations.Any(static operation => operation.Writes);
-
-    public bool Puts => Operations.Any(static operation => operation.Verb == TransactionVerb.Put);
 }
 
 /// <summary>All operations are applied, once.</summary>

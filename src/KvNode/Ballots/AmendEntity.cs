@@ -8,4 +8,8 @@ namespace KvNode.Ballots;
 /// attempt to trace, so a change must be harmless when it is repeated, or surfaces after a failure.
 /// </summary>
 /// <param name="Change">Gets the basis under the ballot, on any thread, and keeps that version.</param>
-internal sealed record AmendEntity(Key Key, Func<Entry, Entry> Change) : ClientRequest(Key, default, default);
+internal sealed record AmendEntity(Key Key, Func<Entry, Entry> Change) : ClientRequest(Key, default, default)
+{
+    /// <summary>Nothing relies on it, so it is refused while another such amendment of the key is under way.</summary>
+    public bool IsOptional { get; init; }
+}

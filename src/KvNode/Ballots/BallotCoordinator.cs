@@ -142,19 +142,12 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     void IBallotHost.Answer(ClientReply reply)
     {
         _reply.MarkAnswered();
-        var (plan, self) = (_plan, Self);
-        if (plan.IsClosing || plan.Request.IsStep)
-            plan.ReplyTo.Tell(reply, self);
+        if (_plan.IsClosing || _plan.Request.IsStep)
+            _plan.ReplyTo.Tell(reply, Self);
         else if (reply is Stored met)
-            _shared.Intents.Finish(plan.Request, met, _clientUntil, TellClient);
+            _shared.Intents.Finish(_plan.Request, met, _clientUntil, _plan.TellClient);
         else
-            TellClient(reply);
-
-        void TellClient(ClientReply answer)
-        {
-            plan.Node.Metrics.CountReply(answer);
-            plan.ReplyTo.Tell(answer, self);
-        }
+            _plan.TellClient(reply);
     }
 
     public void LeaveQueue()

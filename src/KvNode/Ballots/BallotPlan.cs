@@ -72,6 +72,12 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
         WriteHints.ForNewOwners(Node.Shared, entry, owners);
     }
 
+    public void TellClient(ClientReply reply)
+    {
+        Node.Metrics.CountReply(reply);
+        ReplyTo.Tell(reply, ActorRefs.NoSender);
+    }
+
     public void CountBallot() => Node.Metrics.CountBallot();
 
     public void CountConflict() => Node.Metrics.CountConflict();

@@ -24,7 +24,8 @@ internal static class StartChecks
     private const string ForeignTransactions =
         "this node's data belongs to another ring, and includes transactions, whose records would collide with this "
         + "ring's. Give the node an empty data folder (and database schema). To keep the values, run the data as a "
-        + "ring of its own, and copy them with a snapshot";
+        + "ring of its own, and copy them with a snapshot. A backup of this ring may be restored again, and must then "
+        + "be started with --join";
 
     /// <summary>In the order of a start. Only a join departs from it, by opening the data (4 to 6) early.</summary>
     private static readonly Check[] Checks =

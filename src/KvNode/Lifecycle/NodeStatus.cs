@@ -101,7 +101,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
         }
 
         if (_putRefusal is { } refusal
-            && request is PutEntity or AddEntity or ExpireEntity or TransactionRequest { Puts: true })
+            && request is PutEntity or AddEntity or ExpireEntity or TransactionRequest { Writes: true })
             return refusal;
         var refusals = Refusals;
         if (refusals.Count == 0)

@@ -80,7 +80,9 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
 
     /// <summary>Ballots always wait: they must not replace a value that only one backup holds.</summary>
     public string? WhyRefused(HashRing ring, ClientRequest request) =>
-        IsMerging(ring) && (request is AddEntity or { Condition: not null } || IsIncomplete(ring)) ? Merging : null;
+        IsMerging(ring) && (request.NeedsBallot || request is TransactionRequest { Writes: true } || IsIncomplete(ring))
+            ? Merging
+            : null;
 
     /// <summary>The same for the requests of other coordinators, and what a loss keeps closed afterwards.</summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) =>

@@ -44,6 +44,14 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
         Schedule(Chore.Images);
     }
 
+    /// <summary>Skips <see cref="PostStop"/>: the procedures outlive a restart.</summary>
+    protected override void PreRestart(Exception reason, object message)
+    {
+    }
+
+    /// <summary>The node ends. Other nodes finish what is cut off, as after a crash.</summary>
+    protected override void PostStop() => node.Actors.Stop();
+
     protected override void OnReceive(object message)
     {
         switch (message)

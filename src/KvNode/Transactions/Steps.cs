@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using KvMessages;
 using KvMessages.Client;
 using KvNode.Ballots;
@@ -10,7 +11,7 @@ namespace KvNode.Transactions;
 
 /// <summary>Gives each step of the node's procedures the ordinary coordinator of its kind. Thread-safe.</summary>
 /// <param name="actors">Their parent. They outlive their replies, and so may outlive their procedure.</param>
-internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ranges, RequestParent actors)
+internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ranges, ActorGroup actors)
 {
     /// <summary>Steps may have this share of the requests that can be open at a peer.</summary>
     private const int ShareOfPeer = 4;
@@ -21,6 +22,9 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
     private readonly Replication _shared = ballots.Shared;
     private readonly StepWindow _window = new(Math.Max(1, ballots.Shared.Settings.Health.MaxInFlight / ShareOfPeer));
 
+    /// <summary>The keys with an optional amendment. A crowd of readers would otherwise hold a ballot each.</summary>
+    private readonly ConcurrentDictionary<Key, bool> _beingTidied = new();
+
     public Quorum Quorum => Quorum.Majority(_shared.Settings.ReplicasIn(_shared.Ring));
 
     private TimeSpan Now => node.System.Scheduler.MonotonicClock;
@@ -28,25 +32,21 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
     /// <summary>Starts a step for one key as soon as the <see cref="StepWindow"/> has room.</summary>
     public void Queue(ClientRequest step, Action<ClientReply> then)
     {
-        if (_window.TryEnter())
+        if (step is not AmendEntity { IsOptional: true })
         {
-            Start(step, Leave);
-            return;
+            Admit(step, then);
         }
-
-        var until = Now + step.Timeout;
-        _window.Await(new Call(node.System, step.Timeout, message =>
+        else if (_beingTidied.TryAdd(step.Key, value: true))
         {
-            if (message is Deadline)
-                then(Late(step.Timeout));
-            else
-                Start(step with { Timeout = TimeUntil(until) }, Leave);
-        }));
-
-        void Leave(ClientReply reply)
+            Admit(step, reply =>
+            {
+                _beingTidied.TryRemove(step.Key, out _);
+                then(reply);
+            });
+        }
+        else
         {
-            _window.Leave();
-            then(reply);
+            then(new Unavailable("another request is settling the key", _shared.Settings.RetryAfter));
         }
     }
 
@@ -81,6 +81,30 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
 
     public NotEnoughReplicas Late(TimeSpan timeout, bool isUnknown = false) =>
         new(Quorum.Ack, 0, Quorum.From, isUnknown, Deadline.Explain(timeout));
+
+    private void Admit(ClientRequest step, Action<ClientReply> then)
+    {
+        if (_window.TryEnter())
+        {
+            Start(step, Leave);
+            return;
+        }
+
+        var until = Now + step.Timeout;
+        _window.Await(new Call(node.System, step.Timeout, message =>
+        {
+            if (message is Deadline)
+                then(Late(step.Timeout));
+            else
+                Start(step with { Timeout = TimeUntil(until) }, Leave);
+        }));
+
+        void Leave(ClientReply reply)
+        {
+            _window.Leave();
+            then(reply);
+        }
+    }
 
     private TimeSpan TimeUntil(TimeSpan until) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (long)(until - Now).TotalMilliseconds));

@@ -15,17 +15,14 @@ namespace KvNode.Transactions;
 /// </summary>
 internal sealed class Transacting : IIntentResolver
 {
-    private readonly RequestParent _procedures;
-    private readonly RequestParent _steps;
     private readonly TransactionRunner _runner;
     private int _count;
 
     public Transacting(NodeContext node, Balloting ballots, RangeSource ranges, RingGrace grace)
     {
         (Context, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
-        var (actors, guardian) = (RequestActors.Of(node.System), ((ExtendedActorSystem)node.System).Guardian);
-        (_procedures, _steps) = (new RequestParent(actors, guardian), new RequestParent(actors, guardian));
-        Steps = new Steps(node, ballots, ranges, _steps);
+        Actors = new ActorGroup(node.System);
+        Steps = new Steps(node, ballots, ranges, Actors);
         Slots = new SlotQueue(new SlotPool(ballots.Shared.Peers.Self.Member.Ordinal), HasMajority);
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
@@ -39,6 +36,8 @@ internal sealed class Transacting : IIntentResolver
     public RangeSource Ranges { get; }
 
     public RingGrace Grace { get; }
+
+    public ActorGroup Actors { get; }
 
     public Steps Steps { get; }
 
@@ -73,7 +72,7 @@ internal sealed class Transacting : IIntentResolver
         Run(null, async host => answer(await BlockedRequest.ReadAsync(keys, new Registers(host, until))));
 
     /// <param name="request">Its memory stays charged until the procedure has ended; null = no client waits.</param>
-    public void Run(ClientRequest? request, Func<IProcedureHost, Task> procedure) => _procedures.Spawn(
+    public void Run(ClientRequest? request, Func<IProcedureHost, Task> procedure) => Actors.Spawn(
         ProcedureActor.Props(async () =>
         {
             using var host = new ProcedureHost(this, request?.Span);
@@ -88,15 +87,6 @@ internal sealed class Transacting : IIntentResolver
             }
         }),
         request?.Memory?.Share());
-
-    /// <summary>What is cut off is finished by other nodes, as after a crash.</summary>
-    public async Task StopAsync()
-    {
-        _procedures.Stop();
-        await _procedures.Ended;
-        _steps.Stop();
-        await _steps.Ended;
-    }
 
     private bool HasMajority(ushort slot)
     {

@@ -24,7 +24,7 @@ internal static class TransactionStartup
         async Task End()
         {
             await finisher.GracefulStop(StopTimeout);
-            await transacting.StopAsync();
+            await transacting.Actors.Ended;
         }
     }
 }

@@ -67,9 +67,9 @@ public sealed class NodeStatusTests
 
     [Theory]
     [InlineData(nameof(TransactionVerb.Get), null, null)]
-    [InlineData(nameof(TransactionVerb.Delete), "a wrong clock", null)]
+    [InlineData(nameof(TransactionVerb.Delete), "a wrong clock", "a full disk")]
     [InlineData(nameof(TransactionVerb.Put), "a wrong clock", "a full disk")]
-    public void A_transaction_is_refused_as_its_operations_would_be(string verb, string? byClock, string? byDisk)
+    public void A_transaction_that_writes_is_refused_as_a_put_is(string verb, string? byClock, string? byDisk)
     {
         var request = new TransactionRequest(
             [new(TransactionVerb.Get, Key.Of("other")), new(Enum.Parse<TransactionVerb>(verb), Put.Key)],

@@ -76,7 +76,7 @@ public sealed class KvClient(
     {
         var entries = new List<JsonNode>();
         var query = $"prefix={Uri.EscapeDataString(prefix)}&values=1&limit=1000{More(parameters)}";
-        for (string? after = ""; after is not null;)
+        for (var after = ""; after is not null;)
         {
             var target = $"/v0/keys?{query}&after={Uri.EscapeDataString(after)}";
             var answer = await Eventually.Holds(

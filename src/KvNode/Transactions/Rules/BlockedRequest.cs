@@ -52,7 +52,7 @@ internal sealed class BlockedRequest(ClientRequest request, Registers registers)
             return read;
         if (Precheck.Refusal(request, read) is { } refusal)
             return refusal;
-        await outcome.SettleAsync(registers, [request.Key]);
+        await registers.TrySettleAsync(request.Key, outcome);
         return await registers.RunAsync(request);
     }
 }

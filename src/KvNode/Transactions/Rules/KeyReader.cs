@@ -1,5 +1,4 @@
 using KvMessages;
-using KvNode.Ballots;
 
 namespace KvNode.Transactions.Rules;
 
@@ -31,7 +30,7 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
             return null;
         // A commit has its slot's owners to settle it. If this fails, the next read tries again.
         if (!willAmend && outcome.Commit is null && outcome.Decides(entry))
-            _ = Registers.ForCleanup(registers.Host).RunAsync(new AmendEntity(key, outcome.Settle));
+            _ = Registers.ForCleanup(registers.Host).TrySettleAsync(key, outcome);
         return outcome.Settle(entry).Unmark();
     }
 }

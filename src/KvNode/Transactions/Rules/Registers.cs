@@ -42,6 +42,10 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public async Task SettleAsync(Key key, Outcome outcome) =>
         Expect(await RunAsync(new AmendEntity(key, outcome.Settle)));
 
+    /// <summary>The same for a caller that does not rely on it. The task never fails.</summary>
+    public Task TrySettleAsync(Key key, Outcome outcome) =>
+        RunAsync(new AmendEntity(key, outcome.Settle) { IsOptional = true });
+
     /// <returns><see cref="Written"/>, <see cref="ConditionFailed"/>, or a failure with an unknown outcome.</returns>
     public async Task<ClientReply> WriteAsync(Key key, Condition condition, ReadOnlyMemory<byte> value)
     {

@@ -8,6 +8,9 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 internal sealed class Transaction(TransactionRequest request, IProcedureHost host)
 {
+    /// <summary>A step's timeout is rounded down, and its timer may be early.</summary>
+    private static readonly TimeSpan LastMoment = TimeSpan.FromMilliseconds(5);
+
     /// <param name="answer">Is called once, by the deadline. The task ends later, when the slot is free.</param>
     public async Task RunAsync(Action<ClientReply> answer)
     {
@@ -20,7 +23,7 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
             // Busy writers would otherwise starve a transaction that reads their keys.
             var marksAll = retries > 0 && host.HasLevel;
             var attempt = new TransactionAttempt(request, new Registers(host, until), age, marksAll);
-            var reply = await TryAsync(attempt, retries);
+            var reply = await TryAsync(attempt, retries, until);
             if (reply is not null)
                 answer(reply);
             cleanups.Add(attempt.CleanUpAsync(Registers.ForCleanup(host, request.Timeout)));
@@ -34,7 +37,7 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         await Task.WhenAll(cleanups);
     }
 
-    private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, int retries)
+    private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, int retries, TimeSpan until)
     {
         try
         {
@@ -45,12 +48,15 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
             var (needed, from) = host.Quorum;
             var acks = Math.Min(failure.Reply.Acks, needed - 1);
             return new NotEnoughReplicas(
-                needed, acks, from, OutcomeUnknown: true, $"{attempt.Doing}: {failure.Message}");
+                needed, acks, from, OutcomeUnknown: true, $"{Context()}: {failure.Message}");
         }
         catch (StepFailedException failure)
         {
-            return failure.NotApplied(
-                retries == 0 ? attempt.Doing : $"{attempt.Doing}, after {retries} conflicts with other requests");
+            return failure.NotApplied(Context());
         }
+
+        // The last step has had only what was left, and blames its replicas for that.
+        string Context() => (until - host.Now < LastMoment ? "the timeout passed while " : "") + attempt.Doing
+            + (retries == 0 ? "" : $", in attempt {retries + 1} after conflicts with other requests");
     }
 }

@@ -1,0 +1,34 @@
+using Akka.Actor;
+using KvNode.Requests;
+
+namespace KvNode.Transactions;
+
+/// <summary>
+/// The actors of all procedures and their steps. They start each other, so once they are stopped no more may start.
+/// Thread-safe.
+/// </summary>
+internal sealed class ActorGroup(ActorSystem system)
+{
+    private readonly RequestParent _parent = new(RequestActors.Of(system), ((ExtendedActorSystem)system).Guardian);
+    private volatile bool _isStopped;
+
+    /// <inheritdoc cref="RequestParent.Ended"/>
+    public Task Ended => _parent.Ended;
+
+    /// <inheritdoc cref="RequestParent.Spawn" path="/param"/>
+    public void Spawn(Props props, IDisposable? held = null)
+    {
+        if (_isStopped)
+            held?.Dispose();
+        else
+            _parent.Spawn(props, held);
+        if (_isStopped)
+            _parent.Stop();
+    }
+
+    public void Stop()
+    {
+        _isStopped = true;
+        _parent.Stop();
+    }
+}
