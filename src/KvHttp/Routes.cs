@@ -96,7 +96,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
             return context.RefuseAsync(Problems.NoSuchRoute(context.Request.Path.Value));
         // The bytes after a refused CONNECT may be tunnel data, not a request.
         context.CloseAfterwards();
-        return context.RefuseAsync(Problems.NoPath);
+        return context.RefuseAsync(ProtocolProblems.NoPath);
     });
 
     /// <summary>Returns a policy whose per-client limit is shared by all routes that use it.</summary>

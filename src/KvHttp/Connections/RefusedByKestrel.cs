@@ -25,7 +25,7 @@ internal sealed class RefusedByKestrel(HttpSettings settings, RingName ring) : D
             && features.Get<IBadRequestExceptionFeature>()?.Error is BadHttpRequestException error
             && features.GetRequiredFeature<IHttpResponseFeature>() is { HasStarted: false } response
             && !IsHttp2(error, features))
-            Answer(features, response, Problems.Malformed(error, settings));
+            Answer(features, response, ProtocolProblems.Malformed(error, settings));
     }
 
     /// <summary>

@@ -33,7 +33,7 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
         {
             HttpLog.BadRequest(log, request.Method, request.Path.Value!, error.Message);
             context.CloseAfterwards();
-            await context.RefuseAsync(Problems.MalformedBody(error, settings));
+            await context.RefuseAsync(ProtocolProblems.MalformedBody(error, settings));
         }
         catch (Exception error) when (IsDisconnect(error))
         {

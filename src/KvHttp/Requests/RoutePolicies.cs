@@ -36,6 +36,6 @@ internal static class RoutePolicies
     public static Func<HttpContext, ValueTask> PlainOrChunked(Func<HttpContext, ValueTask> route) => context =>
         context.Request.Headers.TransferEncoding is { Count: > 0 } codings
         && !string.Equals(codings, "chunked", StringComparison.OrdinalIgnoreCase)
-            ? context.RefuseAsync(Problems.TransferEncodingUnsupported)
+            ? context.RefuseAsync(ProtocolProblems.TransferEncodingUnsupported)
             : route(context);
 }

@@ -2,11 +2,11 @@ using System.Globalization;
 using KvHttp.Queries;
 using KvHttp.Settings;
 using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Responses;
 
-/// <summary>All problems of the API. Their types, titles and status codes are defined only here.</summary>
+/// <summary>The problems of the API. Types, titles and status codes stand only here and in
+/// <see cref="ProtocolProblems"/>.</summary>
 internal static class Problems
 {
     /// <summary>The cause and the remedy, where tags are compared strongly.</summary>
@@ -14,7 +14,7 @@ internal static class Problems
         "a weak ETag, which never matches. A proxy that compresses responses adds the W/: send the tag without it";
 
     /// <summary>The prefix of each <c>type</c>: a URN, since there is nothing to fetch.</summary>
-    private const string Kind = "urn:akka-kv:problem:";
+    public const string Kind = "urn:akka-kv:problem:";
 
     public static readonly ProblemDocument NotFound = new(
         Kind + "not-found", "Not Found", 404, "none of the replicas that answered has a value for this key");
@@ -108,45 +108,6 @@ internal static class Problems
     {
         AcceptEncoding = "identity",
     };
-
-    public static readonly ProblemDocument TransferEncodingUnsupported = new(
-        Kind + "transfer-encoding-unsupported", "Transfer Encoding Unsupported", 501,
-        "the only supported Transfer-Encoding is chunked");
-
-    /// <summary>The request target is <c>*</c>, or the authority of a CONNECT.</summary>
-    public static readonly ProblemDocument NoPath = new(
-        Kind + "no-such-route", "No Such Route", 400,
-        "the request target is not a path");
-
-    /// <summary>In the binary form of a range, only chunks separate the entries.</summary>
-    public static readonly ProblemDocument NeedsChunks = VersionNotSupported(
-        "the request arrived in HTTP/1.0, perhaps through a proxy, so there are no chunks to separate the entries. "
-        + "Send the header Accept: application/x-ndjson");
-
-    /// <summary>The problem for a request line or headers that Kestrel rejects.</summary>
-    public static ProblemDocument Malformed(BadHttpRequestException error, HttpSettings limits) =>
-        error.StatusCode switch
-        {
-            // Kestrel requires OPTIONS for * and CONNECT for an authority; this API has neither.
-            405 => NoPath,
-            408 => BadRequest(
-                408, $"the request line and headers did not arrive within {Seconds(limits.HeadersTimeout)}"),
-            414 => new(
-                Kind + "request-line-too-long", "Request Line Too Long", 414,
-                $"the request line exceeds the limit of {limits.MaxRequestLineSize} bytes"),
-            431 => new(
-                Kind + "headers-too-large", "Headers Too Large", 431,
-                $"the request headers exceed the limit of {limits.MaxHeadersSize} bytes in total"),
-            505 => VersionNotSupported("only HTTP/1.1 and HTTP/1.0 are supported"),
-            var status => BadRequest(status, WithoutEmptyQuotes(error.Message)),
-        };
-
-    /// <summary>A body that breaks off, breaks its encoding, or is too slow.</summary>
-    public static ProblemDocument MalformedBody(BadHttpRequestException error, HttpSettings limits) => BadRequest(
-        error.StatusCode,
-        error.StatusCode == 408
-            ? $"the body arrived at under {limits.MinDataRate} bytes per second for {Seconds(limits.MinDataRateGrace)}"
-            : WithoutEmptyQuotes(error.Message));
 
     public static ProblemDocument MethodNotAllowed(string method, string allow) =>
         new(Kind + "method-not-allowed", "Method Not Allowed", 405, $"this route does not support the method {method}")
@@ -266,6 +227,9 @@ internal static class Problems
     public static ProblemDocument NoReport(TimeSpan patience) =>
         new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
 
+    public static string Seconds(TimeSpan time) =>
+        string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
+
     private static bool IsWrite(ClientRequest request) =>
         request is PutEntity or DeleteEntity or AddEntity or ExpireEntity or TransactionRequest;
 
@@ -273,16 +237,4 @@ internal static class Problems
 
     private static ProblemDocument ConditionFailed(string detail, string? outcome = null) =>
         new(Kind + "precondition-failed", "Precondition Failed", 412, detail) { Outcome = outcome };
-
-    private static ProblemDocument VersionNotSupported(string detail) =>
-        new(Kind + "version-not-supported", "HTTP Version Not Supported", 505, detail);
-
-    private static ProblemDocument BadRequest(int status, string detail) =>
-        new(Kind + "bad-request", "Bad Request", status, detail);
-
-    private static string Seconds(TimeSpan time) =>
-        string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
-
-    /// <summary>Kestrel leaves the quoted input empty unless it logs at information level.</summary>
-    private static string WithoutEmptyQuotes(string message) => message.Replace(": ''", "", StringComparison.Ordinal);
 }

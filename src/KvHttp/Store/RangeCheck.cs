@@ -20,7 +20,7 @@ internal sealed class RangeCheck(HttpSettings settings)
         if (form is { IsJson: false, HasSummary: true })
             return Problems.BadParameter(new("summary", $"summary=1 needs the header Accept: {RangeForm.JsonLines}"));
         if (form is { IsJson: false, IsChunked: false })
-            return Problems.NeedsChunks;
+            return ProtocolProblems.NeedsChunks;
         var nodes = settings.NodesInRing();
         if (nodes < 1)
             return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);
