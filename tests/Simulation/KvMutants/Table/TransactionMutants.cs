@@ -60,7 +60,10 @@ internal static class TransactionMutants
                 "var entry = await registers.ReadAsync(key);",
                 "var entry = (await registers.ReadAsync(key))?.Unmark();"))
         {
-            Test = "WaitingTests.A_committed_transaction_shows_whole_before_it_is_settled",
+            HasConditions = true,
+            HasTransactions = true,
+            Options = "--nodes 3 --faults crash,pause --clients 1 --rate 1",
+            Limit = 15,
         },
         new(
             "conditions-wait",

@@ -78,7 +78,10 @@ internal static class ViewMutants
             "A key that is created gets no image",
             new Edit(Images, "where view.Prefix", "where !entry.IsTombstone && view.Prefix"))
         {
-            Test = "CutTests.A_rename_behind_the_view_neither_adds_the_new_key_nor_removes_the_old_one",
+            HasConditions = true,
+            HasTransactions = true,
+            Options = "--nodes 3 --faults crash,pause --clients 1 --rate 1",
+            Limit = 15,
         },
         new(
             "image-of-deleted",
