@@ -17,19 +17,22 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         var until = host.Now + request.Timeout;
         // A clock that gives no version refuses the ballots too, and says why.
         var age = host.Clock.TryNext(out var version) ? version : new Version(ulong.MaxValue);
-        var cleanups = new List<Task>();
+        var (cleanups, history) = (new List<Task>(), "");
         for (var retries = 0; ; retries++)
         {
             // Busy writers would otherwise starve a transaction that reads their keys.
             var marksAll = retries > 0 && host.HasLevel;
             var attempt = new TransactionAttempt(request, new Registers(host, until), age, marksAll);
-            var reply = await TryAsync(attempt, retries, until);
+            var reply = await TryAsync(attempt, history, until);
             if (reply is not null)
                 answer(reply);
             cleanups.Add(attempt.CleanUpAsync(Registers.ForCleanup(host, request.Timeout)));
             if (reply is not null)
                 break;
             host.Count(TransactionEvent.Retry);
+            history = $", in attempt {retries + 2} after " + (attempt.HasOutlastedGrace
+                ? "reads that took over half of kv.tombstones.gc-grace (raise it)"
+                : "conflicts with other requests");
             if (!cleanups[^1].IsCompleted && until - host.Now is var left && left > TimeSpan.Zero)
                 await Task.WhenAny(cleanups[^1], host.PauseAsync(left));
         }
@@ -37,7 +40,8 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         await Task.WhenAll(cleanups);
     }
 
-    private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, int retries, TimeSpan until)
+    /// <param name="history">What a failure says of the earlier attempts.</param>
+    private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, string history, TimeSpan until)
     {
         try
         {
@@ -56,7 +60,7 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         }
 
         // The last step has had only what was left, and blames its replicas for that.
-        string Context() => (until - host.Now < LastMoment ? "the timeout passed while " : "") + attempt.Doing
-            + (retries == 0 ? "" : $", in attempt {retries + 1} after conflicts with other requests");
+        string Context() =>
+            (until - host.Now < LastMoment ? "the timeout passed while " : "") + attempt.Doing + history;
     }
 }

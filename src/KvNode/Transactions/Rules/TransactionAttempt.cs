@@ -28,6 +28,9 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
 
     public bool MayBeCommitted { get; private set; }
 
+    /// <summary>A key without a row may have been written, deleted and purged between its two reads.</summary>
+    public bool HasOutlastedGrace { get; private set; }
+
     private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
 
     private IEnumerable<TransactionKey> WrittenKeys => _keys.Where(key => key.Operation.Writes);
@@ -135,9 +138,12 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         if (key.IsToBeMarked)
             return (await registers.ReadAsync(key.Key))?.Intent == _intent;
         var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
-        // A key without a row may have been written, deleted and purged in between.
         if (first is null && second is null)
-            return !(_host.Now - _began >= _host.Grace / 2);
+        {
+            HasOutlastedGrace = _host.Now - _began >= _host.Grace / 2;
+            return !HasOutlastedGrace;
+        }
+
         return first?.Tag == second?.Tag && first?.IsTombstone == second?.IsTombstone;
     }
 

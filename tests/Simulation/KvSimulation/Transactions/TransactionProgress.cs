@@ -36,7 +36,7 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
         var until = Until(call.Start, call.End, call.IsDecided, planned.Timeout);
         _visits.Add(new Visit([.. call.Parts.Select(part => part.Key)], call.Start, call.End, until, call));
         cluster.Reached.Add($"{(call.Writes ? "transaction" : "read-only transaction")}: {OutcomeOf(call)}");
-        var failure = call.IsDecided ? null : $"{call}: {reason}";
+        var failure = call.IsDecided || IsSlowerThanGrace(call, reason) ? null : $"{call}: {reason}";
         var faulty = cluster.Health.FaultySince(new TimeSpan(call.Start));
         if (planned.MustSucceed && failure is not null)
             _objections.Add($"no progress after all had healed: {failure}");
@@ -72,6 +72,11 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     private bool HasNoExcuse(PlannedTransaction planned, TimeSpan start) => planned.Patience > planned.Timeout
         && (!planned.Writes || _intentsSince + options.Latencies.Round < start)
         && !(options.HasWatches && options.Latencies.IsSlow);
+
+    /// <summary>Below level 4 a reader cannot mark, and two slow round trips outlast half of a short grace.</summary>
+    private bool IsSlowerThanGrace(RecordedCall call, string? reason) => !call.Writes && options.Latencies.IsSlow
+        && reason?.Contains("gc-grace", StringComparison.Ordinal) == true
+        && cluster.Machines[call.Node].Node?.Replication.Ring.Allows(RingLevel.Transactions) == false;
 
     private static string OutcomeOf(RecordedCall call) => call switch
     {

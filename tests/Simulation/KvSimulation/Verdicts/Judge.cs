@@ -66,7 +66,8 @@ internal sealed class Judge(
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. lives.Objections(),
             .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
-            .. UniqueVersions.Objections([.. resolved, .. reads, .. LastWrites], [.. snapshots, .. disks], Emptied),
+            .. UniqueVersions.Objections(
+                [.. resolved, .. reads, .. LastWrites], snapshots.Concat(disks).Select(WithoutLostCommits), Emptied),
         ];
         var (watched, since) = (Watched, long.MinValue);
         foreach (var setback in Setbacks)
@@ -126,6 +127,19 @@ internal sealed class Judge(
 
     private List<RangeRead> RangesBetween(long start, long end) =>
         [.. ranges.Where(range => range.Start > start && range.End < end)];
+
+    /// <summary>
+    /// The intent of a key without a row has the tag of the value to come. If a setback takes the commit and leaves the
+    /// intent, that tag stays on a tombstone, where no client sees it.
+    /// </summary>
+    private ReplicaSnapshot WithoutLostCommits(ReplicaSnapshot snapshot) => snapshot with
+    {
+        Entries = snapshot.Entries.ToDictionary(
+            row => row.Key,
+            row => Setbacks.Count > 0 && row.Value.Value is null && TransactionKeys.Contains(row.Key)
+                ? row.Value with { LiftedFrom = null }
+                : row.Value),
+    };
 
     /// <summary>Values still expire, and their tombstones go from one replica after the other.</summary>
     private static ReplicaSnapshot ValuesOf(ReplicaSnapshot snapshot) =>
