@@ -50,7 +50,7 @@ internal sealed class Transacting : IIntentResolver
     /// <summary>For work that no client waits for.</summary>
     public TimeSpan Timeout => TransactionRequest.Deadlines * Ballots.Shared.Settings.Deadline;
 
-    /// <summary>The procedures that have not ended. The front reads it for every request.</summary>
+    /// <summary>The running procedures of clients' requests. The front reads it for every request.</summary>
     public int Count => Volatile.Read(ref _count);
 
     public void Start(TransactionRequest request, IActorRef replyTo) => _runner.Start(request, replyTo);
@@ -76,14 +76,15 @@ internal sealed class Transacting : IIntentResolver
         ProcedureActor.Props(async () =>
         {
             using var host = new ProcedureHost(this, request?.Span);
-            Interlocked.Increment(ref _count);
+            var requests = request is null ? 0 : 1;
+            Interlocked.Add(ref _count, requests);
             try
             {
                 await procedure(host);
             }
             finally
             {
-                Interlocked.Decrement(ref _count);
+                Interlocked.Add(ref _count, -requests);
             }
         }),
         request?.Memory?.Share());
