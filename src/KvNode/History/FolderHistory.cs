@@ -59,7 +59,10 @@ internal sealed record FolderHistory
             return this with { Runs = [new NodeRun(now, default)] };
         // The journal's end may not be synced yet, so the new run does not vouch for it.
         var next = new NodeRun(Math.Max(now, last.Began + 1), isIntact ? last.Reached : default);
-        return this with { Runs = [.. Runs.SkipLast(1).TakeLast(MaxRuns - 2), last with { Reached = found }, next] };
+        // A short run has vouched for little, and must not hide that the journal lacks what earlier ones had reached.
+        var earlier = Runs.SkipLast(1).TakeLast(MaxRuns - 2)
+            .Select(run => isIntact && found.IsBefore(run.Reached) ? run with { Reached = found } : run);
+        return this with { Runs = [.. earlier, last with { Reached = found }, next] };
     }
 
     /// <summary>The present run has made the journal durable up to here.</summary>

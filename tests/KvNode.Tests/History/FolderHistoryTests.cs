@@ -23,6 +23,17 @@ public sealed class FolderHistoryTests
         Assert.Equal(isIncluded, TwoRuns.Includes(run, At(last)));
 
     [Fact]
+    public void A_journal_that_is_rolled_back_just_after_a_restart_lacks_what_the_run_before_had_reached()
+    {
+        var restarted = FolderHistory.None.Begin(1000, default, isIntact: true).Begin(2000, new(0, 5), isIntact: true);
+
+        var rolledBack = restarted.Begin(3000, new(0, 2), isIntact: true);
+
+        Assert.True(restarted.Includes(1000, new(0, 4)));
+        Assert.False(rolledBack.Includes(1000, new(0, 4)));
+    }
+
+    [Fact]
     public void Forgotten_runs_are_taken_on_trust_and_a_clock_that_is_behind_names_no_run_twice()
     {
         var history = Enumerable.Range(0, 2 * FolderHistory.MaxRuns)
