@@ -9,6 +9,7 @@ namespace KvNode.Membership;
 internal sealed class OwnMembership(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
 {
     private const string Transactions = "transactions";
+    private const string Unsaved = "unsaved ring";
 
     private readonly RingMember _self = start.Self;
 
@@ -48,7 +49,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
 
     /// <summary>Gives up the node's ring for that of a caller, if <see cref="RingEntry"/> says so.</summary>
     /// <param name="data">Null while the node starts.</param>
-    /// <returns>False if the node stays in its ring. If it still starts, a later call decides.</returns>
+    /// <returns>False if the node stays in its ring. If it still starts or cannot save, call again.</returns>
     public bool TryEnter(RingState own, RingState other, string caller, OwnData? data)
     {
         var hasData = data?.HasEntries() == true;
@@ -89,25 +90,55 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
 
         SetRejoining(verdict == EntryVerdict.Rejoin ? caller : null);
         if (verdict == EntryVerdict.Stay)
+        {
+            node.Status.Set(Unsaved, refusal: null);
             return false;
+        }
+
         if (data is null || !node.Status.HasStarted)
             return true;
         if (hasData && !CanBringAlong(data, caller))
             return true;
-        try
-        {
-            start.Store.Save(RingJoin.Enter(other, _self.Address, node.Time, hasData).ToString());
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            log.Error(MembershipEvents.JoinFailed, e.Message);
+        if (WithThisNode(other, hasData) is not { } entered)
             return false;
-        }
-
+        if (!TrySave(entered, caller))
+            return true;
         if (verdict == EntryVerdict.Rejoin)
             log.Warning(MembershipEvents.Rejoins, caller);
         Restart();
         return true;
+    }
+
+    /// <returns>Null if the ring has no room for it.</returns>
+    private RingState? WithThisNode(RingState other, bool hasData)
+    {
+        try
+        {
+            return RingJoin.Enter(other, _self.Address, node.Time, hasData);
+        }
+        catch (IOException e)
+        {
+            log.Error(MembershipEvents.JoinFailed, e.Message);
+            return null;
+        }
+    }
+
+    /// <summary>After a failure the node refuses clients: a single write would keep it from joining.</summary>
+    private bool TrySave(RingState entered, string caller)
+    {
+        try
+        {
+            start.Store.Save(entered.ToString());
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            if (!node.Status.HasRefusal(Unsaved))
+                log.Error(MembershipEvents.JoinFailed, e.Message);
+            node.Status.Set(Unsaved, new Refusal(
+                $"this node will join the ring of {caller} as soon as it can save that ring: {e.Message}"));
+            return false;
+        }
     }
 
     private bool CanBringAlong(OwnData data, string caller)
