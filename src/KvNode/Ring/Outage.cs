@@ -27,7 +27,8 @@ internal sealed record Outage(int Partitions, string Explanation)
             partitions,
             $"{absent.Count} of the ring's {ring.Members.Length} members cannot be reached "
             + $"({string.Join(", ", absent.Select(member => member.Address))}), so {partitions} of {Key.Partitions} "
-            + "partitions have no majority, and their requests fail. Bring those nodes back with their data; in "
+            + "partitions have no majority, and their requests fail. If those nodes are running, this one is cut off "
+            + "or was paused: try another node. Otherwise bring them back with their data; in "
             + "Kubernetes, keep their claims, and raise replicas if it was lowered. A ring shrinks only by "
             + "'pbm kv leave' on a running node. Only if their data is gone for good, read 'When most copies are "
             + "lost' in docs/operate/troubleshoot.md first: giving them up can lose writes");

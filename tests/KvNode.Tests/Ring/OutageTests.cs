@@ -35,6 +35,7 @@ public sealed class OutageTests
         var warning = Assert.Single(Unzoned(3).ConfiguredAs("- ? ?").Warnings!);
 
         Assert.StartsWith("2 of the ring's 3 members cannot be reached (b:1, c:1), so 256 of 256", warning);
+        Assert.Contains("try another node", warning);
         Assert.Contains("raise replicas", warning);
         Assert.Contains("When most copies are lost", warning);
     }
