@@ -22,7 +22,7 @@ internal sealed class Call(RingMember node, ReplicaRequest request) : MinimalAct
     public string? Fault => Reply.Result switch
     {
         ReplicaFailed failed => $"{node}: {failed.Reason}",
-        OtherRing => $"{node}: has a different ring version",
+        OtherRing => $"{node}: has a different ring version (if this lasts, read that node's log)",
         _ => null,
     };
 
