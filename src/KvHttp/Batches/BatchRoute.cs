@@ -71,8 +71,10 @@ internal sealed class BatchRoute
     {
         for (var i = 0; i < operations.Count; i++)
         {
-            if (_grants.Check(context, operations[i].Options.Key, operations[i].Options.IsWrite) is { } refusal)
-                return refusal.WithDetail($"no operation was run: {refusal.Detail}") with { Operation = i };
+            if (_grants.Check(context, operations[i].Options.Key, operations[i].Options.IsWrite) is not { } refusal)
+                continue;
+            var detail = $"no operation was run, because of operations[{i}]: {refusal.Detail}";
+            return refusal.WithDetail(detail) with { Operation = i };
         }
 
         return null;

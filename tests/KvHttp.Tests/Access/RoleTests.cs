@@ -154,6 +154,7 @@ public sealed class RoleTests
             "POST", path, Batch("get a/1", "delete a/2"), As("reader"), "Content-Type: application/json");
 
         Assert.Equal(1, answer.Problem().GetProperty("operation").GetInt32());
+        Assert.Contains("operations[1]", answer.Problem().GetProperty("detail").GetString());
         Assert.EndsWith("may read \"a/\" and write nothing", answer.Problem().GetProperty("detail").GetString());
     }
 
