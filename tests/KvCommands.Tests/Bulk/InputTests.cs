@@ -72,6 +72,8 @@ public sealed class InputTests
     [InlineData("PK\u0003\u0004", "workbook")]
     [InlineData("[\n{\"key\":\"a\",\"flags\":0,\"value\":\"\"},\n{\"key\"", "entry 2: The JSON is broken")]
     [InlineData("""{"header":{},"kvs":[{"key":"YQ=="}""", "Line 1, entry 2: The JSON is broken or cut off")]
+    [InlineData("""{"header":{},"kvs":[{"key":"YQ=="},]}""", "a trailing comma at the end. Remove it.")]
+    [InlineData("""{"header":{},"kvs":[{"key":"YQ==",}]}""", "a trailing comma at the end. Remove it.")]
     public void An_input_that_cannot_be_followed_ends_with_its_cause(string text, string cause) =>
         Assert.Contains(cause, Assert.Throws<InvalidDataException>(() => Inputs.Read(text).Show()).Message);
 

@@ -45,12 +45,16 @@ internal sealed class JsonMembers
     /// <summary>Whether the member is there, and is not 0.</summary>
     public bool IsSet(string name) => Bytes(name) is not (null or [(byte)'0']);
 
-    /// <summary>The parser's message without its position, which counts from 0.</summary>
+    /// <summary>The parser's message without its advice on options, or its position, which counts from 0.</summary>
     /// <remarks>For a wrong literal, it quotes all the input that follows.</remarks>
-    public static string Reason(JsonException error) =>
-        error.Message.Split(" LineNumber:")[0] is var reason && reason.Length > MaxReasonLength
+    public static string Reason(JsonException error)
+    {
+        var reason = error.Message.Split(" LineNumber:")[0].Replace(
+            " which is not supported in this mode. Change the reader options", ". Remove it", StringComparison.Ordinal);
+        return reason.Length > MaxReasonLength
             ? $"{reason[..(MaxReasonLength / 2)]}...{reason[^(MaxReasonLength / 2)..]}"
             : reason;
+    }
 
     private static string Unescape(Func<string> read)
     {
