@@ -9,6 +9,10 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
 {
     public int Code { get; } = code;
 
+    private static string ApiKeyAdvice => Environment.GetEnvironmentVariable("KV_LOCK") is null
+        ? " Check KV_API_KEY."
+        : " Check KV_API_KEY, which 'akka-kv lock' passes on only with --keep-api-key.";
+
     public static CommandFailure Usage(string message) => new(ExitCode.BadUsage, message);
 
     /// <summary>Makes something of the user's options.</summary>
@@ -32,7 +36,7 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
         KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, adviceIfUnknown),
         KvUnavailableException { StatusCode: null } =>
             (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
-        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, " Check KV_API_KEY."),
+        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, ApiKeyAdvice),
         KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
         KvUnavailableException => (ExitCode.Unreachable, ""),
         _ => (ExitCode.Failure, ""),

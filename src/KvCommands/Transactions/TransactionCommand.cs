@@ -33,8 +33,10 @@ internal static class TransactionCommand
         var result = await SendAsync(client, operations);
         if (result.FailedOperation is { } index)
         {
-            throw WriteCommands.FalseCondition(
-                operations[index].Key, operations[index].Condition, result.FoundVersion, $" of operations[{index}]");
+            var (key, condition) = (operations[index].Key, operations[index].Condition);
+            var failure = WriteCommands.FalseCondition(key, condition, result.FoundVersion, $" of operations[{index}]");
+            var isFence = condition?.Base64 is not null && key == Environment.GetEnvironmentVariable("KV_LOCK");
+            throw isFence ? new CommandFailure(failure.Code, $"{failure.Message} The lock was lost.") : failure;
         }
 
         Print(operations, result.Results, parsed.GetValue(DataCommand.Json));

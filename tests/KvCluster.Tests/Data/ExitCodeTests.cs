@@ -111,5 +111,7 @@ public sealed class ExitCodeTests : IDisposable
             akka-kv put b/k v; echo -n "$? "
             akka-kv get a/k
             """));
+        Assert.Contains("only with --keep-api-key", await shell.Run(
+            $"KV_CA={secure.CaFile} KV_API_KEY={writer} akka-kv lock a/lock --ttl 10m -- akka-kv get a/k; true"));
     }
 }

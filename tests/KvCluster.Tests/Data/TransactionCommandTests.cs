@@ -55,14 +55,15 @@ public sealed class TransactionCommandTests(SharedRing ring) : IDisposable
     {
         using var shell = new Shell(ring.Cluster[0].Url);
 
-        Assert.Equal("0 6 first", await shell.Run(
+        Assert.Equal("0 6 The lock was lost\nfirst", await shell.Run(
             """
             cat > publish << 'END'
             [ -e fence ] || printf %s "$KV_FENCE" > fence
             printf '{"operations":[%s,{"op":"put","key":"steps/page","text":"%s"}]}' "$(cat fence)" "$1" |
-              akka-kv transaction --timeout 1m 2> /dev/null
+              akka-kv transaction --timeout 1m 2> errors
             END
             for turn in first second; do akka-kv lock 'steps/"lock"' --ttl 10m -- sh publish $turn; echo -n "$? "; done
+            grep -o 'The lock was lost' errors
             akka-kv get steps/page
             """));
     }
