@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Event;
+using KvMessages;
 using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Settings;
@@ -108,8 +109,8 @@ internal sealed class Journal(
                 Refuse(_rules.OnRecovered());
                 FlushIfDue(log.Entries);
                 break;
-            case LogWritten:
-                if (_rules.OnWritten())
+            case LogWritten first:
+                if (TryApply([], [], first.SequenceNr) && _rules.OnWritten())
                     _log.Info(ReplicaEvents.JournalBack);
                 break;
             case LogReplaced:
@@ -180,18 +181,8 @@ internal sealed class Journal(
         var (writes, group) = _groups.Committed();
         // The next commit waits for the disk while this one is applied.
         Commit();
-        try
-        {
-            promises.Apply(state, group.Entries, sequenceNr);
-        }
-        catch (EntryTableException e)
-        {
-            // The group is in the log, which replays it into the state when it is reopened.
-            Refuse(_rules.Abandon(writes, e.Message));
-            OnFailed(e);
+        if (!TryApply(writes, group.Entries, sequenceNr))
             return;
-        }
-
         _changes.Record(group.Entries);
         // Reset after a commit, not after recovery: a full disk can be read but not written.
         _backoff.Reset();
@@ -199,6 +190,23 @@ internal sealed class Journal(
         foreach (var write in writes)
             write.Replica.Tell(write, Self);
         FlushIfDue(writes.Count);
+    }
+
+    /// <returns>False if the state has failed, and the writes are refused.</returns>
+    private bool TryApply(List<JournalWrite> writes, IReadOnlyList<Entry> entries, long sequenceNr)
+    {
+        try
+        {
+            promises.Apply(state, entries, sequenceNr);
+            return true;
+        }
+        catch (EntryTableException e)
+        {
+            // The event is in the log, which replays it into the state when it is reopened.
+            Refuse(_rules.Abandon(writes, e.Message));
+            OnFailed(e);
+            return false;
+        }
     }
 
     private void FlushIfDue(long applied)

@@ -178,8 +178,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
                 PersistAsync(new EntryGroup([]), _ =>
                 {
                     _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
-                    _state.Apply([], LastSequenceNr);
-                    Context.Parent.Tell(new LogWritten(), Self);
+                    Context.Parent.Tell(new LogWritten(LastSequenceNr), Self);
                 });
                 return;
             }

@@ -10,8 +10,8 @@ internal abstract record JournalMessage : INoSerializationVerificationNeeded;
 /// <summary>The log has replayed its events into the state.</summary>
 internal sealed record LogRecovered(long Entries) : JournalMessage;
 
-/// <summary>The log has written its first event since recovery.</summary>
-internal sealed record LogWritten : JournalMessage;
+/// <summary>The log has written its first event since recovery, which has no entries.</summary>
+internal sealed record LogWritten(long SequenceNr) : JournalMessage;
 
 /// <summary>The state has switched to a new journal. The log stops, and must be recreated at once.</summary>
 internal sealed record LogReplaced : JournalMessage;

@@ -137,6 +137,21 @@ public sealed class JournalFaultTests : ActorTest
     }
 
     [Fact]
+    public void A_first_event_that_the_state_does_not_take_reopens_the_journal_without_a_crash()
+    {
+        var errors = CreateTestProbe();
+        Sys.EventStream.Subscribe(errors, typeof(Akka.Event.Error));
+        _state.Fault = new EntryTableException("no space left");
+
+        var journal = Open();
+
+        var first = errors.ExpectMsg<Akka.Event.Error>(Limit).Message.ToString();
+        Assert.Matches("^the journal failed; .*: no space left$", first);
+        _state.Fault = null;
+        UntilItWrites(journal);
+    }
+
+    [Fact]
     public void A_replacement_is_refused_only_after_the_journal_has_recovered()
     {
         var journal = Start();
