@@ -26,6 +26,19 @@ public sealed class FoundFaultTests
         Assert.Empty(SimulationRun.Of(new Plan(new RunOptions { Seed = 33 }, elements)).Objections);
     }
 
+    /// <summary>The journal's timeout was taken for an error without a cause.</summary>
+    [SimulatedFact]
+    public void A_write_to_a_disk_that_stalls_for_longer_than_the_journal_waits()
+    {
+        PlanElement[] elements =
+        [
+            new PlannedFault(-1, At(1_000), For: TimeSpan.FromSeconds(25), new DiskTrouble(0, DiskTroubleKind.Stalls)),
+            Operation(1, At(1_100), client: 1, node: 1, OperationKind.Put, new Quorum(2, 3)),
+        ];
+
+        Assert.Empty(SimulationRun.Of(new Plan(new RunOptions { Seed = 33 }, elements)).Objections);
+    }
+
     private static TimeSpan At(int milliseconds) => TimeSpan.FromMilliseconds(milliseconds);
 
     private static PlannedOperation Operation(

@@ -1,11 +1,17 @@
+using Simulator;
 using KvSimulation.Plans;
 using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
 
 /// <summary>Makes disks as bad as the faults say that go on.</summary>
-internal sealed class DiskFaults(Cluster cluster)
+internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
 {
+    /// <summary>The journal's <c>call-timeout</c>, less a second for a commit that began before the stall.</summary>
+    private static readonly TimeSpan FatalStall = TimeSpan.FromSeconds(19);
+
+    private readonly Dictionary<SimulatedDisk, TimeSpan> _stalledSince = [];
+
     public void Set(IReadOnlyList<Plans.Fault> active)
     {
         foreach (var machine in cluster.Machines)
@@ -21,8 +27,20 @@ internal sealed class DiskFaults(Cluster cluster)
             troubles.Any(trouble => trouble.What == DiskTroubleKind.Fails);
         var stalls = troubles.Any(trouble => trouble.What == DiskTroubleKind.Stalls);
         if (stalls && !disk.IsStalled)
-            disk.Stall();
+            Stall(disk);
         else if (!stalls && disk.IsStalled)
             disk.Release();
+    }
+
+    /// <summary>Stalls that overlap can fail the journal with a timeout, whose text names no injected fault.</summary>
+    private void Stall(SimulatedDisk disk)
+    {
+        disk.Stall();
+        var since = _stalledSince[disk] = world.Now;
+        world.After(FatalStall, () =>
+        {
+            if (disk.IsStalled && _stalledSince[disk] == since)
+                cluster.Errors.Add(2302);
+        });
     }
 }

@@ -11,7 +11,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly List<PlannedFault> _active = [];
     private readonly Dictionary<PlannedFault, RollingRestart> _restarts = [];
     private readonly NetworkFaults _network = new(world, cluster);
-    private readonly DiskFaults _disks = new(cluster);
+    private readonly DiskFaults _disks = new(world, cluster);
     private readonly ClockFaults _clocks = new(world, cluster.Clocks);
     private readonly ActorFailures _actors = new(world, cluster);
     private readonly ZoneOutages _outages = new(world, cluster);
