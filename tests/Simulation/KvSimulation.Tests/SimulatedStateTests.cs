@@ -53,6 +53,21 @@ public sealed class SimulatedStateTests : IDisposable
     }
 
     [SimulatedFact]
+    public void After_a_flush_without_room_writes_are_refused_until_there_is_room()
+    {
+        _node.Disk.IsFull = true;
+        _state.Apply([Put("a", 1)], 1);
+        Assert.Throws<EntryTableException>(() => _state.Flush());
+
+        Assert.Throws<EntryTableException>(() => _state.Apply([Put("a", 2)], 2));
+
+        Assert.Equal(("1", 1), (TextOf("a"), _state.Mark.SequenceNr));
+        _node.Disk.IsFull = false;
+        _state.Apply([Put("a", 2)], 2);
+        Assert.Equal("2", TextOf("a"));
+    }
+
+    [SimulatedFact]
     public void A_new_journal_has_another_name_and_begins_anew()
     {
         var former = _state.Mark.Journal;

@@ -20,6 +20,15 @@ internal static class StorageMutants
             Limit = 20,
         },
         new(
+            "acknowledged-but-not-applied",
+            "A committed group that the state has refused is acknowledged, and the journal goes on without it",
+            new Edit(Journal, "Refuse(_rules.Abandon(writes, e.Message));\n            OnFailed(e);", "_ = e;"),
+            new Edit(Journal, "if (!TryApply(writes, group.Entries,", "if (false & TryApply(writes, group.Entries,"))
+        {
+            Options = "--nodes 1 --faults disk --fault-interval 1 --rate 20 --set kv.storage.flush-after-events=3",
+            Limit = 20,
+        },
+        new(
             "trimmed-before-the-flush",
             "The journal is trimmed of events that the state has not flushed",
             new Edit(

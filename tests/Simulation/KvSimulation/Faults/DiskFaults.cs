@@ -23,6 +23,7 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
         var disk = machine.Hardware.Disk;
         disk.SyncDelay = cluster.Latencies.Slows(machine.Number) ? cluster.Latencies.Sync : TimeSpan.Zero;
         disk.IsFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.Full);
+        disk.IsNearlyFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.NearlyFull);
         disk.FailsReads = disk.FailsWrites = disk.FailsSyncs =
             troubles.Any(trouble => trouble.What == DiskTroubleKind.Fails);
         var stalls = troubles.Any(trouble => trouble.What == DiskTroubleKind.Stalls);

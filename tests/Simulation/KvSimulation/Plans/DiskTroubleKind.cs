@@ -10,4 +10,7 @@ internal enum DiskTroubleKind
 
     /// <summary>Nothing more can be written.</summary>
     Full,
+
+    /// <summary>Some writes still fit.</summary>
+    NearlyFull,
 }

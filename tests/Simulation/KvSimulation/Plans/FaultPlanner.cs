@@ -96,7 +96,7 @@ internal sealed class FaultPlanner(
         FaultKinds.FarClock => new FarClock(AnyNode(), DrawFarError()),
         FaultKinds.Exception => new ActorFailure(AnyNode(), _chance.Next(1_000_000)),
         FaultKinds.Outage => ZoneOutage.Draw(_chance),
-        _ => new DiskTrouble(AnyNode(), (DiskTroubleKind)_chance.Next(3)),
+        _ => new DiskTrouble(AnyNode(), (DiskTroubleKind)_chance.Next(4)),
     };
 
     private Cut DrawCut()

@@ -7,7 +7,7 @@ namespace KvSimulation.Storage;
 
 /// <summary>
 /// A node's state as it is in RocksDB without a log of its own: what was not flushed is lost with the process, what was
-/// flushed is durable, all of it or nothing.
+/// flushed is durable, all of it or nothing. After a flush has found no room, it takes no writes until there is some.
 /// </summary>
 internal sealed class SimulatedState : IDirectTable
 {
@@ -19,6 +19,7 @@ internal sealed class SimulatedState : IDirectTable
     private readonly SimulatedFile<FlushedState> _file;
     private readonly Random _chance;
     private StateContent _content;
+    private bool _hasFailedToFlush;
 
     public SimulatedState(SimulatedNode node)
     {
@@ -64,6 +65,8 @@ internal sealed class SimulatedState : IDirectTable
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
+        if (_hasFailedToFlush && (_disk.IsFull || _disk.IsNearlyFull))
+            throw new EntryTableException($"{Place}: no space left on device (simulated)");
         _content = _content.With(entries, sequenceNr);
         if (_chance.NextDouble() < OwnFlushes)
         {
@@ -77,7 +80,9 @@ internal sealed class SimulatedState : IDirectTable
 
     public long Flush()
     {
+        _hasFailedToFlush = true;
         _access.Perform(DiskOperation.Write);
+        _hasFailedToFlush = false;
         _access.Perform(DiskOperation.Sync);
         Save();
         return Mark.SequenceNr;

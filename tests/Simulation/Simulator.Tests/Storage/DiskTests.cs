@@ -138,6 +138,19 @@ public class DiskTests
     }
 
     [SimulatedFact]
+    public void A_nearly_full_disk_fails_some_writes_and_nothing_else()
+    {
+        using var world = new SimulationWorld(1);
+        var disk = world.Node("a").Disk;
+        disk.IsNearlyFull = true;
+
+        var faults = Enumerable.Range(0, 100).SelectMany(_ => FaultsOf(world, disk)).ToList();
+
+        Assert.All(faults, fault => Assert.Equal(DiskOperation.Write, fault));
+        Assert.InRange(faults.Count, 30, 70);
+    }
+
+    [SimulatedFact]
     public void A_stalled_disk_answers_when_it_is_released()
     {
         using var world = new SimulationWorld(1);

@@ -10,6 +10,7 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     private readonly Queue<(SimulatedProcess Owner, DiskOperation Operation, Action<Exception?> Done)> _stalled = [];
     private readonly SimulationRandom _times = node.World.Random($"disk times of {node.Name}");
     private readonly SimulationRandom _losses = node.World.Random($"disk losses of {node.Name}");
+    private readonly SimulationRandom _room = node.World.Random($"disk room of {node.Name}");
 
     public DiskTimes Times { get; set; } = new();
 
@@ -18,6 +19,9 @@ internal sealed class SimulatedDisk(SimulatedNode node)
 
     /// <summary>Writes fail, until there is room again.</summary>
     public bool IsFull { get; set; }
+
+    /// <summary>Half of the writes fail. The others fit into blocks that their files have already.</summary>
+    public bool IsNearlyFull { get; set; }
 
     public bool FailsReads { get; set; }
 
@@ -117,7 +121,7 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     private IOException? FaultOf(DiskOperation operation) => operation switch
     {
         DiskOperation.Read when FailsReads => Fault("read failed"),
-        DiskOperation.Write when IsFull => Fault("no space left on device"),
+        DiskOperation.Write when IsFull || (IsNearlyFull && _room.Chance(0.5)) => Fault("no space left on device"),
         DiskOperation.Write when FailsWrites => Fault("write failed"),
         DiskOperation.Sync when FailsSyncs => Fault("sync failed"),
         _ => null,
