@@ -150,6 +150,8 @@ internal sealed class SimulationRun
             return;
         _drill.End();
         AwaitRecovery();
+        // Over slow links a node may serve before it has reached its peers, and the last transactions have no excuse.
+        _world.RunFor(_cluster.Latencies.Recovery);
     }
 
     /// <summary>A read removes an aborted intent in the background, which must be over before replicas are compared.
