@@ -18,6 +18,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
     [Theory, Needs(Need.Releases)]
     [InlineData("7476095")]
     [InlineData("378cccb")]
+    [InlineData("1a02457")]
     public async Task Released_packages_share_cache_entries_and_a_lease_with_those_of_today(string commit)
     {
         var options = ring.Options();
@@ -83,7 +84,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
             Stored, entry => entry.Version != set.Version, $"a renewal by {access}", Eventually.Patience);
         Assert.InRange((renewed.ExpiresAt!.Value - DateTimeOffset.UtcNow).TotalMinutes, 100, 111);
         Assert.Equal("value", await owner("get session"));
-        // Released packages go by the record, which a renewal without the value leaves behind, so they renew once more.
+        // Older packages go by the record, which a renewal without the value leaves behind, so they renew once more.
         await owner("refresh session");
         var settled = await Stored();
         await other("refresh session");
@@ -94,7 +95,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
     }
 
     /// <summary>
-    /// A side asks again as soon as it has released the lease, and so races with the waiter. Released packages neither
+    /// A side asks again as soon as it has released the lease, and so races with the waiter. Older packages neither
     /// get in line nor give way, so after a few wins in a row it stands back until the waiter has had its turn.
     /// </summary>
     private async Task Contend(Side released, Side today)

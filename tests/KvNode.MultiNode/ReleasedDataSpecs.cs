@@ -23,7 +23,11 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ["f1ccff8"] = new(2026, 12, 26, 20, 30, 0, TimeSpan.Zero),
         ["7476095"] = new(2026, 12, 28, 13, 30, 0, TimeSpan.Zero),
         ["378cccb"] = new(2026, 12, 30, 13, 30, 0, TimeSpan.Zero),
+        ["1a02457"] = new(2027, 1, 1, 5, 30, 0, TimeSpan.Zero),
     };
+
+    /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
+    private static readonly (string Commit, string Key)[] Unhinted = [("7476095", "ccas19"), ("378cccb", "ccounter")];
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
     private readonly (int Named, int Free)[] _ports =
@@ -37,7 +41,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("killed", "abc", 0)]
     [InlineData("backup", "a", 30)]
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
-        AssertWhole("378cccb", archive, letters, days);
+        AssertWhole("1a02457", archive, letters, days);
 
     [Theory, Needs(Need.Time)]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -46,6 +50,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("7476095", "stopped", "a", 30)]
     [InlineData("7476095", "killed", "abc", 0)]
     [InlineData("7476095", "backup", "a", 30)]
+    [InlineData("378cccb", "stopped", "a", 30)]
+    [InlineData("378cccb", "killed", "abc", 0)]
+    [InlineData("378cccb", "backup", "a", 30)]
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 
@@ -63,7 +70,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         await Extract(commit, archive);
         var tags = commit == "f1ccff8" ? [] : TagsOf(commit, archive);
         var time = new ShiftedTime(Made[commit].AddDays(days) - DateTimeOffset.UtcNow);
-        var hasZones = commit == "378cccb";
+        var hasZones = commit is not ("f1ccff8" or "7476095");
 
         await StartAll();
 
@@ -84,8 +91,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
 
         Task StartAll() => Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, hasZones, time)));
 
-        // The kill came before the last write's hints were on the disk, so only two nodes hold it.
-        bool IsDue((string Key, string Value) entry) => entry.Key != (commit == "378cccb" ? "ccounter" : "ccas19");
+        bool IsDue((string Key, string Value) entry) => !Unhinted.Contains((commit, entry.Key));
     }
 
     private static string FileOf(string commit, string name) =>

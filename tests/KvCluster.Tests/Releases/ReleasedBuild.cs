@@ -9,8 +9,11 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>1.1.0-alpha.0.865: it has no zones, increments or blob files.</summary>
     public const string BeforeZones = "7476095";
 
-    /// <summary>1.1.0-alpha.0.1104.</summary>
-    public const string Latest = "378cccb";
+    /// <summary>1.1.0-alpha.0.1104: it has no transactions.</summary>
+    public const string BeforeTransactions = "378cccb";
+
+    /// <summary>1.1.0-alpha.0.1421.</summary>
+    public const string Latest = "1a02457";
 
     private string Folder => Path.Combine(Repository.Root, "artifacts", "released", commit);
 

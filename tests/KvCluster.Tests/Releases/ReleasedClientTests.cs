@@ -11,22 +11,22 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
     private const string Client = "Akka.Kv.Client.dll";
 
     private readonly ReleasedBuild _released = new(ReleasedBuild.BeforeZones);
-    private readonly ReleasedBuild _latest = new(ReleasedBuild.Latest);
+    private readonly ReleasedBuild[] _later = [new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.Latest)];
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;
 
     [Fact, Needs(Need.Releases)]
     public async Task The_clients_of_today_and_of_earlier_releases_work_with_each_others_nodes()
     {
-        await _released.Make();
-        await _latest.Make();
+        foreach (var release in _later.Prepend(_released))
+            await release.Make();
         using var mixed = Cluster.Of(3);
         mixed[0].Binary = mixed[1].Binary = _released.Node;
         foreach (var node in mixed.Nodes)
             mixed.Launch(node, "--set", "kv.replication.default-from=2", "--set", "kv.replication.deadline=10s");
         await Task.WhenAll([Compile(), .. mixed.Nodes.Select(node => node.WaitUntilReady())]);
 
-        await Tour(clientOf: _released.Node, today.Cluster.Nodes);
-        await Tour(clientOf: _latest.Node, today.Cluster.Nodes);
+        foreach (var release in _later.Prepend(_released))
+            await Tour(clientOf: release.Node, today.Cluster.Nodes);
         await Tour(clientOf: KvNodeBinary.Path, [mixed[0], mixed[1]]);
         await MixedRingExpiry.Check(upgraded: mixed[2], former: mixed[0]);
         await MixedRingIncrements.Check(upgraded: mixed[2], former: mixed[0]);

@@ -9,11 +9,13 @@ namespace KvCluster.Tests.Releases;
 
 public sealed class ReleasedSnapshotTests
 {
-    [Fact]
-    public async Task A_snapshot_of_the_latest_release_is_restored_whole()
+    [Theory]
+    [InlineData(ReleasedBuild.BeforeTransactions, 300, true)]
+    [InlineData(ReleasedBuild.Latest, 302, false)]
+    public async Task A_released_snapshot_is_restored_whole(string commit, int count, bool maySplitTransactions)
     {
         using var folder = new TestFolder();
-        await using (var file = File.OpenRead(Repository.PathOf("tests/Released/378cccb/snapshot.tar.gz")))
+        await using (var file = File.OpenRead(Repository.PathOf($"tests/Released/{commit}/snapshot.tar.gz")))
             await TarFile.ExtractToDirectoryAsync(new GZipStream(file, CompressionMode.Decompress), folder.Path, false);
         using var cluster = await Cluster.Start(1);
         using var kv = new Commands(cluster[0].Url);
@@ -21,11 +23,11 @@ public sealed class ReleasedSnapshotTests
 
         var said = await kv.Succeed("snapshot restore --timeout 1m", Path.Combine(folder.Path, "snapshot"));
 
-        Assert.Contains("Saved by an earlier release", said);
-        Assert.EndsWith("Restored 300 entries.", said);
+        Assert.Equal(maySplitTransactions, said.Contains("Saved by an earlier release"));
+        Assert.EndsWith($"Restored {count} entries.", said);
         var restored = await entries.Under("");
         Assert.Equal(
-            ReleasedRing.EntriesOf("378cccb", "a"),
+            ReleasedRing.EntriesOf(commit, "a"),
             restored.Select(entry => (entry.Key, Encoding.UTF8.GetString(Convert.FromBase64String(entry.Value)))));
         Assert.Equal("attl-far", Assert.Single(restored, entry => entry.ExpiresAt is not null).Key);
     }

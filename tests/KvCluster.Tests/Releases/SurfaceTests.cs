@@ -37,7 +37,7 @@ public sealed class SurfaceTests
             await File.WriteAllLinesAsync(file, present.Distinct().Order(StringComparer.Ordinal));
         var released = await File.ReadAllLinesAsync(file);
         Assert.NotEmpty(released);
-        string[] earlier = [ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones];
+        string[] earlier = [ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones, ReleasedBuild.BeforeTransactions];
         return released.Union(earlier.SelectMany(commit => File.ReadLines(FileOf(commit)))).Except(present);
 
         string FileOf(string commit) => Path.Combine(Repository.Root, "tests", "Released", commit, list + ".txt");

@@ -8,7 +8,7 @@ namespace KvNode.Tests.Releases;
 /// <summary>The configuration of each released commit.</summary>
 public sealed class ReleasedKeysTests
 {
-    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb"];
+    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb", "1a02457"];
 
     [Theory]
     [MemberData(nameof(Commits))]

@@ -11,7 +11,8 @@ internal static class Requirements
     private const string CurlIsRecent =
         """read -r _ version _ < <(curl --version); printf '%s\n' 7.84 "$version" | sort -CV""";
 
-    private const string HasReleases = "for one in f1ccff8 7476095 378cccb; do git cat-file -e $one^{commit}; done";
+    private const string HasReleases =
+        "for one in f1ccff8 7476095 378cccb 1a02457; do git cat-file -e $one^{commit}; done";
 
     private const string CanCompile = "cc -E - <<< '#include <stdio.h>'";
 
