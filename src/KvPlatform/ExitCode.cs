@@ -24,6 +24,12 @@ internal static class ExitCode
     /// <summary>A write may or may not be applied.</summary>
     public const int OutcomeUnknown = 7;
 
+    /// <summary>A node has a fault, but the ring reads and writes all keys.</summary>
+    public const int Degraded = 8;
+
+    /// <summary>The ring cannot read or write some keys.</summary>
+    public const int Unavailable = 9;
+
     /// <summary>Another holder has the lock. Like the next, it lies apart from the usual codes of commands.</summary>
     public const int LockBusy = 75;
 

@@ -9,6 +9,9 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
     /// <summary>The members are changing, or a node that has answered has a refill or a cleanup left.</summary>
     public bool Moving { get; init; }
 
+    /// <summary>Null if the reporting node's release gives no verdict.</summary>
+    public HealthReport? Health { get; init; }
+
     /// <summary>What an operator should know about the ring's zones and copies; null = nothing.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 }

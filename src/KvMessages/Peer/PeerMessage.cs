@@ -51,6 +51,9 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// </summary>
     public string? Settings { get; init; }
 
+    /// <summary>What is wrong with the sender, by its own account. Older releases report none.</summary>
+    internal NodeFaults Faults { get; init; }
+
     /// <inheritdoc cref="PeerHello.Own"/>
     public FolderProgress? Own { get; init; }
 

@@ -97,6 +97,7 @@ internal static class FromProto
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
         Settings = proto.HasSettings ? proto.Settings : null,
+        Faults = (NodeFaults)proto.Faults,
         Own = Map(proto.Own),
         Seen = Map(proto.Seen),
     };

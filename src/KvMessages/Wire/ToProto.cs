@@ -169,7 +169,7 @@ internal static class ToProto
     private static Proto.PeerAlive Map(PeerAlive alive)
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
-        (proto.Own, proto.Seen) = (Map(alive.Own), Map(alive.Seen));
+        (proto.Own, proto.Seen, proto.Faults) = (Map(alive.Own), Map(alive.Seen), (uint)alive.Faults);
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
         if (alive.Settings is { } settings)

@@ -3,6 +3,7 @@ using Akka.Actor;
 using KvNode.Access;
 using KvNode.Admin.Commands;
 using KvNode.Admin.Commands.Palettes;
+using KvNode.Health;
 using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Repair;
@@ -25,10 +26,11 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     /// <summary>Starts the reports, and makes the node's readiness depend on its data.</summary>
     /// <param name="hints">Null when the node keeps none.</param>
     /// <param name="zone">The configured one.</param>
-    public IActorRef StartReporter(RepairContext repair, LocalReplica store, HintCounters? hints, string? zone)
+    public IActorRef StartReporter(
+        RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
     {
         node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
-        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, hints, zone));
+        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, health, hints, zone));
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
 

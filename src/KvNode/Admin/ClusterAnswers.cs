@@ -1,6 +1,7 @@
 using KvMessages;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvNode.Health;
 using KvNode.Ring;
 using KvNode.Telemetry;
 
@@ -48,10 +49,12 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
             ZoneNotes.Describe(ring, _members[node.Address]) with { Place = MemberStates.Of(ring, node.Address) });
         var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
         var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
+        var health = RingVerdict.Of(cluster).Report();
         return cluster with
         {
+            Health = health,
             Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
-            Warnings = WarningsOn(members, from),
+            Warnings = WarningsOn(members, health),
         };
     }
 
@@ -62,16 +65,14 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         Copies = ring.State?.Header.Copies is { } copies ? RingCopies.TextOf(copies.Wanted) : null,
     };
 
-    private List<string>? WarningsOn(MemberReport[] members, int from)
+    private List<string>? WarningsOn(MemberReport[] members, HealthReport health)
     {
         if (ring.State is not { } state)
             return null;
-        var warnings = ZoneNotes.Of(ring, members).ToList();
-        if (Outage.Of(ring, from, node => !_members[node.Address].IsReachable) is { } outage)
-            warnings.Insert(0, outage.Explanation);
-        var damaged = members.Select(member => member.Report).Where(report => report?.Storage.DamagedRows > 0);
-        warnings.AddRange(damaged.Select(
-            report => $"{report!.Address} has damaged entries. See docs/operate/troubleshoot.md, 'Damage on disk'"));
+        // Programs that predate the verdict look for these two reasons among the warnings.
+        var warnings = health.Reasons
+            .Where(reason => reason.Code == RingVerdict.NoMajority || reason.Code == FaultKind.Damaged.Code)
+            .Select(RingVerdict.TextOf).Concat(ZoneNotes.Of(ring, members)).ToList();
         if (state.Header.Copies?.Wanted == RingCopies.All
             && MoveNotes.OnKeepingAll(state.Present.Count(node => node.IsWanted)) is { } advice)
             warnings.Add(advice);

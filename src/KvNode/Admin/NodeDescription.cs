@@ -1,5 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Access;
+using KvNode.Health;
 using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
@@ -11,7 +12,8 @@ using KvNode.Telemetry;
 namespace KvNode.Admin;
 
 /// <summary>Builds this node's report from existing counters, without sending any message.</summary>
-internal sealed class NodeDescription(RepairContext repair, LocalReplica store, HintCounters? hints, string? zone)
+internal sealed class NodeDescription(
+    RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
 {
     public NodeReport Now()
     {
@@ -74,8 +76,11 @@ internal sealed class NodeDescription(RepairContext repair, LocalReplica store, 
     private StorageReport Storage()
     {
         var (state, size) = (store.State, store.State.Table.Size);
-        return new StorageReport(
-            size.Rows, size.Bytes, state.Unflushed, Environment.WorkingSet, store.Damage.Count);
+        return new StorageReport(size.Rows, size.Bytes, state.Unflushed, Environment.WorkingSet, store.Damage.Count)
+        {
+            FreeBytes = store.Space.Free,
+            Faults = health.StorageFaults is [_, ..] faults ? faults : null,
+        };
     }
 
     private RepairReport Repairs()

@@ -9,9 +9,9 @@ using KvHttp.Traffic;
 using KvNode.Access;
 using KvNode.Clock;
 using KvNode.Files;
+using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Membership;
-using KvNode.Peers;
 using KvNode.Remoting.Sockets;
 using KvNode.Requests;
 using KvNode.Ring;
@@ -178,8 +178,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         {
             NodesInRing = () => replication.Ring.Members.Length,
             RingIdentity = () => replication.Ring.State?.Identity ?? 0,
-            Outage = () => AbsentPeers.FindOutage(replication.Peers, settings.Replication.ConfiguredCopies) is { } found
-                ? (found.Explanation, found.IsTotal)
+            Outage = () => LocalVerdict.Of(replication) is { Outage: { } outage } verdict
+                ? (RingVerdict.TextOf(outage), verdict.ServesNothing)
                 : null,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),

@@ -5,6 +5,7 @@ using KvNode.Admin;
 using KvNode.Ballots;
 using KvNode.Clock;
 using KvNode.Clustering;
+using KvNode.Health;
 using KvNode.Hints;
 using KvNode.History;
 using KvNode.Lifecycle;
@@ -100,7 +101,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
         var transactions = TransactionStartup.Start(
             node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval);
-        var reporter = admin.StartReporter(repair.Context, store, handoff.Counters, settings.Zone);
+        var health = HealthStartup.Start(repair.Context, store, settings.RingKeeping.RemindInterval);
+        var reporter = admin.StartReporter(repair.Context, store, health, handoff.Counters, settings.Zone);
 
         await peers.GreetAsync(settings.Peers, settings.Common, history.Witness);
         await history.PollAsync();

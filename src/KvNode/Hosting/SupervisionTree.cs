@@ -6,6 +6,7 @@ using KvNode.Admin.Commands.Palettes;
 using KvNode.Ballots;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
+using KvNode.Health;
 using KvNode.Hints;
 using KvNode.History;
 using KvNode.Lifecycle;
@@ -45,6 +46,7 @@ internal static class SupervisionTree
         Part.Of<HttpFront>("front", RestartsSoon),
         Part.Of<WatchHub>("watches", RestartsSoon),
         Part.Of<Reporter>("reporter", RestartsSoon),
+        Part.Of<HealthMonitor>("health", RestartsSoon, Part.Of<ReadProber>("read-prober", Escalates)),
         Part.Of<RemoteConnections>("connections", Restarts),
         Part.Of<AccessReloader>("access", Restarts),
         Part.Of<BackupWorker>("backup", Stops),

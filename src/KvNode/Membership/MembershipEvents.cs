@@ -99,12 +99,6 @@ internal static class MembershipEvents
     public const string SeeksRing =
         "asking {0} for its ring, for up to {1} s. Founders that still wait for each other do not answer";
 
-    [LogEvent(2224, "reason")]
-    public const string MajorityAbsent = "too many members are absent: {0}";
-
-    [LogEvent(2225)]
-    public const string MajorityBack = "every partition has a majority again";
-
     [LogEvent(2226, "peer")]
     public const string PeerLacksIntents =
         "the storage class of {0} cannot keep the intents that this ring's transactions need, so that node cannot "

@@ -122,8 +122,6 @@ internal sealed class RingGossiper(
         start.Store.OnCommonLevel(start.Gate.CommonLevel(_rules.Saved));
         founding.Search(Self);
         _warnings.ReportFounding(founding.WhyWaiting);
-        if (node.Status.HasStarted && !founding.IsTentative)
-            _warnings.ReportOutage(AbsentPeers.FindOutage(peers, requests.Copies));
     }
 
     private void OnGossip(RingMessage message)

@@ -14,7 +14,6 @@ namespace KvNode.Membership;
 internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, int defaultFrom, ILoggingAdapter log)
 {
     private readonly Dictionary<(string Event, string Node), (string Finding, long At)> _told = [];
-    private bool _hasOutage;
 
     /// <summary>Why this node must not serve; null = it may.</summary>
     public string? WhyApart { get; private set; }
@@ -41,17 +40,6 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     {
         if (IsDue(MembershipEvents.AwaitsFounding, "", wait))
             log.Info(MembershipEvents.AwaitsFounding, wait);
-    }
-
-    /// <param name="outage">Null while every partition has a majority.</param>
-    public void ReportOutage(Outage? outage)
-    {
-        var reason = outage?.Explanation;
-        if (IsDue(MembershipEvents.MajorityAbsent, "", reason))
-            log.Warning(MembershipEvents.MajorityAbsent, reason);
-        else if (reason is null && _hasOutage)
-            log.Info(MembershipEvents.MajorityBack);
-        _hasOutage = reason is not null;
     }
 
     /// <summary>Reports a peer that has just turned out to have another ring.</summary>

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Akka.Actor;
+using KvMessages.Peer;
 using KvNode.Coordination;
 using KvNode.Peers.Health;
 using KvNode.Ring;
@@ -26,6 +27,7 @@ public sealed class Peer
     private IActorRef? _replicas;
     private long _heardAt;
     private int _breaks;
+    private volatile NodeFaults _faults;
 
     /// <summary>A peer that only its health keeps from being asked.</summary>
     /// <param name="resolve">Finds <see cref="Replicas"/> by the address, when it is first needed.</param>
@@ -58,6 +60,13 @@ public sealed class Peer
 
     /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
     internal Func<string?> Refusal { get; }
+
+    /// <summary>What the peer has last said of itself.</summary>
+    internal NodeFaults Faults
+    {
+        get => _faults;
+        set => _faults = value;
+    }
 
     /// <inheritdoc cref="ReadSpeed.Median"/>
     public TimeSpan ReadMedian => _speed.Median;

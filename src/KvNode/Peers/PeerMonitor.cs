@@ -137,13 +137,15 @@ internal sealed class PeerMonitor(
     {
         witness.Hear(hello.Node, hello.Own, hello.Seen);
         Heard(hello, isAnswer: false);
-        var alive = _alive with { Own = witness.OwnFor(hello.Node), Seen = witness.SeenOf(hello.Node) };
+        var (own, seen) = (witness.OwnFor(hello.Node), witness.SeenOf(hello.Node));
+        var alive = _alive with { Own = own, Seen = seen, Faults = peers.Self.Faults };
         Sender.Tell(clocks.Answer(_settings.Answer(alive), hello), Self);
     }
 
     private void Hear(PeerAlive alive)
     {
         witness.Hear(alive.Node, alive.Own, alive.Seen);
+        peers.FindOther(alive.Node)?.Faults = alive.Faults;
         Heard(alive, isAnswer: true);
         clocks.Hear(alive);
         _settings.Hear(alive);

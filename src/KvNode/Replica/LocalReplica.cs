@@ -36,6 +36,8 @@ internal sealed record LocalReplica
 
     public SpaceGate Space { get; } = new();
 
+    public FailedLookup FailedLookup { get; } = new();
+
     /// <summary>Durably forgets the ranges in which a salvaged state has lost rows.</summary>
     /// <exception cref="EntryTableException">The state cannot be written.</exception>
     public void ForgetLost()

@@ -174,6 +174,7 @@ internal static class Samples
         ["RingNews.answer"] = new RingNews("127.0.0.1:4053", "ring", IsAnswer: true),
         ["PeerAlive"] = new PeerAlive("127.0.0.1:4053", 1),
         ["PeerAlive.settings"] = new PeerAlive("127.0.0.1:4053", 1) { Settings = "a=1m\nb=off" },
+        ["PeerAlive.faults"] = new PeerAlive("127.0.0.1:4053", 1) { Faults = NodeFaults.CannotWrite },
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerHello.progress"] = new PeerHello("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },

@@ -39,6 +39,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["hint-store"] = spec => spec.DeliversHints(),
         ["releases"] = spec => spec.IsWokenByItsTimer("releases"),
         ["journal-syncer"] = spec => spec.IsWokenByItsTimer("journal-syncer"),
+        ["health"] = spec => spec.IsWokenByItsTimer("health"),
+        ["read-prober"] = spec => spec.IsWokenByItsTimer("health"),
         ["finisher"] = spec => spec.IsWokenByItsTimer("finisher"),
         ["ring"] = spec => spec.IsRefilled(),
         ["mover"] = spec => spec.IsRefilled(),

@@ -82,6 +82,40 @@ public sealed class MoveGuardsTests
         Assert.Contains($"256 of 256 partitions {Loss}", Guards(Three, cluster).WhyNotRemove("c:1", isForced: false));
     }
 
+    [Theory]
+    [InlineData("cannot-write")]
+    [InlineData("cannot-read")]
+    public void A_node_whose_storage_fails_must_be_stopped_and_removed(string fault)
+    {
+        var guards = Guards(Three, Three.Report().With("c:1", report => report.Suffering(fault)));
+
+        Assert.Contains("stop it and run 'pbm kv remove c:1'", guards.WhyNotLeave("c:1"));
+        Assert.Contains("stop it and run", guards.WhyNotReplace("c:1", "x:1", isForced: false));
+        Assert.Contains("still running. Stop it", guards.WhyNotRemove("c:1", isForced: true));
+    }
+
+    [Fact]
+    public void An_owner_whose_storage_fails_may_have_lost_its_copies()
+    {
+        var guards = Guards(Three, Three.Report("c:1").With("b:1", report => report.Suffering("cannot-write")));
+
+        Assert.Contains(Loss, guards.WhyNotRemove("c:1", isForced: false));
+        Assert.Null(guards.WhyNotRemove("c:1", isForced: true));
+    }
+
+    [Theory]
+    [InlineData(3, "b:1", "256 of 256 partitions would have no majority that can store: c:1 has a full disk")]
+    [InlineData(3, "c:1", null)]
+    [InlineData(5, "b:1", null)]
+    public void No_node_leaves_if_the_rest_could_not_store(int nodes, string leaving, string? refusal)
+    {
+        var ring = Reports.RingOf(nodes);
+        var guards = Guards(ring, ring.Report().With("c:1", report => report.Suffering("disk-full")));
+
+        Assert.Null(guards.WhyNotLeave(leaving));
+        Assert.Equal(refusal, guards.WhyNotShrink(ring.Copying(new TakeOut(leaving)))?.Split(" (")[0]);
+    }
+
     [Fact]
     public void A_silent_member_cannot_leave_but_a_silent_joiner_can()
     {

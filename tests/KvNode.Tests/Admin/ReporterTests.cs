@@ -4,6 +4,7 @@ using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Replica;
 using KvNode.Admin;
+using KvNode.Health;
 using KvNode.Repair;
 using KvNode.Repair.Watermarks;
 using KvNode.Settings;
@@ -119,7 +120,8 @@ public sealed class ReporterTests : ActorTest
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
         var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
         var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, watermarks, Restores.None);
-        var self = new NodeDescription(repair, TestStore.Of(state), hints: null, zone: null);
+        var store = TestStore.Of(state);
+        var self = new NodeDescription(repair, store, new OwnHealth(repair, store), hints: null, zone: null);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
     }
 

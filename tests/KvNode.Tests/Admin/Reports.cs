@@ -9,14 +9,17 @@ internal static class Reports
 {
     public static RingState RingOf(int nodes) => RingState.Of("abcde"[..nodes].Select(name => $"{name}:1"));
 
-    public static ClusterReport Report(this RingState ring, params string[] silent)
+    public static ClusterReport Report(this RingState ring, params string[] silent) =>
+        ring.Report(copies: 1, silent);
+
+    public static ClusterReport Report(this RingState ring, int copies, string[] silent)
     {
         var answers = new ClusterAnswers(HashRing.Of(ring), ring.Nodes[0].Member);
         foreach (var node in silent)
             answers.Fail(node, "it is gone");
         foreach (var node in answers.Missing)
             answers.Add(ClusterAnswersTests.ReportOf(node.Address), skew: 0);
-        return answers.Report(now: 0, from: 1);
+        return answers.Report(now: 0, from: Math.Min(copies, ring.Members.Length));
     }
 
     public static ClusterReport Seeing(this ClusterReport cluster, string node, string peer, string state) =>
@@ -24,6 +27,10 @@ internal static class Reports
 
     public static ClusterReport Doing(this ClusterReport cluster, string node, TransferReport transfer) =>
         cluster.With(node, report => report with { Transfer = transfer });
+
+    /// <param name="code">Of a fault of the storage.</param>
+    public static NodeReport Suffering(this NodeReport report, string code) =>
+        report with { Storage = report.Storage with { Faults = [new StorageFault(code, "the test says so")] } };
 
     public static ClusterReport With(this ClusterReport cluster, string node, Func<NodeReport, NodeReport> change)
     {

@@ -87,16 +87,44 @@ public sealed class StopRulesTests
     [Theory]
     [InlineData("stopping", 0, "b:1 is stopping")]
     [InlineData("starting", 0, "b:1 is starting")]
-    [InlineData("ready", 2, "b:1 has damaged rows")]
+    [InlineData("ready", 2, "b:1 has damaged entries")]
+    [InlineData("not-ready", 0, "b:1 is not ready")]
     public void An_owner_that_answers_may_be_unfit_by_its_own_report(string state, int damaged, string refusal)
     {
         var cluster = Three.Report().With(
             "b:1", report => report with { State = state, Storage = new StorageReport(0, 0, 0, 0, damaged) });
 
-        Assert.Contains(refusal, StopRules.Judge(Three.Survey(), "a:1", StopRules.UnfitIn(cluster)).Refusal);
-        Assert.Null(StopRules.Judge(Three.Survey(), "b:1", StopRules.UnfitIn(cluster)).Refusal);
+        Assert.Contains(refusal, StopRules.Judge(Three.Survey(), ["a:1"], cluster).Refusal);
+        Assert.Null(StopRules.Judge(Three.Survey(), ["b:1"], cluster).Refusal);
+    }
+
+    [Theory]
+    [InlineData("cannot-write", "b:1 cannot write (the test says so)")]
+    [InlineData("cannot-read", "b:1 cannot read")]
+    [InlineData("disk-full", "b:1 has a full disk")]
+    [InlineData("slow-storage", "b:1 has slow storage")]
+    public void An_owner_that_cannot_store_counts_in_no_majority_but_may_stop_itself(string fault, string refusal)
+    {
+        var cluster = Three.Report().With("b:1", report => report.Suffering(fault));
+
+        var verdict = StopRules.Judge(Three.Survey(), ["a:1"], cluster);
+
+        Assert.Contains(refusal, verdict.Refusal);
+        Assert.False(verdict.IsFinal);
+        Assert.Null(StopRules.Judge(Three.Survey(), ["b:1"], cluster).Refusal);
+    }
+
+    [Fact]
+    public void Two_owners_that_cannot_reach_each_other_are_no_majority_but_either_may_stop()
+    {
+        var cluster = Three.Report()
+            .With("b:1", report => report with { Peers = [new("c:1", "down", null, SilentMs: 9000, 0, 0, 0)] })
+            .With("c:1", report => report with { Peers = [new("b:1", "down", null, SilentMs: 9000, 0, 0, 0)] });
+
+        Assert.Contains("b:1 cannot reach", StopRules.Judge(Three.Survey(), ["a:1"], cluster).Refusal);
+        Assert.Null(StopRules.Judge(Three.Survey(), ["c:1"], cluster).Refusal);
     }
 
     private static StopRules.Verdict Judge(Survey survey, string node = "a:1") =>
-        StopRules.Judge(survey, node, unfit: new Dictionary<string, string>());
+        StopRules.Judge(survey, [node], survey.Ring.State!.Report());
 }

@@ -14,7 +14,8 @@ public sealed class FloorTests
         (5, "Commands", ["Hosting"]),
         (5, "Hosting", []),
 
-        (4, "Admin", ["Telemetry", "Backup"]),
+        (4, "Admin", ["Health", "Telemetry", "Backup"]),
+        (4, "Health", ["Telemetry"]),
         (4, "Telemetry", []),
         (4, "Backup", []),
 

@@ -14,7 +14,7 @@ internal static class ClusterTables
     public static string Status(ClusterReport cluster) => TextTable.Of(
         [
             "NODE", "STATE", "REACHABLE", "PARTITIONS", "ENTRIES", "SIZE", "HINTS", "CLOCK", "RING", "PLACE",
-            .. ZoneTables.Titles(cluster), "REPAIRED", "TRANSFER", .. AccessColumns.Titles(cluster), "REASON",
+            .. ZoneTables.Titles(cluster), "REPAIRED", "TRANSFER", .. AccessColumns.Titles(cluster), "FREE", "REASON",
         ],
         cluster.Members.Select((member, index) => (string[])
         [
@@ -27,8 +27,10 @@ internal static class ClusterTables
                 : Unknown,
             member.Report?.RingVersion ?? Unknown, member.Place ?? Unknown, .. ZoneTables.Cells(cluster, member),
             RepairAge(member.Report), MoveTables.Brief(member.Report?.Transfer),
-            .. AccessColumns.Cells(cluster, member.Report), member.Reason ?? member.Report?.Reason ?? "",
-        ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + AccessColumns.Notes(cluster) + MoveTables.Losses(cluster);
+            .. AccessColumns.Cells(cluster, member.Report),
+            member.Report?.Storage.FreeBytes is { } free ? Display.Bytes(free) : Unknown,
+            member.Reason ?? member.Report?.Reason ?? member.Report?.Storage.Faults?.FirstOrDefault()?.Detail ?? "",
+        ])) + RepairTotals(cluster) + RingNotes.Of(cluster) + AccessColumns.Notes(cluster) + RingNotes.Verdict(cluster);
 
     /// <summary>How many partitions each node is the first replica of, and how many it holds.</summary>
     public static string Ring(ClusterReport cluster)
@@ -66,7 +68,8 @@ internal static class ClusterTables
             cluster.Members.SelectMany(member => member.Report is { } report
                 ? report.Peers.Where(seen => peer is null || seen.Address == peer)
                     .Select(seen => RowOf(member.Address, seen))
-                : [[member.Address, Unknown, Unknown, Unknown, Unknown, Unknown, Unknown, member.Reason ?? ""]]));
+                : [[member.Address, Unknown, Unknown, Unknown, Unknown, Unknown, Unknown, member.Reason ?? ""]]))
+            + RingNotes.Verdict(cluster);
     }
 
     private static string[] RowOf(string node, PeerReport seen) =>

@@ -113,7 +113,7 @@ internal sealed class CommandApplication(
         }
         catch (CommandFailedException failure)
         {
-            await Reply(new CommandReply(failure.Message, CommandReply.Failed));
+            await Reply(new CommandReply(failure.Message, failure.ExitCode));
         }
         catch (Exception failure)
         {

@@ -14,14 +14,7 @@ internal static class MoveTables
     public static string Moves(ClusterReport cluster) => TextTable.Of(
         ["NODE", "PLACE", "STAGE", "PARTITIONS", "BYTES", "TIME LEFT", "WAITS FOR"],
         cluster.Members.Select(member => (string[])[member.Address, member.Place ?? None, .. CellsOf(member)]))
-        + $"\n{Summary(cluster)}{Losses(cluster)}";
-
-    /// <summary>A further line for each loss that an operator has yet to accept; usually empty.</summary>
-    public static string Losses(ClusterReport cluster) => string.Concat(cluster.Members.Select(member =>
-        member.Report?.Transfer?.PartitionsLost is { } lost
-            ? $"\nDATA LOSS: {member.Address} cannot refill {Display.Partitions(lost)}: a majority of the copies "
-                + "is lost. See 'pbm kv accept-loss'"
-            : "")) + RestoreNotes.Of(RestoreNotes.LossIn(cluster));
+        + $"\n{Summary(cluster)}{RingNotes.Verdict(cluster)}";
 
     /// <summary>The stage, and the progress of all nodes together; then a line for each waiting joiner.</summary>
     /// <param name="withTime">False gives a text that changes only with the progress.</param>

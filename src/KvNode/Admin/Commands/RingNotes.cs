@@ -1,13 +1,23 @@
 using KvMessages.Admin;
+using KvNode.Health;
 using KvNode.Ring;
 
 namespace KvNode.Admin.Commands;
 
-/// <summary>What <c>pbm kv status</c> says of the whole ring, below its table.</summary>
+/// <summary>What the palette <c>kv</c> says of the whole ring, below a table. Each note begins a line.</summary>
 internal static class RingNotes
 {
-    public static string Of(ClusterReport cluster) => OnCopies(cluster)
-        + string.Concat((cluster.Warnings ?? []).Select(warning => "\n" + MoveTables.Warning(warning)));
+    /// <summary>Leaves out the warnings that repeat the <see cref="Verdict"/>.</summary>
+    public static string Of(ClusterReport cluster) => OnCopies(cluster) + string.Concat(
+        (cluster.Warnings ?? []).Except(cluster.Health?.Reasons.Select(RingVerdict.TextOf) ?? [])
+        .Select(warning => "\n" + MoveTables.Warning(warning)));
+
+    public static string Verdict(ClusterReport cluster)
+    {
+        var health = RingVerdict.Of(cluster).Report();
+        return $"\nThe ring is {health.Status}"
+            + string.Concat(health.Reasons.Select(reason => $"\n- {RingVerdict.TextOf(reason)}"));
+    }
 
     private static string OnCopies(ClusterReport cluster)
     {

@@ -1,8 +1,8 @@
 using KvMessages;
 using KvMessages.Admin;
-using KvNode.Repair;
+using KvMessages.Peer;
+using KvNode.Health;
 using KvNode.Ring;
-using KvNode.Telemetry;
 
 namespace KvNode.Admin.Moves;
 
@@ -14,6 +14,11 @@ namespace KvNode.Admin.Moves;
 /// <param name="copies">Of each key, if the ring does not hold that number.</param>
 internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
 {
+    /// <summary>A node with one of these cannot do its part in a move, and its copies may be gone.</summary>
+    private const NodeFaults Broken = NodeFaults.CannotRead | NodeFaults.CannotWrite;
+
+    private readonly RingVerdict _health = RingVerdict.Of(cluster);
+
     /// <summary>Whether this node began on an empty folder, and cannot tell yet whether its ring is new.</summary>
     public required bool IsFounding { get; init; }
 
@@ -22,10 +27,30 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         null => Unknown(address),
         // Neither of these has anything to hand over.
         { Status: RingStatus.Joining } or { IsDead: true } => null,
+        _ when _health.Describe(address, Broken) is { } fault =>
+            $"{fault}, so it cannot hand over its data. Mend its storage, or stop it and run 'pbm kv remove {address}'",
         _ when cluster.ReportOf(address) is not null => null,
         _ => $"{address} does not answer, so it cannot hand over its data. Bring it back, or if it is gone for good, "
             + $"run 'pbm kv remove {address}'",
     };
+
+    /// <summary>A member that does not answer is no obstacle, since the move waits for it.</summary>
+    /// <param name="after">The ring once the nodes have been told to leave.</param>
+    public string? WhyNotShrink(RingState after)
+    {
+        const NodeFaults cannotStore = Broken | NodeFaults.DiskFull | NodeFaults.SlowStorage;
+        var end = HashRing.Of(RingMove.EndOf(after), ring);
+        var faults = end.Members.Select(node => _health.Describe(node.Address, cannotStore)).OfType<string>();
+        var harmed = Enumerable.Range(0, Key.Partitions)
+            .Count(partition => Stores(ring, partition) && !Stores(end, partition));
+        return harmed == 0
+            ? null
+            : $"{harmed} of {Key.Partitions} partitions would have no majority that can store: "
+                + $"{string.Join("; ", faults)}. Mend that first";
+
+        bool Stores(HashRing placement, int partition) => OwnersIn(placement, partition) is var owners
+            && IsMajority(owners.Count(owner => !_health.Has(owner.Address, cannotStore)), owners.Length);
+    }
 
     /// <param name="isForced">The operator accepts the risks. A node that is alive is refused even then.</param>
     public string? WhyNotRemove(string address, bool isForced)
@@ -34,6 +59,8 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
             return Unknown(address);
         if (node.IsDead)
             return null;
+        if (_health.Describe(address, Broken) is { } fault)
+            return $"{fault}, but it is still running. Stop it, and then repeat this command";
         if (cluster.ReportOf(address) is not null)
             return $"{address} answers, so it is not dead. To take it out with its data, run 'pbm kv leave {address}'";
         if (cluster.WhoReaches(address) is { Length: > 0 } witnesses)
@@ -99,13 +126,16 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
 
     private bool LosesMajority(HashRing placement, int partition, RingMember removed)
     {
-        var owners = placement.Owners(partition, placement.Copies ?? copies).AsSpan().ToArray();
+        var owners = OwnersIn(placement, partition);
         return owners.Contains(removed)
             && IsMajority(owners.Count(owner => owner == removed || HasLostData(owner)), owners.Length);
     }
 
-    private bool HasLostData(RingMember node) => ring.IsDead(node)
-        || cluster.ReportOf(node.Address)?.Transfer?.Stage == RepairReadings.NameOf(TransferStage.Refilling);
+    private RingMember[] OwnersIn(HashRing placement, int partition) =>
+        placement.Owners(partition, placement.Copies ?? copies).AsSpan().ToArray();
+
+    private bool HasLostData(RingMember node) =>
+        ring.IsDead(node) || _health.Has(node.Address, Broken | NodeFaults.Refilling);
 
     private static bool IsMajority(int part, int whole) => part * 2 > whole;
 

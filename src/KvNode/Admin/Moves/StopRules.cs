@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Admin;
+using KvNode.Health;
 using KvNode.Repair.Exchange;
 using KvNode.Ring;
 
@@ -11,14 +12,10 @@ namespace KvNode.Admin.Moves;
 /// </summary>
 internal static class StopRules
 {
-    public static Verdict Judge(Survey survey, string address, IReadOnlyDictionary<string, string> unfit) =>
-        Judge(survey, new[] { address }, unfit);
-
     /// <param name="survey">Of all partitions.</param>
     /// <param name="addresses">Canonical. These nodes stop together.</param>
-    /// <param name="unfit">The nodes that do not count although they answer, each with the reason.</param>
-    public static Verdict Judge(
-        Survey survey, IReadOnlyCollection<string> addresses, IReadOnlyDictionary<string, string> unfit)
+    /// <param name="cluster">A node that has a fault in its <see cref="RingVerdict"/> counts in no majority.</param>
+    public static Verdict Judge(Survey survey, IReadOnlyCollection<string> addresses, ClusterReport cluster)
     {
         var ring = survey.Ring;
         foreach (var address in addresses)
@@ -33,6 +30,7 @@ internal static class StopRules
         if (survey.Restoring is [var merging, ..])
             return new Verdict($"the ring is being restored, and {merging} has yet to merge the backups");
 
+        var health = RingVerdict.Of(cluster, stopping: addresses);
         var answers = survey.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
         var endangered = (
             from placement in new[] { ring, ring.Next, ring.Former }.OfType<HashRing>()
@@ -49,22 +47,8 @@ internal static class StopRules
             ring.IsDead(node) ? $"{node} is dead, and its partitions have not been moved yet"
             : !answers.TryGetValue(node, out var copies) ? $"{node} does not answer"
             : !copies[partition].IsWhole ? $"{node} is being refilled"
-            : unfit.TryGetValue(node.Address, out var reason) ? $"{node} {reason}"
-            : null;
+            : health.WhyUnreliable(node.Address);
     }
-
-    /// <summary>The nodes whose copies cannot be relied on, by their own reports.</summary>
-    public static Dictionary<string, string> UnfitIn(ClusterReport cluster) => cluster.Members
-        .Select(member => (member.Address, Reason: WhyUnfit(member.Report)))
-        .Where(member => member.Reason is not null).ToDictionary(member => member.Address, member => member.Reason!);
-
-    private static string? WhyUnfit(NodeReport? report) => report switch
-    {
-        null => "does not answer",
-        { State: "starting" or "stopping" } => $"is {report.State}",
-        { Storage.DamagedRows: > 0 } => "has damaged rows",
-        _ => null,
-    };
 
     private static Verdict Refuse(Survey survey, List<Shortage> endangered)
     {

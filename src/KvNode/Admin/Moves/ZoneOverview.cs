@@ -11,12 +11,11 @@ internal sealed record ZoneOverview(
     /// <param name="survey">Of all partitions.</param>
     public static ZoneOverview Of(ClusterReport cluster, Survey survey)
     {
-        var unfit = StopRules.UnfitIn(cluster);
         var nodes = cluster.Members.Select((member, index) => new NodeRow(
             member.Address, member.IsReachable, member.Report?.Zone, member.Zone, member.NextZone,
             cluster.Ring.Owners.Count(owners => owners.Contains(index))));
         var zones = cluster.NodesByZone()
-            .Select(zone => new ZoneRow(zone.Key, [.. zone], StopRules.Judge(survey, zone.ToArray(), unfit).Refusal));
+            .Select(zone => new ZoneRow(zone.Key, [.. zone], StopRules.Judge(survey, [.. zone], cluster).Refusal));
         return new ZoneOverview(
             [.. nodes.OrderBy(node => node.Applied ?? node.Configured, StringComparer.Ordinal)], [.. zones],
             cluster.Warnings ?? []);

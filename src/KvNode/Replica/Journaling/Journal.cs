@@ -26,6 +26,7 @@ internal sealed class Journal(
     private readonly Backoff _backoff = settings.NewBackoff();
     private readonly WriteGroups _groups =
         new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes));
+    private readonly CommitProbes _probes = new();
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
     private readonly ChangeRecorder _changes = new(node, settings);
     private readonly JournalRules _rules = new(settings.FlushAfterEvents, settings.FlushHeadStart);
@@ -67,6 +68,9 @@ internal sealed class Journal(
             case JournalWrite write:
                 Take(write);
                 break;
+            case StorageProbe probe:
+                Take(probe);
+                break;
             case ReadChanges read:
                 Sender.Tell(_changes.Read(read), Self);
                 break;
@@ -76,6 +80,7 @@ internal sealed class Journal(
                 break;
             case TrimLog trim:
                 Trim(trim.SequenceNr);
+                CommitProbe();
                 break;
             case Alarm.Ringing ringing:
                 _groupDelay.Take(ringing)?.Invoke();
@@ -144,6 +149,21 @@ internal sealed class Journal(
         Commit();
     }
 
+    private void Take(StorageProbe probe)
+    {
+        _probes.Add(probe);
+        if (_rules.Refusal is { } reason)
+            _probes.Fail(reason);
+        CommitProbe();
+    }
+
+    /// <summary>A state that is full may merely be busy, so a probe then waits for the flush.</summary>
+    private void CommitProbe()
+    {
+        if (_probes.AreWaiting && !state.IsFull)
+            Commit();
+    }
+
     private void Trim(long flushed)
     {
         if (_rules.OnFlushed(flushed, promises.All, _groups.Pending) is not { } plan)
@@ -168,8 +188,9 @@ internal sealed class Journal(
     private void CommitNow()
     {
         _groupDelay.Clear();
-        if (_groups.Next() is not { } group)
+        if (_groups.Next(evenIfEmpty: _probes.AreWaiting && !state.IsFull) is not { } group)
             return;
+        _probes.JoinCommit();
         _committingSince = node.Time.GetTimestamp();
         _events.Tell(group, Self);
     }
@@ -177,12 +198,15 @@ internal sealed class Journal(
     private void OnCommitted(long sequenceNr)
     {
         _groups.CommitTime = node.Time.GetElapsedTime(_committingSince);
-        _metrics.Commits.Record(_groups.CommitTime.TotalSeconds);
         var (writes, group) = _groups.Committed();
+        if (writes.Count > 0)
+            _metrics.Commits.Record(_groups.CommitTime.TotalSeconds);
+        _probes.Committed();
         // The next commit waits for the disk while this one is applied.
         Commit();
         if (!TryApply(writes, group.Entries, sequenceNr))
             return;
+        _probes.Applied();
         _changes.Record(group.Entries);
         // Reset after a commit, not after recovery: a full disk can be read but not written.
         _backoff.Reset();
@@ -224,6 +248,7 @@ internal sealed class Journal(
         _flusher.Tell(LogTrimmed.Instance, Self);
         _rules.OnFailed(cause.Message, !recovered.Task.IsCompleted, cause is TableStoppedException);
         Refuse(_rules.Abandon(_groups.GiveUp(), _rules.Refusal!));
+        _probes.Fail(_rules.Refusal!);
         switch (_rules.Stage)
         {
             case JournalStage.Unreadable:

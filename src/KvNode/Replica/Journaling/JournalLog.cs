@@ -65,7 +65,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
         _promises = promises;
         _mayLoseItsEnd = mayLoseItsEnd;
         _check = new RecoveryCheck(state.Mark, state.Table.Place);
-        _onCommitted = _ => OnCommitted();
+        _onCommitted = OnCommitted;
         PersistenceId = state.Mark.Journal;
     }
 
@@ -205,10 +205,12 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
         PersistAsync(group, _onCommitted);
     }
 
-    private void OnCommitted()
+    private void OnCommitted(EntryGroup group)
     {
         _isWriting = false;
-        _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
+        // A copy that lacks only probes has lost nothing, and the peers of an idle node need not hear of them.
+        if (group.Entries.Count > 0)
+            _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
         Context.Parent.Tell(new GroupCommitted(LastSequenceNr), Self);
         DeleteSome();
     }

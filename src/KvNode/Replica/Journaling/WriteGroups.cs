@@ -64,12 +64,13 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     }
 
     /// <summary>Starts the next group; null if a commit is in progress or no write is waiting.</summary>
-    public EntryGroup? Next()
+    /// <param name="evenIfEmpty">Starts a group without entries if no write is waiting.</param>
+    public EntryGroup? Next(bool evenIfEmpty = false)
     {
         if (_event is not null)
             return null;
         _former = 0;
-        if (_waiting.Count == 0)
+        if (_waiting.Count == 0 && !evenIfEmpty)
             return null;
         var (entries, size) = (new List<Entry>(), 0L);
         var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;

@@ -100,6 +100,7 @@ internal sealed class PartitionReplica : UntypedActor
         }
         catch (EntryTableException e)
         {
+            _store.FailedLookup.Note(request.Key);
             asker.Tell(new ReplicaFailed(e.Message), Self);
         }
     }

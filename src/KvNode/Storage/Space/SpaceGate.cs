@@ -13,7 +13,9 @@ internal sealed class SpaceGate
     /// <summary>The disk is measured after so many bytes, since fast writers would outrun a timer.</summary>
     private const long MeasureEvery = 1 << 20;
 
-    private volatile SpaceReading _reading = new(SpaceLevel.Enough, 0, new SpaceThreshold(0));
+    private static readonly SpaceReading Unmeasured = new(SpaceLevel.Enough, 0, new SpaceThreshold(0));
+
+    private volatile SpaceReading _reading = Unmeasured;
     private volatile bool _isDeleteWanted;
     private long _admitted;
     private long _deletes;
@@ -25,6 +27,9 @@ internal sealed class SpaceGate
         get => _reading;
         set => _reading = value;
     }
+
+    /// <summary>In bytes; null if the disk is not measured.</summary>
+    public long? Free => _reading is var reading && !ReferenceEquals(reading, Unmeasured) ? reading.Free : null;
 
     /// <summary>Whether a delete or a promise has arrived since space ran low.</summary>
     public bool IsDeleteWanted

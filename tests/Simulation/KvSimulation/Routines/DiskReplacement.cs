@@ -1,4 +1,6 @@
 using Simulator;
+using KvMessages.Admin;
+using KvNode.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Repair;
 using KvSimulation.Faults;
@@ -55,14 +57,16 @@ internal sealed class DiskReplacement(SimulationWorld world, Cluster cluster, Fl
     private Func<bool> CanStop(Machine machine, int pick)
     {
         Task<Surveyor.Taken?>? asked = null;
+        Task<ClusterReport?>? described = null;
         return () =>
         {
+            described ??= fleet.Ask<ClusterReport>(Reporter.Name, new Reporter.DescribeAnew(), pick);
             asked ??= fleet.Ask<Surveyor.Taken>(Surveyor.Name, new Surveyor.Take(), pick++);
-            if (!asked.IsCompleted)
+            if (!asked.IsCompleted || !described.IsCompleted)
                 return false;
-            (var taken, asked) = (asked.Result, null);
-            return taken is not null
-                && StopRules.Judge(taken.Survey, machine.Address, new Dictionary<string, string>()).Refusal is null;
+            (var taken, var report, asked, described) = (asked.Result, described.Result, null, null);
+            return taken is not null && report is not null
+                && StopRules.Judge(taken.Survey, [machine.Address], report).Refusal is null;
         };
     }
 }

@@ -63,7 +63,7 @@ internal sealed class CanStopCommand(MoveSources sources)
     {
         var cluster = await sources.DescribeAsync(end);
         var nodes = zone is null ? [node] : NodesIn(zone, cluster);
-        var verdict = StopRules.Judge(await sources.SurveyAsync(end), nodes, StopRules.UnfitIn(cluster));
+        var verdict = StopRules.Judge(await sources.SurveyAsync(end), nodes, cluster);
         return (nodes, verdict with { IsFinal = verdict.IsFinal && !cluster.IsFoundingZones() });
     }
 

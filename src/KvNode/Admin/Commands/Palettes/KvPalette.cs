@@ -21,12 +21,14 @@ internal sealed class KvPalette(KvSources sources)
     private readonly Option<bool> _allReplicas =
         new("--all-replicas") { Description = "show the entry of every replica", Arity = ArgumentArity.Zero };
 
+    private readonly CheckOption _check = new();
+
     private TimeSpan Patience => sources.Settings.ReportTimeout + Grace;
 
     public Command Create() => new("kv", "Status and maintenance of the store")
     {
-        new NodeCommand("status", "Shows the state of each node", (_, _) => TellOfClusterAsync(ClusterTables.Status))
-            .ForMonitors(),
+        new NodeCommand("status", "Shows the state of each node, and the ring's verdict",
+            (given, _) => TellAndCheckAsync(given, ClusterTables.Status)) { _check }.ForMonitors(),
         new NodeCommand("ring", "Shows the distribution of partitions and the ring's version",
             (_, _) => TellOfClusterAsync(ClusterTables.Ring)).ForMonitors(),
         new NodeCommand("owners", "Lists a key's replicas in preference order",
@@ -37,17 +39,24 @@ internal sealed class KvPalette(KvSources sources)
         new NodeCommand("hints", "Shows each node's hint totals and pending hints",
             (_, _) => TellOfClusterAsync(ClusterTables.Hints)).ForMonitors(),
         new NodeCommand("health", "Shows how the nodes see each other",
-            (given, _) => TellOfClusterAsync(cluster => ClusterTables.Health(cluster, _peer.In(given)))) { _peer }
-            .ForMonitors(),
+            (given, _) => TellAndCheckAsync(given, cluster => ClusterTables.Health(cluster, _peer.In(given))))
+            { _peer, _check }.ForMonitors(),
         new NodeCommand("flush", "Flushes this node's memtables to disk", (_, end) => FlushAsync(end)),
         new NodeCommand("backup", "Backs up this node while it keeps serving",
             (given, _) => BackUp(_folder.In(given)!)) { _folder },
     };
 
-    private async Task<Answer> TellOfClusterAsync(Func<ClusterReport, string> show)
+    private static Answer AnswerOf(ClusterReport report, Func<ClusterReport, string> show) =>
+        new(show(report), JsonSerializer.Serialize(report, AdminJson.Default.ClusterReport));
+
+    private async Task<Answer> TellOfClusterAsync(Func<ClusterReport, string> show) =>
+        AnswerOf(await AskAsync<ClusterReport>(DescribeCluster.Instance), show);
+
+    private async IAsyncEnumerable<Answer> TellAndCheckAsync(ParseResult given, Func<ClusterReport, string> show)
     {
         var report = await AskAsync<ClusterReport>(DescribeCluster.Instance);
-        return new Answer(show(report), JsonSerializer.Serialize(report, AdminJson.Default.ClusterReport));
+        yield return AnswerOf(report, show);
+        _check.ThrowIfUnhealthy(given, report);
     }
 
     private async Task<Answer> TellOfKeyAsync(ParseResult given, Func<KeyReport, string> show)

@@ -56,8 +56,13 @@ internal sealed class MemberCommands(MoveSources sources)
     private Task<Answer> LeaveAsync(ParseResult given, CancellationToken end)
     {
         var nodes = given.GetValue(_leavers) is { Length: > 0 } named ? named : [sources.Context.Self.Address];
-        return ChangeAsync([], nodes, (guards, _) =>
-            new Together([.. nodes.Select(node => Unless(guards.WhyNotLeave(node), new TakeOut(node)))]), end);
+        return ChangeAsync([], nodes, Decide, end);
+
+        RingChange Decide(MoveGuards guards, ClusterReport _)
+        {
+            var change = new Together([.. nodes.Select(node => Unless(guards.WhyNotLeave(node), new TakeOut(node)))]);
+            return Unless(guards.WhyNotShrink(sources.Preview(sources.Context.Ring.State!, change)), change);
+        }
     }
 
     private Task<Answer> RemoveAsync(ParseResult given, CancellationToken end)

@@ -16,9 +16,11 @@ internal sealed class MoveCommands(MoveSources sources)
         Arity = ArgumentArity.Zero,
     };
 
+    private readonly CheckOption _check = new();
+
     public Command[] Create() =>
     [
-        new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait }
+        new NodeCommand("moves", "Shows each node's progress in a move or a refill", WatchAsync) { _wait, _check }
             .ForMonitors(),
         new NodeCommand("repair", "Repairs all partitions now, and waits for the result", (_, end) => RepairAsync(end)),
     ];
@@ -37,6 +39,7 @@ internal sealed class MoveCommands(MoveSources sources)
 
         yield return new Answer(
             MoveTables.Moves(cluster), JsonSerializer.Serialize(cluster, AdminJson.Default.ClusterReport));
+        _check.ThrowIfUnhealthy(given, cluster);
     }
 
     private async Task<Answer> RepairAsync(CancellationToken end)

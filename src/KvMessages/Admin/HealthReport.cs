@@ -1,0 +1,17 @@
+namespace KvMessages.Admin;
+
+/// <summary>The ring's verdict: whether it does its job, and if not, why.</summary>
+/// <param name="Status">
+/// <c>healthy</c>; <c>degraded</c> if some node has a fault, but all keys can be read and written; or
+/// <c>unavailable</c> if some cannot.
+/// </param>
+/// <param name="PartitionsWithoutMajority">Those of which no majority of the owners reads and stores.</param>
+/// <param name="Reasons">The gravest first; empty for a healthy ring.</param>
+public sealed record HealthReport(string Status, int PartitionsWithoutMajority, IReadOnlyList<HealthReason> Reasons);
+
+/// <summary>One reason why a ring is not healthy.</summary>
+/// <param name="Code">Names the kind of fault for programs, as <c>cannot-write</c>. Later releases may add more.</param>
+/// <param name="Nodes">The nodes that have it, by their names in the ring.</param>
+/// <param name="Message">What is wrong, for a person.</param>
+/// <param name="Remedy">What to do.</param>
+public sealed record HealthReason(string Code, IReadOnlyList<string> Nodes, string Message, string Remedy);

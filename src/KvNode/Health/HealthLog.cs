@@ -1,0 +1,55 @@
+using Akka.Event;
+using KvMessages.Admin;
+
+namespace KvNode.Health;
+
+/// <summary>Logs each finding about health when it is new, then as a rare reminder, and when it ends.</summary>
+internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan remindInterval)
+{
+    private (string Finding, long At)? _storage;
+    private (string Finding, long At)? _outage;
+
+    /// <param name="isDiskFull">Commits are then not probed, so the end of a fault is no recovery.</param>
+    public void ReportStorage(IReadOnlyList<Fault> faults, bool isDiskFull)
+    {
+        if (faults.Count == 0)
+        {
+            if (_storage is not null && !isDiskFull)
+                log.Info(HealthEvents.StorageRecovered);
+            _storage = null;
+            return;
+        }
+
+        // By the kinds, since the details may change with each probe.
+        if (!IsDue(ref _storage, string.Join(' ', faults.Select(fault => fault.Kind.Code))))
+            return;
+        var reason = string.Join("; ", faults.Select(fault => fault.Describe("this node")));
+        if (faults.All(fault => fault.Kind == FaultKind.SlowStorage))
+            log.Warning(HealthEvents.StorageSlow, reason);
+        else
+            log.Error(HealthEvents.StorageFailing, reason);
+    }
+
+    /// <param name="outage">Null while every partition has a majority.</param>
+    public void ReportOutage(HealthReason? outage)
+    {
+        if (outage is null)
+        {
+            if (_outage is not null)
+                log.Info(HealthEvents.MajorityBack);
+            _outage = null;
+        }
+        else if (IsDue(ref _outage, outage.Message))
+        {
+            log.Warning(HealthEvents.MajorityAbsent, RingVerdict.TextOf(outage));
+        }
+    }
+
+    private bool IsDue(ref (string Finding, long At)? told, string finding)
+    {
+        if (told is var (former, at) && former == finding && time.GetElapsedTime(at) < remindInterval)
+            return false;
+        told = (finding, time.GetTimestamp());
+        return true;
+    }
+}

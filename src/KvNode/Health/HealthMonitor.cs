@@ -1,0 +1,85 @@
+using Akka.Actor;
+using Akka.Event;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Repair;
+using KvNode.Replica;
+using KvNode.Storage;
+
+namespace KvNode.Health;
+
+/// <summary>
+/// Probes the node's storage with a commit and a read, and publishes what the <see cref="ProbeHistory"/> makes of the
+/// results. It never touches the storage itself, so it goes on while that hangs.
+/// </summary>
+/// <param name="remindInterval">Between two log lines about the same finding.</param>
+internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, OwnHealth own, TimeSpan remindInterval)
+    : UntypedActor, IWithTimers
+{
+    public const string Name = "health";
+
+    private readonly HealthLog _log = new(Context.GetLogger(), repair.Node.Time, remindInterval);
+    private IActorRef _reader = ActorRefs.Nobody;
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected override void PreStart()
+    {
+        // The probes of a failed predecessor may be lost.
+        own.Commits.OnLost();
+        own.Reads.OnLost();
+        var reader = Props.Create(() => new ReadProber(store.Table, store.FailedLookup));
+        _reader = Context.ActorOf(reader.WithDispatcher(StorageDispatchers.Blocking), ReadProber.Name);
+        Self.Tell(new Tick(), Self);
+    }
+
+    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Tick:
+                OnTick();
+                // Not a periodic timer, whose ticks would pile up while the node is starved.
+                Timers.StartSingleTimer(nameof(Tick), message, ProbeHistory.Tick);
+                break;
+            case ProbeResult { Failure: { } failure } result:
+                HistoryOf(result.Probe.Kind).OnFailed(failure);
+                break;
+            case ProbeResult result:
+                HistoryOf(result.Probe.Kind).OnSucceeded(repair.Node.Time.GetElapsedTime(result.Probe.SentAt));
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    private void OnTick()
+    {
+        // What is left of a full disk is for deletes, and these must reach the node even if a commit has failed.
+        if (own.IsDiskFull)
+            own.Commits.Suspend();
+        else
+            ProbeIfDue(ProbeKind.Commit, store.Journal);
+        ProbeIfDue(ProbeKind.Read, _reader);
+
+        own.Update();
+        repair.Shared.Peers.Self.Faults = own.Flags;
+        _log.ReportStorage(own.Probed, own.IsDiskFull);
+        var (status, isMember) = (repair.Node.Status, repair.Ring.Find(repair.Self.Address) is not null);
+        if (status.HasStarted && !Founding.IsUnderWay(status) && isMember)
+            _log.ReportOutage(LocalVerdict.Of(repair.Shared).Outage);
+    }
+
+    private void ProbeIfDue(ProbeKind kind, IActorRef target)
+    {
+        if (HistoryOf(kind).OnTick())
+            target.Tell(new StorageProbe(kind, Self, repair.Node.Time.GetTimestamp()), Self);
+    }
+
+    private ProbeHistory HistoryOf(ProbeKind kind) => kind == ProbeKind.Commit ? own.Commits : own.Reads;
+
+    private sealed record Tick : INoSerializationVerificationNeeded;
+}

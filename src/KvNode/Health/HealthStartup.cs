@@ -1,0 +1,57 @@
+using System.Diagnostics.Metrics;
+using Akka.Actor;
+using KvMessages.Peer;
+using KvNode.Repair;
+using KvNode.Replica;
+using KvNode.Requests;
+
+namespace KvNode.Health;
+
+/// <summary>
+/// Starts the probes of the node's storage, and makes readiness and metrics follow them. Read
+/// <see cref="HealthMonitor"/> next, then <see cref="RingVerdict"/>.
+/// </summary>
+internal static class HealthStartup
+{
+    /// <summary>A node cannot tell these of itself.</summary>
+    private const NodeFaults SeenByOthers = NodeFaults.Unreachable | NodeFaults.Dead | NodeFaults.CutOff;
+
+    private static readonly string[] Statuses = [RingVerdict.Healthy, RingVerdict.Degraded, RingVerdict.Unavailable];
+
+    /// <param name="remindInterval">Between two log lines about the same finding.</param>
+    public static OwnHealth Start(RepairContext repair, LocalReplica store, TimeSpan remindInterval)
+    {
+        var (node, own) = (repair.Node, new OwnHealth(repair, store));
+        node.Status.AddCheck(own.WhyNotReady);
+        node.System.ActorOf(
+            Props.Create(() => new HealthMonitor(repair, store, own, remindInterval)), HealthMonitor.Name);
+        AddMetrics(node.Meter, repair.Shared);
+        return own;
+    }
+
+    private static void AddMetrics(Meter meter, Replication shared)
+    {
+        meter.CreateObservableGauge(
+            "kv.ring.health",
+            () => StatusFlags(LocalVerdict.Of(shared).Status),
+            unit: null,
+            "1 for the ring's verdict as this node sees it: healthy, degraded or unavailable.");
+        meter.CreateObservableGauge(
+            "kv.ring.partitions_without_majority",
+            () => LocalVerdict.Of(shared).PartitionsWithoutMajority,
+            "{partition}",
+            "Partitions of which this node knows no majority of owners that read and store.");
+        meter.CreateObservableGauge(
+            "kv.node.fault",
+            () => FaultKind.All.Where(kind => !SeenByOthers.HasFlag(kind.Flag))
+                .Select(kind => Flag("fault", kind.Code, shared.Peers.Self.Faults.HasFlag(kind.Flag))),
+            unit: null,
+            "1 while this node has the fault.");
+    }
+
+    private static IEnumerable<Measurement<int>> StatusFlags(string verdict) =>
+        Statuses.Select(status => Flag("status", status, status == verdict));
+
+    private static Measurement<int> Flag(string label, string value, bool isSet) =>
+        new(isSet ? 1 : 0, new KeyValuePair<string, object?>(label, value));
+}

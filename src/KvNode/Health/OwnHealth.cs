@@ -1,0 +1,63 @@
+using KvMessages.Admin;
+using KvMessages.Peer;
+using KvNode.Repair;
+using KvNode.Replica;
+using KvNode.Telemetry;
+using KvPlatform.Text;
+
+namespace KvNode.Health;
+
+/// <summary>
+/// What is wrong with this node. Only the <see cref="HealthMonitor"/> uses the histories and calls
+/// <see cref="Update"/>; the rest is for any thread. It outlives that actor, whose restart would otherwise end a fault.
+/// </summary>
+internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
+{
+    private volatile Fault[] _probed = [];
+
+    public ProbeHistory Commits { get; } = new(repair.Shared.Settings.Deadline);
+
+    public ProbeHistory Reads { get; } = new(repair.Shared.Settings.Deadline);
+
+    /// <summary>What the probes have found.</summary>
+    public IReadOnlyList<Fault> Probed => _probed;
+
+    public bool IsDiskFull => store.Space.Reading.Refusal is not null;
+
+    public StorageFault[] StorageFaults =>
+    [
+        .. _probed.Select(fault => new StorageFault(fault.Kind.Code, fault.Detail!)),
+        .. IsDiskFull
+            ? [new StorageFault(FaultKind.DiskFull.Code, $"{Display.Bytes(store.Space.Reading.Free)} free")]
+            : (StorageFault[])[],
+    ];
+
+    /// <summary>All faults, as the peers hear of them.</summary>
+    public NodeFaults Flags => Fault.In(
+        repair.Self.Address, repair.Node.Status.Condition, StorageFaults, store.Damage.Count,
+        RepairReadings.Transfer(repair), RepairReadings.Restore(repair))
+        .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
+
+    /// <summary>
+    /// Slow storage leaves a node ready: it coordinates as quickly as ever, and one cause may slow down all nodes.
+    /// </summary>
+    public string? WhyNotReady() =>
+        Array.Find(_probed, fault => fault.Kind != FaultKind.SlowStorage)?.Describe("this node");
+
+    public void Update()
+    {
+        Fault?[] found = [Judge(Commits, FaultKind.CannotWrite, "commit"), Judge(Reads, FaultKind.CannotRead, "read")];
+        _probed = [.. found.OfType<Fault>().DistinctBy(fault => fault.Kind)];
+    }
+
+    private Fault? Judge(ProbeHistory history, FaultKind failing, string operation) => history.State switch
+    {
+        StorageState.Well => null,
+        StorageState.Failing => new Fault(
+            failing, history.Cause ?? $"a {operation} hung for over {Display.Duration(ProbeHistory.TimeToFault)}"),
+        _ => new Fault(
+            FaultKind.SlowStorage,
+            $"most {operation}s fail or take longer than {Display.Duration(repair.Shared.Settings.Deadline)}"
+            + (history.Cause is { } cause ? $": {cause}" : "")),
+    };
+}

@@ -1,0 +1,92 @@
+using KvMessages;
+using KvMessages.Admin;
+using KvMessages.Peer;
+
+namespace KvNode.Health;
+
+/// <summary>
+/// Decides from the nodes' faults whether the ring does its job. Readiness, the reports, the guards of commands and the
+/// metrics all ask this class; <see cref="FaultKind"/> has what each fault costs.
+/// </summary>
+internal sealed class RingVerdict
+{
+    public const string Healthy = "healthy";
+    public const string Degraded = "degraded";
+    public const string Unavailable = "unavailable";
+
+    /// <summary>The code of the <see cref="Outage"/>.</summary>
+    public const string NoMajority = "no-majority";
+
+    private readonly IReadOnlyList<MemberHealth> _nodes;
+    private readonly Dictionary<string, MemberHealth> _faulty;
+
+    /// <param name="owners">Of each partition, as indexes into the nodes. Read only if a node has a fault.</param>
+    public RingVerdict(IReadOnlyList<MemberHealth> nodes, IEnumerable<IReadOnlyList<int>> owners)
+    {
+        _nodes = nodes;
+        _faulty = nodes.Where(node => node.Faults.Count > 0).ToDictionary(node => node.Address);
+        if (_faulty.Count == 0)
+            return;
+        var unreadable = 0;
+        foreach (var list in owners)
+        {
+            PartitionsWithoutMajority += LacksMajority(list, FaultImpact.OnlyReads) ? 1 : 0;
+            unreadable += LacksMajority(list, FaultImpact.ServesNothing) ? 1 : 0;
+        }
+
+        ServesNothing = unreadable == Key.Partitions;
+    }
+
+    /// <summary>Those of which no majority of the owners reads and stores.</summary>
+    public int PartitionsWithoutMajority { get; }
+
+    /// <summary>Not even a read with the default quorum can succeed, whatever its key.</summary>
+    public bool ServesNothing { get; }
+
+    public string Status =>
+        _faulty.Count == 0 ? Healthy
+        : PartitionsWithoutMajority > 0 || _faulty.Keys.Any(node => Has(node, NodeFaults.DataLoss)) ? Unavailable
+        : Degraded;
+
+    /// <summary>Null while every partition has a majority.</summary>
+    public HealthReason? Outage => PartitionsWithoutMajority == 0
+        ? null
+        : HealthReasons.OfOutage([.. _nodes.Where(node => node.IsMember)], PartitionsWithoutMajority);
+
+    /// <param name="stopping">Nodes that are about to stop, so that it is no fault to be cut off from them.</param>
+    public static RingVerdict Of(ClusterReport cluster, IEnumerable<string>? stopping = null)
+    {
+        var running = cluster.Members.Where(member => member.Report is { State: not ("starting" or "stopping") })
+            .Select(member => member.Address).Except(stopping ?? []).ToHashSet();
+        return new([.. cluster.Members.Select(member => MemberHealth.Of(member, running))], cluster.Ring.Owners);
+    }
+
+    public static string TextOf(HealthReason reason) => $"{reason.Message}. {reason.Remedy}";
+
+    public HealthReport Report()
+    {
+        var reasons = FaultKind.All.Select(kind => HealthReasons.Of(kind, _nodes)).Prepend(Outage);
+        return new HealthReport(Status, PartitionsWithoutMajority, [.. reasons.OfType<HealthReason>()]);
+    }
+
+    /// <summary>Whether the node has any of these faults.</summary>
+    public bool Has(string node, NodeFaults faults) => Find(node, faults) is not null;
+
+    /// <returns>A clause about the node; null if it has none of these faults.</returns>
+    public string? Describe(string node, NodeFaults faults) => Find(node, faults)?.Describe(node);
+
+    /// <summary>
+    /// Why no other node may stop on the strength of this one; null if it may. A refill is left to the caller, who
+    /// must find out which partitions it still affects.
+    /// </summary>
+    public string? WhyUnreliable(string node) => _nodes.Any(known => known.Address == node)
+        ? Describe(node, ~NodeFaults.Refilling)
+        : $"{node} has not reported its health";
+
+    private Fault? Find(string node, NodeFaults faults) =>
+        _faulty.GetValueOrDefault(node)?.Faults.FirstOrDefault(fault => faults.HasFlag(fault.Kind.Flag));
+
+    /// <param name="excluded">Owners with this impact or a worse one do not count.</param>
+    private bool LacksMajority(IReadOnlyList<int> owners, FaultImpact excluded) =>
+        owners.Count(owner => _nodes[owner].Impact < excluded) < Quorum.Majority(owners.Count).Ack;
+}

@@ -1,0 +1,18 @@
+using System.Runtime.CompilerServices;
+using KvMessages;
+
+namespace KvNode.Replica;
+
+/// <summary>
+/// The key whose lookup has failed last. The next probe reads that key, since any other might be answered from memory
+/// while the disk fails. Thread-safe.
+/// </summary>
+internal sealed class FailedLookup
+{
+    private StrongBox<Key>? _key;
+
+    public void Note(Key key) => Volatile.Write(ref _key, new StrongBox<Key>(key));
+
+    /// <returns>Null if no lookup has failed since the last call.</returns>
+    public Key? Take() => Interlocked.Exchange(ref _key, null)?.Value;
+}
