@@ -71,6 +71,8 @@ public sealed class RingRestoreSpecs(RingRestoreSpecs.LostRing lost)
         await _pbm.Says("status", "number of copies was 3");
         await _pbm.Says("moves", "No move, refill or cleanup");
         await _pbm.Run("status", 0, "DATA LOSS: 256 of 256 partitions");
+        foreach (var command in new[] { "status", "health", "moves" })
+            await _pbm.Run($"{command} --check", 9, "the ring is unavailable");
         await _pbm.Says("repair", $"without a backup of {missing}");
         Assert.Equal(256, (await metrics.Read(other)).Samples["kv_restore_lost_partitions"]);
         Assert.Equal(504, (int?)(await other.Client.Get("new")).Status);

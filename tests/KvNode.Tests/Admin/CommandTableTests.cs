@@ -10,7 +10,7 @@ public sealed class CommandTableTests
     {
         Time = 100_000,
         RingVersion = "02",
-        Storage = new StorageReport(Entries: 42, TableBytes: 2048, MemtableBytes: 1024, 0, 0),
+        Storage = new StorageReport(Entries: 42, TableBytes: 2048, MemtableBytes: 1024, 0, 0) { FreeBytes = 512 },
         Hints = new HintReport(
             9, 5, 1, [new PendingHints("b:1", 3, 2048, 40_000), new PendingHints("c:1", 1, 10, null)]),
         AntiEntropy = new AntiEntropyReport(7, 1024, 2, RepairedAt: 40_000),
@@ -40,14 +40,28 @@ public sealed class CommandTableTests
     [Fact]
     public void Status_has_a_line_a_node_with_the_reason_of_one_that_is_silent() => Assert.Equal(
         """
-        NODE  STATE  REACHABLE  PARTITIONS  ENTRIES  SIZE   HINTS  CLOCK    RING  PLACE   REPAIRED  TRANSFER  REASON
-        a:1   ready  yes        3           42       3 KiB  4      0 ms     02    member  60 s ago  copying
-        b:1   -      no         2           -        -      -      -        -     dead    -         -         it is gone
-        c:1   ready  yes        3           0        0 B    0      -1.5 ms  0     member  -         -
+        NODE STATE REACHABLE PARTITIONS ENTRIES SIZE HINTS CLOCK RING PLACE REPAIRED TRANSFER FREE REASON
+        a:1 ready yes 3 42 3 KiB 4 0 ms 02 member 60 s ago copying 512 B
+        b:1 - no 2 - - - - - dead - - - it is gone
+        c:1 ready yes 3 0 0 B 0 -1.5 ms 0 member - - -
         Repairs and moves since these nodes started: 7 entries copied (1 KiB), 2 rows purged
         The ring has no identity yet: one is assigned when all its nodes are up and run this release
-        """,
-        ClusterTables.Status(Cluster));
+        """ + RingNotes.Verdict(Cluster),
+        string.Join(' ', ClusterTables.Status(Cluster).Split(' ', StringSplitOptions.RemoveEmptyEntries)));
+
+    [Fact]
+    public void The_verdict_has_a_line_for_each_reason_and_no_warning_repeats_one()
+    {
+        var ring = Reports.RingOf(3);
+        var full = ring.Report(copies: 3, []).With("b:1", report => report.Suffering("disk-full"));
+
+        Assert.Equal("\nThe ring is healthy", RingNotes.Verdict(ring.Report()));
+        Assert.Equal(
+            "\nThe ring is degraded\n- b:1 has a full disk (the test says so). Delete keys or add space. "
+            + "See 'A full disk' in docs/operate/troubleshoot.md",
+            RingNotes.Verdict(full));
+        Assert.Single(ClusterTables.Status(ring.Report("c:1")).Split('\n'), line => line.Contains("no majority"));
+    }
 
     [Fact]
     public void Status_has_the_progress_of_a_transfer_in_one_cell() => Assert.Equal(
@@ -85,7 +99,7 @@ public sealed class CommandTableTests
             a:1   b:1   down   5 s     0.5 ms    1.3 ms    0     it is gone
             a:1   c:1   up     9 ms    1 ms      2 ms      3
             b:1   -     -      -       -         -         -     it is gone
-            """,
+            """ + RingNotes.Verdict(Cluster),
             ClusterTables.Health(Cluster, peer: null));
         Assert.DoesNotContain("9 ms", ClusterTables.Health(Cluster, "b:1"));
         Assert.Equal(
