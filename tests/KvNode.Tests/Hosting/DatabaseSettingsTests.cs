@@ -21,7 +21,7 @@ public sealed class DatabaseSettingsTests
         var journal = AkkaLayer.For(settings).GetString("akka.persistence.journal.sql.connection-string");
 
         Assert.Equal(password, new NpgsqlConnectionStringBuilder(settings.Database.ConnectionString).Password);
-        Assert.Equal(password, new NpgsqlConnectionStringBuilder(PostgresJournalDatabase.Tuned(journal)).Password);
+        Assert.Equal(password, new NpgsqlConnectionStringBuilder(PostgresJournalPool.Tuned(journal)).Password);
     }
 
     [Theory]

@@ -25,7 +25,8 @@ internal sealed class SlowRelay : IDisposable
         _listener = new Listener(Connect, port);
     }
 
-    public int Target { get; }
+    /// <summary>A change applies only to new connections.</summary>
+    public int Target { get; set; }
 
     /// <summary>In each direction. A change also applies to open connections.</summary>
     public TimeSpan Delay

@@ -5,16 +5,21 @@ namespace KvTesting.Postgres;
 /// <summary>Where this machine has PostgreSQL's programs, and as whom they may run.</summary>
 public static class PostgresBinaries
 {
-    /// <summary>The folder with <c>initdb</c> and <c>postgres</c>.</summary>
+    /// <summary>The folder with <c>initdb</c>, <c>postgres</c> and the clients. The path may link only some.</summary>
     /// <exception cref="InvalidOperationException">There is none.</exception>
-    public static string Folder { get; } = Programs.PostgresFolder
-        ?? throw new InvalidOperationException("PostgreSQL is not installed (apt install postgresql)");
+    public static string Folder { get; } = HomeOf(Programs.PostgresFolder
+        ?? throw new InvalidOperationException("PostgreSQL is not installed (apt install postgresql)"));
 
     /// <summary>
     /// What to put before a command: PostgreSQL refuses to run as root, so there it runs as another user.
     /// </summary>
     /// <exception cref="InvalidOperationException">This is root, and there is no other user.</exception>
     public static IReadOnlyList<string> AsUser { get; } = Environment.IsPrivilegedProcess ? Drop() : [];
+
+    private static string HomeOf(string found) =>
+        File.ResolveLinkTarget(Path.Combine(found, "initdb"), returnFinalTarget: true) is { } target
+            ? Path.GetDirectoryName(target.FullName)!
+            : found;
 
     private static string[] Drop()
     {

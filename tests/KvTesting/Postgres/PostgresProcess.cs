@@ -16,12 +16,22 @@ public sealed class PostgresProcess : IDisposable
         "$0/initdb" -D "$folder" -U kv -A trust -E UTF8 --locale=C --no-sync >&2 && echo "$folder"
         """;
 
+    private const string Copy =
+        """
+        folder=$(mktemp -d)
+        "$0/pg_basebackup" -D "$folder" -h 127.0.0.1 -p "$1" -U kv -c fast --no-sync --no-manifest >&2 &&
+            touch "$folder/standby.signal" && echo "$folder"
+        """;
+
+    private const string Query = """exec "$0/psql" -X -A -t -h 127.0.0.1 -p "$1" -U kv -c "$2" postgres""";
+
     // A line names the signal of an orderly end; without one the owner is dead, and nobody else will delete the data.
     private const string Serve =
         """
         "$0" -D "$@" & server=$!
         read -r line; ended=$?
         kill -${line:-QUIT} $server 2> /dev/null
+        kill -CONT $server 2> /dev/null
         wait $server
         [ $ended -eq 0 ] || rm -rf "$1"
         """;
@@ -50,17 +60,16 @@ public sealed class PostgresProcess : IDisposable
         _shell.BeginErrorReadLine();
     }
 
+    private int ServerId => int.Parse(File.ReadLines(Path.Combine(_folder, "postmaster.pid")).First());
+
     /// <returns>The new folder; it belongs to the server's user.</returns>
-    public static string InitializeData()
-    {
-        using var shell = Process.Start(Shell(Initialize, [PostgresBinaries.Folder]))!;
-        var errors = shell.StandardError.ReadToEndAsync();
-        var folder = shell.StandardOutput.ReadToEnd().Trim();
-        shell.WaitForExit();
-        return shell.ExitCode == 0
-            ? folder
-            : throw new InvalidOperationException($"initdb failed:\n{errors.Result}");
-    }
+    public static string InitializeData() => Run("initdb", Initialize);
+
+    /// <returns>The folder of a standby, with what the server at this port has now.</returns>
+    public static string CopyData(int port) => Run("pg_basebackup", Copy, $"{port}");
+
+    /// <returns>What the server at this port answers.</returns>
+    public static string Sql(int port, string statement) => Run("psql", Query, $"{port}", statement);
 
     public static void DeleteData(string folder)
     {
@@ -83,7 +92,7 @@ public sealed class PostgresProcess : IDisposable
     /// <summary>kill -9 to the server and its children, and their end.</summary>
     public void Kill()
     {
-        var server = int.Parse(File.ReadLines(Path.Combine(_folder, "postmaster.pid")).First());
+        var server = ServerId;
         // Stopped first, so that it makes no new children meanwhile.
         Signal(19, server);
         var children = ChildrenOf(server);
@@ -91,6 +100,14 @@ public sealed class PostgresProcess : IDisposable
         foreach (var id in children)
             WaitForEnd(id);
     }
+
+    public void Freeze()
+    {
+        Signal(19, ServerId);
+        Signal(19, ChildrenOf(ServerId));
+    }
+
+    public void Thaw() => Signal(18, [.. ChildrenOf(ServerId), ServerId]);
 
     /// <summary>A fast shutdown, as by <c>pg_ctl restart</c>: it ends the sessions and writes a checkpoint.</summary>
     public void ShutDown() => End("INT");
@@ -102,6 +119,17 @@ public sealed class PostgresProcess : IDisposable
         _shell.StandardInput.WriteLine(signal);
         _shell.WaitForExit();
         _shell.Dispose();
+    }
+
+    private static string Run(string program, string script, params string[] arguments)
+    {
+        using var shell = Process.Start(Shell(script, [PostgresBinaries.Folder, .. arguments]))!;
+        var errors = shell.StandardError.ReadToEndAsync();
+        var output = shell.StandardOutput.ReadToEnd().Trim();
+        shell.WaitForExit();
+        return shell.ExitCode == 0
+            ? output
+            : throw new InvalidOperationException($"{program} failed:\n{errors.Result}");
     }
 
     private static ProcessStartInfo Shell(string script, IEnumerable<string> arguments)
@@ -143,7 +171,8 @@ public sealed class PostgresProcess : IDisposable
             return;
         lock (_log)
             _log.AppendLine(line);
-        if (line.EndsWith("database system is ready to accept connections", StringComparison.Ordinal))
+        // A standby goes on with "read-only connections".
+        if (line.Contains("database system is ready to accept", StringComparison.Ordinal))
             _ready.Set();
     }
 }

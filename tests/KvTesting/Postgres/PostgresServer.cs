@@ -10,14 +10,20 @@ public sealed class PostgresServer : IDisposable
 {
     private static readonly Lazy<PostgresServer> OfProcess = new(() => new PostgresServer());
 
-    private readonly string _folder = PostgresProcess.InitializeData();
+    private readonly string _folder;
     private readonly string[] _options;
     private PostgresProcess? _process;
+    private bool _isFrozen;
 
     /// <param name="options">Settings of the server (<c>name=value</c>) that beat those for tests.</param>
     public PostgresServer(params string[] options)
+        : this(PostgresProcess.InitializeData(), options)
     {
-        _options = options;
+    }
+
+    private PostgresServer(string folder, string[] options)
+    {
+        (_folder, _options) = (folder, options);
         Start();
     }
 
@@ -48,8 +54,41 @@ public sealed class PostgresServer : IDisposable
         _process = null;
     }
 
+    /// <summary>Starts a standby that has this server's commits so far, and never gets another.</summary>
+    public PostgresServer StartStandby() => new(PostgresProcess.CopyData(Port), _options);
+
+    /// <summary>Makes a standby a primary.</summary>
+    public void Promote() => Sql("SELECT pg_promote()");
+
+    /// <summary>Sets <c>default_transaction_read_only</c>, for open connections too.</summary>
+    public async Task SetReadOnly(bool isReadOnly)
+    {
+        var value = isReadOnly ? "on" : "off";
+        Sql($"ALTER SYSTEM SET default_transaction_read_only = {value}");
+        Sql("SELECT pg_reload_conf()");
+        await Eventually.Holds(() => Sql("SHOW default_transaction_read_only") == value, "the server has reloaded");
+    }
+
+    /// <summary>Stops every process of the server. Old and new connections stay open, but get no answer.</summary>
+    public void Freeze()
+    {
+        _process!.Freeze();
+        _isFrozen = true;
+    }
+
+    public void Thaw()
+    {
+        _process!.Thaw();
+        _isFrozen = false;
+    }
+
+    /// <returns>The rows as <c>psql</c> prints them, with <c>t</c> for true.</returns>
+    public string Sql(string statement) => PostgresProcess.Sql(Port, statement);
+
     public void Dispose()
     {
+        if (_isFrozen)
+            _process?.Thaw();
         _process?.Dispose();
         PostgresProcess.DeleteData(_folder);
     }

@@ -16,7 +16,7 @@ internal sealed class PostgresEntryReader : IEntryReader
     public PostgresEntryReader(PostgresTableSettings settings)
     {
         // Reading needs no lock.
-        _link = new PostgresLink(settings with { Lock = null });
+        _link = new PostgresLink(settings with { Lock = null, OnlyReads = true });
         _link.Open();
     }
 

@@ -71,13 +71,15 @@ public sealed class PostgresEntryTable : IEntryTable
     {
         using var session = new PostgresSession(_settings);
         using var command = session.Command(_hasIndex ? "VACUUM entry, entry_stamp" : "VACUUM entry");
+        // Without a timeout, only the move to another server ends the wait for one that hangs.
         command.CommandTimeout = 0;
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(stop, session.Server?.Replaced ?? default);
         try
         {
-            PostgresFailure.Wrap(Place, () => command.ExecuteNonQueryAsync(stop).GetAwaiter().GetResult());
+            PostgresFailure.Wrap(Place, () => command.ExecuteNonQueryAsync(end.Token).GetAwaiter().GetResult());
             _size = PostgresFailure.Wrap(Place, () => PostgresSchema.Measure(session));
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (end.IsCancellationRequested)
         {
             // The server's autovacuum does the rest.
         }

@@ -95,6 +95,8 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         _session.Execute($"SET LOCAL synchronous_commit = {_durable}");
         _session.Execute("UPDATE meta SET value = value::bigint + 1 WHERE name = 'syncs'");
         transaction.Commit();
+        if (_session.IsLeftBehind)
+            throw new EntryTableException($"{_session.Place} has moved to another server. The flush will be retried");
         _publish(PostgresSchema.Measure(_session));
         return true;
     });

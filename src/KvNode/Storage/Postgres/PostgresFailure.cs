@@ -27,18 +27,19 @@ internal static class PostgresFailure
     }
 
     /// <summary>
-    /// Whether the server or the network has ended the connection. A timeout does not count: the server may still be at
-    /// work, and the caller has waited long enough.
+    /// Whether the server or the network has ended the connection, or it has become read-only. A timeout does not
+    /// count: the server may still be at work, and the caller has waited long enough.
     /// </summary>
-    public static bool IsDisconnect(Exception? failure) => failure switch
+    public static bool NeedsNewConnection(Exception? failure) => failure switch
     {
         null or TimeoutException => false,
+        PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } => true,
         // 57P is a shutdown, a terminated backend or an idle timeout; 08 is a connection exception.
         PostgresException server => server.SqlState is ['5', '7', 'P', ..] or ['0', '8', ..],
         NpgsqlException { InnerException: IOException or SocketException } => true,
         // The plugin adds the failure of its rollback.
-        AggregateException several => several.InnerExceptions.Any(IsDisconnect),
-        _ => IsDisconnect(failure.InnerException),
+        AggregateException several => several.InnerExceptions.Any(NeedsNewConnection),
+        _ => NeedsNewConnection(failure.InnerException),
     };
 
     private static string Advice(string? state) => state switch
@@ -55,7 +56,7 @@ internal static class PostgresFailure
             "The server is read-only, perhaps a standby: connect to the primary",
         PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
             "The database is damaged: check the server log, then restore a backup or refill the node from the replicas",
-        null => "Check that the server is running and reachable. The operation will be retried",
+        null => "Check that the server is running, reachable and writable. The operation will be retried",
         _ => "The operation will be retried",
     };
 }

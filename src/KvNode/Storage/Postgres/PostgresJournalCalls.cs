@@ -8,8 +8,8 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// Does for the plugin's pooled connections what <see cref="PostgresLink"/> does for the others: a call whose
-/// connection has ended runs once more. It also tells the database where the journal ends, so that a new connection can
-/// check that.
+/// connection has ended or become read-only runs once more, and no connection outlasts a failure. It also tells the
+/// database where the journal ends, so that a new connection can check that.
 /// </summary>
 /// <param name="actor">Runs a task in the plugin's actor, whose state the calls use.</param>
 internal sealed class PostgresJournalCalls(
@@ -63,12 +63,25 @@ internal sealed class PostgresJournalCalls(
     {
         try
         {
+            return await AttemptAsync(call);
+        }
+        catch (Exception e) when (PostgresFailure.NeedsNewConnection(e))
+        {
+            return await AttemptAsync(
+                () => Task.Factory.StartNew(call, cancellation, TaskCreationOptions.HideScheduler, actor).Unwrap());
+        }
+    }
+
+    private async Task<T> AttemptAsync<T>(Func<Task<T>> call)
+    {
+        try
+        {
             return await call();
         }
-        catch (Exception e) when (PostgresFailure.IsDisconnect(e))
+        catch
         {
             database.Disconnect();
-            return await Task.Factory.StartNew(call, cancellation, TaskCreationOptions.HideScheduler, actor).Unwrap();
+            throw;
         }
     }
 

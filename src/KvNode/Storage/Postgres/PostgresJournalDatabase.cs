@@ -8,13 +8,7 @@ namespace KvNode.Storage.Postgres;
 /// <summary>A journal in PostgreSQL, with its own pool of connections.</summary>
 internal sealed class PostgresJournalDatabase : IJournalDatabase
 {
-    /// <summary>The pool size: enough for the journal's writer, plus concurrent recoveries and deletions.</summary>
-    private const int MaxConnections = 8;
-
-    /// <summary>The plugin has about ten statements, and runs one of them for every event.</summary>
-    private const int PreparedStatements = 20;
-
-    private readonly NpgsqlDataSource _pool;
+    private readonly PostgresJournalPool _pool;
     private readonly PostgresLock? _schema;
     private readonly bool _isSynced;
     private volatile PostgresJournalEnd? _end;
@@ -25,13 +19,7 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     public PostgresJournalDatabase(string provider, string connection, bool isSynced, PostgresLock? schema)
     {
         (_schema, _isSynced) = (schema, isSynced || schema is null);
-        _pool = new NpgsqlDataSourceBuilder(Tuned(connection)).UsePhysicalConnectionInitializer(
-            Prepare,
-            opened =>
-            {
-                Prepare(opened);
-                return Task.CompletedTask;
-            }).Build();
+        _pool = new PostgresJournalPool(connection, schema?.Settings.Primary ?? new PostgresPrimary(), Prepare);
         var dialect = provider == ProviderName.PostgreSQL15
             ? new PostgresJournalProvider()
             : DataConnection.GetDataProvider(provider, connection)
@@ -58,30 +46,10 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     public bool HasAllCommits() =>
         _schema is null || End is not { } end || _schema.Run(session => end.IsIn(session.Connection));
 
-    /// <summary>Closes the pool's connections. Whatever has ended one has probably ended the others.</summary>
-    public void Disconnect()
-    {
-        _pool.Clear();
-        // Given several hosts, Npgsql would avoid one for 10 s after it has ended a connection.
-        (_pool as NpgsqlMultiHostDataSource)?.ClearDatabaseStates();
-    }
+    /// <summary>Closes the pool's connections. Whatever has made one fail probably affects the others too.</summary>
+    public void Disconnect() => _pool.Clear();
 
     public void Dispose() => _pool.Dispose();
-
-    /// <summary>Tunes a connection string, keeping any pool size or auto-prepare limit that the user changed.</summary>
-    internal static string Tuned(string connection)
-    {
-        var parts = PostgresSession.Parse(connection);
-        var unset = new NpgsqlConnectionStringBuilder();
-        // All nodes share the server's limit of about a hundred connections.
-        if (parts.MaxPoolSize == unset.MaxPoolSize)
-            parts.MaxPoolSize = MaxConnections;
-        if (parts.MaxAutoPrepare == unset.MaxAutoPrepare)
-            parts.MaxAutoPrepare = PreparedStatements;
-        // A reset would drop the session's settings and its lock.
-        parts.NoResetOnClose = true;
-        return parts.ConnectionString;
-    }
 
     private void Prepare(NpgsqlConnection connection)
     {

@@ -5,6 +5,7 @@ namespace KvNode.Storage.Postgres;
 /// <summary>
 /// A connection that is kept between uses. It is opened on first use and after a failure. A restart of the server, an
 /// idle timeout or an operator may end it at any time, which only its next use shows; that use then gets a new one.
+/// So does a use that finds the connection read-only, or left behind on a former primary.
 /// </summary>
 /// <param name="settings">Their lock, if they have one, admits each connection.</param>
 /// <param name="prepare">Runs first on each connection.</param>
@@ -25,14 +26,14 @@ internal sealed class PostgresLink(PostgresTableSettings settings, Action<Postgr
         lock (_gate)
         {
             // A scan uses the connection after its call, and may have seen it break.
-            if (_session?.Connection.State == ConnectionState.Closed)
+            if (_session is { Connection.State: ConnectionState.Closed } or { IsLeftBehind: true })
                 Close();
             var wasOpen = _session is not null;
             try
             {
                 return RunOnce(work);
             }
-            catch (EntryTableException e) when (wasOpen && PostgresFailure.IsDisconnect(e))
+            catch (EntryTableException e) when (wasOpen && PostgresFailure.NeedsNewConnection(e))
             {
                 return RunOnce(work);
             }

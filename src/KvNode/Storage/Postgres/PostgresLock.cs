@@ -24,6 +24,7 @@ internal sealed class PostgresLock : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly string _token = RandomNumberGenerator.GetHexString(TokenLength);
+    private readonly PostgresPrimary _primary = new();
     private readonly string _meta;
     private readonly string _place;
     private readonly TimeSpan _patience;
@@ -41,10 +42,10 @@ internal sealed class PostgresLock : IDisposable
     /// holder.</param>
     public PostgresLock(PostgresTableSettings settings, TimeSpan patience)
     {
-        (Settings, _patience) = (settings, patience);
+        (Settings, _patience) = (settings with { Primary = _primary }, patience);
         _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
         _place = PostgresSession.PlaceOf(settings);
-        _link = new PostgresLink(settings, session =>
+        _link = new PostgresLink(Settings, session =>
         {
             // Only the first connection may take the lock exclusively and store the token.
             if (_key is not null)
@@ -100,10 +101,14 @@ internal sealed class PostgresLock : IDisposable
         return true;
     });
 
-    /// <summary>Checks that the lock is held, and takes it again if its connection has ended.</summary>
+    /// <summary>
+    /// Checks that the lock is held, and takes it again if its connection has ended. A server that has become read-only
+    /// may have been demoted, so the lock there is given up, and the next call looks for the primary.
+    /// </summary>
     /// <inheritdoc cref="Admit" path="/exception"/>
     public void Renew() => Run(session =>
     {
+        _primary.Accept(session.Connection, session.Server);
         CheckToken(session.Connection);
         return true;
     });

@@ -38,10 +38,11 @@ internal sealed class PostgresSession : IDisposable
 
     private readonly NpgsqlConnection _connection;
 
-    /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
+    /// <exception cref="EntryTableException">The database cannot be reached or used.</exception>
     public PostgresSession(PostgresTableSettings settings)
     {
-        var builder = Parse(settings.ConnectionString);
+        var before = settings.Primary?.Current;
+        var builder = Parse(settings.ConnectionString, before?.Address, settings.OnlyReads);
         (builder.Pooling, builder.Enlist) = (false, false);
         // Given several hosts, Npgsql would avoid one for 10 s after it has ended a connection.
         builder.HostRecheckSeconds = 0;
@@ -50,11 +51,12 @@ internal sealed class PostgresSession : IDisposable
         _connection = new NpgsqlConnection(builder.ConnectionString);
         try
         {
-            PostgresFailure.Wrap(Place, () =>
+            Server = PostgresFailure.Wrap(Place, () =>
             {
                 _connection.Open();
                 using var prepare = Command(Prepare, new NpgsqlParameter { Value = Quoted(settings.Schema) });
-                return prepare.ExecuteNonQuery();
+                prepare.ExecuteNonQuery();
+                return settings.Primary?.Accept(_connection, before, settings.OnlyReads);
             });
         }
         catch
@@ -68,6 +70,12 @@ internal sealed class PostgresSession : IDisposable
     public string Place { get; }
 
     public NpgsqlConnection Connection => _connection;
+
+    /// <summary>Null for a table that no node owns.</summary>
+    public PostgresInstance? Server { get; }
+
+    /// <summary>Whether the node has gone on to another server, so that this one may lack its commits.</summary>
+    public bool IsLeftBehind => Server is { Replaced.IsCancellationRequested: true };
 
     /// <summary>Opens a session that may write, because the schema's lock has admitted it.</summary>
     /// <exception cref="TableStoppedException">Another node has taken the schema.</exception>
@@ -91,13 +99,26 @@ internal sealed class PostgresSession : IDisposable
     /// Reads a connection string, and makes each timeout a failure. Npgsql would cancel the command and wait for its
     /// result, but a commit that is cancelled while it waits for a standby reports success.
     /// </summary>
-    public static NpgsqlConnectionStringBuilder Parse(string connection) =>
-        new(connection) { CancellationTimeout = -1 };
+    /// <param name="firstHost">
+    /// Of several hosts, the one to try first, with its port. Npgsql would wait for one that hangs at each attempt:
+    /// with these timeouts, it does not remember it as down.
+    /// </param>
+    /// <param name="onlyReads">Of several hosts, a primary that is read-only will do.</param>
+    public static NpgsqlConnectionStringBuilder Parse(
+        string connection, string? firstHost = null, bool onlyReads = false)
+    {
+        var parts = new NpgsqlConnectionStringBuilder(connection) { CancellationTimeout = -1 };
+        if (parts.Host?.Split(',', StringSplitOptions.TrimEntries) is not { Length: > 1 } hosts)
+            return parts;
+        parts.Host = string.Join(',', hosts.OrderBy(host => host != firstHost && $"{host}:{parts.Port}" != firstHost));
+        (parts.TargetSessionAttributes, parts.LoadBalanceHosts) = (onlyReads ? "primary" : "read-write", false);
+        return parts;
+    }
 
     /// <inheritdoc cref="Place"/>
     public static string PlaceOf(PostgresTableSettings settings)
     {
-        var parts = Parse(settings.ConnectionString);
+        var parts = new NpgsqlConnectionStringBuilder(settings.ConnectionString);
         return $"PostgreSQL {parts.Host}:{parts.Port}/{parts.Database ?? parts.Username}, schema {settings.Schema}";
     }
 

@@ -26,5 +26,5 @@ public sealed class JournalSetupTests
     }
 
     private static NpgsqlConnectionStringBuilder ConnectionOf(string text) =>
-        new(PostgresJournalDatabase.Tuned(text));
+        new(PostgresJournalPool.Tuned(text));
 }

@@ -98,6 +98,60 @@ public sealed class PostgresReconnectTests : IDisposable
         await node.Has("first", key, "last");
     }
 
+    [Fact]
+    public async Task Writes_resume_after_the_address_has_led_to_a_lagging_standby()
+    {
+        NodeErrors.Expect(2302);
+        using var address = new PostgresAddress(_server);
+        await using var node = await Start($"{address.ConnectionString};Application Name=node");
+        using var standby = _server.StartStandby();
+        await node.Put("before");
+
+        address.LeadTo(standby);
+        NamedConnections.End(Settings);
+        Assert.False(await node.TryPut("refused"));
+        await Eventually.Holds(() => node.Log.Contains("is a standby"), "the node says why");
+
+        address.LeadTo(_server);
+        await node.Put("after");
+        await node.Has("before", "after");
+    }
+
+    /// <summary>A session keeps the database's settings from its start, so only a new one can write again.</summary>
+    [Fact]
+    public async Task Writes_resume_after_the_database_was_read_only()
+    {
+        NodeErrors.Expect(2302);
+        await using var node = await Start(Connection);
+        await node.Put("before");
+        using var owner = new PostgresSession(Settings);
+
+        owner.Execute("ALTER DATABASE postgres SET default_transaction_read_only = on");
+        NamedConnections.End(Settings);
+        Assert.False(await node.TryPut("refused"));
+        await node.Has("before");
+
+        owner.Execute("ALTER DATABASE postgres RESET default_transaction_read_only");
+        await node.Put("after");
+    }
+
+    [Fact]
+    public async Task No_request_fails_after_a_switchover_that_leaves_the_former_primary_read_only()
+    {
+        using var address = new PostgresAddress(_server);
+        await using var node = await Start(address.ConnectionString);
+        await Serves(node, "before");
+        await _server.SetReadOnly(true);
+        using var next = _server.StartStandby();
+        next.Promote();
+        await next.SetReadOnly(false);
+
+        address.LeadTo(next);
+
+        await Serves(node, "after");
+        Assert.Equal("1", next.Sql("SELECT count(*) FROM node.journal WHERE position('after'::bytea IN message) > 0"));
+    }
+
     /// <summary>These use the connections of the journal, of a row loader and of a range's reader.</summary>
     private static async Task Serves(PostgresNode node, string key)
     {

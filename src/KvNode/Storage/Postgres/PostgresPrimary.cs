@@ -1,0 +1,63 @@
+using Npgsql;
+
+namespace KvNode.Storage.Postgres;
+
+/// <summary>
+/// Keeps all of a node's connections on one server: the last writable one that a new connection has reached.
+/// </summary>
+/// <remarks>
+/// A standby grants advisory locks and answers queries, but may lag. Its rows would be stale, and its token, journal
+/// and history would look like a takeover or a rollback. A former primary that still answers is no better. So each new
+/// connection is checked before its first use, and the kept ones are dropped once their server is replaced.
+/// </remarks>
+internal sealed class PostgresPrimary
+{
+    private const string Describe =
+        """
+        SELECT pg_is_in_recovery(), current_setting('transaction_read_only')::boolean,
+            extract(epoch FROM pg_postmaster_start_time())::text
+        """;
+
+    private readonly Lock _gate = new();
+    private volatile PostgresInstance? _current;
+
+    /// <summary>Null before the first connection.</summary>
+    public PostgresInstance? Current => _current;
+
+    /// <summary>Accepts the connection's server, which replaces the current one if it is another.</summary>
+    /// <param name="before">What <see cref="Current"/> was before the connection was opened.</param>
+    /// <param name="onlyReads">Also accepts the current server while it is read-only: it has every commit.</param>
+    /// <exception cref="EntryTableException">The connection must not be used.</exception>
+    public PostgresInstance Accept(NpgsqlConnection connection, PostgresInstance? before, bool onlyReads = false)
+    {
+        var (isStandby, isReadOnly, startTime) = Ask(connection);
+        if (isStandby)
+            throw Refusal(connection, "is a standby. The node needs an address that leads to the primary");
+        lock (_gate)
+        {
+            var same = _current?.StartTime == startTime ? _current : null;
+            if (isReadOnly && !(onlyReads && same is not null))
+                throw Refusal(connection, "is read-only. Turn default_transaction_read_only off, or use the primary");
+            if (same is not null)
+                return same;
+            // A slow connection to the former server must not lead the node back there.
+            if (_current != before)
+                throw Refusal(connection, "has been replaced by another one. The operation will be retried");
+            before?.Replace();
+            return _current = new PostgresInstance(startTime, AddressOf(connection));
+        }
+    }
+
+    private static (bool IsStandby, bool IsReadOnly, string StartTime) Ask(NpgsqlConnection connection)
+    {
+        using var command = new NpgsqlCommand(Describe, connection);
+        using var row = command.ExecuteReader();
+        row.Read();
+        return (row.GetBoolean(0), row.GetBoolean(1), row.GetString(2));
+    }
+
+    private static EntryTableException Refusal(NpgsqlConnection connection, string reason) =>
+        new($"the PostgreSQL server at {AddressOf(connection)} {reason}");
+
+    private static string AddressOf(NpgsqlConnection connection) => $"{connection.Host}:{connection.Port}";
+}
