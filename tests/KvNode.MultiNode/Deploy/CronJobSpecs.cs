@@ -83,6 +83,18 @@ public sealed class CronJobSpecs
     }
 
     [Fact]
+    public async Task A_save_is_retried_while_the_ring_starts_but_not_after_a_failure_that_lasts()
+    {
+        var job = (await Chart.Render(Daily)).Snapshots.Spec.JobTemplate.Spec;
+
+        Assert.Equal(12, job.BackoffLimit);
+        var rule = Assert.Single(job.PodFailurePolicy.Rules);
+        Assert.Equal(("FailJob", "In"), (rule.Action, rule.OnExitCodes.OperatorProperty));
+        Assert.Equal(job.Template.Spec.Containers.Single().Name, rule.OnExitCodes.ContainerName);
+        Assert.Equal("1 2 4", string.Join(' ', rule.OnExitCodes.Values));
+    }
+
+    [Fact]
     public async Task No_save_starts_while_it_is_suspended_or_the_ring_is_stopped()
     {
         Assert.True((await Chart.Render(Daily, "--set=snapshots.suspend=true")).Snapshots.Spec.Suspend);

@@ -191,4 +191,33 @@ public sealed class DeployFileSpecs
 
         Assert.DoesNotContain("akka-kv", result.StandardError);
     }
+
+    /// <summary>The first save ends with the first code, and the last code stands for all later ones.</summary>
+    [Theory, OnlyOn(Systems.Unix)]
+    [InlineData("0", 1, 0)]
+    [InlineData("3 3 0", 3, 0)]
+    [InlineData("3 1", 2, 1)]
+    [InlineData("2", 1, 2)]
+    [InlineData("4", 1, 4)]
+    [InlineData("3", 60, 3)]
+    public async Task The_snapshot_unit_retries_only_while_the_ring_is_unreachable(string codes, int saves, int end)
+    {
+        var unit = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/akka-kv-snapshot.service"));
+        var start = unit.Replace("\\\n", " ").Split('\n')
+            .Single(line => line.StartsWith("ExecStart=/bin/sh -c '", StringComparison.Ordinal)).Split('\'');
+        var standIns = $$"""
+            codes='{{codes}}'
+            save() { echo "$1"; next=${codes%% *}; codes=${codes#* }; return $next; }
+            sleep() { echo pause; }
+
+            """;
+
+        var result = await Cli.Wrap("/bin/sh")
+            .WithArguments(["-c", standIns + start[1].Replace("$$", "$"), "sh", "save", "a  place"])
+            .WithValidation(CommandResultValidation.None).ExecuteBufferedAsync();
+
+        Assert.StartsWith("sh /opt/akka-kv/akka-kv snapshot save ${SNAPSHOT_PLACE} ", start[2].Trim());
+        Assert.Equal(string.Join("pause\n", Enumerable.Repeat("a  place\n", saves)), result.StandardOutput);
+        Assert.Equal(end, result.ExitCode);
+    }
 }

@@ -45,7 +45,7 @@ public sealed class SnapshotJobSpecs(ControlPlane plane) : IAsyncLifetime
         await _tenant.Shell($"ID=monday\n{Manual.Commands("operate/kubernetes.md", "Restoring a snapshot")}");
 
         var job = await Batch.ReadNamespacedJobAsync("kv-restore", _tenant.Name);
-        Assert.Null(job.Spec.ActiveDeadlineSeconds);
+        Assert.True(job.Spec is { ActiveDeadlineSeconds: null, BackoffLimit: 2, PodFailurePolicy: null });
         Assert.Null(job.GetController());
         var pod = job.Spec.Template.Spec;
         var container = pod.Containers.Single();

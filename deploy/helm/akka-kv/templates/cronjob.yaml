@@ -19,7 +19,13 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      backoffLimit: 2
+      {{- /* A missed save may start before the ring does. The pauses double from 10 s, and add up to about an hour. */}}
+      backoffLimit: 12
+      podFailurePolicy:
+        rules:
+          # Waiting cures neither a store that fails, nor wrong arguments, nor a refused key.
+          - action: FailJob
+            onExitCodes: {containerName: snapshot, operator: In, values: [1, 2, 4]}
       {{- /* After --reuse-values from an older chart, the defaults of values.yaml are missing. */}}
       activeDeadlineSeconds: {{ $snapshots.deadlineSeconds | default 21600 | int }}
       template:
