@@ -70,6 +70,9 @@ public sealed class HybridClock : IDisposable
     /// <summary>A time that the ring had reached in the previous run, going by the saved ceiling.</summary>
     internal long Restored { get; }
 
+    /// <summary>The ceiling, if time has caught up with it, so that the next version waits for a save.</summary>
+    internal long? ReachedCeiling => _ceiling.Value is var ceiling && StampTime > ceiling ? ceiling : null;
+
     /// <summary>In milliseconds.</summary>
     internal long MaxDrift => _maxDrift;
 

@@ -13,6 +13,7 @@ namespace KvNode.Health;
 /// </summary>
 internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
 {
+    private readonly CeilingCheck _ceiling = new(repair.Shared.Clock, repair.Shared.Settings.Deadline);
     private volatile Fault[] _probed = [];
 
     public ProbeHistory Commits { get; } = new(repair.Shared.Settings.Deadline);
@@ -44,9 +45,18 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
     public string? WhyNotReady() =>
         Array.Find(_probed, fault => fault.Kind != FaultKind.SlowStorage)?.Describe("this node");
 
+    /// <summary>Call it once each tick.</summary>
     public void Update()
     {
-        Fault?[] found = [Judge(Commits, FaultKind.CannotWrite, "commit"), Judge(Reads, FaultKind.CannotRead, "read")];
+        if (IsDiskFull)
+            _ceiling.History.Suspend();
+        else
+            _ceiling.OnTick();
+        Fault?[] found =
+        [
+            Judge(Commits, FaultKind.CannotWrite, "commit"), Judge(_ceiling.History, FaultKind.CannotWrite, "write"),
+            Judge(Reads, FaultKind.CannotRead, "read"),
+        ];
         _probed = [.. found.OfType<Fault>().DistinctBy(fault => fault.Kind)];
     }
 

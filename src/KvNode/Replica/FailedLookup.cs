@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using KvMessages;
 
 namespace KvNode.Replica;
@@ -9,10 +8,10 @@ namespace KvNode.Replica;
 /// </summary>
 internal sealed class FailedLookup
 {
-    private StrongBox<Key>? _key;
+    private Key? _key;
 
-    public void Note(Key key) => Volatile.Write(ref _key, new StrongBox<Key>(key));
+    public void Note(Key key) => Volatile.Write(ref _key, key);
 
     /// <returns>Null if no lookup has failed since the last call.</returns>
-    public Key? Take() => Interlocked.Exchange(ref _key, null)?.Value;
+    public Key? Take() => Interlocked.Exchange(ref _key, null);
 }
