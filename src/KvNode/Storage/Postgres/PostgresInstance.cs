@@ -1,8 +1,11 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace KvNode.Storage.Postgres;
 
 /// <summary>One run of a server that the node has found writable.</summary>
 /// <param name="startTime">Exact to a microsecond, so it also tells a server from its physical copies.</param>
 /// <param name="address">The host and port under which it was reached.</param>
+[SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
 internal sealed class PostgresInstance(string startTime, string address)
 {
     private readonly CancellationTokenSource _replaced = new();
