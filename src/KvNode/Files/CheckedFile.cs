@@ -11,6 +11,9 @@ internal abstract class CheckedFile(string path, string whenDamaged)
 {
     private const string Checksum = "checksum ";
 
+    /// <summary>The open files of the node that saves it, if any. Nothing is saved once one of them is lost.</summary>
+    public HeldFiles? Held { get; init; }
+
     public string? Load()
     {
         if (!File.Exists(path))
@@ -23,7 +26,11 @@ internal abstract class CheckedFile(string path, string whenDamaged)
             : throw new InvalidDataException($"{path} is damaged: {whenDamaged}");
     }
 
-    public void Save(string text) => DiskSync.Replace(path, Encoding.UTF8.GetBytes(text + LineFor(text)));
+    public void Save(string text)
+    {
+        Held?.ThrowIfLost();
+        DiskSync.Replace(path, Encoding.UTF8.GetBytes(text + LineFor(text)));
+    }
 
     private static string LineFor(string text) => string.Create(
         CultureInfo.InvariantCulture, $"{Checksum}{XxHash64.Hash(Encoding.UTF8.GetBytes(text)):x16}\n");

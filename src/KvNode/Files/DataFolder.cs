@@ -50,6 +50,9 @@ public sealed class DataFolder : IDisposable
 
     internal FolderFiles Files { get; }
 
+    /// <summary>Empty unless a node runs in the folder.</summary>
+    internal HeldFiles Held { get; } = new();
+
     /// <summary>Whether the folder is in the previous release's format.</summary>
     internal bool IsFormer => _format == FormerFormat;
 
@@ -200,6 +203,7 @@ public sealed class DataFolder : IDisposable
 
     private void WriteFormat(string format)
     {
+        Held.ThrowIfLost();
         DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
         _format = format;
     }

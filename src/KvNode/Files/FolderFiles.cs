@@ -32,6 +32,9 @@ internal sealed record FolderFiles(string Folder)
     /// <summary>The folder that holds the newest flushed entry of each key.</summary>
     public string State => At(StateName);
 
+    /// <summary>RocksDB keeps it open. The state's other files come and go.</summary>
+    public string StateLock => Path.Combine(State, "LOCK");
+
     /// <summary>Where the clock keeps its ceiling.</summary>
     public string Clock => At(ClockName);
 

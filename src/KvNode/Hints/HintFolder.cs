@@ -1,3 +1,4 @@
+using KvNode.Files;
 using KvPlatform;
 
 namespace KvNode.Hints;
@@ -5,6 +6,9 @@ namespace KvNode.Hints;
 /// <summary>A folder of hint files, created along with its first file.</summary>
 internal sealed class HintFolder(string path) : IHintFolder
 {
+    /// <inheritdoc cref="CheckedFile.Held"/>
+    public HeldFiles? Held { get; init; }
+
     public IReadOnlyList<string> Names() => Guarded(() => Directory.Exists(path)
         ? [.. Directory.EnumerateFiles(path).Select(file => Path.GetFileName(file))]
         : Array.Empty<string>());
@@ -26,6 +30,7 @@ internal sealed class HintFolder(string path) : IHintFolder
     {
         try
         {
+            Held?.ThrowIfLost();
             return action();
         }
         catch (UnauthorizedAccessException e)

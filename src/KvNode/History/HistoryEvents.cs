@@ -15,4 +15,15 @@ internal static class HistoryEvents
 
     [LogEvent(2803, "reason")]
     public const string NodeStopping = "stopping the node: {0}";
+
+    [LogEvent(2804, "reason")]
+    public const string FilesLost =
+        "stopping the node, whose writes would no longer survive a restart: {0}. Put the original files back if they "
+        + "still exist, and start the node again. Without them it needs a refill from its peers, or a backup: see "
+        + "docs/operate/troubleshoot.md";
+
+    [LogEvent(2805, "reason")]
+    public const string EndNotRecorded =
+        "cannot record in the data folder that it may lack acknowledged writes: {0}. Start the node only with its "
+        + "original files, or with an empty folder";
 }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Persistence;
+using KvNode.Files;
 using KvNode.History;
 using KvNode.Lifecycle;
 using KvNode.Migration;
@@ -9,9 +10,11 @@ using KvNode.Replica.Journaling;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Space;
+using KvNode.Storage.Sqlite;
 using KvNode.Storage.State;
 
 namespace KvNode.Hosting;
@@ -49,15 +52,32 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
         var store = await ReplicaStartup.RecoverAsync(
             node, settings with { FlushHeadStart = FlushStagger.HeadStartOf(ordinal) }, table, storage.SyncJournal,
             progress);
+        WatchFiles(table, progress);
         // Other storage keeps its entries on disks that the node cannot see.
         if (storage is FolderStorage files && table is RocksTable rocks)
         {
-            var disk = new DataDisk(files.Folder.Files);
+            var disk = new DataDisk(files.Folder.Files, files.Folder.Held);
             store.Space.Monitor = node.System.ActorOf(
                 SpaceMonitor.Props(node.Status, store.Space, disk, rocks, settings.MinFreeSpace), SpaceMonitor.Name);
         }
 
         return store;
+    }
+
+    /// <summary>Not sooner, since a migration or a salvage replaces files.</summary>
+    private void WatchFiles(IEntryTable table, JournalProgress progress)
+    {
+        var folder = (storage as FolderStorage)?.Folder;
+        var held = folder?.Held ?? new HeldFiles();
+        foreach (var file in (JournalSetup.DatabaseOf(node.System) as SqliteJournalDatabase)?.HoldFiles() ?? [])
+            held.Add(file);
+        if (folder is not null && table is RocksTable)
+            held.Add(folder.Files.StateLock);
+        if (held.IsEmpty)
+            return;
+        var (history, id) = (folder is null ? null : new HistoryFile(folder.Files.History), table.Id);
+        node.System.ActorOf(
+            FolderMonitor.Props(node, held, progress, end => history?.Demand(id, end)), FolderMonitor.Name);
     }
 
     /// <summary>Akka answers for an actor once it has started, or has failed to.</summary>

@@ -11,7 +11,7 @@ namespace KvNode.Hosting;
 /// <param name="schema">Null without PostgreSQL.</param>
 internal sealed class FolderRing(DataFolder folder, PostgresLock? schema) : IRingStore
 {
-    private readonly RingFile _file = new(folder.Files.Ring);
+    private readonly RingFile _file = new(folder.Files.Ring) { Held = folder.Held };
     private volatile bool _isUpgraded;
 
     public string? Load() => _file.Load();

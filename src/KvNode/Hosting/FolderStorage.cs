@@ -40,6 +40,7 @@ internal sealed class FolderStorage : INodeStorage
         _ring = new FolderRing(_folder, SchemaLock);
         try
         {
+            Held.Add(_folder.Files.Lock);
             DiskReserve.Release(_folder.Files.Reserve);
             if (!_folder.IsFormer)
                 FormerFiles.Remove(_folder.Files);
@@ -65,13 +66,20 @@ internal sealed class FolderStorage : INodeStorage
     /// <summary>Whether the folder holds database files of the previous release.</summary>
     internal bool HasFormerFiles => _folder.IsFormer && !_settings.Database.IsPostgres;
 
-    public ICeilingStore OpenCeiling() => _ceiling = new CeilingFile(_folder.ClockFile);
+    private HeldFiles Held => _folder.Held;
 
-    public ILoneStore OpenLone() => new ProvisionalFile(_folder.Files.Provisional);
+    public ICeilingStore OpenCeiling()
+    {
+        _ceiling = new CeilingFile(_folder.ClockFile);
+        Held.Add(_folder.ClockFile);
+        return _ceiling;
+    }
+
+    public ILoneStore OpenLone() => new ProvisionalFile(_folder.Files.Provisional) { Held = Held };
 
     public IRingStore OpenRing() => _ring;
 
-    public IMarkStore OpenMarks() => new WatermarkFile(_folder.Files.Repairs);
+    public IMarkStore OpenMarks() => new WatermarkFile(_folder.Files.Repairs) { Held = Held };
 
     public IEntryTable OpenTable()
     {
@@ -96,8 +104,8 @@ internal sealed class FolderStorage : INodeStorage
     public IHintFolder OpenHints()
     {
         // All databases are open by now. Reserve space for the next start here, in case the node is killed.
-        DiskReserve.Keep(_folder.Files.Reserve);
-        return new HintFolder(_folder.Files.Hints);
+        KeepReserve();
+        return new HintFolder(_folder.Files.Hints) { Held = Held };
     }
 
     public void Remember(string address) => _folder.Remember(address);
@@ -106,9 +114,9 @@ internal sealed class FolderStorage : INodeStorage
 
     bool INodeStorage.AllowsIntents => _folder.AllowsIntents;
 
-    IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History);
+    IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History) { Held = Held };
 
-    IRestoreStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore);
+    IRestoreStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore) { Held = Held };
 
     ITableHistory? INodeStorage.OpenTableHistory() =>
         SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);
@@ -118,8 +126,14 @@ internal sealed class FolderStorage : INodeStorage
         _tableHistory?.Dispose();
         _ceiling?.Dispose();
         SchemaLock?.Dispose();
-        DiskReserve.Keep(_folder.Files.Reserve);
+        KeepReserve();
         _folder.Dispose();
+    }
+
+    private void KeepReserve()
+    {
+        if (Held.FindLoss() is null)
+            DiskReserve.Keep(_folder.Files.Reserve);
     }
 
     /// <summary>
@@ -162,6 +176,7 @@ internal sealed class FolderStorage : INodeStorage
             {
                 CompactionNice = storage.BackgroundNice,
                 Log = Log,
+                Held = Held,
                 UsesBlobs = _folder.AllowsBlobs,
                 TryAllowBlobs = _ring.TryAllowBlobs,
             });

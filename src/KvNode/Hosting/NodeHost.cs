@@ -50,6 +50,7 @@ public sealed class NodeHost : IAsyncDisposable
     internal Replication Replication { get; }
 
     /// <summary>Done when the node has ended, for whatever reason.</summary>
+    /// <remarks>If its files were deleted or replaced, only a new process can start a node in that folder.</remarks>
     public Task WhenEnded => NodeStop.Of(System).Ended;
 
     /// <summary>The node has ended to join a ring or to leave a quarantine: start it again as before.</summary>

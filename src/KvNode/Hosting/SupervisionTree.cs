@@ -81,6 +81,7 @@ internal static class SupervisionTree
         Part.Of<Scrubber>("scrubber", Restarts),
         Part.Of<IndexBuilder>("index-builder", Restarts),
         Part.Of<SpaceMonitor>("space", Restarts),
+        Part.Of<FolderMonitor>("folder", RestartsSoon),
         Part.Of<PostgresMonitor>("postgres", Restarts),
         Part.Of<HistoryRecorder>("history", Restarts),
         Part.Of<CancelOnStop>("stop-signal", EndsNode),

@@ -19,7 +19,7 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
     public static TheoryData<string> Vital => ["journal", "journal-plugin", "replicas", "stop-signal"];
 
     /// <summary>The parts that have a test of their own below.</summary>
-    internal static string[] Others => ["row-loader", "access", "postgres"];
+    internal static string[] Others => ["row-loader", "access", "folder", "postgres"];
 
     private TestNode Node => _cluster[0];
 
@@ -140,6 +140,19 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
         var url = new Uri($"https://127.0.0.1:{Node.Host.HttpsPort}/v0/cluster");
         await Eventually.Holds(async () => (await http.GetAsync(url)).IsSuccessStatusCode, "the new key is known");
         await Node.Stop();
+    }
+
+    [Fact, OnlyOn(Systems.Unix)]
+    public async Task The_data_folder_is_watched_after_its_monitor_has_thrown()
+    {
+        NodeErrors.Expect(2804);
+        await Start();
+
+        await (await Node.Find("folder")).Throw();
+        File.Delete(Path.Combine(Node.DataFolder, "lock"));
+
+        await Node.Host.WhenEnded.WaitAsync(Eventually.Patience);
+        Assert.Contains(_log.Lines, line => line.Contains("lock is gone"));
     }
 
     [Fact, Needs(Need.Postgres)]

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace KvTesting.Platform;
 
 /// <summary>Temporary folders and files that behave alike on all systems.</summary>
@@ -18,6 +20,14 @@ public static class TestFiles
 
     public static void Replace(string target, string source) =>
         OnceClosed(() => File.Move(source, target, overwrite: true));
+
+    /// <summary>Points a link at another folder in one step, which .NET cannot do. Not for Windows.</summary>
+    public static void Redirect(string link, string folder)
+    {
+        Directory.CreateSymbolicLink(link + ".new", folder);
+        if (Rename(link + ".new", link) != 0)
+            throw new IOException($"cannot redirect {link}: {Marshal.GetLastPInvokeErrorMessage()}");
+    }
 
     /// <summary>
     /// Windows refuses to delete or replace a file that is open: in a node that reads it, in a process that is still
@@ -41,4 +51,8 @@ public static class TestFiles
             return false;
         }
     }
+
+    [DllImport("libc", EntryPoint = "rename", SetLastError = true)]
+    private static extern int Rename(
+        [MarshalAs(UnmanagedType.LPUTF8Str)] string from, [MarshalAs(UnmanagedType.LPUTF8Str)] string to);
 }

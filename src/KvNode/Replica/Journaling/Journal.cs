@@ -197,6 +197,9 @@ internal sealed class Journal(
 
     private void OnCommitted(long sequenceNr)
     {
+        // The node is stopping, and then refuses these writes.
+        if (progress.IsSealed)
+            return;
         _groups.CommitTime = node.Time.GetElapsedTime(_committingSince);
         var (writes, group) = _groups.Committed();
         if (writes.Count > 0)

@@ -15,6 +15,7 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
     private (string Journal, long SequenceNr) _synced = ("", 0);
     private int _openings;
     private bool _isFound;
+    private volatile bool _isSealed;
 
     /// <summary>Raised after <see cref="Durable"/> has changed, on the thread that changed it.</summary>
     public event Action? Advanced;
@@ -26,6 +27,19 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
         {
             lock (_lock)
                 return PositionOf(_synced.Journal, _synced.SequenceNr);
+        }
+    }
+
+    /// <summary>Whether commits must no longer be acknowledged. Ask after <see cref="Committed"/>.</summary>
+    public bool IsSealed => _isSealed;
+
+    /// <returns>A position that no acknowledged write of this run lies beyond, now or later.</returns>
+    public JournalPosition Seal()
+    {
+        lock (_lock)
+        {
+            _isSealed = true;
+            return PositionOf(_committed.Journal, _committed.SequenceNr);
         }
     }
 

@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+using KvNode.Files;
 using KvPlatform;
 using RocksDbSharp;
 
@@ -14,6 +16,8 @@ internal sealed class RocksDatabase : IDisposable
     private readonly RocksHandles _handles;
     private readonly BackgroundErrors _errors;
     private readonly RocksWrites _writes;
+    private readonly HeldFiles? _held;
+    private readonly bool _isReadOnly;
     private readonly FlushOptions _retry = new FlushOptions().SetWaitForFlush(true);
     private readonly FlushOptions _flush = new FlushOptions().SetWaitForFlush(true);
 
@@ -28,7 +32,7 @@ internal sealed class RocksDatabase : IDisposable
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
     public RocksDatabase(RocksSettings settings)
     {
-        Place = settings.Folder;
+        (Place, _held, _isReadOnly) = (settings.Folder, settings.Held, settings.IsReadOnly);
         _errors = new BackgroundErrors(Place, RetryFlush, settings.Log);
         _writes = new RocksWrites(_errors);
         Native.Instance.rocksdb_flushoptions_set_allow_write_stall(_retry.Handle, 1);
@@ -197,16 +201,54 @@ internal sealed class RocksDatabase : IDisposable
         _users.Signal();
         _errors.Dispose();
         // After a timeout the database stays open until the process exits: closing it while in use would crash.
-        if (_users.Wait(Patience))
-            _handles.Db.Dispose();
+        if (!_users.Wait(Patience))
+            return;
+        if (_held?.FindLoss() is null)
+            Close();
+        else
+            Abandon();
     }
 
-    private void FlushWith(FlushOptions options) => Change(handles =>
+    private void Close()
+    {
+        try
+        {
+            if (!_isReadOnly)
+                FlushFamilies(_handles, _flush);
+        }
+        catch (RocksDbException)
+        {
+            // The disk is full or has failed. The journal still has the unflushed writes.
+        }
+
+        _handles.Db.Dispose();
+    }
+
+    /// <summary>
+    /// Leaves the database idle, but open until the process exits. Closing it would delete files and rewrite the
+    /// manifest in whichever folder its path now leads to.
+    /// </summary>
+    private void Abandon()
+    {
+        // Keeps the finalizer from closing it.
+        _ = GCHandle.Alloc(_handles);
+        _handles.Db.DisableFileDeletions();
+        Native.Instance.rocksdb_cancel_all_background_work(_handles.Db.Handle, 1);
+    }
+
+    private void FlushWith(FlushOptions options)
+    {
+        if (_held?.FindLoss() is { } loss)
+            throw new TableStoppedException(loss);
+        Change(handles => FlushFamilies(handles, options));
+    }
+
+    private static void FlushFamilies(RocksHandles handles, FlushOptions options)
     {
         // RocksDb.Flush would flush only the default column family.
         IntPtr[] families = [.. Enum.GetValues<RocksFamily>().Select(family => handles[family].Handle)];
         Native.Instance.rocksdb_flush_cfs(handles.Db.Handle, options.Handle, families, families.Length);
-    });
+    }
 
     private void RetryFlush()
     {

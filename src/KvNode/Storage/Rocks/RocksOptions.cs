@@ -82,6 +82,8 @@ internal static class RocksOptions
             Native.Instance.rocksdb_options_set_table_cache_numshardbits(options.Handle, 2);
         // Without atomic flush, the journal could be trimmed while one column family is still only in memory.
         Native.Instance.rocksdb_options_set_atomic_flush(options.Handle, 1);
+        // RocksDatabase flushes before it closes, unless its folder is lost.
+        Native.Instance.rocksdb_options_set_avoid_flush_during_shutdown(options.Handle, 1);
         var env = Native.Instance.rocksdb_create_default_env();
         // With a file manager, RocksDB recovers from a full disk once there is space; without one it never does.
         Native.Instance.rocksdb_options_set_sst_file_manager(

@@ -35,6 +35,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>How many files stay open; null = all.</summary>
     public int? MaxOpenFiles { get; init; } = DescriptorBudget.OfProcess.StateFiles;
 
+    /// <summary>The open files of the state's node, if any. Nothing is flushed once one of them is lost.</summary>
+    public HeldFiles? Held { get; init; }
+
     /// <summary>Receives the progress of a rescue, and failures in the background.</summary>
     public ILoggingAdapter Log { get; init; } = NoLogger.Instance;
 }

@@ -4,7 +4,7 @@ using KvPlatform;
 namespace KvNode.Storage.Space;
 
 /// <summary>The disk of a data folder. Sizes are in bytes; every member may throw <see cref="IOException"/>.</summary>
-internal sealed class DataDisk(FolderFiles files)
+internal sealed class DataDisk(FolderFiles files, HeldFiles held)
 {
     public long Size => DiskSpace.Of(files.Folder).Size;
 
@@ -15,6 +15,7 @@ internal sealed class DataDisk(FolderFiles files)
 
     public void KeepBallast(long size)
     {
+        held.ThrowIfLost();
         using var file = File.OpenHandle(files.Ballast, FileMode.Create, FileAccess.Write, preallocationSize: size);
         RandomAccess.SetLength(file, size);
     }

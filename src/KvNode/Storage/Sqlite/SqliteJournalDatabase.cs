@@ -26,6 +26,9 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     /// <summary>The connection string, which names the pool; null before the first connection.</summary>
     private volatile string? _pool;
 
+    /// <summary>See <see cref="HoldFiles"/>.</summary>
+    private SqliteFile? _holder;
+
     /// <param name="isSynced">Whether each commit is durable at once.</param>
     public SqliteJournalDatabase(string provider, string connection, bool isSynced)
     {
@@ -73,10 +76,30 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
     public bool HasAllCommits() => true;
 
     /// <summary>
+    /// Keeps the journal's files open until disposal. The last connection to close deletes the log, and the plugin's
+    /// may all close, after a failure or a long pause. Call it once, after the plugin has connected.
+    /// </summary>
+    /// <returns>Their paths; none if the journal is not in a file.</returns>
+    /// <exception cref="EntryTableException">The file cannot be opened.</exception>
+    public IReadOnlyList<string> HoldFiles()
+    {
+        if (_path is not { Length: > 0 } path)
+            return [];
+        _holder = new SqliteFile(path, cacheBytes: 0);
+        // A connection opens the log at its first read.
+        _holder.Execute("SELECT count(*) FROM sqlite_master");
+        // The configured path may lead through a link, which can be redirected.
+        var configured = new SqliteConnectionStringBuilder(_pool).DataSource;
+        var file = File.Exists(configured) ? configured : path;
+        return _holder.Text("PRAGMA journal_mode") == "wal" ? [file, path + "-wal"] : [file];
+    }
+
+    /// <summary>
     /// An open connection would keep the log from being merged into the file. Other nodes of the process keep theirs.
     /// </summary>
     public void Dispose()
     {
+        _holder?.Dispose();
         if (_pool is null)
             return;
         using var own = new SqliteConnection(_pool);

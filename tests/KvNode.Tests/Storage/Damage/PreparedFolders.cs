@@ -33,8 +33,6 @@ public sealed class PreparedFolders : IAsyncLifetime
         await Put(client, Enumerable.Range(0, Flushed), key => ValueOf(key).Replace("round 2", "round 1"));
         await Eventually.Holds(
             () => new StoredFiles(running).Events() == 0, "all events are flushed, and trimmed from the journal");
-        // The node closes connections that it has not used for minutes, and a busy machine may take that long.
-        using var log = new StoredFiles(running).KeepLog();
         await Put(client, Enumerable.Range(FirstOverwritten, Keys - FirstOverwritten), ValueOf);
         // Nobody looks for what the last transaction has: damage there looks as if it had never ended.
         await Put(client, [Keys], ValueOf);

@@ -47,17 +47,6 @@ internal sealed class StoredFiles(string path)
     public static string ConnectionTo(string database) =>
         new SqliteConnectionStringBuilder { DataSource = database, Pooling = false }.ConnectionString;
 
-    /// <summary>Until it is disposed the journal keeps its write-ahead log: only the last one who closes it merges
-    /// that.</summary>
-    public IDisposable KeepLog()
-    {
-        var connection = Open();
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT count(*) FROM journal";
-        command.ExecuteScalar();
-        return connection;
-    }
-
     private SqliteConnection Open()
     {
         var connection = new SqliteConnection(ConnectionTo(Path("journal.db")));
