@@ -7,6 +7,7 @@ using KvCommands.Data;
 using KvCommands.Locks;
 using KvCommands.Prefixes;
 using KvCommands.Snapshots;
+using KvCommands.Status;
 using KvCommands.Transactions;
 
 namespace KvCommands;
@@ -35,7 +36,7 @@ internal static class ClientCommands
     [
         GetCommand.Create(), WriteCommands.Put(), DeleteCommand.Create(), IncrementCommand.Create(),
         WriteCommands.Expire(), TransactionCommand.Create(), ListCommand.Create(), UsageCommand.Create(),
-        WatchCommand.Create(), LockCommand.Create(), GuardCommand.Create(),
+        WatchCommand.Create(), LockCommand.Create(), GuardCommand.Create(), StatusCommand.Create(),
         ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
         CompletionCommands.Script(), CompletionCommands.Complete(),
     ];

@@ -8,4 +8,7 @@ internal sealed class CommandWithExamples(string name, string description, param
 {
     /// <summary>Command lines without the program's name.</summary>
     public IReadOnlyList<string> Examples { get; } = examples;
+
+    /// <summary>The lines that explain them; null if they are the usual ones.</summary>
+    public string? ExitCodes { get; init; }
 }

@@ -7,9 +7,8 @@ namespace KvCommands.Data;
 /// <summary>The help of a command that reads or writes entries: the usual text, examples, and exit codes.</summary>
 internal sealed class DataHelp : SynchronousCommandLineAction
 {
-    private const string ExitCodes =
+    private const string UsualExitCodes =
         """
-        Exit codes:
           0  done
           1  failed; a put, delete, increment, expire or transaction has written nothing
           2  bad usage
@@ -34,7 +33,8 @@ internal sealed class DataHelp : SynchronousCommandLineAction
     {
         var code = new HelpAction().Invoke(parseResult);
         var output = parseResult.InvocationConfiguration.Output;
-        if (parseResult.CommandResult.Command is CommandWithExamples command)
+        var command = parseResult.CommandResult.Command as CommandWithExamples;
+        if (command is not null)
         {
             output.WriteLine("Examples:");
             foreach (var example in command.Examples)
@@ -42,7 +42,8 @@ internal sealed class DataHelp : SynchronousCommandLineAction
             output.WriteLine();
         }
 
-        output.WriteLine(ExitCodes);
+        output.WriteLine("Exit codes:");
+        output.WriteLine(command?.ExitCodes ?? UsualExitCodes);
         return code;
     }
 }

@@ -10,13 +10,14 @@ public sealed class CompletionTests : IDisposable
 
     [Fact]
     public async Task Bash_completes_words_and_keeps_files_only_where_they_are_wanted() => Assert.Equal(
-        "no files [snapshot]\nno files [path virtual]\n[]\nno files []",
+        "no files [snapshot]\nno files [status]\nno files [path virtual]\n[]\nno files []",
         await _shell.Run(
             """
             eval "$(akka-kv completion bash)"
             compopt() { printf 'no files '; }
             try() { COMP_LINE=$1$2 COMP_POINT=${#1} _akka_kv akka-kv; echo "[${COMPREPLY[*]}]"; }
             try 'akka-kv sn' ' behind the cursor'
+            try 'akka-kv st'
             try 'akka-kv snapshot save --s3-addressing '
             try 'akka-kv import --url http://a:1 my\ fi'
             try 'akka-kv get $(echo>ran) * '

@@ -37,6 +37,8 @@ public sealed class ExitCodeTests : IDisposable
     [InlineData("watch k --prefix p", 2, "either a key or --prefix")]
     [InlineData("put k v --timeout 200ms", 3, "--url or KV_URL")]
     [InlineData("watch k --timeout 200ms", 3, "--url or KV_URL")]
+    [InlineData("status --timeout 200ms", 3, "--url or KV_URL")]
+    [InlineData("status --help", 0, "9  unavailable")]
     public async Task A_command_says_why_it_ends(string arguments, int code, string message) =>
         Assert.Contains(message, (await _kv.Run(arguments)).With(code));
 
@@ -101,7 +103,7 @@ public sealed class ExitCodeTests : IDisposable
         using var ring = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
         using var shell = new Shell(new Uri($"https://localhost:{port}"));
 
-        Assert.Equal("3 4 0 4 v", await shell.Run(
+        Assert.Equal("3 4 0 4 4 v", await shell.Run(
             $"""
             exec 2>/dev/null
             akka-kv get a/k --timeout 1s; echo -n "$? "
@@ -109,6 +111,7 @@ public sealed class ExitCodeTests : IDisposable
             export KV_CA={secure.CaFile} KV_API_KEY={writer}
             akka-kv put a/k v; echo -n "$? "
             akka-kv put b/k v; echo -n "$? "
+            akka-kv status; echo -n "$? "
             akka-kv get a/k
             """));
         Assert.Contains("only with --keep-api-key", await shell.Run(

@@ -13,7 +13,7 @@ internal static class AnswerCheck
         var failure = ErrorIn(answer.Node, answer.Response, answer.Body);
         if (answer.Header(RingPin.Header) is { } ring)
         {
-            if (failure is null && request != Request.Probe && request != Request.Lookup)
+            if (failure is null && request != Request.Probe && request != Request.Lookup && request != Request.Report)
                 pin.Offer(ring);
             if (pin.Hear(answer.Node, ring, now) is { } objection)
             {

@@ -1,0 +1,59 @@
+using System.Text.Json;
+
+namespace KvCommands.Status;
+
+/// <summary>The ring as one node sees it: what <c>akka-kv status</c> needs of <c>/v0/cluster</c>.</summary>
+/// <param name="Node">The node that has answered, by its name in the ring.</param>
+/// <param name="Health">Null from an older release.</param>
+internal sealed record RingView(
+    string Node, IReadOnlyList<RingView.Member> Members, RingView.Verdict? Health = null,
+    IReadOnlyList<string>? Warnings = null)
+{
+    public const string Healthy = "healthy";
+    public const string Degraded = "degraded";
+    public const string Unavailable = "unavailable";
+
+    private static readonly JsonSerializerOptions Strict = new(JsonSerializerDefaults.Web)
+    {
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    public int Reached => Members.Count(member => member.IsReachable);
+
+    public IReadOnlyList<Reason> Reasons => Health?.Reasons ?? [];
+
+    /// <summary>Without those that repeat a reason, which a node sends for older programs.</summary>
+    public IEnumerable<string> OtherWarnings => (Warnings ?? []).Where(
+        warning => !Reasons.Any(reason => warning.StartsWith(reason.Message, StringComparison.Ordinal)));
+
+    /// <exception cref="JsonException">It is no report on a ring, or its verdict is unknown.</exception>
+    public static RingView Parse(ReadOnlySpan<byte> json)
+    {
+        var view = JsonSerializer.Deserialize<RingView>(json, Strict) ?? throw new JsonException("the report is null");
+        return view.Health?.Status is null or Healthy or Degraded or Unavailable
+            ? view
+            : throw new JsonException($"the verdict '{view.Health.Status}' is unknown");
+    }
+
+    /// <summary>Their codes. A missing majority is no fault of a node, but follows from the faults.</summary>
+    public IEnumerable<string> FaultsOf(Member member) => Reasons
+        .Where(reason => reason.Code != "no-majority" && reason.Nodes.Contains(member.Address))
+        .Select(reason => reason.Code).Distinct();
+
+    internal sealed record Verdict(string Status, int PartitionsWithoutMajority, IReadOnlyList<Reason> Reasons);
+
+    internal sealed record Reason(string Code, IReadOnlyList<string> Nodes, string Message, string Remedy);
+
+    internal sealed record Member(
+        string Address, bool IsReachable, string? Place = null, string? Zone = null, OwnReport? Report = null)
+    {
+        public string State => Report?.State ?? "unreachable";
+
+        public long? FreeBytes => Report?.Storage.FreeBytes;
+    }
+
+    internal sealed record OwnReport(string State, Storage Storage);
+
+    internal sealed record Storage(long? FreeBytes = null);
+}
