@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;
@@ -25,11 +26,39 @@ public sealed class LargeRingTests(WebCluster cluster)
             .ToHaveTextAsync(["Zone a 8 nodes", "Zone b 8 of 8 nodes not reachable", "Zone c 8 nodes"]);
         await Expect(page.Locator(".rows").First.Locator("summary strong"))
             .ToHaveTextAsync(["kv-1", "kv-4", "kv-7", "kv-10", "kv-13", "kv-16", "kv-19", "kv-22"]);
-        await Expect(page.Locator("#summary")).ToContainTextAsync("8 of 24 nodes not reachable: all of zone b.");
         await Expect(page.Locator("#ring li")).ToHaveTextAsync("2 of 3 for 256 partitions");
         await Expect(page.Locator("#warnings")).ToContainTextAsync("<b>each</b> node's disk");
         await Expect(page.Locator("#warnings code")).ToHaveTextAsync("pbm kv copies 3");
         Assert.Equal(360, await page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+    }
+
+    [Fact]
+    public async Task The_verdict_has_each_reason_once_and_the_rows_have_faults_and_free_space_even_on_a_phone()
+    {
+        var report = await Report(_ => null, isDown: node => node == 4);
+        report["warnings"] = new JsonArray("22 partitions have no majority. Run 'pbm kv status'", "zone b is small");
+        report["health"] = JsonNode.Parse(
+            $$"""
+            {"status": "unavailable", "partitionsWithoutMajority": 22, "reasons": [
+              {"code": "no-majority", "nodes": ["{{AddressOf(4)}}", "{{AddressOf(5)}}"],
+               "message": "22 partitions have no majority", "remedy": "Run 'pbm kv status'"},
+              {"code": "unreachable", "nodes": ["{{AddressOf(4)}}"], "message": "kv-4 is silent", "remedy": "Start it"},
+              {"code": "cannot-write", "nodes": ["{{AddressOf(5)}}"], "message": "<b>kv-5</b>", "remedy": "Mend it"}]}
+            """);
+        await using var open = await cluster.Open(width: 360);
+
+        await Show(open, report);
+
+        await Expect(open.Summary).ToHaveTextAsync("The ring is unavailable.");
+        await Expect(open.Reasons.Locator("p")).ToHaveTextAsync(
+        [
+            "22 partitions have no majority.", "Run pbm kv status.", "kv-4 is silent.", "Start it.",
+            "<b>kv-5</b>.", "Mend it.",
+        ]);
+        await Expect(open.Page.Locator("#warnings li")).ToHaveTextAsync("Warning: zone b is small.");
+        await Expect(open.Page.Locator("summary .fault")).ToHaveTextAsync("cannot write");
+        await Expect(open.Nodes.Nth(5).Locator("summary")).ToContainTextAsync(new Regex("cannot write.*iB free"));
+        Assert.Equal(360, await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
     }
 
     [Fact]

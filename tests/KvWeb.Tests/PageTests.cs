@@ -11,7 +11,7 @@ namespace KvWeb.Tests;
 public sealed class PageTests(WebCluster cluster)
 {
     [Fact]
-    public async Task All_nodes_of_the_ring_are_shown_as_ready()
+    public async Task All_nodes_of_the_ring_are_shown_as_ready_and_the_ring_as_healthy()
     {
         await using var open = await cluster.Open();
 
@@ -19,6 +19,9 @@ public sealed class PageTests(WebCluster cluster)
         foreach (var node in cluster.Nodes.Nodes)
             await Expect(open.NodeAt(node)).ToContainTextAsync("ready");
         await Expect(open.Page.Locator("#ring svg .track")).ToHaveCountAsync(3);
+        await Expect(open.Summary).ToHaveTextAsync("The ring is healthy. It has 3 nodes.");
+        await Expect(open.Reasons).ToHaveCountAsync(0);
+        await Expect(open.NodeAt(cluster.Nodes[0])).ToContainTextAsync(new Regex(@"Free space[\d.,]+ [MGT]iB"));
     }
 
     [Fact]
@@ -139,9 +142,8 @@ public sealed class PageTests(WebCluster cluster)
         own["report"]!["transfer"] = JsonNode.Parse(
             """
             {"stage": "copying", "partitionsDone": 1, "partitions": 4, "bytesDone": 1024, "bytes": 4096,
-             "timeLeftMs": 3000, "waitsFor": "<b>x</b>", "partitionsLost": 2}
+             "timeLeftMs": 3000, "waitsFor": "<b>x</b>"}
             """);
-        own["report"]!["restore"] = JsonNode.Parse("""{"partitionsLost": 9, "missingBackups": ["<i>y</i>:1"]}""");
         await using var open = await cluster.Open();
 
         await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = $"{report}" }));
@@ -149,10 +151,32 @@ public sealed class PageTests(WebCluster cluster)
         var node = open.NodeAt(cluster.Nodes[0]);
         await Expect(node).ToContainTextAsync("Copying 1 of 4 partitions, 1 KiB of 4 KiB, about 3 s left");
         await Expect(node).ToContainTextAsync("waiting for <b>x</b>");
-        await Expect(node).ToContainTextAsync("Data loss: most copies of 2 partitions are gone");
         await Expect(open.Page.Locator(".place")).ToHaveTextAsync("leaving");
-        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("Partitions are moving");
-        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("restored without a backup of <i>y</i>:1");
+        await Expect(open.Summary).ToContainTextAsync("Partitions are moving");
+    }
+
+    [Fact]
+    public async Task A_node_s_card_shows_its_faults_and_a_report_without_a_verdict_is_not_called_healthy()
+    {
+        using var client = new HttpClient();
+        var report = JsonNode.Parse(await client.GetStringAsync(new Uri(cluster.Nodes[0].Url, "/v0/cluster")))!;
+        var own = report["members"]!.AsArray().First(member => $"{member!["address"]}" == $"{report["node"]}")!;
+        own["report"]!["storage"]!["faults"] = JsonNode.Parse("""[{"code": "disk-full", "detail": "<i>1 MiB</i>"}]""");
+        report["health"] = JsonNode.Parse(
+            $$"""
+            {"status": "degraded", "partitionsWithoutMajority": 0,
+             "reasons": [{"code": "disk-full", "nodes": ["{{report["node"]}}"], "message": "Full", "remedy": "Delete"}]}
+            """);
+        var body = $"{report}";
+        await using var open = await cluster.Open();
+
+        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = body }));
+        await Expect(open.NodeAt(cluster.Nodes[0])).ToContainTextAsync("disk full: <i>1 MiB</i>");
+        await Expect(open.Page.Locator(".fault")).ToHaveTextAsync("disk full");
+
+        report.AsObject().Remove("health");
+        body = $"{report}";
+        await Expect(open.Summary).ToContainTextAsync("The ring's health is unknown");
     }
 
     [Fact]
@@ -164,12 +188,14 @@ public sealed class PageTests(WebCluster cluster)
 
         await node.Kill();
         await Expect(open.NodeAt(node)).ToContainTextAsync("unreachable");
-        await Expect(open.Page.Locator("#summary")).ToContainTextAsync("1 of 3 nodes not reachable");
+        await Expect(open.Summary).ToContainTextAsync("The ring is degraded.");
+        await Expect(open.Reasons.First).ToContainTextAsync($"127.0.0.1:{node.RemotePort}");
         await open.Send("PUT", "while one is down", "v");
         await Expect(open.Status).ToContainTextAsync("201 Created");
         await Expect(open.Replicas.Filter(new() { HasText = "did not answer" })).ToHaveCountAsync(1);
 
         await cluster.Nodes.Restart(node);
+        await Expect(open.Summary).ToContainTextAsync("The ring is healthy.");
         await Expect(open.NodeAt(node)).ToContainTextAsync("ready");
         await Expect(open.Replicas.Filter(new() { HasText = "✓ newest" })).ToHaveCountAsync(3);
     }

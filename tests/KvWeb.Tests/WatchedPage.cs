@@ -28,6 +28,10 @@ internal sealed class WatchedPage : IAsyncDisposable
 
     public IPage Page { get; }
 
+    public ILocator Summary => Page.Locator("#summary");
+
+    public ILocator Reasons => Page.Locator("#reasons li");
+
     public ILocator Nodes => Page.Locator("#nodes .node");
 
     public ILocator Replicas => Page.Locator("#replicas li");

@@ -2,12 +2,13 @@
 
 import { needsApiKey, onNewApiKey, startAccess } from './access.js';
 import { h, render } from './dom.js';
-import { count, counted, listed, rate, time } from './format.js';
+import { count, rate, time } from './format.js';
+import { reasons, verdict, warnings } from './health.js';
 import { hints, pendingHints } from './hints.js';
 import { keepHeadingInView } from './keylist.js';
 import { startKeyBrowser } from './keys.js';
-import { byZone, shortName, unreachable } from './members.js';
-import { moves, restoreLoss } from './moves.js';
+import { byZone } from './members.js';
+import { moves } from './moves.js';
 import { clusterReport, keyReport, reasonOf } from './node.js';
 import { nodes } from './nodes.js';
 import { replicas } from './replicas.js';
@@ -87,33 +88,15 @@ function show() {
     forbidden.delete('cluster');
     document.body.classList.remove('unmonitored');
     render(byId('place'), `Seen from ${report.node} at ${time(report.time)}`);
-    render(byId('summary'), summary(report.members), moves(report), restoreLoss(report));
-    render(byId('warnings'), report.warnings?.map(warning));
+    render(byId('summary'), verdict(report), moves(report));
+    render(byId('reasons'), reasons(report));
+    render(byId('warnings'), warnings(report));
     render(byId('figures'), figures(report.members));
     render(byId('ring'), ring(report, partition));
     const opened = [...byId('nodes').querySelectorAll('details[open]')].map(row => row.dataset.address);
     render(byId('nodes'), nodes(report, opened));
     render(byId('hints'), hints(report));
 }
-
-function summary(members) {
-    const lost = unreachable(members);
-    return lost.length === 0
-        ? `${counted(members.length, 'node')}, all reachable.`
-        : [h('strong', { class: 'bad' }, `${lost.length} of ${counted(members.length, 'node')} not reachable`),
-            `: ${listed(outages(members))}.`];
-}
-
-/** The zones that are unreachable as a whole, and then the other unreachable nodes. */
-function outages(members) {
-    const zones = byZone(members).filter(([zone, all]) => zone !== null && unreachable(all).length === all.length);
-    const others = unreachable(members).filter(member => !zones.some(([, all]) => all.includes(member)));
-    return [...zones.map(([zone]) => `all of zone ${zone}`), ...others.map(one => shortName(one.address, members))];
-}
-
-/** The node's text has its commands in single quotes. */
-const warning = text => h('li', null, h('strong', null, 'Warning: '),
-    text.split(/'(pbm [^']+)'/).map((part, index) => index % 2 === 1 ? h('code', null, part) : part), '.');
 
 function figures(members) {
     const last = members.map(member => member.report?.traffic.recent.at(-1)).filter(Boolean);

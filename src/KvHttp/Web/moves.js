@@ -25,35 +25,20 @@ export function moves({ ring, members }) {
     return [...present].filter(stage => stage in meanings).map(stage => ` ${meanings[stage]}`);
 }
 
-/** What a restore from too few backups has lost, until an operator accepts that. */
-export function restoreLoss({ members }) {
-    const loss = members.map(member => member.report?.restore).find(restore => restore?.partitionsLost > 0);
-    if (!loss)
-        return null;
-    const cause = loss.missingBackups.length > 0
-        ? `without a backup of ${loss.missingBackups.join(', ')}`
-        : 'from incomplete backups';
-    return h('span', { class: 'loss' }, ` Data loss: the ring was restored ${cause}. See pbm kv accept-loss.`);
-}
-
 /** A node's progress in a few words. */
 export function transferInBrief(report) {
     if (!report.transfer)
         return null;
-    const { stage, partitionsDone, partitions, partitionsLost, waitsFor } = report.transfer;
-    return [
-        h('span', { class: 'quiet' }, ` ${stages[stage] ?? stage}`,
-            partitions > 0 && ` ${partitionsDone} of ${partitions}`, waitsFor && ', waiting'),
-        partitionsLost > 0 && h('span', { class: 'loss' }, ' Data loss'),
-    ];
+    const { stage, partitionsDone, partitions, waitsFor } = report.transfer;
+    return h('span', { class: 'quiet' }, ` ${stages[stage] ?? stage}`,
+        partitions > 0 && ` ${partitionsDone} of ${partitions}`, waitsFor && ', waiting');
 }
 
 /** A node's progress; nothing if it has no part in a move or a refill. */
 export function transfer(report) {
     if (!report.transfer)
         return null;
-    const { stage, partitionsDone, partitions, partitionsLost, bytesDone, bytes: total, timeLeftMs, waitsFor } =
-        report.transfer;
+    const { stage, partitionsDone, partitions, bytesDone, bytes: total, timeLeftMs, waitsFor } = report.transfer;
     const name = stages[stage] ?? stage;
     const figures = [
         partitions > 0 && `${count(partitionsDone)} of ${counted(partitions, 'partition')}`,
@@ -63,7 +48,5 @@ export function transfer(report) {
     return h('div', { class: 'transfer' },
         (partitions > 0 || !waitsFor) && h('p', null, h('strong', null, name), ` ${figures.join(', ')}`),
         partitions > 0 && h('progress', { max: partitions, value: partitionsDone, 'aria-label': name }),
-        partitionsLost > 0 && h('p', { class: 'loss' },
-            `Data loss: most copies of ${counted(partitionsLost, 'partition')} are gone. See pbm kv accept-loss.`),
         waitsFor && h('p', { class: 'quiet' }, `${name}: waiting for ${waitsFor}`));
 }

@@ -3,6 +3,7 @@
 import { bars, latencies, period } from './chart.js';
 import { h } from './dom.js';
 import { bytes, count, counted, listed, milliseconds, rate, span } from './format.js';
+import { faultName, faultsOf } from './health.js';
 import { byZone, grouped, isLarge, shortName, unreachable } from './members.js';
 import { transfer, transferInBrief } from './moves.js';
 
@@ -50,7 +51,8 @@ const card = ({ ring, members }, member, top) => [
 ];
 
 /** A node in one line, which expands to its card. */
-function row({ node, members }, member) {
+function row(cluster, member) {
+    const { members } = cluster;
     const { address, report } = member;
     const now = report && current(report);
     const alerts = report && [
@@ -59,11 +61,12 @@ function row({ node, members }, member) {
             h('span', { class: 'bad' }, ` ${state} for ${counted(peers.length, 'peer')}`)),
     ];
     return h('summary', null,
-        h('span', null, h('strong', null, shortName(address, members)), ' ', standing(member, node), alerts),
+        h('span', null, h('strong', null, shortName(address, members)), ' ', standing(cluster, member), alerts),
         report && h('span', { class: 'brief quiet' },
             h('span', { title: 'Requests' }, requestRate(now)), ' ',
             h('span', { title: 'Latency' }, now?.p99Ms !== undefined && `p99 ${milliseconds(now.p99Ms)}`), ' ',
-            h('span', { title: 'Data size' }, dataSize(report.storage))));
+            h('span', { title: 'Data size' }, dataSize(report.storage)), ' ',
+            h('span', null, report.storage.freeBytes !== undefined && `${bytes(report.storage.freeBytes)} free`)));
 }
 
 /** How many partitions have this node as their first replica. */
@@ -84,17 +87,20 @@ const dataSize = storage => bytes(storage.tableBytes + storage.memtableBytes);
 
 const badge = text => [' ', h('span', { class: 'place' }, text)];
 
-const heading = ({ node, members }, member, tag) => h(tag, null,
-    h('span', { class: 'number', 'aria-hidden': 'true' }, members.indexOf(member) + 1), ' ',
-    member.address, ' ', standing(member, node));
+const heading = (cluster, member, tag) => h(tag, null,
+    h('span', { class: 'number', 'aria-hidden': 'true' }, cluster.members.indexOf(member) + 1), ' ',
+    member.address, ' ', standing(cluster, member));
 
-function standing({ address, isReachable, place, zone, nextZone, report }, here) {
+function standing(cluster, member) {
+    const { address, isReachable, place, zone, nextZone, report } = member;
     const state = isReachable ? report.state : 'unreachable';
     return [
         h('span', { class: `state ${state}` }, h('span', { 'aria-hidden': 'true' }, `${signs[state]} `), state),
+        faultsOf(cluster, member).filter(code => code !== state && code !== place)
+            .map(code => [' ', h('span', { class: 'fault' }, faultName(code))]),
         place !== 'member' && badge(place),
         zone && nextZone && badge(`moving to zone ${nextZone}`),
-        address === here && h('span', { class: 'quiet' }, ' (this page)'),
+        address === cluster.node && h('span', { class: 'quiet' }, ' (this page)'),
     ];
 }
 
@@ -106,9 +112,13 @@ function complaints(members, member) {
     return grouped(views, view => view.state);
 }
 
-/** Why a node is not reachable, and what its peers make of it. */
+/** Why a node is not reachable or not ready, what fails in its storage, and what its peers make of it. */
 function reasons(members, member) {
     const lines = [member.reason ?? member.report?.reason].filter(Boolean);
+    for (const { code, detail } of member.report?.storage.faults ?? []) {
+        if (!lines.some(line => line.includes(detail)))
+            lines.push(`${faultName(code)}: ${detail}`);
+    }
     for (const [state, views] of complaints(members, member)) {
         const causes = [...new Set(views.map(view => view.reason ?? 'no reason given'))];
         lines.push(`Reported as ${state} by ${listed(views.map(view => view.from))}: ${listed(causes)}`);
@@ -141,6 +151,7 @@ function facts({ clockSkewMs, report }, first) {
         ['First replica of', counted(first, 'partition')],
         ['Entries (estimate)', count(storage.entries)],
         ['Data size', dataSize(storage)],
+        ...storage.freeBytes === undefined ? [] : [['Free space', bytes(storage.freeBytes)]],
         ['Memory', bytes(storage.memoryBytes)],
         ['Clock', clockSkewMs === undefined ? 'not compared' : skew(clockSkewMs)],
         ['Uptime', span(report.time - report.startedAt)],

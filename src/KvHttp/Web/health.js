@@ -1,0 +1,40 @@
+// The ring's verdict and warnings, as the node gives them. The page judges nothing itself.
+
+import { h } from './dom.js';
+import { counted } from './format.js';
+
+const meanings = {
+    healthy: ({ members }) => `It has ${counted(members.length, 'node')}.`,
+    degraded: () => 'Every key still has a majority.',
+};
+
+/** Behind a balancer, an older node may answer a newer page. */
+export function verdict(report) {
+    const status = report.health?.status;
+    return status
+        ? [h('strong', { class: `verdict ${status}` }, `The ring is ${status}.`), ' ', meanings[status]?.(report)]
+        : `The ring's health is unknown: ${report.node} runs an older release, which gives no verdict.`;
+}
+
+export const reasons = report => reasonsIn(report).map(({ message, remedy }) =>
+    h('li', null, h('p', null, h('strong', null, sentence(message))), h('p', null, sentence(remedy))));
+
+/** Without those that repeat a reason, which the node sends for older programs. */
+export const warnings = report => (report.warnings ?? [])
+    .filter(text => !reasonsIn(report).some(({ message }) => text.startsWith(message)))
+    .map(text => h('li', null, h('strong', null, 'Warning: '), sentence(text)));
+
+/** The codes of a node's faults. A missing majority is none of them, but follows from them. */
+export const faultsOf = (report, { address }) => [...new Set(reasonsIn(report)
+    .filter(({ code, nodes }) => code !== 'no-majority' && nodes.includes(address))
+    .map(({ code }) => code))];
+
+export const faultName = code => code.replaceAll('-', ' ');
+
+const reasonsIn = report => report.health?.reasons ?? [];
+
+/** The node's text has its commands in single quotes, and no final full stop. */
+const sentence = text => [
+    text.split(/'((?:pbm|akka-kv) [^']+)'/).map((part, index) => index % 2 === 1 ? h('code', null, part) : part),
+    '.',
+];
