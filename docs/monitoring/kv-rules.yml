@@ -24,6 +24,50 @@ groups:
           summary: "All nodes{{ with $labels.service }} of {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} are down or gone"
           description: "If they are running, check their certificates and Prometheus's API key. If you removed or relabelled the ring, silence this alert for a day."
 
+      # Most nodes must agree, since one that is cut off calls the ring unavailable. A node of an older release has no
+      # verdict: it disagrees while it misses at most one peer, and otherwise abstains.
+      - alert: KvRingUnavailable
+        expr: |
+          avg by (cluster, namespace, service) (
+            kv_ring_health{status="unavailable"}
+            or on (cluster, namespace, service, instance)
+            0 * (sum by (cluster, namespace, service, instance) (1 - kv_peer_up) <= 1)
+          ) > 0.5
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The ring{{ with $labels.service }} {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} is unavailable"
+          description: "Some keys have no majority that reads and stores, or data is lost. 'akka-kv status' gives the reasons, and what to do."
+
+      # A rolling restart degrades the ring too. Raise the time if yours takes longer.
+      - alert: KvRingDegraded
+        expr: avg by (cluster, namespace, service) (kv_ring_health{status="degraded"}) >= 0.5
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The ring{{ with $labels.service }} {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} is degraded"
+          description: "Every key has a majority, but one more fault may block requests. 'akka-kv status' gives the reasons, and what to do."
+
+      - alert: KvStorageFailing
+        expr: kv_node_fault{fault=~"cannot-read|cannot-write"} == 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The storage of {{ $labels.instance }} is failing: {{ $labels.fault }}"
+          description: "Check its disk or database, and stop no other node. 'akka-kv status' and log event 2481 give the cause."
+
+      - alert: KvStorageSlow
+        expr: kv_node_fault{fault="slow-storage"} == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The storage of {{ $labels.instance }} is too slow"
+          description: "Its commits or reads often fail, or take longer than kv.replication.deadline. Check the load on its disk or database."
+
       - alert: KvNodeDown
         expr: up{job="kv"} == 0
         for: 1m
@@ -75,18 +119,6 @@ groups:
         annotations:
           summary: "Zone {{ $labels.ring_zone }} is down"
           description: "One more failure may block requests. Stop no other node. See docs/operate/zones.md."
-
-      - alert: KvSeveralZonesDegraded
-        expr: |
-          count by (cluster, namespace, service) (
-            quantile by (cluster, namespace, service, ring_zone) (0.5, kv_zone_members - kv_zone_members_up) >= 1
-          ) > 1
-        for: 1m
-        labels:
-          severity: critical
-        annotations:
-          summary: "Nodes are down or slow in {{ $value }} zones"
-          description: "With three copies, the keys that they share have no majority. 'pbm kv status' names the nodes."
 
       - alert: KvZoneNotApplied
         expr: kv_zone_differs == 1

@@ -4,6 +4,8 @@ namespace KvCluster.Tests.Monitoring;
 
 public sealed class AlertTests
 {
+    private const string Degraded = "degraded";
+    private const string Unavailable = "unavailable";
     private const string Refilling = "kv_transfer_active{stage='refilling'}";
     private const string Remaining = "kv_transfer_remaining_bytes";
     private const string UpInA = "kv_zone_members_up{ring_zone='a'}";
@@ -24,7 +26,7 @@ public sealed class AlertTests
             .With(Remaining, "900-1x40", node: 1),
         Ring("no-repair-in-a-move").WithAll("kv_ring_moving", 1).With("kv_repair_oldest_age_seconds", 7200),
         Ring("zone-a-degraded").WithAll(UpInA, 1),
-        Ring("zone-b-degraded").WithAll(UpInB, 1),
+        Ring("one-doubts").Judged(Degraded, "healthy", "healthy"),
         Ring("one-view-differs").With(UpInA, 0).With(UpInB, 1),
     ];
 
@@ -32,6 +34,19 @@ public sealed class AlertTests
     [
         Ring("all-down", "KvRingDown", "KvNodeDown").WithAll("up", 0),
         Ring("one-down", "KvNodeDown").With("up", 0),
+        Ring("degraded", "KvRingDegraded").Judged(Degraded, Degraded, Degraded),
+        Ring("unavailable", "KvRingUnavailable").Judged(Unavailable, Unavailable, Unavailable),
+        Ring("one-cut-off", "KvRingDegraded", "KvPeerUnreachable").Judged(Unavailable, Degraded, Degraded).Alone(0),
+        Ring("one-of-two-views", "KvRingDegraded").Judged(Unavailable, Degraded).Without(2),
+        Ring("majority-gone", "KvRingUnavailable", "KvPeerUnreachable").Judged(Unavailable).Alone(0)
+            .Without(1).Without(2),
+        Ring("cut-off-in-an-upgrade", "KvPeerUnreachable").Judged(Unavailable, null, null).Alone(0)
+            .With("kv_peer_up{peer='p'}", "0+0x40", node: 1).With("kv_peer_up{peer='p'}", "0+0x40", node: 2),
+        Ring("split-in-an-upgrade", "KvRingUnavailable", "KvPeerUnreachable").Judged(Unavailable, null, null)
+            .Alone(0).Alone(1).Alone(2),
+        Ring("read-only", "KvStorageFailing").With("kv_node_fault{fault='cannot-write'}", 1),
+        Ring("unreadable", "KvStorageFailing").With("kv_node_fault{fault='cannot-read'}", 1),
+        Ring("slow-storage", "KvStorageSlow").With("kv_node_fault{fault='slow-storage'}", 1),
         Ring("not-ready", "KvNodeNotReady").With("kv_ready", 0),
         Ring("not-ready-in-a-move", "KvNodeNotReady").With("kv_ready", 0).With(Remaining, "900-1x40"),
         Ring("stuck-refill", "KvNodeNotReady").With("kv_ready", 0).With(Refilling, 1)
@@ -39,7 +54,6 @@ public sealed class AlertTests
         Ring("failing-part", "KvPartFailing").With("kv_part_failures_total{part='flusher'}", "0+1x40"),
         Ring("cut-link", "KvPeerUnreachable").With("kv_peer_up{peer='p'}", 0),
         Ring("zone-down", "KvZoneDown").WithAll(UpInA, 0),
-        Ring("two-zones", "KvSeveralZonesDegraded").WithAll(UpInA, 1).WithAll(UpInB, 1),
         Ring("other-zone", "KvZoneNotApplied").With("kv_zone_differs", 1),
         Ring("failing", "KvRequestsFail").With("kv_requests_total{outcome='failed'}", "0+15x40"),
         Ring("refusing", "KvRequestsRefused").With("kv_requests_refused_total", "0+1x40"),
@@ -80,10 +94,24 @@ public sealed class AlertTests
     public Task Rings_in_one_Prometheus_neither_cause_nor_hide_each_others_alerts(string labels) =>
         Run([Prometheus("shared", labels, [.. Quiet, .. Faulty, Gone])]);
 
+    /// <summary>Each node is away for one scrape. At the next it is starting, and has yet to reach its peers.</summary>
+    [Fact, Needs(Need.Promtool)]
+    public Task A_rolling_restart_fires_no_alert_at_any_time()
+    {
+        var ring = Enumerable.Range(0, 3).Aggregate(Ring("rolling"), (rolling, node) => rolling
+            .With("up", $"1+0x{10 + 2 * node} 0 1+0x30", node)
+            .With("kv_ready", $"1+0x{10 + 2 * node} stale 0 1+0x30", node)
+            .With(ScrapedRing.Verdict(Unavailable), $"0+0x{10 + 2 * node} stale 1 0+0x30", node)
+            .With(ScrapedRing.Verdict(Degraded), "0+0x10 1+0x5 0+0x30", node));
+        var never = new { expr = "count_over_time(ALERTS{alertstate='firing'}[40m])", eval_time = "40m" };
+
+        return Run([new { interval = "1m", input_series = ring.Series(""), promql_expr_test = new[] { never } }], "1m");
+    }
+
     private static ScrapedRing Ring(string name, params string[] alerts) => new(name, alerts);
 
-    private static Task Run(IEnumerable<object> tests) =>
-        Promtool.Accepts("test", new { rule_files = new[] { Rules }, evaluation_interval = "5m", tests });
+    private static Task Run(IEnumerable<object> tests, string interval = "5m") =>
+        Promtool.Accepts("test", new { rule_files = new[] { Rules }, evaluation_interval = interval, tests });
 
     /// <summary>A test for promtool: after 40 minutes, exactly the rings' alerts fire.</summary>
     private static object Prometheus(string name, string labels, params ScrapedRing[] rings)

@@ -15,7 +15,12 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
     {
         ["up"] = Always(1),
         ["kv_ready"] = Always(1),
+        [Verdict("degraded")] = Always(0),
+        [Verdict("unavailable")] = Always(0),
+        ["kv_node_fault{fault='cannot-write'}"] = Always(0),
+        ["kv_node_fault{fault='slow-storage'}"] = Always(0),
         ["kv_peer_up{peer='p'}"] = Always(1),
+        ["kv_peer_up{peer='q'}"] = Always(1),
         ["kv_zone_members{ring_zone='a'}"] = Always(2),
         ["kv_zone_members{ring_zone='b'}"] = Always(2),
         ["kv_zone_members_up{ring_zone='a'}"] = Always(2),
@@ -62,6 +67,23 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
     public ScrapedRing WithAll(string metric, int value) =>
         Nodes.Aggregate(this, (ring, node) => ring.With(metric, Always(value), node));
 
+    /// <summary>The verdict of each node in turn; null for one of an older release.</summary>
+    public ScrapedRing Judged(params string?[] verdicts) => verdicts.Index().Aggregate(this, (ring, view) =>
+        view.Item is { } status
+            ? ring.With(Verdict(status), Always(1), view.Index)
+            : ring.Without(view.Index, "kv_ring_health").Without(view.Index, "kv_node_fault"));
+
+    /// <summary>Drops the node's metrics with this prefix.</summary>
+    public ScrapedRing Without(int node, string prefix = "") => this with
+    {
+        Values = Values.RemoveRange(
+            Values.Keys.Where(at => at.Node == node && at.Metric.StartsWith(prefix, StringComparison.Ordinal))),
+    };
+
+    /// <summary>The node reaches neither of its peers.</summary>
+    public ScrapedRing Alone(int node) =>
+        With("kv_peer_up{peer='p'}", Always(0), node).With("kv_peer_up{peer='q'}", Always(0), node);
+
     /// <summary>Its targets are deleted after the first scrape.</summary>
     public ScrapedRing Vanishing() =>
         this with { Values = Values.ToImmutableDictionary(at => at.Key, at => $"{at.Value.Split('+')[0]} stale") };
@@ -73,6 +95,8 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
         var target = $"job='kv',{labels}instance='kv-{at.Key.Node}',pod='kv-{at.Key.Node}'";
         return new { series = $"{metric[0]}{{{target},{metric.ElementAtOrDefault(1)}}}", values = at.Value };
     });
+
+    public static string Verdict(string status) => $"kv_ring_health{{status='{status}'}}";
 
     private static string Always(int value) => $"{value}+0x40";
 }
