@@ -30,7 +30,8 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
     {
         node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
-        var (shared, self) = (repair.Shared, new NodeDescription(repair, store, health, hints, zone));
+        var shared = repair.Shared;
+        var self = new NodeDescription(repair, store, health, hints, zone, settings.ResidentMemory);
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
     }
 

@@ -13,7 +13,7 @@ namespace KvNode.Admin;
 
 /// <summary>Builds this node's report from existing counters, without sending any message.</summary>
 internal sealed class NodeDescription(
-    RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
+    RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone, Func<long> memory)
 {
     public NodeReport Now()
     {
@@ -76,7 +76,7 @@ internal sealed class NodeDescription(
     private StorageReport Storage()
     {
         var (state, size) = (store.State, store.State.Table.Size);
-        return new StorageReport(size.Rows, size.Bytes, state.Unflushed, Environment.WorkingSet, store.Damage.Count)
+        return new StorageReport(size.Rows, size.Bytes, state.Unflushed, memory(), store.Damage.Count)
         {
             FreeBytes = store.Space.Free,
             Faults = health.StorageFaults is [_, ..] faults ? faults : null,

@@ -121,7 +121,8 @@ public sealed class ReporterTests : ActorTest
         var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
         var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, watermarks, Restores.None);
         var store = TestStore.Of(state);
-        var self = new NodeDescription(repair, store, new OwnHealth(repair, store), hints: null, zone: null);
+        var self = new NodeDescription(
+            repair, store, new OwnHealth(repair, store), hints: null, zone: null, settings.ResidentMemory);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
     }
 
