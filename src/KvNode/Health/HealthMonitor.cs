@@ -46,6 +46,8 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
                 break;
             case ProbeResult { Failure: { } failure } result:
                 HistoryOf(result.Probe.Kind).OnFailed(failure);
+                own.Reconsider();
+                repair.Shared.Peers.Self.Faults = own.Flags;
                 break;
             case ProbeResult result:
                 HistoryOf(result.Probe.Kind).OnSucceeded(repair.Node.Time.GetElapsedTime(result.Probe.SentAt));

@@ -9,7 +9,8 @@ namespace KvNode.Health;
 
 /// <summary>
 /// What is wrong with this node. Only the <see cref="HealthMonitor"/> uses the histories and calls
-/// <see cref="Update"/>; the rest is for any thread. It outlives that actor, whose restart would otherwise end a fault.
+/// <see cref="Update"/> and <see cref="Reconsider"/>; the rest is for any thread. It outlives that actor, whose restart
+/// would otherwise end a fault.
 /// </summary>
 internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
 {
@@ -52,8 +53,16 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
             _ceiling.History.Suspend();
         else
             _ceiling.OnTick();
+        Reconsider();
+    }
+
+    /// <summary>Takes in the latest results between two ticks.</summary>
+    public void Reconsider()
+    {
         Fault?[] found =
         [
+            // At once, or each restart would hide a broken disk for a while.
+            Commits.HasOnlyFailed ? new Fault(FaultKind.CannotWrite, Commits.Cause) : null,
             Judge(Commits, FaultKind.CannotWrite, "commit"), Judge(_ceiling.History, FaultKind.CannotWrite, "write"),
             Judge(Reads, FaultKind.CannotRead, "read"),
         ];

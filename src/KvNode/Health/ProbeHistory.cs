@@ -22,6 +22,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
 
     private bool _isWaiting;
     private bool _wasLate;
+    private bool _hasSucceeded;
     private string? _failure;
     private int _sinceProbe;
     private int _withoutSuccess;
@@ -41,6 +42,9 @@ internal sealed class ProbeHistory(TimeSpan deadline)
 
     /// <summary>Why the latest failed probe has failed; null if probes are only late, or hang.</summary>
     public string? Cause { get; private set; }
+
+    /// <summary>A probe has failed, and none has succeeded since the node's start.</summary>
+    public bool HasOnlyFailed => !_hasSucceeded && _failure is not null;
 
     /// <returns>Whether to send a probe now.</returns>
     public bool OnTick()
@@ -65,6 +69,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     public void OnSucceeded(TimeSpan took)
     {
         (_isWaiting, _wasLate, _failure, _withoutSuccess) = (false, took > deadline, null, 0);
+        _hasSucceeded = true;
         _succeededInRow++;
         _inTimeInRow = _wasLate ? 0 : _inTimeInRow + 1;
         _trouble = Math.Max(0, _trouble - (_wasLate ? 0 : 1));
