@@ -45,6 +45,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether the nodes have zones.</summary>
     public bool HasZones { get; init; }
 
+    /// <summary>Whether a disk stays broken until the nodes must have noticed it.</summary>
+    public bool HasLastingFaults { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public int Limit { get; init; }
 

@@ -11,7 +11,7 @@ internal static class Mutants
         .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. WatchMutants.All,
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,
         .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All,
-        .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All,
+        .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. HealthMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);

@@ -57,6 +57,7 @@ internal sealed class Search
             "--transactions", mutant.HasTransactions.ToString(),
             "--calm", mutant.IsCalm.ToString(),
             "--zones", mutant.HasZones.ToString(),
+            "--lasting", mutant.HasLastingFaults.ToString(),
             "--slow", "false",
             .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];

@@ -55,6 +55,9 @@ internal static class CommandLine
     private static readonly Option<bool?> Calm =
         new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
 
+    private static readonly Option<bool?> Lasting =
+        new("--lasting") { Description = "whether a disk of fixed members stays broken for long [default: drawn]" };
+
     private static readonly Option<bool?> Zones =
         new("--zones") { Description = "whether the nodes have zones, and whole zones fail [default: drawn]" };
 
@@ -117,7 +120,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Lasting, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -178,6 +181,7 @@ internal static class CommandLine
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
             Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
+            Lasting = parsed.GetValue(Lasting) ?? LastingPlanner.IsDrawn(seed),
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,
             Rate = parsed.GetValue(Rate) ?? drawn.Rate,

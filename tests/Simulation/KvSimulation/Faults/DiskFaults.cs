@@ -31,6 +31,7 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
             Stall(disk);
         else if (!stalls && disk.IsStalled)
             disk.Release();
+        machine.Disk.Note();
     }
 
     /// <summary>Stalls that overlap can fail the journal with a timeout, whose text names no injected fault.</summary>

@@ -50,7 +50,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             world.Ticks, $"{planned.Fault} for {planned.For.TotalMilliseconds.ToString("F3", null)} ms"));
         _active.Add(planned);
         cluster.Health.Note(planned);
-        cluster.Errors.Add(planned.Fault);
+        cluster.Errors.Add(planned);
         cluster.Clocks.Note();
         Inject(planned);
         cluster.Clocks.Note();
@@ -89,6 +89,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 break;
             case Pause pause:
                 cluster.Machines[pause.Node].Hardware.Pause();
+                cluster.Machines[pause.Node].Disk.Excuse(planned.For);
                 break;
             case ClockJump jump:
                 _clocks.Jump(cluster.Machines[jump.Node], jump.By);

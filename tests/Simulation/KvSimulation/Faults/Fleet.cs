@@ -1,9 +1,9 @@
-using Akka.Actor;
 using Simulator;
 using KvHistory;
 using KvHistory.Promises;
 using KvNode.Membership;
 using KvNode.Ring;
+using KvSimulation.Health;
 using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
@@ -86,20 +86,13 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     /// <summary>Asks an actor of some member.</summary>
     /// <returns>Completes with null if there is no such member, or its process ends.</returns>
     public Task<T?> Ask<T>(string actor, object question, int pick)
-        where T : class
-    {
-        if (Console(pick) is not { Node: { } node, Hardware.Process: var process })
-            return Task.FromResult<T?>(null);
-        var answer = new TaskCompletionSource<T?>();
-        process.Died += () => answer.TrySetResult(null);
-        process.Begin(() => node.System.ActorSelection($"/user/{actor}").Ask<T>(question, Timeout.InfiniteTimeSpan))
-            .ContinueWith(
-                asked => answer.TrySetResult(asked.IsCompletedSuccessfully ? asked.Result : null),
-                CancellationToken.None,
-                TaskContinuationOptions.ExecuteSynchronously,
-                TaskScheduler.Default);
-        return answer.Task;
-    }
+        where T : class => Console(pick)?.Call(node => node.AskAsync<T>(actor, question, Timeout.InfiniteTimeSpan))
+        ?? Task.FromResult<T?>(null);
+
+    /// <summary>Begins <c>pbm kv can-stop</c> on some member.</summary>
+    /// <inheritdoc cref="Ask" path="/returns"/>
+    public Task<Inquiry?> Inquire(int pick) =>
+        Console(pick) is { } member ? Inquiry.Through(member) : Task.FromResult<Inquiry?>(null);
 
     /// <summary>As a part of a routine.</summary>
     public IEnumerable<string> Wait(TimeSpan length)

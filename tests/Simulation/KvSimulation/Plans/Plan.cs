@@ -44,6 +44,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
                     options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
                     .Select(atTransactions.Aim)
                 : OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim),
+            .. options.HasLastingFaults ? new LastingPlanner(options).Plan() : [],
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
             .. new RoutinePlanner(options).Plan(),

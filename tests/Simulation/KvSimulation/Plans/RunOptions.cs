@@ -78,6 +78,11 @@ internal sealed record RunOptions
 
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
+    public bool Lasting { get; init; }
+
+    /// <summary>Whether the <see cref="LastingPlanner"/> adds its faults. A move would wait for them to end.</summary>
+    public bool HasLastingFaults => Lasting && Members is null && Faults.HasFlag(FaultKinds.Disk);
+
     /// <summary>Keys that many clients use at the same time.</summary>
     public int HotKeys { get; init; } = 3;
 
@@ -119,8 +124,12 @@ internal sealed record RunOptions
         .. UsesCopiesOfRing && Members is null && Nodes > Copies ? DrawnSettings.ThreeCopies : [],
     ];
 
-    /// <summary>These must meet the requests that give their own number. Zones use it in their founding move.</summary>
-    private bool UsesCopiesOfRing => HasConditions || HasWatches || HasTransactions || Zones is not null;
+    /// <summary>
+    /// These must meet the requests that give their own number. Zones use it in their founding move, and the ring's
+    /// health is judged by it.
+    /// </summary>
+    private bool UsesCopiesOfRing =>
+        HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults;
 
     /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>
     public RunOptions On(Latencies latencies) => !latencies.IsSlow ? this : this with
@@ -146,6 +155,7 @@ internal sealed record RunOptions
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["hot-keys"] = Text(HotKeys),
         ["increments"] = HasIncrements ? "true" : "false",
+        ["lasting"] = HasLastingFaults ? "true" : "false",
         ["latencies"] = Latencies.ToString(),
         ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),

@@ -1,9 +1,6 @@
 using Simulator;
-using KvMessages.Admin;
-using KvNode.Admin;
-using KvNode.Admin.Moves;
-using KvNode.Repair;
 using KvSimulation.Faults;
+using KvSimulation.Health;
 using KvSimulation.Plans;
 using KvSimulation.Running;
 
@@ -56,17 +53,14 @@ internal sealed class DiskReplacement(SimulationWorld world, Cluster cluster, Fl
     /// <summary>The function gives each answer once, and asks again.</summary>
     private Func<bool> CanStop(Machine machine, int pick)
     {
-        Task<Surveyor.Taken?>? asked = null;
-        Task<ClusterReport?>? described = null;
+        Task<Inquiry?>? asked = null;
         return () =>
         {
-            described ??= fleet.Ask<ClusterReport>(Reporter.Name, new Reporter.DescribeAnew(), pick);
-            asked ??= fleet.Ask<Surveyor.Taken>(Surveyor.Name, new Surveyor.Take(), pick++);
-            if (!asked.IsCompleted || !described.IsCompleted)
+            asked ??= fleet.Inquire(pick++);
+            if (!asked.IsCompleted)
                 return false;
-            (var taken, var report, asked, described) = (asked.Result, described.Result, null, null);
-            return taken is not null && report is not null
-                && StopRules.Judge(taken.Survey, [machine.Address], report).Refusal is null;
+            (var inquiry, asked) = (asked.Result, null);
+            return inquiry is not null && inquiry.RefusalToStop(machine) is null;
         };
     }
 }

@@ -5,6 +5,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvNode.Ring;
 using KvSimulation.Clients;
+using KvSimulation.Health;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
 
@@ -49,6 +50,7 @@ internal sealed class Cluster : IService
         Clocks = new ClockErrors(world, Machines, Rings, options.Latencies.Round);
         Expiry = new ExpiryOracle(world, Clocks);
         Health = new NodeHealth(world, this, options);
+        HealthWatch = new HealthWatch(world, this);
         Progress = new RequestProgress(this, options);
         WatchProgress = new WatchProgress(world, this, options);
     }
@@ -79,6 +81,8 @@ internal sealed class Cluster : IService
     public ExpiryOracle Expiry { get; }
 
     public NodeHealth Health { get; }
+
+    public HealthWatch HealthWatch { get; }
 
     public RequestProgress Progress { get; }
 

@@ -15,7 +15,13 @@ internal sealed class ExpectedErrors
     public void Add(params IEnumerable<int> eventIds) => _events.UnionWith(eventIds);
 
     /// <inheritdoc cref="Add(IEnumerable{int})"/>
-    public void Add(Fault fault) => Add(EventsOf(fault));
+    public void Add(PlannedFault planned)
+    {
+        Add(EventsOf(planned.Fault));
+        // It outlasts the journal's timeout, whose text names no injected fault.
+        if (LastingPlanner.IsLasting(planned) && planned.Fault is Pause or DiskTrouble { What: DiskTroubleKind.Stalls })
+            Add(2302);
+    }
 
     /// <summary>Whether the error is unexpected, and the first of its kind in this run.</summary>
     public bool IsNews(int eventId, string category, string text) =>
@@ -29,6 +35,8 @@ internal sealed class ExpectedErrors
     private static int[] EventsOf(Fault fault) => fault switch
     {
         FarClock or ClockJump => [2121],
+        // A commit that hangs names no injected fault. The HealthWatch judges whether the node is right.
+        DiskTrouble => [2481],
         MemberChange { Step: MemberStep.RollBack } => [2801, 2803],
         // The backup may be from before a loss. The operator judges whether it is rightly refused.
         MemberChange { Step: MemberStep.Restore } => [2803],

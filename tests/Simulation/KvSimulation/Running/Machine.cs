@@ -5,6 +5,7 @@ using KvNode.Hints;
 using KvNode.Membership;
 using KvNode.Requests;
 using KvNode.Watches;
+using KvSimulation.Health;
 using Simulator;
 
 namespace KvSimulation.Running;
@@ -41,6 +42,7 @@ internal sealed class Machine
         Hardware = world.Node(address);
         _loggers = loggersOf(Hardware);
         Clock = new WallClock(Hardware.Clock);
+        Disk = new DiskRecord(world, Hardware.Disk);
         // A new one runs already.
         Hardware.Kill();
     }
@@ -68,6 +70,8 @@ internal sealed class Machine
     public string Address => Hardware.Name;
 
     public SimulatedNode Hardware { get; }
+
+    public DiskRecord Disk { get; }
 
     /// <summary>What its node takes for the time of day.</summary>
     public WallClock Clock { get; }
@@ -101,6 +105,10 @@ internal sealed class Machine
     /// <summary>Nobody is served any more, or soon nobody: also when the node has decided so by itself.</summary>
     public bool IsEnding =>
         Node is null || Node.Status.IsStopping || CoordinatedShutdown.Get(Node.System).ShutdownReason is not null;
+
+    /// <summary>As in the history.</summary>
+    public static string Names(IEnumerable<Machine> machines) =>
+        string.Join(" ", machines.Select(machine => $"n{machine.Number}"));
 
     /// <summary>Starts the process; it serves some time later.</summary>
     public void Start()

@@ -65,10 +65,11 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
         // Not the layers of a real process: what is in the environment must not change a run.
         var config = Assigned(own.WithFallback(ConfigLayers.Reference));
         var fsync = config.GetString("kv.storage.durability") == "fsync" ? "on" : "off";
-        return NodeSettings.Read(SimulatedConfiguration.JournalAt("akka.persistence.journal.sql")
+        var settings = NodeSettings.Read(SimulatedConfiguration.JournalAt("akka.persistence.journal.sql")
             .WithFallback(hardware.Configuration(Dispatchers))
             .WithFallback(ConfigurationFactory.ParseString($"akka.simulation.fsync = {fsync}"))
             .WithFallback(config));
+        return settings with { Admin = settings.Admin with { ResidentMemory = () => 0 } };
     }
 
     private Config Assigned(Config below) => Assignments

@@ -14,6 +14,9 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
 
     private readonly TimeSpan[] _faultyUntil = new TimeSpan[options.Machines];
 
+    /// <summary>Whether a clock has been wrong in this run.</summary>
+    public bool HasWrongClocks => _faultyUntil.Contains(TimeSpan.MaxValue);
+
     /// <summary>The fault begins now.</summary>
     public void Note(PlannedFault planned)
     {

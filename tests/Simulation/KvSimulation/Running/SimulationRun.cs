@@ -4,6 +4,7 @@ using KvHistory.Promises;
 using KvNode.Hints;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
+using KvSimulation.Health;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
 
@@ -97,10 +98,13 @@ internal sealed class SimulationRun
         injector.Plan(_plan.Faults);
         PlanRequests();
         _disks.Begin(_plan.Options.Length);
+        _cluster.HealthWatch.Begin();
+        var loadBegan = _world.Now;
         _world.RunFor(_plan.Options.Length);
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");
 
         _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
+        AuditLastingFaults(loadBegan);
         _watchers.CatchUp();
         injector.MendAll();
         _operator?.Playbook.Runner.Clear();
@@ -114,6 +118,7 @@ internal sealed class SimulationRun
         inspector.AwaitPromises(Keys);
         // Else one could arrive at some of the replicas while they are compared.
         Wait(() => _cluster.Machines.All(machine => machine.HasNoHints), "hints are not delivered");
+        _cluster.HealthWatch.AwaitHealthy();
         _history.Add(new Event(_world.Ticks, "all has healed"));
         // Before the last reads, whose repairs would report missed changes once more.
         _watchers.Await();
@@ -134,6 +139,16 @@ internal sealed class SimulationRun
                 .. answers.Objections, .. answers.AtRest(_cluster.Machines),
             ],
             replicas);
+    }
+
+    private void AuditLastingFaults(TimeSpan loadBegan)
+    {
+        if (!_plan.Faults.Any(LastingPlanner.IsLasting))
+            return;
+        // They leave once they have, and their polls would be most of the work.
+        _watchers.CatchUp();
+        var trial = new StopTrial(_world, _cluster, _plan, _history, writes => Perform(writes, "the trial's writes"));
+        new LastingAudit(_world, _cluster, _plan, trial).Run(loadBegan);
     }
 
     private void Finish(LastRequests last)
@@ -233,7 +248,7 @@ internal sealed class SimulationRun
         objections =
         [
             .. _operator?.Fleet.Objections ?? [], .. objections, .. _idle.Objections, .. _cluster.Progress.Judge(),
-            .. _cluster.WatchProgress.Objections, .. _drill.Objections,
+            .. _cluster.WatchProgress.Objections, .. _drill.Objections, .. _cluster.HealthWatch.Objections,
         ];
         return new RunResult(
             _history, _world.Digest, objections, replicas, _disks.Snapshots, _reached, _world.Now, _world.Steps);

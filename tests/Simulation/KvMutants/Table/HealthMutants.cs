@@ -1,0 +1,46 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs by which a node or a ring is wrong about its own health.</summary>
+internal static class HealthMutants
+{
+    private const string Folder = "src/KvNode/";
+    private const string History = Folder + "Health/ProbeHistory.cs";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        Lasting(
+            "restart-hides-a-broken-disk",
+            "A node that starts on a broken disk is ready until its probes have failed for long",
+            new Edit(History, "!_hasSucceeded && _failure is not null", "false"),
+            says: "is called ready") with { IsCalm = false, Options = "--nodes 3 --faults disk,crash", Limit = 25 },
+        Lasting(
+            "faults-not-announced",
+            "A node does not tell its peers of its faults, so their metrics call the ring healthy",
+            new Edit(Folder + "Peers/PeerMonitor.cs", ", Faults = peers.Self.Faults", ""),
+            says: "unable to commit, but the local verdict"),
+        Lasting(
+            "can-stop-ignores-faults",
+            "A node may stop although another owner of its partitions cannot commit",
+            new Edit(Folder + "Admin/Moves/StopRules.cs", ": health.WhyUnreliable(node.Address);", ": null;"),
+            says: "without a majority that can commit"),
+        Lasting(
+            "storage-fault-never-ends",
+            "A node stays not ready after its disk was mended",
+            new Edit(History, "if (_inTimeInRow >= ProbesToRecover)", "if (_inTimeInRow < 0)"),
+            says: "after all had healed"),
+        Lasting(
+            "slow-sync-taken-for-a-fault",
+            "A commit counts as late although it is within the deadline",
+            new Edit(History, "took > deadline,", "took > deadline / 10,"),
+            says: "blames its storage") with { Options = "--nodes 3 --faults none --sync 400" },
+    ];
+
+    private static Mutant Lasting(string name, string wrong, Edit edit, string says) => new(name, wrong, edit)
+    {
+        HasLastingFaults = true,
+        IsCalm = true,
+        Options = "--nodes 3 --faults disk",
+        Says = says,
+        Limit = 15,
+    };
+}
