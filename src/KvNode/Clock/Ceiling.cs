@@ -16,6 +16,8 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
     /// </summary>
     private const long RoomMilliseconds = 100;
 
+    private const string Hung = "the disk does not answer";
+
     private readonly long _window = (long)window.TotalMilliseconds;
     private long _value = store.Load();
 
@@ -40,7 +42,9 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
     {
         if (needed < Value)
             return true;
-        lock (Saving)
+        if (!TryEnter())
+            return false;
+        try
         {
             if (needed < _value)
                 return true;
@@ -51,6 +55,22 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
             Volatile.Write(ref _value, target);
             return true;
         }
+        finally
+        {
+            Saving.Exit();
+        }
+    }
+
+    /// <summary>
+    /// Enters <see cref="Saving"/>, unless a save hangs. Callers are threads of the pool: if each waited for a frozen
+    /// disk, the node would soon answer neither its peers nor its health checks.
+    /// </summary>
+    public bool TryEnter()
+    {
+        if (Saving.TryEnter(Fault == Hung ? TimeSpan.Zero : window))
+            return true;
+        Fault = Hung;
+        return false;
     }
 
     /// <summary>Runs a save that versions depend on. Its failure becomes the <see cref="Fault"/>.</summary>

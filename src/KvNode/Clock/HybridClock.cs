@@ -184,10 +184,16 @@ public sealed class HybridClock : IDisposable
     /// <summary>A call that has begun goes on after the timer's disposal.</summary>
     private void OnTimer()
     {
-        lock (_ceiling.Saving)
+        if (!_ceiling.TryEnter())
+            return;
+        try
         {
             if (!_isDisposed)
                 ExtendAhead();
+        }
+        finally
+        {
+            _ceiling.Saving.Exit();
         }
     }
 

@@ -11,10 +11,14 @@ internal sealed class MemoryCeiling : ICeilingStore
 
     public bool Broken { get; set; }
 
+    /// <summary>Runs in each save, and may block it.</summary>
+    public Action? OnSave { get; set; }
+
     public long Load() => Saved;
 
     public void Save(long ceiling)
     {
+        OnSave?.Invoke();
         if (Broken)
             throw new IOException("No space left on device");
         Assert.True(ceiling > Saved, "the ceiling went down");
