@@ -116,6 +116,18 @@ public sealed class MoveGuardsTests
         Assert.Equal(refusal, guards.WhyNotShrink(ring.Copying(new TakeOut(leaving)))?.Split(" (")[0]);
     }
 
+    [Theory]
+    [InlineData("a:1", "256 of 256 partitions would have no majority that can store: b:1 has a full disk")]
+    [InlineData("c:1", null)]
+    public void A_ring_without_a_majority_that_stores_keeps_its_sound_node(string leaving, string? refusal)
+    {
+        var cluster = Three.Report()
+            .With("b:1", report => report.Suffering("disk-full"))
+            .With("c:1", report => report.Suffering("disk-full"));
+
+        Assert.Equal(refusal, Guards(Three, cluster).WhyNotShrink(Three.Copying(new TakeOut(leaving)))?.Split(" (")[0]);
+    }
+
     [Fact]
     public void A_silent_member_cannot_leave_but_a_silent_joiner_can()
     {

@@ -41,15 +41,22 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         const NodeFaults cannotStore = Broken | NodeFaults.DiskFull | NodeFaults.SlowStorage;
         var end = HashRing.Of(RingMove.EndOf(after), ring);
         var faults = end.Members.Select(node => _health.Describe(node.Address, cannotStore)).OfType<string>();
-        var harmed = Enumerable.Range(0, Key.Partitions)
-            .Count(partition => Stores(ring, partition) && !Stores(end, partition));
+        var harmed = Enumerable.Range(0, Key.Partitions).Count(IsHarmed);
         return harmed == 0
             ? null
             : $"{harmed} of {Key.Partitions} partitions would have no majority that can store: "
                 + $"{string.Join("; ", faults)}. Mend that first";
 
-        bool Stores(HashRing placement, int partition) => OwnersIn(placement, partition) is var owners
-            && IsMajority(owners.Count(owner => !_health.Has(owner.Address, cannotStore)), owners.Length);
+        // A partition that has no majority even now must at least keep as many sound owners as it has.
+        bool IsHarmed(int partition)
+        {
+            var (now, then) = (OwnersIn(ring, partition), OwnersIn(end, partition));
+            return !Stores(then) && (Stores(now) || Sound(then) < Sound(now));
+        }
+
+        bool Stores(RingMember[] owners) => IsMajority(Sound(owners), owners.Length);
+
+        int Sound(RingMember[] owners) => owners.Count(owner => !_health.Has(owner.Address, cannotStore));
     }
 
     /// <param name="isForced">The operator accepts the risks. A node that is alive is refused even then.</param>
