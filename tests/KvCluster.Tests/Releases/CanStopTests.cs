@@ -4,29 +4,35 @@ public sealed class CanStopTests : IDisposable
 {
     private readonly Cluster _cluster = Cluster.Of(3);
 
-    [Fact, Needs(Need.Releases)]
-    public async Task An_upgraded_node_knows_whether_a_member_of_the_released_commit_can_stop()
+    [Theory, Needs(Need.Releases)]
+    [InlineData(ReleasedBuild.BeforeLevels)]
+    [InlineData(ReleasedBuild.Latest)]
+    public async Task Older_members_count_as_healthy_and_an_upgraded_node_knows_whether_one_can_stop(string commit)
     {
-        var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);
+        var released = new ReleasedBuild(commit);
         await released.Make();
         _cluster[1].Binary = _cluster[2].Binary = released.Node;
-        foreach (var node in _cluster.Nodes)
-            _cluster.Launch(node);
-        await Task.WhenAll(_cluster.Nodes.Select(node => node.WaitUntilReady()));
+        await _cluster.StartStopped();
 
-        await CanStop(0, "can stop", AddressOf(1), "--wait");
+        await Pbm(0, "can stop", "can-stop", _cluster[1].Address, "--wait");
+        await Pbm(0, "can stop", "can-stop", "--wait");
+        await Pbm(0, "The ring is healthy", "status", "--check");
+        using var http = _cluster.NewHttpClient();
+        await Eventually.Holds(
+            async () => (await http.GetStringAsync(new Uri(_cluster[0].Url, "/metrics")))
+                .Contains("kv_ring_health{status=\"healthy\"} 1", StringComparison.Ordinal),
+            "the metrics call the ring healthy");
+
         await _cluster[1].Kill();
-        await CanStop(1, $"{AddressOf(1)} does not answer", AddressOf(2));
+        await Pbm(1, $"{_cluster[1].Address} does not answer", "can-stop", _cluster[2].Address);
+        await Pbm(8, "The ring is degraded", "status", "--check");
     }
 
     public void Dispose() => _cluster.Dispose();
 
-    private string AddressOf(int node) => $"127.0.0.1:{_cluster[node].RemotePort}";
-
-    private async Task CanStop(int exitCode, string text, params string[] words)
+    private async Task Pbm(int exitCode, string text, params string[] words)
     {
-        using var pbm =
-            new ChildProcess([KvNodeBinary.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", "can-stop", .. words]);
+        using var pbm = new ChildProcess([KvNodeBinary.Pbm, $"127.0.0.1:{_cluster[0].PbmPort}", "kv", .. words]);
         await pbm.WaitForExit(TimeSpan.FromSeconds(60));
         Assert.True(pbm.ExitCode == exitCode && pbm.Output.Contains(text, StringComparison.Ordinal), pbm.Output);
     }
