@@ -1,12 +1,18 @@
+using System.Diagnostics;
 using KvTesting.Platform;
 using static KvCluster.Tests.Faults.SmallDisk;
 
 namespace KvCluster.Tests.Crash;
 
-/// <summary>An ext4 file system in an image file, which can lose all that was not synced.</summary>
+/// <summary>An ext4 file system in an image file, which can fail, freeze, or lose what was not synced.</summary>
 internal sealed class LoopDisk : IDisposable
 {
+    // It thaws when its input ends, so also if the test is killed: not even kill -9 ends a process that waits there.
+    private const string FreezeForNow =
+        """trap '' HUP INT TERM PIPE; fsfreeze -f "$0" || exit; echo frozen; read -r _; fsfreeze -u "$0" """;
+
     private readonly TestFolder _folder = new();
+    private Process? _freezer;
 
     public LoopDisk()
     {
@@ -24,13 +30,40 @@ internal sealed class LoopDisk : IDisposable
     /// <summary>From now on nothing reaches the image.</summary>
     public void CutPower()
     {
-        // The call must never get a folder of the machine's own file system.
-        Run("mountpoint", "-q", Path);
+        EnsureMounted();
         Ext4.ShutDown(Path);
     }
 
+    /// <summary>Turns read-only under its open files, as after an error, until <see cref="Remount"/>.</summary>
+    public void Abort()
+    {
+        EnsureMounted();
+        Run("mount", "-o", "remount,abort", Path);
+    }
+
+    /// <summary>Every write blocks until <see cref="Thaw"/>.</summary>
+    public void Freeze()
+    {
+        EnsureMounted();
+        _freezer = Process.Start(new ProcessStartInfo("sh", ["-c", FreezeForNow, Path])
+        {
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
+        })!;
+        if (_freezer.StandardOutput.ReadLine() != "frozen")
+            throw new InvalidOperationException($"fsfreeze could not freeze {Path}");
+    }
+
+    public void Thaw()
+    {
+        using var freezer = _freezer;
+        _freezer = null;
+        freezer?.StandardInput.Close();
+        freezer?.WaitForExit();
+    }
+
     /// <summary>Call it when no process has a file open.</summary>
-    public void RestorePower()
+    public void Remount()
     {
         Run("umount", Path);
         Mount();
@@ -38,9 +71,13 @@ internal sealed class LoopDisk : IDisposable
 
     public void Dispose()
     {
+        Thaw();
         Run("umount", "-l", Path);
         _folder.Dispose();
     }
 
-    private void Mount() => Run("mount", "-o", "loop", Image, Path);
+    private void Mount() => Run("mount", "-o", "loop,errors=remount-ro", Image, Path);
+
+    /// <summary>A fault must never hit the machine's own file system.</summary>
+    private void EnsureMounted() => Run("mountpoint", "-q", Path);
 }

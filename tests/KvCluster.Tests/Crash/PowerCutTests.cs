@@ -32,7 +32,7 @@ public sealed class PowerCutTests
             disk.CutPower();
             await node.Kill();
             await load.Stop();
-            disk.RestorePower();
+            disk.Remount();
             await Start();
             await load.ReadAll();
         }

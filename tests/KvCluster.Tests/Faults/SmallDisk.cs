@@ -3,15 +3,20 @@ using System.Diagnostics;
 namespace KvCluster.Tests.Faults;
 
 /// <summary>
-/// A disk of a few megabytes (in memory), which tests can fill, or make read-only. Needs the right to mount.
+/// A disk of a few megabytes (in memory), which tests can fill, replace or make read-only. Needs the right to mount.
 /// </summary>
 internal sealed class SmallDisk : IDisposable
 {
     private readonly TestFolder _folder = new();
+    private readonly int _megabytes;
 
     private string Filler => System.IO.Path.Combine(Path, "filler");
 
-    public SmallDisk(int megabytes) => Run("mount", "-t", "tmpfs", "-o", $"size={megabytes}m", "tmpfs", Path);
+    public SmallDisk(int megabytes)
+    {
+        _megabytes = megabytes;
+        Mount();
+    }
 
     public string Path => _folder.Path;
 
@@ -36,6 +41,13 @@ internal sealed class SmallDisk : IDisposable
 
     public void MakeReadOnly() => Run("mount", "-o", "remount,ro", Path);
 
+    /// <summary>Takes the disk away from under its open files, and mounts an empty one.</summary>
+    public void Replace()
+    {
+        Run("umount", "-l", Path);
+        Mount();
+    }
+
     public void Dispose()
     {
         Run("umount", "-l", Path);
@@ -51,4 +63,6 @@ internal sealed class SmallDisk : IDisposable
         if (process.ExitCode != 0)
             throw new InvalidOperationException($"{program} {string.Join(' ', arguments)}: {error}");
     }
+
+    private void Mount() => Run("mount", "-t", "tmpfs", "-o", $"size={_megabytes}m", "tmpfs", Path);
 }

@@ -40,6 +40,9 @@ public sealed class LoadDriver : IAsyncDisposable
     /// <summary>Each client pauses after every answer, which leaves the processors to other work.</summary>
     public bool IsLight { get; init; }
 
+    /// <summary>Each client waits this long after every answer, for a load that is lighter still.</summary>
+    public TimeSpan Pause { get; init; }
+
     /// <summary>Keeps the load light during work that needs the processors, such as the start of a node.</summary>
     public Task LightenDuring(Task work) => _lightUntil = work;
 
@@ -106,6 +109,7 @@ public sealed class LoadDriver : IAsyncDisposable
             refusals = answer.IsRefused ? refusals + 1 : 0;
             if (answer.IsRefused || IsLight || !_lightUntil.IsCompleted)
                 await Task.Delay(Retry * (1 << Math.Clamp(refusals - 1, 0, Doublings)));
+            await Task.Delay(Pause);
         }
     }
 

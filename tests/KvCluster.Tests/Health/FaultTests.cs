@@ -1,0 +1,60 @@
+using Xunit.Abstractions;
+using static KvCluster.Tests.Health.Condition;
+using static KvCluster.Tests.Health.Verdict;
+
+namespace KvCluster.Tests.Health;
+
+/// <summary>
+/// Each row strikes a ring of three twice, idle and under load, and asks all <see cref="Endpoints"/> and
+/// <see cref="Operator"/> commands during the fault and after it. The rows of a table mostly wait, so they run side by
+/// side.
+/// </summary>
+public sealed class FaultTests(ITestOutputHelper output)
+{
+    /// <summary>Runs only the rows with this text in their names.</summary>
+    private const string Only = "KV_HEALTH_FAULT";
+
+    private static readonly Row[] Machines =
+    [
+        // name, fault, the nodes that it strikes, their condition, the ring's verdict, its reasons
+        new("read-only disk", Fault.ReadOnlyDisk, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("full disk", Fault.FullDisk, Struck: 1, Ready, Degraded, "disk-full"),
+        new("frozen disk", Fault.FrozenDisk, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("vanished disk", Fault.VanishedDisk, Struck: 1, Exited, Degraded, "unreachable"),
+        new("dead majority", Fault.DeadNodes, Struck: 2, Exited, Unavailable, "unreachable"),
+    ];
+
+    private static readonly Row[] Databases =
+    [
+        new("read-only database", Fault.ReadOnlyDatabase, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("hung database", Fault.HungDatabase, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
+        new("dead database", Fault.DeadDatabase, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
+        new("read-only majority", Fault.ReadOnlyDatabase, Struck: 2, NotReady, Unavailable, "cannot-write"),
+    ];
+
+    [Fact, Needs(Need.LoopDevices, Need.Mounts)]
+    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery() => Run(Machines);
+
+    [Fact, Needs(Need.Postgres)]
+    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery() => Run(Databases);
+
+    private async Task Run(Row[] table)
+    {
+        var only = Environment.GetEnvironmentVariable(Only) ?? "";
+        var trials = new List<Trial>();
+        try
+        {
+            foreach (var row in table.Where(row => row.Name.Contains(only, StringComparison.Ordinal)))
+                trials.Add(new Trial(row, output));
+            // No fault is timed while other rings are starting.
+            await Task.WhenAll(trials.Select(trial => trial.Start()));
+            var failures = await Task.WhenAll(trials.Select(trial => Task.Run(trial.FindFailure)));
+            Assert.True(Array.TrueForAll(failures, failure => failure is null), string.Concat(failures));
+        }
+        finally
+        {
+            // Unlike a loop, it goes on after an exception.
+            Assert.All(trials, trial => trial.Dispose());
+        }
+    }
+}
