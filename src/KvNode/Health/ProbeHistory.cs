@@ -24,7 +24,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     private bool _wasLate;
     private bool _hasSucceeded;
     private string? _failure;
-    private int _sinceProbe;
+    private int _sinceProbe = TicksBetweenProbes;
     private int _withoutSuccess;
 
     /// <summary>Rises with each tick after a failed or late probe, and falls with each probe that is in time.</summary>

@@ -13,16 +13,18 @@ namespace KvSimulation.Tests;
 public sealed class StorageHealthTests : IDisposable
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(100);
 
     private readonly NoContext _context = NoContext.Enter();
     private readonly SimulationWorld _world = new(seed: 1);
+    private readonly StringWriter _log = new();
     private readonly Cluster _cluster;
     private readonly FaultInjector _faults;
 
     public StorageHealthTests()
     {
         var (options, history) = (new RunOptions { Seed = 1, Set = ["kv.cluster.enabled = off"] }, new History());
-        _cluster = new Cluster(_world, options, history);
+        _cluster = new Cluster(_world, options, history, _log);
         _faults = new FaultInjector(_world, _cluster, history, members: null);
         foreach (var machine in _cluster.Machines)
             machine.Start();
@@ -38,6 +40,7 @@ public sealed class StorageHealthTests : IDisposable
     {
         _world.Dispose();
         _context.Dispose();
+        _log.Dispose();
     }
 
     [SimulatedFact]
@@ -47,6 +50,20 @@ public sealed class StorageHealthTests : IDisposable
     [SimulatedFact]
     public void An_idle_node_finds_out_that_its_disk_hangs_and_recovers_by_itself() =>
         FindsOutAndRecovers(DiskTroubleKind.Stalls);
+
+    [SimulatedFact]
+    public void A_restart_does_not_hide_a_disk_that_takes_no_writes()
+    {
+        Break(DiskTroubleKind.Full);
+        _world.RunFor(DiskRecord.Notice);
+
+        Sick.Kill(downFor: Moment);
+        Assert.True(_world.RunUntil(() => Sick.IsUp, Minute), "the node does not start");
+        _world.RunFor(Moment);
+
+        Assert.Contains("cannot write", Sick.Node!.Status.Reason);
+        Assert.NotNull(Inquire(Healthy).RefusalToStop(Healthy));
+    }
 
     [SimulatedFact]
     public void Syncs_within_the_deadline_are_no_fault()
@@ -66,6 +83,19 @@ public sealed class StorageHealthTests : IDisposable
         StaysReadyFor(Minute);
 
         Assert.Equal([$"slow-storage {Sick.Address}"], Verdict().Reasons.Select(TextOf));
+    }
+
+    [SimulatedFact]
+    public void A_single_failed_commit_does_not_cost_readiness()
+    {
+        Break(DiskTroubleKind.Full);
+        for (var end = _world.Now + Minute; !$"{_log}".Contains("the journal failed"); _world.RunFor(Moment))
+            Assert.True(_world.Now < end, "no commit has failed");
+        _faults.MendAll();
+
+        StaysReadyFor(Minute);
+
+        Assert.Equal(RingVerdict.Healthy, Verdict().Status);
     }
 
     [SimulatedFact]

@@ -6,8 +6,24 @@ internal static class HealthMutants
     private const string Folder = "src/KvNode/";
     private const string History = Folder + "Health/ProbeHistory.cs";
 
+    /// <summary>The clock's ceiling is on the same disk, so its check would cover for the probes.</summary>
+    private static readonly Edit NoCeilingCheck =
+        new(Folder + "Health/CeilingCheck.cs", "if (!History.OnTick())", "if (History is not null)");
+
     public static IReadOnlyList<Mutant> All { get; } =
     [
+        Lasting(
+            "probes-never-fail",
+            "A probe that the storage has refused counts as a success",
+            new Edit(Folder + "Health/HealthMonitor.cs", ".OnFailed(failure);", ".OnSucceeded(TimeSpan.Zero);"),
+            says: "is called ready",
+            NoCeilingCheck),
+        Lasting(
+            "hanging-probe-not-counted",
+            "A node waits for a probe that hangs, however long that takes",
+            new Edit(History, "_withoutSuccess += _isWaiting || _failure", "_withoutSuccess += _failure"),
+            says: "is called ready",
+            NoCeilingCheck),
         Lasting(
             "restart-hides-a-broken-disk",
             "A node that starts on a broken disk is ready until its probes have failed for long",
@@ -35,12 +51,13 @@ internal static class HealthMutants
             says: "blames its storage") with { Options = "--nodes 3 --faults none --sync 400" },
     ];
 
-    private static Mutant Lasting(string name, string wrong, Edit edit, string says) => new(name, wrong, edit)
-    {
-        HasLastingFaults = true,
-        IsCalm = true,
-        Options = "--nodes 3 --faults disk",
-        Says = says,
-        Limit = 15,
-    };
+    private static Mutant Lasting(string name, string wrong, Edit edit, string says, params Edit[] more) =>
+        new(name, wrong, [edit, .. more])
+        {
+            HasLastingFaults = true,
+            IsCalm = true,
+            Options = "--nodes 3 --faults disk",
+            Says = says,
+            Limit = 15,
+        };
 }
