@@ -4,11 +4,10 @@ namespace KvNode.Clock;
 /// The time below which all of a node's versions lie, in milliseconds since the Unix epoch. It is saved before it is
 /// used, and never decreases. Safe to use from many threads; reading it takes no lock.
 /// </summary>
-/// <param name="window">How far ahead of the clock it is saved.</param>
 /// <param name="clock">Returns the clock's time and that of its last version. Called before each save.</param>
 /// <exception cref="IOException">The ceiling cannot be read.</exception>
 /// <exception cref="InvalidDataException">It is damaged.</exception>
-internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long Now, long Last)> clock)
+internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<(long Now, long Last)> clock)
 {
     /// <summary>
     /// Room above the last version when the ceiling is ahead of the wall clock already. Small, since a node that
@@ -18,7 +17,7 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
 
     private const string Hung = "the disk does not answer";
 
-    private readonly long _window = (long)window.TotalMilliseconds;
+    private readonly long _window = (long)settings.CeilingWindow.TotalMilliseconds;
     private long _value = store.Load();
 
     public long Value => Volatile.Read(ref _value);
@@ -30,7 +29,7 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
     public Lock Saving { get; } = new();
 
     /// <summary>The time between two calls of <see cref="KeepAhead"/>.</summary>
-    public TimeSpan Period { get; } = window / 3;
+    public TimeSpan Period { get; } = settings.CeilingWindow / 3;
 
     /// <summary>Extends the ceiling before it is reached, so that no request has to wait for a save.</summary>
     /// <param name="last">The time of the last version, if that may be later than <paramref name="now"/>.</param>
@@ -67,7 +66,7 @@ internal sealed class Ceiling(ICeilingStore store, TimeSpan window, Func<(long N
     /// </summary>
     public bool TryEnter()
     {
-        if (Saving.TryEnter(Fault == Hung ? TimeSpan.Zero : window))
+        if (Saving.TryEnter(Fault == Hung ? TimeSpan.Zero : settings.SaveTimeout))
             return true;
         Fault = Hung;
         return false;

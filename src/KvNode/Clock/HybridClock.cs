@@ -39,7 +39,7 @@ public sealed class HybridClock : IDisposable
         _node = node;
         _maxDrift = (long)settings.MaxDrift.TotalMilliseconds;
         _source = new TimeSource(time, _maxDrift);
-        _ceiling = new Ceiling(store, settings.CeilingWindow, () => (Math.Min(StampTime, Now), LastTime));
+        _ceiling = new Ceiling(store, settings, () => (Math.Min(StampTime, Now), LastTime));
         Restored = _ceiling.Value - _maxDrift;
         _provisional = new ProvisionalTime(lone ?? new NoProvisionalStore(), node, _ceiling.Value);
         _last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;

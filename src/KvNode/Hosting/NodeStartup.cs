@@ -52,9 +52,10 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var folder = new CheckedFolder(node, storage, new DataOpener(node, settings.Storage, storage), grace, copies);
         var ring = await folder.EnterRingAsync(settings.RingKeeping, settings.Ring);
 
+        var saveTimeout = new[] { settings.Replication.Deadline, settings.Clock.CeilingWindow }.Max();
         var clock = ClockStartup.Start(
-            node, settings.Clock, storage.OpenCeiling(), storage.OpenLone(), ring.Self.Ordinal,
-            ring.Ring.Members.Union([ring.Self]).Count());
+            node, settings.Clock with { SaveTimeout = saveTimeout }, storage.OpenCeiling(), storage.OpenLone(),
+            ring.Self.Ordinal, ring.Ring.Members.Union([ring.Self]).Count());
         var peers = new PeerStartup(
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
         var requests = new RequestDefaults(copies, settings.Replication.AskAgainAfter);
