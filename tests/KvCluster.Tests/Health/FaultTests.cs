@@ -5,7 +5,7 @@ using static KvCluster.Tests.Health.Verdict;
 namespace KvCluster.Tests.Health;
 
 /// <summary>
-/// Each row strikes a ring of three twice, idle and under load, and asks all <see cref="Endpoints"/> and
+/// Each row strikes a ring of three, idle or under load, and asks all <see cref="Endpoints"/> and
 /// <see cref="Operator"/> commands during the fault and after it. The rows of a table mostly wait, so they run side by
 /// side.
 /// </summary>
@@ -32,13 +32,19 @@ public sealed class FaultTests(ITestOutputHelper output)
         new("read-only majority", Fault.ReadOnlyDatabase, Struck: 2, NotReady, Unavailable, "cannot-write"),
     ];
 
-    [Fact, Needs(Need.LoopDevices, Need.Mounts)]
-    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery() => Run(Machines);
+    [Theory, Needs(Need.LoopDevices, Need.Mounts)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery(bool underLoad) =>
+        Run(Machines, underLoad);
 
-    [Fact, Needs(Need.Postgres)]
-    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery() => Run(Databases);
+    [Theory, Needs(Need.Postgres)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery(bool underLoad) =>
+        Run(Databases, underLoad);
 
-    private async Task Run(Row[] table)
+    private async Task Run(Row[] table, bool underLoad)
     {
         var only = Environment.GetEnvironmentVariable(Only) ?? "";
         var trials = new List<Trial>();
@@ -48,7 +54,7 @@ public sealed class FaultTests(ITestOutputHelper output)
                 trials.Add(new Trial(row, output));
             // No fault is timed while other rings are starting.
             await Task.WhenAll(trials.Select(trial => trial.Start()));
-            var failures = await Task.WhenAll(trials.Select(trial => Task.Run(trial.FindFailure)));
+            var failures = await Task.WhenAll(trials.Select(trial => Task.Run(() => trial.FindFailure(underLoad))));
             Assert.True(Array.TrueForAll(failures, failure => failure is null), string.Concat(failures));
         }
         finally

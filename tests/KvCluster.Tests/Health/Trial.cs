@@ -43,8 +43,8 @@ internal sealed class Trial : IDisposable
     }
 
     /// <returns>Null if all went as the row says.</returns>
-    public async Task<string?> FindFailure() =>
-        await Record.ExceptionAsync(StrikeTwice) is { } failure
+    public async Task<string?> FindFailure(bool underLoad) =>
+        await Record.ExceptionAsync(underLoad ? StrikeUnderLoad : StrikeIdle) is { } failure
             ? $"=== {_row.Name}: {failure}\n{_ring.Output}\n"
             : null;
 
@@ -56,12 +56,6 @@ internal sealed class Trial : IDisposable
         _client.Dispose();
         foreach (var node in _ring.Nodes.Where(node => node.IsRunning))
             node.Process.Kill();
-    }
-
-    private async Task StrikeTwice()
-    {
-        await StrikeIdle();
-        await StrikeUnderLoad();
     }
 
     private async Task StrikeIdle()
@@ -90,7 +84,7 @@ internal sealed class Trial : IDisposable
         await Lift("under load");
 
         await WriteToAll("after-load");
-        await AssertStruckNodesHold("before-idle", "after-idle", "before-load", "after-load");
+        await AssertStruckNodesHold("before-load", "after-load");
         await AssertNothingIsLost(throughStruck, direct);
         await AssertNothingIsLost(throughWitness, others);
     }
