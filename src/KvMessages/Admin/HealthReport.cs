@@ -10,7 +10,7 @@ namespace KvMessages.Admin;
 public sealed record HealthReport(string Status, int PartitionsWithoutMajority, IReadOnlyList<HealthReason> Reasons);
 
 /// <summary>One reason why a ring is not healthy.</summary>
-/// <param name="Code">Names the kind of fault for programs, as <c>cannot-write</c>. Later releases may add more.</param>
+/// <param name="Code">The kind of fault, as <c>cannot-write</c>. Later releases may add more.</param>
 /// <param name="Nodes">The nodes that have it, by their names in the ring.</param>
 /// <param name="Message">What is wrong, for a person.</param>
 /// <param name="Remedy">What to do.</param>

@@ -15,7 +15,7 @@ internal static class HealthReasons
         + "only by 'pbm kv leave' on a running node. Only if their data is gone for good, read 'When most copies are "
         + "lost' in docs/operate/troubleshoot.md first: giving them up can lose writes";
 
-    private const string MendThem = "Mend those nodes, and stop no other; 'akka-kv status' shows the fault of each";
+    private const string MendThem = "Mend the faults of those nodes, and stop no other node meanwhile";
 
     /// <returns>Null if no node has such a fault.</returns>
     public static HealthReason? Of(FaultKind kind, IEnumerable<MemberHealth> nodes)
