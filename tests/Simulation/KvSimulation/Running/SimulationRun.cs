@@ -106,14 +106,7 @@ internal sealed class SimulationRun
         _reached.Add("tombstone dropped under load", _disks.DroppedTombstones());
         AuditLastingFaults(loadBegan);
         _watchers.CatchUp();
-        injector.MendAll();
-        _operator?.Playbook.Runner.Clear();
-        Wait(() => _cluster.AllUp, "the cluster has not healed");
-        _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
-        _healing?.AwaitMoves();
-        if (_plan.Options.HasTransactions)
-            new TransactionRemains(_world, _cluster, OwnersOf) { AwaitsSweep = _healing is not null }.Await();
-        _healing?.AwaitCopies();
+        Heal(injector);
         var inspector = new ReplicaInspector(_world, _cluster);
         inspector.AwaitPromises(Keys);
         // Else one could arrive at some of the replicas while they are compared.
@@ -139,6 +132,18 @@ internal sealed class SimulationRun
                 .. answers.Objections, .. answers.AtRest(_cluster.Machines),
             ],
             replicas);
+    }
+
+    private void Heal(FaultInjector injector)
+    {
+        injector.MendAll();
+        _operator?.Playbook.Runner.Clear();
+        Wait(() => _cluster.AllUp, "the cluster has not healed");
+        _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
+        _healing?.AwaitMoves();
+        if (_plan.Options.HasTransactions)
+            new TransactionRemains(_world, _cluster, OwnersOf) { AwaitsSweep = _healing is not null }.Await();
+        _healing?.AwaitCopies();
     }
 
     private void AuditLastingFaults(TimeSpan loadBegan)
