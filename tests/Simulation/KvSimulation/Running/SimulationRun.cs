@@ -1,7 +1,6 @@
 using Simulator;
 using KvHistory;
 using KvHistory.Promises;
-using KvNode.Hints;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
@@ -242,14 +241,7 @@ internal sealed class SimulationRun
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
     {
         _disks.Count(_reached);
-        TransactionCounts.AddTo(_reached);
-        var extra = _cluster.Machines.SelectMany(machine => machine.Extra).ToList();
-        _reached.Add("hedge", (int)extra.Sum(asks => asks.Hedges));
-        _reached.Add("comparison", (int)extra.Sum(asks => asks.Comparisons));
-        foreach (var hints in _cluster.Machines.SelectMany(machine => machine.Hints))
-            CountHints(hints);
-        var events = _history.Entries.OfType<Event>();
-        _reached.Add("start", events.Count(happened => happened.What.EndsWith("serves", StringComparison.Ordinal)));
+        ClosingCounts.Add(_cluster, _history);
         objections =
         [
             .. _operator?.Fleet.Objections ?? [], .. objections, .. _idle.Objections, .. _cluster.Progress.Judge(),
@@ -257,14 +249,6 @@ internal sealed class SimulationRun
         ];
         return new RunResult(
             _history, _world.Digest, objections, replicas, _disks.Snapshots, _reached, _world.Now, _world.Steps);
-    }
-
-    private void CountHints(HintCounters hints)
-    {
-        _reached.Add("hint stored", (int)hints.Stored);
-        _reached.Add("hint delivered", (int)hints[HintOutcome.Delivered]);
-        _reached.Add("hint overwritten", (int)hints[HintOutcome.Overwritten]);
-        _reached.Add("hint dropped", (int)hints.Dropped);
     }
 
     private IReadOnlyList<int> OwnersOf(string key) =>
