@@ -61,9 +61,7 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
     private void OnTick()
     {
         // What is left of a full disk is for deletes, and these must reach the node even if a commit has failed.
-        if (own.IsDiskFull)
-            own.Commits.Suspend();
-        else
+        if (!own.IsDiskFull)
             ProbeIfDue(ProbeKind.Commit, store.Journal);
         ProbeIfDue(ProbeKind.Read, _reader);
 

@@ -14,8 +14,12 @@ namespace KvNode.Health;
 /// </summary>
 internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
 {
+    /// <summary>In bytes. With less space, a failed commit means a full disk, whatever the threshold.</summary>
+    private const long HardlyAnySpace = 16 << 20;
+
     private readonly CeilingCheck _ceiling = new(repair.Shared.Clock, repair.Shared.Settings.Deadline);
     private volatile Fault[] _probed = [];
+    private volatile bool _isOutOfSpace;
 
     public ProbeHistory Commits { get; } = new(repair.Shared.Settings.Deadline);
 
@@ -24,7 +28,7 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
     /// <summary>What the probes have found.</summary>
     public IReadOnlyList<Fault> Probed => _probed;
 
-    public bool IsDiskFull => store.Space.Reading.Refusal is not null;
+    public bool IsDiskFull => _isOutOfSpace || store.Space.Reading.Refusal is not null;
 
     public StorageFault[] StorageFaults =>
     [
@@ -49,16 +53,20 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
     /// <summary>Call it once each tick.</summary>
     public void Update()
     {
-        if (IsDiskFull)
-            _ceiling.History.Suspend();
-        else
-            _ceiling.OnTick();
+        _ceiling.OnTick();
         Reconsider();
     }
 
     /// <summary>Takes in the latest results between two ticks.</summary>
     public void Reconsider()
     {
+        _isOutOfSpace = store.Space.Free < HardlyAnySpace && (_isOutOfSpace || Commits.HasJustFailed);
+        if (IsDiskFull)
+        {
+            Commits.Suspend();
+            _ceiling.History.Suspend();
+        }
+
         Fault?[] found =
         [
             // At once, or each restart would hide a broken disk for a while.

@@ -43,6 +43,8 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     /// <summary>Why the latest failed probe has failed; null if probes are only late, or hang.</summary>
     public string? Cause { get; private set; }
 
+    public bool HasJustFailed => _failure is not null;
+
     /// <summary>A probe has failed, and none has succeeded since the node's start.</summary>
     public bool HasOnlyFailed => !_hasSucceeded && _failure is not null;
 
@@ -87,9 +89,12 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     /// <summary>The probe under way may never be answered.</summary>
     public void OnLost() => _isWaiting = false;
 
-    /// <summary>Forgets all results. Call it in place of <see cref="OnTick"/> while no probes must be sent.</summary>
-    public void Suspend() =>
+    /// <summary>Forgets all failures, which have another explanation. Later ones get the usual time.</summary>
+    public void Suspend()
+    {
         (State, Cause, _failure, _wasLate, _withoutSuccess, _trouble) = (StorageState.Well, null, null, false, 0, 0);
+        _hasSucceeded = true;
+    }
 }
 
 internal enum StorageState

@@ -92,6 +92,10 @@ public sealed class DiskTests
         foreach (var key in keys)
             Assert.Equal(key, (await client.Get(key)).Body);
         keys = await WriteUntilRefused(client);
+        await Eventually.Holds(
+            () => client.Call(HttpMethod.Get, "/v0/cluster"), report => report.Body.Contains("disk-full"),
+            "the report shows the full disk", Limit);
+        Assert.True((await client.Call(HttpMethod.Get, "/health/ready")).IsSuccess);
 
         disk.Free();
         await Eventually.Holds(
