@@ -1,3 +1,5 @@
+using KvMessages.Peer;
+
 namespace KvMessages.Admin;
 
 /// <summary>The whole cluster, as one node sees it.</summary>
@@ -56,4 +58,10 @@ public sealed record MemberReport(
 
     /// <summary>Why a joining node has no zone in the ring yet, and what to do; null for other nodes.</summary>
     public string? WaitsFor { get; init; }
+
+    /// <summary>
+    /// For a node that is only late with its report, the faults that it has announced last; null for any other. Known
+    /// only on the reporting node.
+    /// </summary>
+    internal NodeFaults? Announced { get; init; }
 }

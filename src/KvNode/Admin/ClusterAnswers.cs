@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Admin;
+using KvMessages.Peer;
 using KvNode.Admin.Moves;
 using KvNode.Health;
 using KvNode.Ring;
@@ -38,8 +39,9 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
     public void Add(NodeReport report, double skew) => _members.TryAdd(
         report.Address, new MemberReport(report.Address, IsReachable: true, Reason: null, skew, report));
 
-    public void Fail(string member, string reason) => _members.TryAdd(
-        member, new MemberReport(member, IsReachable: false, reason, ClockSkewMs: null, Report: null));
+    /// <param name="announced">As <see cref="MemberReport.Announced"/>.</param>
+    public void Fail(string member, string reason, NodeFaults? announced = null) => _members.TryAdd(
+        member, new(member, IsReachable: false, reason, ClockSkewMs: null, Report: null) { Announced = announced });
 
     /// <param name="now">By the reporting node's clock, in milliseconds since the Unix epoch.</param>
     /// <param name="from">The number of replicas per key.</param>

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Admin;
+using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
@@ -25,7 +26,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
         foreach (var member in _answers.Missing)
         {
             if (ReasonNotToAsk(shared.Peers.FindOther(member.Address), settings) is { } reason)
-                _answers.Fail(member.Address, reason);
+                Fail(member.Address, reason);
             else
                 remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
         }
@@ -42,7 +43,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
                 break;
             case Deadline:
                 foreach (var member in _answers.Missing)
-                    _answers.Fail(member.Address, ReasonOfSilence(shared.Peers.FindOther(member.Address)));
+                    Fail(member.Address, ReasonOfSilence(shared.Peers.FindOther(member.Address)));
                 break;
             default:
                 Unhandled(message);
@@ -57,6 +58,9 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
         Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);
         Context.Stop(Self);
     }
+
+    private void Fail(string node, string reason) =>
+        _answers.Fail(node, reason, LocalVerdict.AnnouncedBy(node, shared.Peers, absentAfter: TimeSpan.Zero));
 
     /// <summary>The local node's skew is 0 by definition.</summary>
     private double SkewOf(NodeReport report) => report.Address == shared.Peers.Self.Member.Address

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvMessages.Peer;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
@@ -13,9 +14,12 @@ namespace KvNode.Health;
 /// </summary>
 internal static class LocalVerdict
 {
+    /// <summary>A node is added to the ring before it has finished its start, or even begun it.</summary>
+    private static readonly TimeSpan JoinerAbsentAfter = TimeSpan.FromMinutes(1);
+
     public static RingVerdict Of(Replication shared)
     {
-        var (peers, ring) = (shared.Peers, shared.Ring);
+        var ring = shared.Ring;
         var copies = shared.Settings.ReplicasIn(ring);
         var indexes = new Lazy<Dictionary<RingMember, int>>(
             () => ring.Members.Index().ToDictionary(member => member.Item, member => member.Index));
@@ -26,11 +30,26 @@ internal static class LocalVerdict
 
         MemberHealth HealthOf(RingMember node) => new(
             node.Address, MemberStates.Of(ring, node.Address),
-            node.Address == peers.Self.Member.Address ? Fault.In(peers.Self.Faults) : FaultsOf(peers[node]));
+            Fault.In(AnnouncedBy(shared.Peers[node], shared.Peers, MemberHealth.UnreachableAfter)
+                ?? NodeFaults.Unreachable));
     }
 
-    private static IEnumerable<Fault> FaultsOf(Peer peer) => peer.Refusal() == Peer.NoPeerHeard
-        || (peer.State == HealthState.Open && peer.Silence >= MemberHealth.UnreachableAfter)
-        ? [new Fault(FaultKind.Unreachable)]
-        : Fault.In(peer.Faults);
+    /// <summary>The faults that a node has announced last; null if it is absent or unknown.</summary>
+    /// <param name="absentAfter">A peer that is taken for down is absent once it has been silent for so long.</param>
+    public static NodeFaults? AnnouncedBy(string node, PeerTable peers, TimeSpan absentAfter) =>
+        (node == peers.Self.Member.Address ? peers.Self : peers.FindOther(node)) is { } peer
+            ? AnnouncedBy(peer, peers, absentAfter)
+            : null;
+
+    private static NodeFaults? AnnouncedBy(Peer peer, PeerTable peers, TimeSpan absentAfter)
+    {
+        if (peer.Member.Address == peers.Self.Member.Address)
+            return peer.Faults;
+        var isAbsent = peer.Refusal() == Peer.NoPeerHeard || (peer.State == HealthState.Open
+            && peer.Silence >= (IsJoining(peer, peers.Ring) ? JoinerAbsentAfter : absentAfter));
+        return isAbsent ? null : peer.Faults;
+    }
+
+    private static bool IsJoining(Peer peer, HashRing ring) =>
+        ring.State?.Find(peer.Member.Address) is { Status: RingStatus.Joining };
 }

@@ -1,4 +1,5 @@
 using KvMessages.Admin;
+using KvMessages.Peer;
 using KvNode.Telemetry;
 
 namespace KvNode.Health;
@@ -16,7 +17,8 @@ internal sealed class MemberHealth
             MemberStates.Dead => [new Fault(FaultKind.Dead)],
             "left" or "cancelled" => [],
             // These nodes are not ready for as long as their move takes, as planned.
-            "joining" or "arriving" or "departing" => [.. faults.Where(fault => fault.Kind != FaultKind.NotReady)],
+            "joining" => [.. faults.Where(one => one.Kind != FaultKind.NotReady && one.Kind != FaultKind.Starting)],
+            "arriving" or "departing" => [.. faults.Where(one => one.Kind != FaultKind.NotReady)],
             _ => [.. faults],
         };
         Impact = Faults.Count == 0 ? FaultImpact.None : Faults.Max(fault => fault.Kind.Impact);
@@ -40,7 +42,7 @@ internal sealed class MemberHealth
         member.Address, member.Place ?? MemberStates.Member,
         member.Report is { } report
             ? Fault.In(report).Concat(CutOffFrom(running, report))
-            : [new Fault(FaultKind.Unreachable)]);
+            : Fault.In(member.Announced ?? NodeFaults.Unreachable));
 
     private static IEnumerable<Fault> CutOffFrom(IReadOnlySet<string> running, NodeReport report) => report.Peers
         .Where(peer => peer.State == "down" && peer.SilentMs >= UnreachableAfter.TotalMilliseconds)

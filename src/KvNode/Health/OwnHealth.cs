@@ -38,11 +38,22 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
             : (StorageFault[])[],
     ];
 
-    /// <summary>All faults, as the peers hear of them.</summary>
-    public NodeFaults Flags => Fault.In(
-        repair.Self.Address, repair.Node.Status.Condition, StorageFaults, store.Damage.Count,
-        RepairReadings.Transfer(repair), RepairReadings.Restore(repair))
-        .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
+    /// <summary>
+    /// All faults, as the peers hear of them. What is planned for a joining node is left out here already, since the
+    /// peers may still have these flags when it has become a member.
+    /// </summary>
+    public NodeFaults Flags
+    {
+        get
+        {
+            var (self, place) = (repair.Self.Address, MemberStates.Of(repair.Ring, repair.Self.Address));
+            var faults = Fault.In(
+                self, repair.Node.Status.Condition, StorageFaults, store.Damage.Count, RepairReadings.Transfer(repair),
+                RepairReadings.Restore(repair));
+            return new MemberHealth(self, place, faults).Faults
+                .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
+        }
+    }
 
     /// <summary>
     /// Slow storage leaves a node ready: it coordinates as quickly as ever, and one cause may slow down all nodes.

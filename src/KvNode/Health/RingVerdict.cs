@@ -79,9 +79,7 @@ internal sealed class RingVerdict
     /// Why no other node may stop on the strength of this one; null if it may. A refill is left to the caller, who
     /// must find out which partitions it still affects.
     /// </summary>
-    public string? WhyUnreliable(string node) => _nodes.Any(known => known.Address == node)
-        ? Describe(node, ~NodeFaults.Refilling)
-        : $"{node} has not reported its health";
+    public string? WhyUnreliable(string node) => Describe(node, ~NodeFaults.Refilling);
 
     private Fault? Find(string node, NodeFaults faults) =>
         _faulty.GetValueOrDefault(node)?.Faults.FirstOrDefault(fault => faults.HasFlag(fault.Kind.Flag));

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
 using KvMessages.Admin;
+using KvMessages.Peer;
 using KvMessages.Replica;
 using KvNode.Admin;
 using KvNode.Health;
@@ -69,6 +70,26 @@ public sealed class ReporterTests : ActorTest
 
         var silent = Assert.Single(ExpectMsg<ClusterReport>().Members, member => !member.IsReachable);
         Assert.Equal(("b:1", "no answer within 50 ms"), (silent.Address, silent.Reason));
+    }
+
+    [Theory]
+    [InlineData(false, false, "healthy")]
+    [InlineData(true, false, "disk-full")]
+    [InlineData(true, true, "unreachable")]
+    public void A_node_that_misses_the_report_is_judged_by_its_probes(bool isFull, bool isDown, string finding)
+    {
+        var peer = _stage.Peers.FindOther("b:1")!;
+        peer.Faults = isFull ? NodeFaults.DiskFull : NodeFaults.None;
+        if (isDown)
+            peer.Lost("connection refused");
+        using var timers = new HeldTimers(Sys);
+        Start(Settings(Short, Long)).Tell(DescribeCluster.Instance, TestActor);
+        Answer("a:1");
+        Answer("c:1");
+        timers.Release();
+
+        var health = ExpectMsg<ClusterReport>().Health!;
+        Assert.Equal(finding, health.Reasons.SingleOrDefault()?.Code ?? health.Status);
     }
 
     [Fact]

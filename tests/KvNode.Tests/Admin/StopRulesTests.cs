@@ -115,6 +115,11 @@ public sealed class StopRulesTests
     }
 
     [Fact]
+    public void An_owner_whose_report_is_late_does_not_count() => Assert.Contains(
+        "b:1 has not reported its health in time",
+        StopRules.Judge(Three.Survey(), ["a:1"], Three.Report("b:1")).Refusal);
+
+    [Fact]
     public void Two_owners_that_cannot_reach_each_other_are_no_majority_but_either_may_stop()
     {
         var cluster = Three.Report()

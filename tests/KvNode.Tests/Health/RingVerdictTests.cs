@@ -114,6 +114,8 @@ public sealed class RingVerdictTests
     {
         foreach (var ring in new[] { Three.Copying(new TakeIn("x:1")), Three.Switched(new TakeIn("x:1")) })
             Assert.Equal("healthy", RingVerdict.Of(Without(ring, "").With("x:1", Showing["not-ready"])).Status);
+        var starting = Without(Three.Copying(new TakeIn("x:1")), "").With("x:1", Showing["starting"]);
+        Assert.Equal("healthy", RingVerdict.Of(starting).Status);
     }
 
     [Fact]

@@ -47,6 +47,7 @@ internal static class StopRules
             ring.IsDead(node) ? $"{node} is dead, and its partitions have not been moved yet"
             : !answers.TryGetValue(node, out var copies) ? $"{node} does not answer"
             : !copies[partition].IsWhole ? $"{node} is being refilled"
+            : cluster.ReportOf(node.Address) is null ? $"{node} has not reported its health in time"
             : health.WhyUnreliable(node.Address);
     }
 
