@@ -45,6 +45,17 @@ public sealed class MoveNotesTests
         "b:1 does not answer", Assert.Single(Warnings(Three, new DeclareDead("c:1"), from: 2, "b:1", "c:1")));
 
     [Fact]
+    public void A_member_that_cannot_write_is_named_since_it_holds_up_the_move()
+    {
+        var cluster = Three.Report().With("b:1", report => report.Suffering("cannot-write"));
+        var notes = new MoveNotes(Three, Three.Copying(new TakeIn("x:1")), cluster, defaultFrom: 3);
+
+        Assert.Equal(
+            "b:1 cannot write (the test says so), and the move waits until it is mended or removed",
+            Assert.Single(notes.Warnings(new Dictionary<string, NodeReport?>())));
+    }
+
+    [Fact]
     public void A_cancelled_move_names_the_nodes_that_it_concerned()
     {
         var before = Three.Copying(new TakeIn("x:1"), new TakeOut("c:1"));

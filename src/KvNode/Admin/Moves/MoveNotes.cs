@@ -1,4 +1,6 @@
 using KvMessages.Admin;
+using KvMessages.Peer;
+using KvNode.Health;
 using KvNode.Ring;
 using KvNode.Telemetry;
 
@@ -10,6 +12,8 @@ namespace KvNode.Admin.Moves;
 internal sealed class MoveNotes(RingState before, RingState after, ClusterReport cluster, int? defaultFrom)
 {
     private const string Setting = "kv.replication.default-from";
+
+    private readonly RingVerdict _health = RingVerdict.Of(cluster);
 
     private int Copies => after.Header.Copies?.Wanted ?? defaultFrom ?? RingCopies.All;
 
@@ -25,7 +29,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
     /// <param name="joiners">The report of each node that is to join; null if it does not answer.</param>
     public IEnumerable<string> Warnings(IReadOnlyDictionary<string, NodeReport?> joiners) => joiners
         .SelectMany(joiner => new[] { OnEntry(joiner.Key, joiner.Value), OnSetting(joiner.Value) })
-        .Concat(cluster.Members.Where(member => !joiners.ContainsKey(member.Address)).Select(OnAbsence))
+        .Concat(cluster.Members.Where(member => !joiners.ContainsKey(member.Address)).Select(OnObstacle))
         .Append(OnCopies()).Append(OnFewerCopies()).OfType<string>();
 
     /// <summary>The advice for a ring of this size that keeps every key on every node; null for a small one.</summary>
@@ -74,11 +78,16 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
             : $"{difference}, but the ring's value applies: {RingCopies.TextOf(Copies)}";
     }
 
-    private string? OnAbsence(MemberReport member) =>
-        !member.IsReachable && MovePlan.IsPending(after)
-        && after.Find(member.Address) is { IsWanted: true } or { IsDead: false, Status: > RingStatus.Joining }
-            ? $"{member.Address} does not answer, and the move waits until it is back or removed"
+    private string? OnObstacle(MemberReport member)
+    {
+        var takesPart = MovePlan.IsPending(after)
+            && after.Find(member.Address) is { IsWanted: true } or { IsDead: false, Status: > RingStatus.Joining };
+        return !takesPart ? null
+            : !member.IsReachable ? $"{member.Address} does not answer, and the move waits until it is back or removed"
+            : _health.Describe(member.Address, NodeFaults.CannotRead | NodeFaults.CannotWrite) is { } fault
+                ? $"{fault}, and the move waits until it is mended or removed"
             : null;
+    }
 
     private string? OnCopies()
     {
