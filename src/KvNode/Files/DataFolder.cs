@@ -230,7 +230,7 @@ public sealed class DataFolder : IDisposable
         {
             return new FileStream(files.Lock, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
         }
-        catch (UnauthorizedAccessException e)
+        catch (Exception e) when (e is UnauthorizedAccessException || ReadOnlyDisk.Caused(e))
         {
             throw new IOException($"the data folder {files.Folder} cannot be written: {e.Message}", e);
         }

@@ -22,7 +22,8 @@ internal sealed record FaultKind(
 
     public static FaultKind Unreachable { get; } = new(
         NodeFaults.Unreachable, "unreachable", FaultImpact.ServesNothing, "does not answer", "do not answer",
-        "Restart the node or mend the network, and stop no other node. If it is gone for good, run 'pbm kv remove'");
+        "Restart what is down or mend the network, and stop no other node. For a lost machine, see "
+        + "docs/operate/members.md");
 
     public static FaultKind CannotRead { get; } = new(
         NodeFaults.CannotRead, "cannot-read", FaultImpact.ServesNothing, "cannot read", "cannot read", MendStorage);

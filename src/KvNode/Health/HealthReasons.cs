@@ -9,6 +9,9 @@ internal static class HealthReasons
     /// <summary>A message names at most so many nodes, and counts the rest.</summary>
     private const int MostNamed = 8;
 
+    /// <summary>Details can be long, and the table of the nodes has them all.</summary>
+    private const int MostDetails = 3;
+
     private const string BringThemBack =
         "If those nodes are running, this one is cut off or was paused: try another node. Otherwise bring them back "
         + "with their data; in Kubernetes, keep their claims, and raise replicas if it was lowered. A ring shrinks "
@@ -20,18 +23,21 @@ internal static class HealthReasons
     /// <returns>Null if no node has such a fault.</returns>
     public static HealthReason? Of(FaultKind kind, IEnumerable<MemberHealth> nodes)
     {
-        var found = nodes.Select(node => (node.Address, Fault: node.Faults.FirstOrDefault(one => one.Kind == kind)))
-            .Where(node => node.Fault is not null).ToList();
-        if (found is not [var (first, fault), ..])
+        var found = nodes.SelectMany(node => node.Faults.Where(fault => fault.Kind == kind)
+            .Select(fault => (Node: node.Address, fault.Detail))).ToList();
+        string[] names = [.. found.Select(one => one.Node).Distinct()];
+        if (names.Length == 0)
             return null;
-        string[] names = [.. found.Select(node => node.Address)];
-        var detail = fault!.Detail is null ? ""
-            : found.TrueForAll(node => node.Fault == fault) ? $" ({fault.Detail})"
-            : $" ({first}: {fault.Detail})";
+        var details = found.Where(one => one.Detail is not null).DistinctBy(one => one.Detail).ToList();
         // Scripts look for the words with which a loss begins.
-        var message = kind == FaultKind.DataLoss && fault.Detail is not null
-            ? $"DATA LOSS: {string.Join("; ", found.Select(node => node.Fault!.Detail).Distinct().Take(MostNamed))}"
-            : $"{Listed(names)} {(names.Length == 1 ? kind.OfOne : kind.OfMany)}{detail}";
+        var message = kind == FaultKind.DataLoss && details.Count > 0
+            ? $"DATA LOSS: {Some(details.Select(one => one.Detail!))}"
+            : $"{Listed(names)} {(names.Length == 1 ? kind.OfOne : kind.OfMany)}" + details switch
+            {
+                [] => "",
+                [var only] => $" ({only.Detail})",
+                _ => $" ({Some(details.Select(one => $"{one.Node}: {one.Detail}"))})",
+            };
         return new HealthReason(kind.Code, names, message, kind.Remedy);
     }
 
@@ -45,12 +51,21 @@ internal static class HealthReasons
             : lacking.TrueForAll(member => member.Impact == FaultImpact.OnlyReads) ? ("cannot store", "writes")
             : ("cannot do their job", "requests");
         string[] names = [.. lacking.Select(member => member.Address)];
+        if (members.Count == 1)
+        {
+            return new HealthReason(
+                RingVerdict.NoMajority, names, $"the ring's only member has a fault, so its {failing} fail",
+                "Mend that fault");
+        }
+
         return new HealthReason(
             RingVerdict.NoMajority, names,
             $"{names.Length} of the ring's {members.Count} members {cause} ({Listed(names)}), so {partitions} of "
             + $"{Key.Partitions} partitions have no majority, and their {failing} fail",
             areAbsent ? BringThemBack : MendThem);
     }
+
+    private static string Some(IEnumerable<string> details) => string.Join("; ", details.Take(MostDetails));
 
     private static string Listed(string[] names) => string.Join(", ", names.Take(MostNamed))
         + (names.Length > MostNamed ? $" and {names.Length - MostNamed} more" : "");

@@ -84,7 +84,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     }
 
     public void OnFailed(string reason) =>
-        (_isWaiting, _failure, Cause, _succeededInRow, _inTimeInRow) = (false, reason, reason, 0, 0);
+        (_isWaiting, _failure, Cause, _succeededInRow, _inTimeInRow) = (false, reason, reason.TrimEnd('.'), 0, 0);
 
     /// <summary>The probe under way may never be answered.</summary>
     public void OnLost() => _isWaiting = false;

@@ -122,6 +122,7 @@ public sealed class DiskTests
         Assert.Equal(1, node.Process.ExitCode);
         Assert.Contains(node.DataFolder, node.Process.Output);
         Assert.Contains("ead-only", node.Process.Output);
+        Assert.DoesNotContain("in use by another node", node.Process.Output);
     }
 
     [Fact]

@@ -166,6 +166,17 @@ public sealed class RingVerdictTests
     }
 
     [Fact]
+    public void A_reason_gives_the_cause_of_each_node_where_they_differ()
+    {
+        var cluster = Without(Three, "").With("b:1", Showing["not-ready"])
+            .With("c:1", report => report with { State = "not-ready", Reason = "a certificate has expired" });
+
+        Assert.Equal(
+            "b:1, c:1 are not ready (b:1: the clock is wrong; c:1: a certificate has expired)",
+            RingVerdict.Of(cluster).Report().Reasons[0].Message);
+    }
+
+    [Fact]
     public void A_reason_stays_short_however_many_nodes_share_it()
     {
         var reason = Without(Unzoned(20), "abcdefghijkl").Health!.Reasons[^1];
