@@ -63,14 +63,16 @@ public sealed class NodeStorageTests : IDisposable
     public async Task An_expired_value_becomes_a_tombstone_in_the_state()
     {
         await using (var node = await PreparedFolders.Start(
-            _folder, "kv.clock.max-drift=1ms", "kv.storage.sweep-interval=100ms", AwaitsFlush))
+            _folder, "kv.clock.max-drift=1ms", "kv.storage.sweep-interval=100ms", AwaitsFlush).WithoutProbes())
         {
             using var client = PreparedFolders.ClientOf(node);
+            var before = new StoredFiles(_folder).LastEvent();
             await Put(client, "gone&ttl=1", new byte[10]);
             await Put(client, "kept&ttl=1", new byte[10]);
             await Put(client, "kept", new byte[10]);
-            // The start was an event, each write was one, and the tombstone is one.
-            await Eventually.Holds(() => new StoredFiles(_folder).LastEvent() > 4, "the sweeper writes a tombstone");
+            // Each write was an event, and the tombstone is one.
+            await Eventually.Holds(
+                () => new StoredFiles(_folder).LastEvent() > before + 3, "the sweeper writes a tombstone");
         }
 
         using var state = RocksTable.Open(new RocksSettings(
@@ -82,11 +84,12 @@ public sealed class NodeStorageTests : IDisposable
     [Fact]
     public async Task A_node_that_was_stopped_has_nothing_to_replay()
     {
-        await using (var node = await PreparedFolders.Start(_folder, AwaitsFlush))
+        await using (var node = await PreparedFolders.Start(_folder, AwaitsFlush).WithoutProbes())
         {
             using var client = PreparedFolders.ClientOf(node);
+            var before = new StoredFiles(_folder).Events();
             await PutAll(client, round: 1, 0, 300);
-            Assert.InRange(new StoredFiles(_folder).Events(), 1, 300);
+            Assert.InRange(new StoredFiles(_folder).Events() - before, 1, 300);
         }
 
         Assert.Equal(0, new StoredFiles(_folder).Events());
@@ -103,14 +106,16 @@ public sealed class NodeStorageTests : IDisposable
     public async Task A_data_folder_may_have_any_name(string name)
     {
         var folder = Path.Combine(_folder, name);
-        await using (var node = await PreparedFolders.Start(_folder, $"kv.node.data={ConfigLayers.Quote(folder)}"))
+        var setting = $"kv.node.data={ConfigLayers.Quote(folder)}";
+        await using (var node = await PreparedFolders.Start(_folder, setting).WithoutProbes())
         {
             using var client = PreparedFolders.ClientOf(node);
+            var before = new StoredFiles(folder).Events();
             await Put(client, "k", [1]);
-            Assert.Equal(1, new StoredFiles(folder).Events());
+            Assert.Equal(before + 1, new StoredFiles(folder).Events());
         }
 
-        await using (var node = await PreparedFolders.Start(_folder, $"kv.node.data={ConfigLayers.Quote(folder)}"))
+        await using (var node = await PreparedFolders.Start(_folder, setting))
         {
             using var client = PreparedFolders.ClientOf(node);
             Assert.Equal([1], await Get(client, "k"));

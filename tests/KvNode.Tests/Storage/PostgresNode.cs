@@ -26,7 +26,7 @@ internal sealed class PostgresNode : IAsyncDisposable
         ];
         var node = new PostgresNode();
         node.Host = await NodeHost.StartAsync(
-            NodeSettings.Read(ConfigLayers.Load([], assignments)), node._log, TimeProvider.System);
+            NodeSettings.Read(ConfigLayers.Load([], assignments)), node._log, TimeProvider.System).WithoutProbes();
         node._client.BaseAddress = new Uri($"http://127.0.0.1:{node.Host.HttpPort}/v0/entity");
         return node;
     }

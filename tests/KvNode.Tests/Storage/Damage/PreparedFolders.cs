@@ -28,7 +28,7 @@ public sealed class PreparedFolders : IAsyncLifetime
     public async Task InitializeAsync()
     {
         var running = Path.Combine(_folder, "running");
-        await using var node = await Start(running, $"kv.storage.flush-after-events={Flushed}");
+        await using var node = await Start(running, $"kv.storage.flush-after-events={Flushed}").WithoutProbes();
         using var client = ClientOf(node);
         await Put(client, Enumerable.Range(0, Flushed), key => ValueOf(key).Replace("round 2", "round 1"));
         await Eventually.Holds(
