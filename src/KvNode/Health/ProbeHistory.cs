@@ -22,7 +22,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
 
     private bool _isWaiting;
     private bool _wasLate;
-    private bool _hasSucceeded;
+    private bool _isNew = true;
     private string? _failure;
     private int _sinceProbe = TicksBetweenProbes;
     private int _withoutSuccess;
@@ -46,7 +46,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     public bool HasJustFailed => _failure is not null;
 
     /// <summary>A probe has failed, and none has succeeded since the node's start.</summary>
-    public bool HasOnlyFailed => !_hasSucceeded && _failure is not null;
+    public bool HasOnlyFailed => _isNew && HasJustFailed;
 
     /// <returns>Whether to send a probe now.</returns>
     public bool OnTick()
@@ -71,7 +71,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     public void OnSucceeded(TimeSpan took)
     {
         (_isWaiting, _wasLate, _failure, _withoutSuccess) = (false, took > deadline, null, 0);
-        _hasSucceeded = true;
+        _isNew = false;
         _succeededInRow++;
         _inTimeInRow = _wasLate ? 0 : _inTimeInRow + 1;
         _trouble = Math.Max(0, _trouble - (_wasLate ? 0 : 1));
@@ -93,7 +93,7 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     public void Suspend()
     {
         (State, Cause, _failure, _wasLate, _withoutSuccess, _trouble) = (StorageState.Well, null, null, false, 0, 0);
-        _hasSucceeded = true;
+        _isNew = false;
     }
 }
 

@@ -107,8 +107,8 @@ public sealed class ZoneReportTests
 
         ZONE  NODES  MAY FAIL
         x     2      yes
-        y     1      no: 128 of 256 partitions would have no intact majority: d:1 does not answer. No answer from d: down
-        z     1      no: 128 of 256 partitions would have no intact majority: d:1 does not answer. No answer from d: down
+        y     1      no: 128 of 256 partitions would have no intact majority: d:1 does not answer; d: down
+        z     1      no: 128 of 256 partitions would have no intact majority: d:1 does not answer; d: down
         """,
         ZoneTables.Overview(
             ZoneOverview.Of(Applied("x y z x").ConfiguredAs("x y z ?"), Applied("x y z x").Survey(down: "d"))));

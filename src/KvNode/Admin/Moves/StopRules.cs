@@ -65,7 +65,7 @@ internal static class StopRules
         var partitions = endangered.DistinctBy(one => one.Partition).Count();
         return new Verdict(
             $"{partitions} of {Key.Partitions} partitions would have no intact majority: {string.Join("; ", reasons)}"
-            + (survey.Absence is { } absence ? $". No answer from {absence}" : ""),
+            + (survey.Absence is { } absence ? $"; {absence}" : ""),
             IsFinal: tooFew is not null && !survey.Ring.IsMoving && survey.Answers.Count > 0);
     }
 

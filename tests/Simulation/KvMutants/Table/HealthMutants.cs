@@ -27,7 +27,7 @@ internal static class HealthMutants
         Lasting(
             "restart-hides-a-broken-disk",
             "A node that starts on a broken disk is ready until its probes have failed for long",
-            new Edit(History, "!_hasSucceeded && _failure is not null", "false"),
+            new Edit(History, "_isNew && HasJustFailed", "false"),
             says: "is called ready") with { IsCalm = false, Options = "--nodes 3 --faults disk,crash", Limit = 25 },
         Lasting(
             "faults-not-announced",
