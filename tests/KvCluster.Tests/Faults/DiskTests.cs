@@ -106,6 +106,31 @@ public sealed class DiskTests
     }
 
     [Fact]
+    public async Task A_full_disk_is_reported_and_leaves_the_node_ready_even_without_a_threshold()
+    {
+        using var disk = new SmallDisk(64);
+        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        node.Launch(node.Address, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.min-free-space=0"]);
+        await node.WaitUntilReady();
+        using var client = new KvClient(node.Url);
+
+        disk.Fill();
+        await Eventually.Holds(
+            async () =>
+            {
+                await client.Put("k", new string('x', 500_000));
+                return await client.Call(HttpMethod.Get, "/v0/cluster");
+            },
+            report => report.Body.Contains("disk-full"), "the report shows the full disk", Limit);
+        Assert.True((await client.Call(HttpMethod.Get, "/health/ready")).IsSuccess);
+
+        disk.Free();
+        await Eventually.Holds(
+            () => client.Call(HttpMethod.Get, "/v0/cluster"), report => report.Body.Contains("\"healthy\""),
+            "the ring is healthy again", Limit);
+    }
+
+    [Fact]
     public async Task A_read_only_data_folder_is_refused_with_its_name()
     {
         NodeErrors.Expect(7);
