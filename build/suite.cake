@@ -10,6 +10,7 @@ const string ResultsFolder = "artifacts/test-results";
 const string NeedsMore = "Needs=More";
 const string NeedsOnlySdk = "Needs!=More";
 const string DefaultLimits = ".Defaults.";
+const string ManyRings = "KvCluster.Tests.Health.";
 var onThisSystem = $"NotOn!={(OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux")}";
 
 // None of these can run without a browser.
@@ -81,10 +82,14 @@ void RunOtherTests(string only)
             .Select(project => (Action)(() => Test(project, $"{project}.More", FilterOf(project)))));
     background.Wait();
 
+    // Last and alone: a table of faults runs up to five rings at once, and would starve the tests of the other lane.
+    if (needsBuilds)
+        Test("KvCluster.Tests", "KvCluster.Tests.Health", $"FullyQualifiedName~{ManyRings}");
+
     string FilterOf(string project) => project switch
     {
         BrowserTests => "",
-        "KvCluster.Tests" => $"{NeedsMore}&Needs!=Packages&Needs!=Releases",
+        "KvCluster.Tests" => $"{NeedsMore}&Needs!=Packages&Needs!=Releases&FullyQualifiedName!~{ManyRings}",
         _ => NeedsMore,
     };
 }
