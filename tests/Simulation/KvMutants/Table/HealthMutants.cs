@@ -18,12 +18,13 @@ internal static class HealthMutants
             new Edit(Folder + "Health/HealthMonitor.cs", ".OnFailed(failure);", ".OnSucceeded(TimeSpan.Zero);"),
             says: "is called ready",
             NoCeilingCheck),
-        Lasting(
+        new(
             "hanging-probe-not-counted",
             "A node waits for a probe that hangs, however long that takes",
-            new Edit(History, "_withoutSuccess += _isWaiting || _failure", "_withoutSuccess += _failure"),
-            says: "is called ready",
-            NoCeilingCheck),
+            [new Edit(History, "_withoutSuccess += _isWaiting || _failure", "_withoutSuccess += _failure")])
+        {
+            Test = "ProbeHistoryTests.An_hour_of_the_same_storage_changes_the_state_at_most_once",
+        },
         Lasting(
             "restart-hides-a-broken-disk",
             "A node that starts on a broken disk is ready until its probes have failed for long",
