@@ -40,11 +40,13 @@ internal static class HealthMutants
             "A node may stop although another owner of its partitions cannot commit",
             new Edit(Folder + "Admin/Moves/StopRules.cs", ": health.WhyUnreliable(node.Address);", ": null;"),
             says: "without a majority that can commit"),
-        Lasting(
+        new(
             "storage-fault-never-ends",
             "A node stays not ready after its disk was mended",
-            new Edit(History, "if (_inTimeInRow >= ProbesToRecover)", "if (_inTimeInRow < 0)"),
-            says: "after all had healed"),
+            [new Edit(History, "if (_inTimeInRow >= ProbesToRecover)", "if (_inTimeInRow < 0)")])
+        {
+            Test = "ProbeHistoryTests.A_fault_ends_only_with_five_good_probes_in_a_row",
+        },
         Lasting(
             "slow-sync-taken-for-a-fault",
             "A commit counts as late although it is within the deadline",
