@@ -139,12 +139,12 @@ public sealed class AkkaKvLease : Lease
         if (lease is not null || _manager is null)
             return lease;
         // In a hand-over the next manager asks just as the last one frees the key. A no would cost it a retry interval.
-        using var patience = new CancellationTokenSource(_settings.HandOverPatience, TimeProvider.System);
+        using var timeout = new CancellationTokenSource(_settings.HandOverTimeout, TimeProvider.System);
         try
         {
-            await _client.WatchAsync(Key).FirstAsync(entry => entry is null, patience.Token).ConfigureAwait(false);
+            await _client.WatchAsync(Key).FirstAsync(entry => entry is null, timeout.Token).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (patience.IsCancellationRequested)
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
             return null;
         }

@@ -44,15 +44,15 @@ internal sealed class Clients : IExtension
     private async Task<Done> FinishAsync()
     {
         Task idle;
-        TimeSpan patience;
+        TimeSpan timeout;
         lock (_lock)
         {
             idle = Task.WhenAll(_queues.Select(queue => queue.Idle));
-            patience = _clients.Keys.Select(connection => connection.OperationTimeout).DefaultIfEmpty().Max();
+            timeout = _clients.Keys.Select(connection => connection.OperationTimeout).DefaultIfEmpty().Max();
         }
 
         // What has not ended by then has told its caller so, and its key expires.
-        await idle.WaitAsync(patience, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await idle.WaitAsync(timeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return Done.Instance;
     }
 

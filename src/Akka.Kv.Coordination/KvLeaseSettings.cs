@@ -8,7 +8,7 @@ namespace Akka.Kv.Coordination;
 internal sealed record KvLeaseSettings(string Key, KvLeaseOptions Options, Connection Connection)
 {
     /// <summary>How long a singleton's manager waits for a key that is taken.</summary>
-    public TimeSpan HandOverPatience => Connection.OperationTimeout / 5;
+    public TimeSpan HandOverTimeout => Connection.OperationTimeout / 5;
 
     /// <exception cref="ConfigurationException">A setting is missing, or the times do not fit together.</exception>
     public static KvLeaseSettings From(LeaseSettings settings)

@@ -95,13 +95,13 @@ public sealed class KvHttpServer : IAsyncDisposable
             HttpLog.Stopped(_log, _allUrls);
     }
 
-    private async Task EndConnectionsAsync(TimeSpan patience)
+    private async Task EndConnectionsAsync(TimeSpan timeout)
     {
         try
         {
             var gone = _connections.EndAsync();
             await _stopping.CancelAsync();
-            await gone.WaitAsync(patience, _settings.TimeProvider);
+            await gone.WaitAsync(timeout, _settings.TimeProvider);
         }
         catch (TimeoutException)
         {

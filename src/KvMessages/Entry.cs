@@ -88,14 +88,14 @@ public sealed record Entry
         : Put(Key, Version, default, ExpiresAt) with { FirstVersion = FirstVersion, Intent = Intent };
 
     /// <summary>The same state with an intent. A tombstone becomes an expired value, which no purge removes.</summary>
-    internal Entry Mark(Intent intent)
+    internal Entry WithIntent(Intent intent)
     {
         var carrier = IsTombstone ? Put(Key, Version, default, NeverLived) : this;
         return carrier with { FirstVersion = FirstVersion, Intent = intent };
     }
 
-    /// <summary>Undoes <see cref="Mark"/>. Only under a new version may the result be stored.</summary>
-    internal Entry Unmark() => this switch
+    /// <summary>Undoes <see cref="WithIntent"/>. Only under a new version may the result be stored.</summary>
+    internal Entry WithoutIntent() => this switch
     {
         { Intent: null } => this,
         { ExpiresAt: NeverLived, Value.IsEmpty: true } => Expire(),

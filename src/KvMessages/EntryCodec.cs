@@ -79,7 +79,7 @@ public static class EntryCodec
         var intent = (flags & IntentFlag) == 0 ? null : Intent.Read(body.Span);
         var entry = (flags & TombstoneFlag) != 0 ? Tombstone(key, tag, body)
             : intent is null ? Entry.Put(key, tag, body, expiresAt)
-            : Entry.Put(key, tag, body[Intent.Size..], expiresAt).Mark(intent);
+            : Entry.Put(key, tag, body[Intent.Size..], expiresAt).WithIntent(intent);
         return tag == version ? entry : entry.Lift(version);
     }
 

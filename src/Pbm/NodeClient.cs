@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Text.Json;
-using KvNode.Admin.Commands.Wire;
+using KvNode.Admin.Pbm.Wire;
 
 namespace Pbm;
 

@@ -99,8 +99,8 @@ public sealed class AdmissionTests
     [Fact]
     public async Task A_request_holds_neither_places_nor_memory_while_it_lacks_the_other()
     {
-        var running = await Enter(Memory(8) with { Lane = _lane, Places = 3 });
-        _ = Enter(Memory(2) with { Lane = _lane, Places = 1 });
+        var running = await Enter(Memory(8) with { Lane = _lane, Permits = 3 });
+        _ = Enter(Memory(2) with { Lane = _lane, Permits = 1 });
         Assert.Equal((8 * Mebibyte, false), (_budget.Used, _budget.IsShort));
 
         await Enter(Memory(3));
@@ -112,9 +112,9 @@ public sealed class AdmissionTests
     [Fact]
     public async Task A_response_that_is_underway_passes_the_requests_that_wait_for_its_memory()
     {
-        var range = Memory(5) with { Lane = _lane, Places = 1 };
+        var range = Memory(5) with { Lane = _lane, Permits = 1 };
         (await Enter(range)).Dispose();
-        var newcomer = Enter(Memory(10) with { Lane = _lane, Places = 1 });
+        var newcomer = Enter(Memory(10) with { Lane = _lane, Permits = 1 });
 
         Assert.Null((await Enter(range with { Bytes = 6 * Mebibyte, IsUnderway = true })).Refusal);
 
@@ -150,7 +150,7 @@ public sealed class AdmissionTests
     {
         await Parallel.ForAsync(0, 20_000, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (i, _) =>
         {
-            var cost = Memory(i % 7) with { Lane = _lane, Places = 1 + i % 2 };
+            var cost = Memory(i % 7) with { Lane = _lane, Permits = 1 + i % 2 };
             using var lease = cost.Lease;
             using var pass = await Enter(cost);
             await Task.Yield();
@@ -162,7 +162,7 @@ public sealed class AdmissionTests
     }
 
     private Cost Memory(double mebibytes) =>
-        new(_admission.Lanes.Bodies, Places: 0, _budget.Lease(), (long)(mebibytes * Mebibyte));
+        new(_admission.Lanes.Bodies, Permits: 0, _budget.Lease(), (long)(mebibytes * Mebibyte));
 
     private Task<Admission.Pass> Enter(Cost cost, int seconds = 2) =>
         _admission.EnterAsync(cost, seconds * Second).AsTask().WaitAsync(Eventually.Patience);

@@ -11,13 +11,13 @@ public sealed class IntentTests
 
     [Fact]
     public void Marking_changes_neither_the_version_nor_what_clients_see() => Hold(One, entry =>
-        entry.Mark(TheIntent) is var marked && marked.Intent == TheIntent && marked.Version == entry.Version
+        entry.WithIntent(TheIntent) is var marked && marked.Intent == TheIntent && marked.Version == entry.Version
         && marked.IsLiveAt(0) == entry.IsLiveAt(0) && marked.Value.Span.SequenceEqual(entry.Value.Span));
 
     [Fact]
     public void A_marked_tombstone_is_an_empty_value_that_expired_at_time_0()
     {
-        var marked = Deleted.Mark(TheIntent);
+        var marked = Deleted.WithIntent(TheIntent);
 
         Assert.False(marked.IsTombstone);
         Assert.Equal(0, marked.ExpiresAt);
@@ -30,14 +30,14 @@ public sealed class IntentTests
         Entry[] entries = [Value, Deleted, Value.Lift(new Version(2)), Deleted.Lift(new Version(2))];
 
         Assert.All(entries, entry =>
-            Assert.Equal(EntryCodec.ToBytes(entry), EntryCodec.ToBytes(entry.Mark(TheIntent).Unmark())));
-        Assert.All(entries, entry => Assert.Same(entry, entry.Unmark()));
+            Assert.Equal(EntryCodec.ToBytes(entry), EntryCodec.ToBytes(entry.WithIntent(TheIntent).WithoutIntent())));
+        Assert.All(entries, entry => Assert.Same(entry, entry.WithoutIntent()));
     }
 
     [Fact]
     public void Lifting_and_leaving_out_the_value_keep_the_intent_and_the_tag()
     {
-        var listed = Value.Mark(TheIntent).Lift(new Version(2)).WithoutValue();
+        var listed = Value.WithIntent(TheIntent).Lift(new Version(2)).WithoutValue();
 
         Assert.Equal((TheIntent, Value.Tag, Value.ExpiresAt), (listed.Intent, listed.Tag, listed.ExpiresAt));
         Assert.True(listed.Value.IsEmpty);
@@ -45,6 +45,6 @@ public sealed class IntentTests
 
     [Fact]
     public void Every_marked_entry_comes_out_of_its_stored_form_as_it_went_in() => Hold(One, entry =>
-        EntryCodec.Read(TheKey, EntryCodec.ToBytes(entry.Mark(TheIntent))) is var read
-        && read == entry.Mark(TheIntent) && read.Intent == TheIntent);
+        EntryCodec.Read(TheKey, EntryCodec.ToBytes(entry.WithIntent(TheIntent))) is var read
+        && read == entry.WithIntent(TheIntent) && read.Intent == TheIntent);
 }

@@ -17,7 +17,7 @@ public sealed class ReleaseSpecs
         using var folder = new TestFolder();
         await using var node = new TestNode(folder.Path, TimeSpan.Zero, relay: null);
         using var client = new HttpClient();
-        using (var former = new FormerNode())
+        using (var former = new LegacyNode())
         {
             await node.Start([node.Address, former.Address]);
 
@@ -39,7 +39,7 @@ public sealed class ReleaseSpecs
     {
         NodeErrors.Expect(2106);
         using var folder = new TestFolder();
-        using var former = new FormerNode();
+        using var former = new LegacyNode();
         await using var node = new TestNode(Path.Combine(folder.Path, "data"), TimeSpan.Zero, relay: null);
         var port = FreePorts.Next();
         await node.Start([node.Address, former.Address], "kv.pbm.enabled=on", $"petabridge.cmd.port={port}");

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Cluster;
-using KvNode.Admin.Commands.Palettes;
+using KvNode.Admin.Pbm.Palettes;
 using KvNode.Coordination;
 using KvNode.Peers;
 using KvNode.Ring;

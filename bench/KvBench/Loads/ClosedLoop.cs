@@ -9,7 +9,7 @@ namespace KvBench.Loads;
 internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
 {
     /// <summary>A request that is still open so long after the end of its turn ends the benchmark.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Keeps the callers of a dead server from spinning.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(5);
@@ -28,7 +28,7 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
         var (clock, before) = (Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
         var calling = Task.WhenAll(callers.Select((call, caller) => Repeat(caller, call, end, tally)));
         await end;
-        await calling.WaitAsync(Patience);
+        await calling.WaitAsync(Timeout);
         tally.EndTurn(clock.Elapsed, Environment.CpuUsage.TotalTime - before);
         // Leaves the sockets' thread.
         await Task.Yield();

@@ -22,7 +22,7 @@ internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Wo
     /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
     /// take more processor time than the nodes do.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private static readonly Answer Unanswered = new("no answer in time");
 
@@ -72,7 +72,7 @@ internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Wo
         {
             var answer = idle.TryPop(out var client) ? await client.Ask(load.Next(0, _random)) : Unanswered;
             var took = _clock.Elapsed - start - due;
-            done.Enqueue(new Exchange(due, took, took < Patience ? answer : Unanswered));
+            done.Enqueue(new Exchange(due, took, took < Timeout ? answer : Unanswered));
             if (client is not null)
                 idle.Push(client);
         }

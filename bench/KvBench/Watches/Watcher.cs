@@ -8,7 +8,7 @@ namespace KvBench.Watches;
 /// <summary>Follows a key that has no value yet. Disposal throws if the watch has failed in the meantime.</summary>
 internal sealed class Watcher : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly Channel<string> _versions = Channel.CreateUnbounded<string>();
@@ -39,7 +39,7 @@ internal sealed class Watcher : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private Task UnlessFailed(Task awaited) => Task.WhenAny(awaited, _following).Unwrap().WaitAsync(Patience);
+    private Task UnlessFailed(Task awaited) => Task.WhenAny(awaited, _following).Unwrap().WaitAsync(Timeout);
 
     private async Task Stream(HttpClient node, string prefix)
     {

@@ -7,7 +7,7 @@ namespace Akka.Kv.Client.Leases;
 internal sealed class Contender : IAsyncDisposable
 {
     /// <summary>Enough for a healthy ring, so that the caller can ask again at once, or end its process.</summary>
-    private static readonly TimeSpan WithdrawalPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan WithdrawalTimeout = TimeSpan.FromSeconds(1);
 
     private readonly Ring _ring;
     private readonly KvLeaseOptions _options;
@@ -56,7 +56,7 @@ internal sealed class Contender : IAsyncDisposable
         if (_hasGivenWay)
             await _ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
         var claimable = UntilClaimableAsync(watch);
-        while (!await claimable.EndsWithinAsync(Standing.Beat).ConfigureAwait(false))
+        while (!await claimable.EndsWithinAsync(WaitHistory.Beat).ConfigureAwait(false))
             _position.Keep();
         await claimable.ConfigureAwait(false);
         _lookout.MayComeBack();
@@ -68,7 +68,7 @@ internal sealed class Contender : IAsyncDisposable
         if (!_waits && _lease is not null)
             KeptPositions.Forget(_ring, _record.Key);
         var leaving = _waits || _lease is not null ? _position.LeaveAsync() : Task.CompletedTask;
-        await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalPatience).ConfigureAwait(false);
+        await Task.WhenAll(withdrawal, leaving).EndsWithinAsync(WithdrawalTimeout).ConfigureAwait(false);
     }
 
     private async Task<bool> MustGiveWayAsync(CancellationToken cancellationToken)

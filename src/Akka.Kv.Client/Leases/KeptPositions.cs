@@ -8,7 +8,7 @@ internal sealed class KeptPositions
 {
     private static readonly ConditionalWeakTable<Ring, KeptPositions> OfClients = new();
 
-    private readonly Recent<string, QueuePosition> _positions = new(Standing.LongestAbsence);
+    private readonly Recent<string, QueuePosition> _positions = new(WaitHistory.LongestAbsence);
     private readonly Lock _gate = new();
 
     public static QueuePosition Resume(Ring ring, string key, QueuePosition fallback)

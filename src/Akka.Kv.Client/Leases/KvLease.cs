@@ -13,7 +13,7 @@ public sealed class KvLease : IKvLease
     private static readonly TimeSpan ShortGrace = TimeSpan.FromSeconds(1);
 
     /// <summary>How long disposing waits for the callbacks; and for the ring, beyond one node that hangs.</summary>
-    private static readonly TimeSpan DisposalPatience = TimeSpan.FromSeconds(3.5);
+    private static readonly TimeSpan DisposalTimeout = TimeSpan.FromSeconds(3.5);
 
     private readonly Ring _ring;
     private readonly LeaseRecord _record;
@@ -85,8 +85,8 @@ public sealed class KvLease : IKvLease
     public async ValueTask DisposeAsync()
     {
         _ = StopHolderAsync();
-        if (await _stopped.Task.EndsWithinAsync(DisposalPatience).ConfigureAwait(false))
-            await _freed.EndsWithinAsync(_record.PerAttempt + DisposalPatience).ConfigureAwait(false);
+        if (await _stopped.Task.EndsWithinAsync(DisposalTimeout).ConfigureAwait(false))
+            await _freed.EndsWithinAsync(_record.PerAttempt + DisposalTimeout).ConfigureAwait(false);
     }
 
     private async Task StopHolderAsync()

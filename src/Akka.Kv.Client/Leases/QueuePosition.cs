@@ -17,7 +17,7 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
     private readonly string _noteKey = key + "~next-in-line";
     private readonly string _name = $"{owner} {RandomNumberGenerator.GetHexString(16, lowercase: true)}";
     private readonly Lock _gate = new();
-    private Standing _standing = new();
+    private WaitHistory _history = new();
     private Task<KvVersion?> _note = Task.FromResult<KvVersion?>(null);
     private TimeSpan _keepsAt;
     private bool _hasLeft;
@@ -48,7 +48,7 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
     public void Saw(KvEntry ahead)
     {
         lock (_gate)
-            _standing = _standing.Saw(ahead, ring.Clock.Now);
+            _history = _history.Saw(ahead, ring.Clock.Now);
     }
 
     /// <summary>The contender still wants the lease. A note that it is due is written in the background.</summary>
@@ -57,11 +57,11 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
         lock (_gate)
         {
             var now = ring.Clock.Now;
-            _standing = _standing.Asked(now);
+            _history = _history.Asked(now);
             if (_hasLeft || now < _keepsAt || !_note.IsCompleted)
                 return;
-            if (_standing is { Since: { } since, Entitlement: { } ttl })
-                (_note, _keepsAt) = (WriteAsync(since, ttl, _note), now + (Standing.Beat / 2));
+            if (_history is { Since: { } since, Entitlement: { } ttl })
+                (_note, _keepsAt) = (WriteAsync(since, ttl, _note), now + (WaitHistory.Beat / 2));
         }
     }
 

@@ -7,9 +7,9 @@ using Akka.Kv.Client.Transport.Messages;
 namespace Akka.Kv.Client.Views;
 
 /// <summary>Opens a view for a snapshot, and waits while the ring has none to spare.</summary>
-/// <param name="patience">How long to ask again while nodes list keys, but open no view.</param>
+/// <param name="retryTimeout">How long to ask again while nodes list keys, but open no view.</param>
 /// <param name="note">Tells the user of a delay, or of trouble with the view.</param>
-internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan patience, Action<string> note)
+internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout, Action<string> note)
 {
     /// <summary>An open with an unknown outcome may leave a view behind, and a ring has only four.</summary>
     private const int UnknownInARow = 2;
@@ -22,7 +22,7 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan patience, Ac
     /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
     public async Task<View?> OpenAsync()
     {
-        var (end, unknown) = (ring.Clock.Now + patience, 0);
+        var (end, unknown) = (ring.Clock.Now + retryTimeout, 0);
         for (var attempt = 1; ; attempt++)
         {
             var (id, failure) = await AskAsync().ConfigureAwait(false);

@@ -5,9 +5,9 @@ using Microsoft.Extensions.Logging;
 namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>Reads entries in their turn.</summary>
-/// <param name="patience">The time of a read that has to wait for a write. The client limits any other.</param>
+/// <param name="timeout">The time of a read that has to wait for a write. The client limits any other.</param>
 internal sealed partial class CacheReads(
-    IKvClient client, KeyOrder order, StaleKeys stale, TimeSpan patience, TimeProvider time, ILogger log)
+    IKvClient client, KeyOrder order, StaleKeys stale, TimeSpan timeout, TimeProvider time, ILogger log)
 {
     /// <summary>Takes its place before it returns.</summary>
     /// <returns>No record for a miss, and no entry if the record is that of a write just made.</returns>
@@ -18,7 +18,7 @@ internal sealed partial class CacheReads(
         if (turn.Earlier is not { } earlier)
             return await FetchAsync(key, token).ConfigureAwait(false);
 
-        using var timer = new CancellationTokenSource(patience, time);
+        using var timer = new CancellationTokenSource(timeout, time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(token, timer.Token);
         try
         {
@@ -30,7 +30,7 @@ internal sealed partial class CacheReads(
         catch (OperationCanceledException) when (either.IsCancellationRequested)
         {
             token.ThrowIfCancellationRequested();
-            var seconds = patience.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
+            var seconds = timeout.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
             throw new KvUnavailableException(
                 $"The cache entry was not read within {seconds} s, since an earlier write of it took too long. "
                 + "Check the ring's health.");

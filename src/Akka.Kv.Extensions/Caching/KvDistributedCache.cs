@@ -11,7 +11,7 @@ namespace Akka.Kv.Extensions.Caching;
 internal sealed class KvDistributedCache : IBufferDistributedCache
 {
     /// <summary>How long a Get waits for its renewal, which then goes on without it.</summary>
-    private static readonly TimeSpan RenewalPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RenewalTimeout = TimeSpan.FromSeconds(1);
 
     // Caches with one client share their entries. Another client may lead to another ring.
     private static readonly ConditionalWeakTable<IKvClient, KeyOrder> Orders = new();
@@ -24,13 +24,13 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
     private readonly Renewals _renewals;
     private readonly TimeProvider _time;
 
-    /// <param name="readPatience">The time of a read that has to wait for a write.</param>
-    public KvDistributedCache(IKvClient client, string prefix, TimeSpan readPatience, TimeProvider time, ILogger log)
+    /// <param name="readTimeout">The time of a read that has to wait for a write.</param>
+    public KvDistributedCache(IKvClient client, string prefix, TimeSpan readTimeout, TimeProvider time, ILogger log)
     {
         var stale = Stale.GetValue(client, _ => new());
         _keys = new(prefix);
         _order = Orders.GetValue(client, _ => new());
-        _reads = new(client, _order, stale, readPatience, time, log);
+        _reads = new(client, _order, stale, readTimeout, time, log);
         _writes = new(client, stale, time, log);
         _renewals = new(client, log);
         _time = time;
@@ -110,7 +110,7 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
     {
         var (record, renewal) = await ReadAsync(key, token).ConfigureAwait(false);
         // The value is good whatever becomes of its renewal, which logs its own failure.
-        await renewal.WaitAsync(RenewalPatience, _time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await renewal.WaitAsync(RenewalTimeout, _time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return record;
     }
 

@@ -35,13 +35,13 @@ public static class KvCacheServiceCollectionExtensions
         var options = provider.GetRequiredService<IOptions<KvCacheOptions>>().Value;
         return new(
             RegisteredClient.In(provider, nameof(AddKvDistributedCache), options.ClientKey), options.Prefix,
-            ReadPatience(ClientOptionsIn(provider, options.ClientKey)),
+            ReadTimeout(ClientOptionsIn(provider, options.ClientKey)),
             provider.GetService<TimeProvider>() ?? TimeProvider.System,
             provider.GetRequiredService<ILogger<KvDistributedCache>>());
     }
 
     /// <summary>As long as <see cref="IKvClient.GetOrFailFastAsync"/> takes at most.</summary>
-    private static TimeSpan ReadPatience(KvClientOptions client) =>
+    private static TimeSpan ReadTimeout(KvClientOptions client) =>
         TimeSpan.FromTicks(Math.Min(client.Timeout.Ticks, (client.AttemptTimeout * 1.2).Ticks));
 
     private static KvClientOptions ClientOptionsIn(IServiceProvider provider, string? key)

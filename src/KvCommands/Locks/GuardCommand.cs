@@ -27,13 +27,13 @@ internal static class GuardCommand
     private static TimeSpan TimeIn(string ticks) => new(long.Parse(ticks, CultureInfo.InvariantCulture));
 
     /// <returns>What has become of the holder.</returns>
-    private static async Task<string> FollowAsync(StreamReader orders, TimeSpan deadline, TimeSpan patience)
+    private static async Task<string> FollowAsync(StreamReader orders, TimeSpan deadline, TimeSpan timeout)
     {
         while (true)
         {
             var next = orders.ReadLineAsync();
             // A wait of its own: if this process has stalled past the deadline, a later one may lie in the pipe.
-            if (!await EndsWithinAsync(next, deadline - Now) && !await EndsWithinAsync(next, patience))
+            if (!await EndsWithinAsync(next, deadline - Now) && !await EndsWithinAsync(next, timeout))
                 return "has stalled";
             if (await next is not { } line)
                 return "was killed";
@@ -60,7 +60,7 @@ internal static class GuardCommand
 
         using var tree = new ProcessTree(int.Parse(id, CultureInfo.InvariantCulture), mark);
         var grace = TimeIn(ticks);
-        var fate = await FollowAsync(orders, TimeIn(deadline), patience: grace / 2);
+        var fate = await FollowAsync(orders, TimeIn(deadline), timeout: grace / 2);
         var hasEnded = await tree.EndAsync(grace);
         DataCommand.Report(hasEnded
             ? $"The holder of the lock {fate}, so its command has been ended. The lock will expire."

@@ -42,7 +42,7 @@ internal static class RestoreCommand
         var settings = new RestoreSettings(
             prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
         {
-            Patience = command.Timeout,
+            Timeout = command.Timeout,
         };
 
         using var store = StoreOptions.Open(parsed, progress.Note);

@@ -7,7 +7,7 @@ internal sealed record RestoreSettings(
     string Prefix = "", ExistingKeys Existing = ExistingKeys.Refuse, bool Resume = false, bool AssumeStopped = false)
 {
     /// <summary>How long to try without an answer.</summary>
-    public TimeSpan Patience { get; init; } = BulkCommand.DefaultTimeout;
+    public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 }
 
 /// <summary>How a restore treats a ring that has keys under its prefix.</summary>

@@ -8,8 +8,8 @@ using KvPlatform;
 namespace KvCommands.Snapshots;
 
 /// <summary>What a save or a restore finds out about the ring before it moves an entry.</summary>
-/// <param name="patience">How long to ask again for an answer that is missing.</param>
-internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan patience, TimeProvider time)
+/// <param name="timeout">How long to ask again for an answer that is missing.</param>
+internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan timeout, TimeProvider time)
 {
     private static readonly TimeSpan MaxClockWait = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
@@ -83,7 +83,7 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan pati
         {
             var answers = await probe.AskAllAsync();
             RequireOneRing(answers);
-            if (answers.Any(suffices) || time.GetElapsedTime(start) >= patience)
+            if (answers.Any(suffices) || time.GetElapsedTime(start) >= timeout)
                 return answers;
             await PauseAsync(Pause);
         }
@@ -97,6 +97,6 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan pati
 
     private CommandFailure Unanswered(string what) => new(
         ExitCode.Unreachable,
-        $"No node reported {what} within {patience.TotalSeconds:0.###} s. "
+        $"No node reported {what} within {timeout.TotalSeconds:0.###} s. "
         + "Check that /v0/cluster can be reached, or raise --timeout.");
 }

@@ -29,7 +29,7 @@ internal static class SaveCommand
         var ring = new RingChecks(command.Client, command.Probe, command.Timeout, time);
         var saver = new SnapshotSaver(command.Client, ring, store, command.Progress, time)
         {
-            ViewPatience = BulkCommand.HasTimeout(parsed) ? command.Timeout : WholeListing.DefaultPatience,
+            ViewTimeout = BulkCommand.HasTimeout(parsed) ? command.Timeout : WholeListing.DefaultTimeout,
         };
         using var notice = new StopNotice(_ => saver.Interrupt(), keepsRunning: false);
         command.Aftermath = () => saver.Aftermath;

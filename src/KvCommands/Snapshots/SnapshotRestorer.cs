@@ -11,7 +11,7 @@ namespace KvCommands.Snapshots;
 internal sealed class SnapshotRestorer(
     KvClient client, RingProbe probe, RestoreSettings settings, Progress progress, TimeProvider time)
 {
-    private readonly RingChecks _ring = new(client, probe, settings.Patience, time);
+    private readonly RingChecks _ring = new(client, probe, settings.Timeout, time);
     private Importer? _importer;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
@@ -72,7 +72,7 @@ internal sealed class SnapshotRestorer(
     private ImportSettings ImportOf(string id, string prefix) =>
         new(prefix, NoOverwrite: settings.Existing == ExistingKeys.Keep, AssumeStopped: settings.AssumeStopped)
         {
-            Patience = settings.Patience,
+            Timeout = settings.Timeout,
             Snapshot = id,
             Wording = new(
                 "restore",

@@ -18,7 +18,7 @@ internal sealed class SnapshotSaver(
     public int PartLength { get; init; } = SnapshotPart.FullLength;
 
     /// <summary>How long to wait while the ring has no view to spare.</summary>
-    public TimeSpan ViewPatience { get; init; } = WholeListing.DefaultPatience;
+    public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing.</summary>
     public string? Aftermath { get; private set; }
@@ -34,7 +34,7 @@ internal sealed class SnapshotSaver(
 
         Aftermath = NothingSaved;
         Sweep(snapshot => SnapshotRetention.IsAbandoned(snapshot, time.GetUtcNow()));
-        var listing = new WholeListing(client, prefix, ViewPatience, progress.Note, time);
+        var listing = new WholeListing(client, prefix, ViewTimeout, progress.Note, time);
         _listing = listing;
         // Each attempt has its own id, since the files of the one before may resist removal.
         return await listing.RunAsync(

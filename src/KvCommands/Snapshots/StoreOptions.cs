@@ -80,8 +80,8 @@ internal static class StoreOptions
             AuthorityFile = parsed.GetValue(Authority) ?? Variable("AWS_CA_BUNDLE"),
         };
         var timeout = BulkCommand.TimeoutIn(parsed);
-        var patience = BulkCommand.HasTimeout(parsed) ? timeout : S3Connection.DefaultPatience;
-        return new(address, new(S3Setup.Connect(address), timeout, patience, note, TimeProvider.System));
+        var retryTimeout = BulkCommand.HasTimeout(parsed) ? timeout : S3Connection.DefaultRetryTimeout;
+        return new(address, new(S3Setup.Connect(address), timeout, retryTimeout, note, TimeProvider.System));
     }
 
     private static string? Variable(string name) =>

@@ -9,18 +9,18 @@ namespace KvCommands.Snapshots;
 /// Lists a prefix with each transaction wholly or not at all: through one view, or else from a ring that has still
 /// written no transaction when the listing ends.
 /// </summary>
-/// <param name="patience">How long to wait for a view.</param>
+/// <param name="timeout">How long to wait for a view.</param>
 internal sealed class WholeListing(
-    KvClient client, string prefix, TimeSpan patience, Action<string> note, TimeProvider time)
+    KvClient client, string prefix, TimeSpan timeout, Action<string> note, TimeProvider time)
 {
     /// <summary>Outlasts the views of saves that were killed.</summary>
-    public static readonly TimeSpan DefaultPatience = View.Lifetime * 1.5;
+    public static readonly TimeSpan DefaultTimeout = View.Lifetime * 1.5;
 
     private const int MaxAttempts = 3;
 
     private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(10);
 
-    private readonly ViewOpener _opener = new(client.Ring, prefix, patience, note);
+    private readonly ViewOpener _opener = new(client.Ring, prefix, timeout, note);
     private volatile View? _view;
     private volatile bool _isInterrupted;
     private DateTimeOffset _askedAt;

@@ -12,7 +12,7 @@ namespace KvHttp.Batches;
 
 /// <summary>
 /// <c>/v0/batch</c>, and with another check and runner <c>/v0/transaction</c>: reads and checks the whole batch, runs
-/// it, and sends the results. A batch counts as open only while it runs, so slow clients cannot take all places; the
+/// it, and sends the results. A batch counts as open only while it runs, so slow clients cannot take all permits; the
 /// memory budget bounds uploads and downloads.
 /// </summary>
 internal sealed class BatchRoute

@@ -41,7 +41,7 @@ internal sealed class BatchRun(
     /// <summary>The time in which operations may start: the timeout, less the wait for admission.</summary>
     public required TimeSpan TimeLeft { get; init; }
 
-    /// <summary>One place for each operation that may run at once. The run returns them.</summary>
+    /// <summary>One permit for each operation that may run at once. The run returns them.</summary>
     public required Admission.Pass Pass { get; set; }
 
     public async Task<BatchResult[]> RunAsync(IReadOnlyList<BatchOperation> operations)
@@ -56,7 +56,7 @@ internal sealed class BatchRun(
             Send();
             if (_finished == operations.Count)
                 return _results;
-            // A slow key must not keep other batches from the places that this one no longer needs.
+            // A slow key must not keep other batches from the permits that this one no longer needs.
             Pass = Pass.Keep(operations.Count - _finished);
             await _woken.Reader.WaitToReadAsync();
             while (_woken.Reader.TryRead(out var running))
@@ -84,13 +84,13 @@ internal sealed class BatchRun(
     private TimeSpan LeftFor(RunningOperation running) => TimeLeft
         - settings.TimeProvider.GetElapsedTime(_beganAt, running.BeganAt) - running.Spent - running.ValuePass.Waited;
 
-    /// <summary>Takes a further place if need be, but leaves half of the node's limit to single requests.</summary>
+    /// <summary>Takes a further permit if need be, but leaves half of the node's limit to single requests.</summary>
     private bool TryMakeRoom(BatchOperation operation, int running)
     {
         var isWrite = operation.Options.IsWrite;
         if (!isWrite && !_reads.IsOpen)
             return false;
-        if (running < Pass.Places)
+        if (running < Pass.Permits)
             return true;
         var lane = isWrite ? admission.Lanes.Writes : admission.Lanes.Reads;
         if (!settings.Batch.IsConcurrencyAuto || running >= settings.Batch.MaxOperations
@@ -118,12 +118,12 @@ internal sealed class BatchRun(
         lease.Dispose();
         var running = failed.Again(settings.TimeProvider.GetElapsedTime(failed.BeganAt));
         running.Lease = admission.Memory.Lease();
-        var cost = new Cost(admission.Lanes.BatchValues, Places: 0, running.Lease, bytes);
+        var cost = new Cost(admission.Lanes.BatchValues, Permits: 0, running.Lease, bytes);
         // Batches that hold values may be waiting for each other, so they give up before single requests do.
         var (left, brief) = (LeftFor(running), running.Operation.Options.Timeout / 4);
-        var patience = _holdsValues && brief < left ? brief : left;
+        var wait = _holdsValues && brief < left ? brief : left;
         // Admission waits for half of what it is given.
-        _ = AdmitAsync(running, cost, 2 * patience);
+        _ = AdmitAsync(running, cost, 2 * wait);
     }
 
     private async Task AdmitAsync(RunningOperation running, Cost cost, TimeSpan timeout)
@@ -172,8 +172,8 @@ internal sealed class BatchRun(
         if (_unsent.Count == 0)
             return;
         // All operations of a batch have the same timeout.
-        var patience = EntityGate.PatienceFor(_unsent[0].Request);
-        _timers.Add(settings.TimeProvider.CreateTimer(TimeOut, _unsent, patience, Timeout.InfiniteTimeSpan));
+        var timeout = EntityGate.TimeoutFor(_unsent[0].Request);
+        _timers.Add(settings.TimeProvider.CreateTimer(TimeOut, _unsent, timeout, Timeout.InfiniteTimeSpan));
         gate.Send(_unsent);
         _unsent = [];
     }

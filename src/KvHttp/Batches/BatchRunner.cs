@@ -56,7 +56,7 @@ internal sealed class BatchRunner : IBatchRunner
         }
     }
 
-    /// <summary>The places to wait for. Plain writes wait for more, so that they share their commits.</summary>
+    /// <summary>The permits to wait for. Plain writes wait for more, so that they share their commits.</summary>
     private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
     {
         var (batch, lanes) = (_settings.Batch, _admission.Lanes);

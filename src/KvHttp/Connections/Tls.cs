@@ -65,8 +65,8 @@ internal sealed class Tls(HttpSettings settings, SecureSettings secure)
     /// </summary>
     private async Task NotifyCloseAsync(ConnectionContext connection)
     {
-        using var patience = new CancellationTokenSource(settings.MinDataRateGrace, settings.TimeProvider);
-        await using var abort = patience.Token.Register(connection.Abort);
+        using var timeout = new CancellationTokenSource(settings.MinDataRateGrace, settings.TimeProvider);
+        await using var abort = timeout.Token.Register(connection.Abort);
         try
         {
             await connection.Transport.Output.CompleteAsync();

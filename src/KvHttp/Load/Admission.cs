@@ -46,13 +46,13 @@ internal sealed class Admission
         if (!cost.Lane.HasQueue)
             return new(EnterNow(cost));
         return _waiting == 0 && cost.Take() == Shortage.None
-            ? new(new Pass(this, cost.Lane, cost.Places))
+            ? new(new Pass(this, cost.Lane, cost.Permits))
             : Enqueue(cost, timeout / 2, client);
     }
 
     /// <summary>For a lane without a queue.</summary>
     public Pass EnterNow(in Cost cost) =>
-        cost.Take() == Shortage.None ? new Pass(this, cost.Lane, cost.Places) : Refuse(cost, Shortage.Places);
+        cost.Take() == Shortage.None ? new Pass(this, cost.Lane, cost.Permits) : Refuse(cost, Shortage.Permits);
 
     public Pass RefuseMemory()
     {
@@ -60,7 +60,7 @@ internal sealed class Admission
         return new Pass { Refusal = MemoryLease.Refusal };
     }
 
-    private ValueTask<Pass> Enqueue(in Cost cost, TimeSpan patience, HttpContext? client)
+    private ValueTask<Pass> Enqueue(in Cost cost, TimeSpan maxWait, HttpContext? client)
     {
         var began = _settings.TimeProvider.GetTimestamp();
         WaitingRoom.Waiter waiter;
@@ -72,28 +72,28 @@ internal sealed class Admission
             // A full fence: whoever frees something either sees the waiter, or has freed it before Admit looks.
             Interlocked.Increment(ref _waiting);
             Admit();
-            if (waiter.Line.IsOverloaded && _settings.OverloadWait / 2 is { } brief && brief < patience)
-                patience = brief;
+            if (waiter.Line.IsOverloaded && _settings.OverloadWait / 2 is { } brief && brief < maxWait)
+                maxWait = brief;
         }
 
         return waiter.Task.IsCompleted
-            ? new(new Pass(this, cost.Lane, cost.Places))
-            : WaitAsync(waiter, began, patience, client?.Features.Get<ConnectionSlot>()?.InputClosed ?? default);
+            ? new(new Pass(this, cost.Lane, cost.Permits))
+            : WaitAsync(waiter, began, maxWait, client?.Features.Get<ConnectionSlot>()?.InputClosed ?? default);
     }
 
     private async ValueTask<Pass> WaitAsync(
-        WaitingRoom.Waiter waiter, long began, TimeSpan patience, CancellationToken gone)
+        WaitingRoom.Waiter waiter, long began, TimeSpan maxWait, CancellationToken gone)
     {
         var (cost, time) = (waiter.Cost, _settings.TimeProvider);
         using var end = CancellationTokenSource.CreateLinkedTokenSource(gone, cost.IsUnderway ? default : _stopping);
         // However the wait ends, only the waiter's state under the lock says whether it was admitted.
-        await waiter.Task.WaitAsync(patience > TimeSpan.Zero ? patience : TimeSpan.Zero, time, end.Token)
+        await waiter.Task.WaitAsync(maxWait > TimeSpan.Zero ? maxWait : TimeSpan.Zero, time, end.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var waited = time.GetElapsedTime(began);
         lock (_lock)
         {
             if (waiter.Task.IsCompleted)
-                return new Pass(this, cost.Lane, cost.Places) { Waited = waited };
+                return new Pass(this, cost.Lane, cost.Permits) { Waited = waited };
             var refusal = Refuse(cost, waiter.Line.Shortage);
             waiter.Line.IsOverloaded |= waited >= _settings.OverloadWait && !end.IsCancellationRequested;
             _room.Remove(waiter);
@@ -104,7 +104,7 @@ internal sealed class Admission
 
     private Pass Refuse(in Cost cost, Shortage shortage) =>
         _stopping.IsCancellationRequested ? new Pass { Refusal = Stopping }
-        : shortage == Shortage.Places ? new Pass { Refusal = cost.Lane.WhyFull }
+        : shortage == Shortage.Permits ? new Pass { Refusal = cost.Lane.WhyFull }
         : RefuseMemory();
 
     private void OnFreed()
@@ -121,33 +121,33 @@ internal sealed class Admission
         _waiting = _room.Count;
     }
 
-    /// <summary>Holds a request's places until it is disposed. The memory stays with its lease.</summary>
-    internal readonly struct Pass(Admission admission, Lane lane, long places) : IDisposable
+    /// <summary>Holds a request's permits until it is disposed. The memory stays with its lease.</summary>
+    internal readonly struct Pass(Admission admission, Lane lane, long permits) : IDisposable
     {
         /// <summary>Null = the request is admitted.</summary>
         public string? Refusal { get; init; }
 
         public TimeSpan Waited { get; init; }
 
-        public long Places => places;
+        public long Permits => permits;
 
         /// <summary>What the wait has left of a timeout: whole milliseconds, and at least one.</summary>
         public TimeSpan LeftOf(TimeSpan timeout) =>
             TimeSpan.FromMilliseconds(Math.Max(1, (timeout - Waited).Ticks / TimeSpan.TicksPerMillisecond));
 
-        /// <summary>Returns the places beyond so many. Dispose the result instead of this pass.</summary>
+        /// <summary>Returns the permits beyond so many. Dispose the result instead of this pass.</summary>
         public Pass Keep(long most)
         {
-            if (places <= most)
+            if (permits <= most)
                 return this;
-            Return(places - most);
+            Return(permits - most);
             return new Pass(admission, lane, most) { Waited = Waited };
         }
 
-        /// <summary>Takes one more place if it is free. Dispose the result instead of this pass.</summary>
-        public Pass? TryWiden() => lane.TryTake(1) ? new Pass(admission, lane, places + 1) { Waited = Waited } : null;
+        /// <summary>Takes one more permit if it is free. Dispose the result instead of this pass.</summary>
+        public Pass? TryWiden() => lane.TryTake(1) ? new Pass(admission, lane, permits + 1) { Waited = Waited } : null;
 
-        public void Dispose() => Return(places);
+        public void Dispose() => Return(permits);
 
         private void Return(long count)
         {

@@ -4,7 +4,7 @@ namespace KvHttp.Load;
 
 /// <summary>What a request needs before it may go on. It gets all of it or nothing.</summary>
 /// <param name="Bytes">The size to which <paramref name="Lease"/> must grow.</param>
-internal readonly record struct Cost(Lane Lane, long Places = 0, MemoryLease? Lease = null, long Bytes = 0)
+internal readonly record struct Cost(Lane Lane, long Permits = 0, MemoryLease? Lease = null, long Bytes = 0)
 {
     /// <summary>Bytes of a body that may lie in the kernel's buffers while the request waits.</summary>
     public long Unread { get; init; }
@@ -16,11 +16,11 @@ internal readonly record struct Cost(Lane Lane, long Places = 0, MemoryLease? Le
 
     public Shortage Take()
     {
-        if (!Lane.TryTake(Places))
-            return Shortage.Places;
+        if (!Lane.TryTake(Permits))
+            return Shortage.Permits;
         if (Lease?.TryAdmit(Bytes) != false)
             return Shortage.None;
-        Lane.Return(Places);
+        Lane.Return(Permits);
         return Shortage.Memory;
     }
 }
@@ -28,6 +28,6 @@ internal readonly record struct Cost(Lane Lane, long Places = 0, MemoryLease? Le
 internal enum Shortage
 {
     None,
-    Places,
+    Permits,
     Memory,
 }

@@ -1,7 +1,7 @@
 namespace KvHttp.Load;
 
-/// <summary>The places for one kind of work, so that too much of it holds up no other kind. Thread-safe.</summary>
-/// <param name="whyFull">The reason for a request that gets no place.</param>
+/// <summary>The permits for one kind of work, so that too much of it holds up no other kind. Thread-safe.</summary>
+/// <param name="whyFull">The reason for a request that gets no permit.</param>
 internal sealed class Lane(long limit, string whyFull)
 {
     private long _taken;
@@ -16,23 +16,23 @@ internal sealed class Lane(long limit, string whyFull)
     /// <summary>False if a burst fits into the lane itself, so that a request beyond it would wait in vain.</summary>
     public bool HasQueue { get; init; } = true;
 
-    /// <summary>While true, no place is given out.</summary>
+    /// <summary>While true, no permit is given out.</summary>
     public Func<bool>? IsPaused { get; init; }
 
-    public bool TryTake(long places)
+    public bool TryTake(long permits)
     {
-        if (places == 0)
+        if (permits == 0)
             return true;
         if (IsPaused?.Invoke() == true)
             return false;
-        for (var taken = Taken; taken + places <= Limit; taken = Taken)
+        for (var taken = Taken; taken + permits <= Limit; taken = Taken)
         {
-            if (Interlocked.CompareExchange(ref _taken, taken + places, taken) == taken)
+            if (Interlocked.CompareExchange(ref _taken, taken + permits, taken) == taken)
                 return true;
         }
 
         return false;
     }
 
-    public void Return(long places) => Interlocked.Add(ref _taken, -places);
+    public void Return(long permits) => Interlocked.Add(ref _taken, -permits);
 }

@@ -5,16 +5,16 @@ namespace KvHttp.Load;
 
 /// <summary>
 /// All limits of <see cref="Admission"/>. A request that needs several lanes enters them in the order below, and waits
-/// for memory only while it has no place that others wait for. So requests never wait for each other in a circle.
+/// for memory only while it has no permit that others wait for. So requests never wait for each other in a circle.
 /// </summary>
 internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
 {
     public const string Overloaded = "the node is overloaded and cannot answer more requests in time";
 
-    /// <summary>The places of a scan that may return a full page. The smallest scan takes one.</summary>
+    /// <summary>The permits of a scan that may return a full page. The smallest scan takes one.</summary>
     public const int FullScan = 8;
 
-    /// <summary>The places of the largest transaction: the ballots for writing all its keys.</summary>
+    /// <summary>The permits of the largest transaction: the ballots for writing all its keys.</summary>
     public const int FullTransaction = 2 * TransactionRequest.MaxOperations + 2;
 
     /// <summary>Keeps a journal busy; more would only use up its deadline at the replicas.</summary>
@@ -32,7 +32,7 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
 
     /// <summary>
     /// The same for operations of batches, so that single requests do not queue behind hundreds of them. They alone
-    /// wait with a place, of <see cref="Batches"/>, but no longer than their batch may start operations.
+    /// wait with a permit, of <see cref="Batches"/>, but no longer than their batch may start operations.
     /// </summary>
     public Lane BatchValues { get; } = OnlyMemory();
 
@@ -41,11 +41,11 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     public Lane Listings { get; } = new(
         (long)FullScan * settings.MaxScans, "listings arrive faster than the node can read them (kv.range.max-open)");
 
-    /// <summary>A range has its places only while it reads a chunk, not while its client does.</summary>
+    /// <summary>A range has its permits only while it reads a chunk, not while its client does.</summary>
     public Lane Ranges { get; } = new(
         (long)FullScan * settings.MaxScans, "ranges arrive faster than the node can read them (kv.range.max-open)");
 
-    /// <summary>One place for each operation that a batch runs at once.</summary>
+    /// <summary>One permit for each operation that a batch runs at once.</summary>
     public Lane Batches { get; } = new(
         (long)settings.Batch.MaxOpen * settings.Batch.Concurrency,
         "batches arrive faster than the node can run them (kv.batch.max-open)");
@@ -60,7 +60,7 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     public Lane Views { get; } = new(
         4 * ViewRequest.MaxOpen, "requests for views arrive faster than the node can serve them");
 
-    /// <summary>One place for each byte of a large value, until its write is answered.</summary>
+    /// <summary>One permit for each byte of a large value, until its write is answered.</summary>
     public Lane LargeWrites { get; } = new(
         Math.Max(UnansweredBytes, 8L * settings.MaxValueSize), "values arrive faster than the journals can write them")
     {

@@ -58,7 +58,7 @@ internal sealed class WaitingRoom(MemoryBudget memory)
         while ((blocked is null ? _turns.First : blocked.Next) is { Value: var line })
         {
             var first = line.Waiters.First!.Value;
-            line.Shortage = _full.Contains(first.Cost.Lane) ? Shortage.Places
+            line.Shortage = _full.Contains(first.Cost.Lane) ? Shortage.Permits
                 : isShort && !MayOvertake(first.Cost) ? Shortage.Memory
                 : first.Cost.Take();
             if (line.Shortage == Shortage.None)
@@ -71,7 +71,7 @@ internal sealed class WaitingRoom(MemoryBudget memory)
             }
 
             blocked = line.Turn;
-            if (line.Shortage == Shortage.Places)
+            if (line.Shortage == Shortage.Permits)
                 _full.Add(first.Cost.Lane);
             else
                 isShort = true;

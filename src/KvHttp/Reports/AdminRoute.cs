@@ -42,16 +42,16 @@ internal sealed class AdminRoute(
 
     private async ValueTask AnswerAsync<T>(HttpContext context, AdminRequest request, JsonTypeInfo<T> type)
     {
-        var patience = settings.ReportTimeout + Grace;
+        var timeout = settings.ReportTimeout + Grace;
         try
         {
-            var report = await reporter.Ask<T>(request, patience);
+            var report = await reporter.Ask<T>(request, timeout);
             await context.SendAsync(200, ContentTypes.Json, JsonSerializer.SerializeToUtf8Bytes(report, type));
         }
         catch (AskTimeoutException)
         {
-            HttpLog.NotAnswered(log, request.GetType().Name, patience);
-            await context.RefuseAsync(Problems.NoReport(patience));
+            HttpLog.NotAnswered(log, request.GetType().Name, timeout);
+            await context.RefuseAsync(Problems.NoReport(timeout));
         }
     }
 }

@@ -224,8 +224,8 @@ internal static class Problems
             Outcome = !IsWrite(request) ? null : reply.OutcomeUnknown ? "unknown" : "not-applied",
         };
 
-    public static ProblemDocument NoReport(TimeSpan patience) =>
-        new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(patience)}");
+    public static ProblemDocument NoReport(TimeSpan timeout) =>
+        new(Kind + "no-report", "No Report", 504, $"the report was not ready within {Seconds(timeout)}");
 
     public static string Seconds(TimeSpan time) =>
         string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");

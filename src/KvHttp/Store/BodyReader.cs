@@ -52,7 +52,7 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
             return await ReadLargeAsync(request, lease, copies, timeout);
         }
 
-        var cost = new Cost(admission.Lanes.Bodies, Places: 0, lease, buffer.Length * copies);
+        var cost = new Cost(admission.Lanes.Bodies, Permits: 0, lease, buffer.Length * copies);
         using var pass = await admission.EnterAsync(cost, timeout, request.HttpContext);
         return Consume(
             reader, buffer, pass.Refusal is { } reason ? Refused(reason) : new(Copy(buffer), pass.LeftOf(timeout)));
@@ -62,7 +62,7 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
     private async ValueTask<Body> ReadLargeAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout)
     {
         var size = request.ContentLength ?? maxSize;
-        var cost = new Cost(admission.Lanes.Bodies, Places: 0, lease, size * copies)
+        var cost = new Cost(admission.Lanes.Bodies, Permits: 0, lease, size * copies)
         {
             Unread = request.ContentLength ?? MemoryBudget.SmallLease,
         };

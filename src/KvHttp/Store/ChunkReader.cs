@@ -26,14 +26,14 @@ internal sealed class ChunkReader(HttpSettings settings, IActorRef front, ILogge
 
     private async ValueTask<ClientReply> AskAsync(IActorRef target, object message, RangeEntities request)
     {
-        var patience = request.Timeout + Grace;
+        var timeout = request.Timeout + Grace;
         try
         {
-            return await target.Ask<ClientReply>(message, patience);
+            return await target.Ask<ClientReply>(message, timeout);
         }
         catch (AskTimeoutException)
         {
-            HttpLog.NotAnswered(log, message.GetType().Name, patience);
+            HttpLog.NotAnswered(log, message.GetType().Name, timeout);
             return new Unavailable("the request was not answered in time", settings.RetryAfter);
         }
     }

@@ -28,7 +28,7 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     /// <summary>Whether the front knows <see cref="RequestBatch"/>.</summary>
     public bool FrontTakesBatches { get; init; }
 
-    public static TimeSpan PatienceFor(ClientRequest request) => request.Timeout + Grace;
+    public static TimeSpan TimeoutFor(ClientRequest request) => request.Timeout + Grace;
 
     public ProblemDocument RefusalOf(ClientRequest request) => request is GetEntity ? _noReads : _noWrites;
 
@@ -54,30 +54,30 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     {
         if (Enter(request) is not { } ticket)
             return null;
-        var outcome = await new PendingReply(front, _time, queue).AskAsync(request, PatienceFor(request));
+        var outcome = await new PendingReply(front, _time, queue).AskAsync(request, TimeoutFor(request));
         return Leave(request, ticket, outcome);
     }
 
     /// <summary>
-    /// For a request that has its places in a lane of its own. Its duration says nothing about the load, so the limits
+    /// For a request that has its permits in a lane of its own. Its duration says nothing about the load, so the limits
     /// learn nothing from it. The caller continues in the pool, where it may encode megabytes.
     /// </summary>
     public async Task<ClientReply> AskAdmittedAsync(ClientRequest request)
     {
         var pending = new PendingReply(
             front, _time, static work => ThreadPool.UnsafeQueueUserWorkItem(work, preferLocal: false));
-        var outcome = await pending.AskAsync(request, PatienceFor(request));
+        var outcome = await pending.AskAsync(request, TimeoutFor(request));
         return OutageNote.AddTo(ReplyOf(request, outcome), settings);
     }
 
-    /// <summary>Takes a place for a request, which must then <see cref="Leave"/>.</summary>
+    /// <summary>Takes a permit for a request, which must then <see cref="Leave"/>.</summary>
     /// <returns>Null when the node is overloaded: answer with <see cref="RefusalOf"/>.</returns>
     public Ticket? Enter(ClientRequest request)
     {
         var limit = request.NeedsBallot && _ballots.Enter(request.Key) ? null : request is GetEntity ? _reads : _writes;
         var began = _time.GetElapsedTime(0);
         limit?.Advance(began);
-        var pass = admission.EnterNow(new Cost(limit?.Lane ?? admission.Lanes.HotKeys, Places: 1));
+        var pass = admission.EnterNow(new Cost(limit?.Lane ?? admission.Lanes.HotKeys, Permits: 1));
         if (pass.Refusal is null)
             return new Ticket(pass, limit, began, WasUnloaded: limit is { IsUnloaded: true });
         limit?.CountRefused();
@@ -99,7 +99,7 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
             front.Tell(request, replyTo);
     }
 
-    /// <summary>Returns the request's place. Throws if the outcome is a failure or an unknown message.</summary>
+    /// <summary>Returns the request's permit. Throws if the outcome is a failure or an unknown message.</summary>
     /// <param name="outcome">What the coordinator has sent, or <see cref="ReceiveTimeout"/>.</param>
     public ClientReply Leave(ClientRequest request, in Ticket ticket, object outcome)
     {
@@ -132,13 +132,13 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
 
     private NotEnoughReplicas Unanswered(ClientRequest request)
     {
-        HttpLog.NotAnswered(log, request.GetType().Name, PatienceFor(request));
+        HttpLog.NotAnswered(log, request.GetType().Name, TimeoutFor(request));
         var isUnknown = request is not TransactionRequest { Writes: false };
         return new NotEnoughReplicas(
             request.Quorum.Ack, 0, request.Quorum.From, isUnknown, "the request was not answered in time");
     }
 
-    /// <summary>A request's place, and what its lane learns from when it leaves.</summary>
+    /// <summary>A request's permit, and what its lane learns from when it leaves.</summary>
     /// <param name="Limit">Null for a ballot behind another of its key.</param>
     internal readonly record struct Ticket(Admission.Pass Pass, AdaptiveLimit? Limit, TimeSpan Began, bool WasUnloaded);
 }

@@ -77,7 +77,7 @@ internal sealed class EntityRoute(
             using var lease = admission.Memory.Lease();
             lease.CanWait = restart < Restarts;
             using var pass = left > timeout / 2
-                ? await admission.EnterAsync(new(admission.Lanes.StoredValues, Places: 0, lease, bytes), left, context)
+                ? await admission.EnterAsync(new(admission.Lanes.StoredValues, Permits: 0, lease, bytes), left, context)
                 : admission.RefuseMemory();
             request = request with { Memory = lease, Timeout = pass.LeftOf(left) };
             var reply = RefusalIn(pass) ?? await gate.AskAsync(request, queue);

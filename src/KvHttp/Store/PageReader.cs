@@ -38,9 +38,9 @@ internal sealed class PageReader(HttpSettings settings, IActorRef front, Admissi
         var size = request.Listing!.KeysOnly
             ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
             : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
-        var places = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
+        var permits = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
         // Through a view, it holds the keys' images as well.
         var bytes = ChunkReader.ChargeOf(request, request.Listing.View is null ? size : 2 * size);
-        return new Cost(admission.Lanes.Listings, places, request.Memory, bytes);
+        return new Cost(admission.Lanes.Listings, permits, request.Memory, bytes);
     }
 }

@@ -24,11 +24,11 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
     public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
 
     /// <returns>The first message; <see cref="ReceiveTimeout"/> if none comes in time.</returns>
-    public ValueTask<object> AskAsync(ClientRequest request, TimeSpan patience)
+    public ValueTask<object> AskAsync(ClientRequest request, TimeSpan timeout)
     {
         _timer = time.CreateTimer(
             static self => ((PendingReply)self!).End(ReceiveTimeout.Instance),
-            this, patience, Timeout.InfiniteTimeSpan);
+            this, timeout, Timeout.InfiniteTimeSpan);
         front.Tell(request, this);
         return new ValueTask<object>(this, _reply.Version);
     }

@@ -125,7 +125,7 @@ internal sealed class RangeRoute(
         HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
         var writer = new RangeWriter(context.Response.BodyWriter, form);
-        using var patience = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
+        using var idle = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
         // Unused time carries over to the next chunk: a client may pause, but not be slow all along.
         var spare = settings.SlowTransfer;
         for (var chunk = first; ;)
@@ -137,7 +137,7 @@ internal sealed class RangeRoute(
             using (var transfer = new SlowTransfer(admission.Memory, settings, TimeSpan.FromTicks(allowed)))
             {
                 await using var cutOff = transfer.CutOff.Register(context.Abort);
-                if (!await TrySendAsync(context, chunk, writer, patience))
+                if (!await TrySendAsync(context, chunk, writer, idle))
                     return false;
                 spare = transfer.Left;
             }
@@ -158,18 +158,18 @@ internal sealed class RangeRoute(
 
     /// <returns>False when the client has gone.</returns>
     private async ValueTask<bool> TrySendAsync(
-        HttpContext context, RangeChunk chunk, RangeWriter writer, CancellationTokenSource patience)
+        HttpContext context, RangeChunk chunk, RangeWriter writer, CancellationTokenSource idle)
     {
         foreach (var entry in chunk.Entries)
             writer.Write(entry);
         if (chunk.IsLast)
             writer.WriteEnd();
 
-        patience.CancelAfter(settings.RangeIdleTimeout);
+        idle.CancelAfter(settings.RangeIdleTimeout);
         try
         {
-            var flushed = await context.Response.BodyWriter.FlushAsync(patience.Token);
-            patience.CancelAfter(Timeout.InfiniteTimeSpan);
+            var flushed = await context.Response.BodyWriter.FlushAsync(idle.Token);
+            idle.CancelAfter(Timeout.InfiniteTimeSpan);
             // Under TLS a flush succeeds even after the socket has failed.
             var isConnected = context.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket.Connected;
             if (isConnected && !flushed.IsCompleted && !context.RequestAborted.IsCancellationRequested)

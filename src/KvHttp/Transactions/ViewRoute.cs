@@ -70,7 +70,7 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 
     private async Task<ClientReply> AskAsync(HttpContext context, ViewRequest request)
     {
-        using var pass = await admission.EnterAsync(new(admission.Lanes.Views, Places: 1), request.Timeout, context);
+        using var pass = await admission.EnterAsync(new(admission.Lanes.Views, Permits: 1), request.Timeout, context);
         return pass.Refusal is { } reason
             ? new Unavailable(reason, settings.RetryAfter)
             : await gate.AskAdmittedAsync(request with { Timeout = pass.LeftOf(request.Timeout) });

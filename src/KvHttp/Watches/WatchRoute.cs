@@ -32,7 +32,7 @@ internal sealed class WatchRoute(
             return;
         }
 
-        using var pass = await admission.EnterAsync(new(admission.Lanes.Watches, Places: 1), settings.WatchTimeout);
+        using var pass = await admission.EnterAsync(new(admission.Lanes.Watches, Permits: 1), settings.WatchTimeout);
         if (pass.Refusal is { } reason)
         {
             await context.RefuseAsync(Unavailable(reason));
@@ -83,7 +83,7 @@ internal sealed class WatchRoute(
             lease.CanWait = left > TimeSpan.Zero;
             using var pass = lacked == 0
                 ? default
-                : await admission.EnterAsync(new(admission.Lanes.WokenPolls, Places: 0, lease, lacked), left, context);
+                : await admission.EnterAsync(new(admission.Lanes.WokenPolls, Permits: 0, lease, lacked), left, context);
             var reply = pass.Refusal is { } reason
                 ? new Unavailable(reason, settings.RetryAfter)
                 : await watch.FirstAsync(poll.Wait + poll.Timeout);

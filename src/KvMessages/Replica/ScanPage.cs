@@ -24,5 +24,5 @@ public sealed record ScanPage(Key Start, bool AfterStart, Key? End, long? LiveAt
     internal bool WantsSizes { get; init; }
 
     /// <summary>Null = the page leaves nothing out.</summary>
-    internal Abridgement? Abridgement { get; init; }
+    internal ScanFilter? ScanFilter { get; init; }
 }

@@ -57,7 +57,7 @@ internal static class FromProto
     {
         KeysOnly = proto.KeysOnly,
         WantsSizes = proto.WantsSizes,
-        Abridgement = ScanFields.AbridgementOf(proto),
+        ScanFilter = ScanFields.ScanFilterOf(proto),
         Ring = proto.Ring,
         Deadline = DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

@@ -7,23 +7,23 @@ namespace KvMessages.Wire;
 /// <summary>Encodes and checks what a scan says about sizes, and about entries that are left out.</summary>
 internal static class ScanFields
 {
-    public static void Write(Abridgement abridgement, Proto.ScanPage proto)
+    public static void Write(ScanFilter filter, Proto.ScanPage proto)
     {
-        proto.DeadAt = abridgement.Now;
-        proto.DeadKeys = (uint)abridgement.DeadKeys;
-        proto.LiveKeys = (uint)abridgement.LiveKeys;
-        proto.PrefixLength = (uint)(abridgement.Folders?.PrefixLength ?? 0);
-        proto.Delimiter = ToProto.Wrap(abridgement.Folders?.Delimiter);
+        proto.DeadAt = filter.Now;
+        proto.DeadKeys = (uint)filter.DeadKeys;
+        proto.LiveKeys = (uint)filter.LiveKeys;
+        proto.PrefixLength = (uint)(filter.Folders?.PrefixLength ?? 0);
+        proto.Delimiter = ToProto.Wrap(filter.Folders?.Delimiter);
     }
 
-    public static Abridgement? AbridgementOf(Proto.ScanPage proto)
+    public static ScanFilter? ScanFilterOf(Proto.ScanPage proto)
     {
         if (proto.DeadKeys == 0)
             return null;
         var folders = proto.Delimiter.IsEmpty
             ? null
             : new FolderRule(AtMost(Key.MaxBytes, proto.PrefixLength), Valid.Key(proto.Delimiter.Span));
-        return new Abridgement(proto.DeadAt, Valid.Limit(proto.DeadKeys), Valid.Limit(proto.LiveKeys), folders);
+        return new ScanFilter(proto.DeadAt, Valid.Limit(proto.DeadKeys), Valid.Limit(proto.LiveKeys), folders);
     }
 
     /// <summary>All but the entries.</summary>

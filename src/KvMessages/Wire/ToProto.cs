@@ -142,8 +142,8 @@ internal static class ToProto
             WantsSizes = scan.WantsSizes,
             Ring = scan.Ring,
         };
-        if (scan.Abridgement is { } abridgement)
-            ScanFields.Write(abridgement, proto);
+        if (scan.ScanFilter is { } filter)
+            ScanFields.Write(filter, proto);
         if (scan.LiveAt is { } liveAt)
             proto.LiveAt = liveAt;
         if (TimeoutOf(scan, now) is { } timeout)

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Akka.Actor;
 using KvNode.Access;
-using KvNode.Admin.Commands;
-using KvNode.Admin.Commands.Palettes;
+using KvNode.Admin.Pbm;
+using KvNode.Admin.Pbm.Palettes;
 using KvNode.Health;
 using KvNode.Hints;
 using KvNode.Lifecycle;
@@ -30,9 +30,9 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
     {
         node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
-        var shared = repair.Shared;
+        var replication = repair.Replication;
         var self = new NodeDescription(repair, store, health, hints, zone, settings.ResidentMemory);
-        return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, shared, self)), Reporter.Name);
+        return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, replication, self)), Reporter.Name);
     }
 
     /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
@@ -55,7 +55,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             Time = node.Time,
         }).Create();
         var moves = new MoveSources(repair, gossiper, settings);
-        var sampling = new RingSampling(node.Remoting, settings, repair.Context.Shared, TopCommand.Grace);
+        var sampling = new RingSampling(node.Remoting, settings, repair.Context.Replication, TopCommand.Grace);
         Command[] more =
         [
             .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
@@ -66,7 +66,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             store.Add(command);
         List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
         if (cluster is not null)
-            palettes.Add(new ClusterPalette(cluster, repair.Context.Shared.Peers).Create());
+            palettes.Add(new ClusterPalette(cluster, repair.Context.Replication.Peers).Create());
         var access = NodeAccess.Of(node.System) is { } secured
             ? new CommandAccess(secured, refusals, node.Loggers.CreateLogger<CommandServer>())
             : null;

@@ -13,11 +13,11 @@ namespace KvNode.Admin;
 /// Asks all nodes of the ring for their reports in parallel. Sends its parent one <see cref="ClusterReport"/> when all
 /// have answered, or at the deadline.
 /// </summary>
-internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication shared)
+internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication replication)
     : UntypedActor, IWithTimers
 {
-    private readonly ClusterAnswers _answers = new(shared.Ring, shared.Peers.Self.Member);
-    private readonly long _began = shared.Time.GetTimestamp();
+    private readonly ClusterAnswers _answers = new(replication.Ring, replication.Peers.Self.Member);
+    private readonly long _began = replication.Time.GetTimestamp();
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -25,7 +25,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
     {
         foreach (var member in _answers.Missing)
         {
-            if (ReasonNotToAsk(shared.Peers.FindOther(member.Address), settings) is { } reason)
+            if (ReasonNotToAsk(replication.Peers.FindOther(member.Address), settings) is { } reason)
                 Fail(member.Address, reason);
             else
                 remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
@@ -43,7 +43,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
                 break;
             case Deadline:
                 foreach (var member in _answers.Missing)
-                    Fail(member.Address, ReasonOfSilence(shared.Peers.FindOther(member.Address)));
+                    Fail(member.Address, ReasonOfSilence(replication.Peers.FindOther(member.Address)));
                 break;
             default:
                 Unhandled(message);
@@ -52,20 +52,20 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
 
         if (_answers.Missing.Count > 0)
             return;
-        var cluster = _answers.Report(shared.Now, shared.Settings.ReplicasIn(_answers.Ring));
+        var cluster = _answers.Report(replication.Now, replication.Settings.ReplicasIn(_answers.Ring));
         // Whoever has begun a move meanwhile shares this report, and must not read that the move is over.
-        var hasChanged = shared.Ring.State?.Changes != _answers.Ring.State?.Changes;
+        var hasChanged = replication.Ring.State?.Changes != _answers.Ring.State?.Changes;
         Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);
         Context.Stop(Self);
     }
 
     private void Fail(string node, string reason) =>
-        _answers.Fail(node, reason, LocalVerdict.AnnouncedBy(node, shared.Peers, absentAfter: TimeSpan.Zero));
+        _answers.Fail(node, reason, LocalVerdict.AnnouncedBy(node, replication.Peers, absentAfter: TimeSpan.Zero));
 
     /// <summary>The local node's skew is 0 by definition.</summary>
-    private double SkewOf(NodeReport report) => report.Address == shared.Peers.Self.Member.Address
+    private double SkewOf(NodeReport report) => report.Address == replication.Peers.Self.Member.Address
         ? 0
-        : ClusterAnswers.SkewOf(report.Time, shared.Now, shared.Time.GetElapsedTime(_began));
+        : ClusterAnswers.SkewOf(report.Time, replication.Now, replication.Time.GetElapsedTime(_began));
 
     /// <summary>
     /// Skips a peer that is both down and silent, since it would delay the report until the deadline. A peer that is

@@ -24,7 +24,7 @@ internal sealed class KeyAnswers(Key key, HashRing ring, int from)
     /// <param name="position">On the preference list.</param>
     /// <remarks>An intent is left out: it changes nothing yet, but makes a tombstone look expired in 1970.</remarks>
     public void Add(int position, ReplicaReply reply) =>
-        _replies[position] ??= reply is Held { Entry: { } entry } ? new Held(entry.Unmark()) : reply;
+        _replies[position] ??= reply is Held { Entry: { } entry } ? new Held(entry.WithoutIntent()) : reply;
 
     /// <summary>Marks all nodes that have not replied as failed.</summary>
     public void GiveUp(string reason)

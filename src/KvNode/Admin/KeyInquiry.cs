@@ -10,10 +10,11 @@ namespace KvNode.Admin;
 /// Asks every node on a key's preference list for its entry, and sends the asker one
 /// <see cref="KvMessages.Admin.KeyReport"/>. Unlike a read, it does not repair stale replicas.
 /// </summary>
-internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication shared)
+internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings settings, Replication replication)
     : UntypedActor, IWithTimers
 {
-    private readonly KeyAnswers _answers = new(key, shared.Ring, shared.Settings.ReplicasIn(shared.Ring));
+    private readonly KeyAnswers _answers =
+        new(key, replication.Ring, replication.Settings.ReplicasIn(replication.Ring));
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -27,11 +28,11 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
         };
         for (var replica = 0; replica < _answers.Nodes.Count; replica++)
         {
-            var peer = shared.Peers[_answers.Nodes[replica]];
+            var peer = replication.Peers[_answers.Nodes[replica]];
             Context.ActorOf(ReplicaAsk.Props(new AskArguments(peer, request, round: 0, replica)
             {
                 Ring = _answers.Ring,
-                Shared = shared,
+                Replication = replication,
             }));
         }
 
@@ -55,7 +56,7 @@ internal sealed class KeyInquiry(Key key, IActorRef asker, AdminSettings setting
 
         if (!_answers.IsComplete)
             return;
-        asker.Tell(_answers.Report(shared.Clock.Expiry.Now), Context.Parent);
+        asker.Tell(_answers.Report(replication.Clock.Expiry.Now), Context.Parent);
         Context.Stop(Self);
     }
 }

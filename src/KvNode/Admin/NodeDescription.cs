@@ -17,7 +17,7 @@ internal sealed class NodeDescription(
 {
     public NodeReport Now()
     {
-        var (status, shared, peers) = (repair.Node.Status, repair.Shared, repair.Shared.Peers);
+        var (status, replication, peers) = (repair.Node.Status, repair.Replication, repair.Replication.Peers);
         var (state, reason) = status.Condition;
         return new NodeReport
         {
@@ -27,10 +27,10 @@ internal sealed class NodeDescription(
             Reason = reason,
             Version = Build.Version,
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
-            Time = shared.Now,
-            RingVersion = shared.Ring.Version.ToString("x16", null),
-            RingId = shared.Ring.Id.ToString("x16", null),
-            DefaultFrom = shared.Settings.DefaultFrom,
+            Time = replication.Now,
+            RingVersion = replication.Ring.Version.ToString("x16", null),
+            RingId = replication.Ring.Id.ToString("x16", null),
+            DefaultFrom = replication.Settings.DefaultFrom,
             Zone = zone,
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
@@ -85,7 +85,7 @@ internal sealed class NodeDescription(
 
     private RepairReport Repairs()
     {
-        var extra = repair.Shared.Extra;
+        var extra = repair.Replication.Extra;
         return new RepairReport(extra.WriteBacks, extra.Hedges, extra.Comparisons, store.Late.Dropped);
     }
 }

@@ -10,7 +10,7 @@ namespace KvNode.Admin;
 /// <summary>
 /// Answers requests for reports on this node, the cluster or a key. Read-only, and idle between requests.
 /// </summary>
-internal sealed class Reporter(NodeContext node, AdminSettings settings, Replication shared, NodeDescription self)
+internal sealed class Reporter(NodeContext node, AdminSettings settings, Replication replication, NodeDescription self)
     : UntypedActor
 {
     public const string Name = "reporter";
@@ -40,10 +40,10 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
             case DescribeCluster or DescribeAnew:
                 _askers.Add(Sender);
                 _inquiry ??= Context.Watch(
-                    Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, shared))));
+                    Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, replication))));
                 break;
             case InspectKey inspect:
-                Context.ActorOf(Props.Create(() => new KeyInquiry(inspect.Key, Sender, settings, shared)));
+                Context.ActorOf(Props.Create(() => new KeyInquiry(inspect.Key, Sender, settings, replication)));
                 break;
             case ClusterReport report:
                 Share(report);
@@ -64,8 +64,8 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     /// <summary>Stops a failed inquiry, since a restart would lose the replies it has collected.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
-    private bool IsLastFresh => _last?.Ring.Version == shared.Ring.Version.ToString("x16", null)
-        && shared.Time.GetElapsedTime(_lastAt) < settings.ShareReportFor;
+    private bool IsLastFresh => _last?.Ring.Version == replication.Ring.Version.ToString("x16", null)
+        && replication.Time.GetElapsedTime(_lastAt) < settings.ShareReportFor;
 
     private void StartSample(TimeSpan duration)
     {
@@ -75,7 +75,7 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
 
     private void Share(ClusterReport report)
     {
-        (_last, _lastAt) = (report, shared.Time.GetTimestamp());
+        (_last, _lastAt) = (report, replication.Time.GetTimestamp());
         foreach (var asker in _askers)
             asker.Tell(report, Self);
         _askers.Clear();

@@ -25,7 +25,7 @@ internal sealed record BackupManifest(
     public const int KnownFormat = 2;
 
     /// <summary>Used by backups of format 2 data folders, which hold an entry table instead of a state.</summary>
-    private const int FormerFormat = 1;
+    private const int Format2 = 1;
 
     private const string StatePrefix = $"{FolderFiles.StateName}/";
 
@@ -126,10 +126,10 @@ internal sealed record BackupManifest(
 
     private void Check(string path)
     {
-        if (Format is not KnownFormat and not FormerFormat)
+        if (Format is not KnownFormat and not Format2)
         {
             throw new IOException(
-                $"{path} has format {Format}, but this release supports only formats {FormerFormat} and {KnownFormat}");
+                $"{path} has format {Format}, but this release supports only formats {Format2} and {KnownFormat}");
         }
 
         if (Ring is not null && RingIdentity is null)
@@ -138,7 +138,7 @@ internal sealed record BackupManifest(
         var names = Files?.Select(file => file.Name).ToList() ?? [];
         var data = names.Except([FolderFiles.ClockName, FolderFiles.FormatName]).ToList();
         var isWhole = data.Count == names.Count - 2 && data.Count > 0 && names[^1] == FolderFiles.FormatName
-            && data.All(name => Format == FormerFormat ? name == FolderFiles.EntriesName : IsOfState(name));
+            && data.All(name => Format == Format2 ? name == FolderFiles.EntriesName : IsOfState(name));
         if (!isWhole)
             throw new IOException($"{path} is damaged: it does not list the files of a backup");
         if (Node is null || !HasValidShare())

@@ -16,7 +16,7 @@ namespace KvNode.Ballots;
 internal sealed class BallotCoordinator : UntypedActor, IBallotHost
 {
     private readonly BallotPlan _plan;
-    private readonly Replication _shared;
+    private readonly Replication _replication;
     private readonly ConditionalWrite _write;
     private readonly ReplicaAsks _asks;
     private readonly Alarm _alarm;
@@ -30,10 +30,10 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
 
     internal BallotCoordinator(BallotPlan plan)
     {
-        (_plan, _shared) = (plan, plan.Node.Shared);
-        _write = new ConditionalWrite(plan, _shared.WriteClock, this);
-        _asks = new ReplicaAsks(Context, _shared, plan.Request);
-        _alarm = new Alarm(_shared.Time, Self);
+        (_plan, _replication) = (plan, plan.Node.Replication);
+        _write = new ConditionalWrite(plan, _replication.WriteClock, this);
+        _asks = new ReplicaAsks(Context, _replication, plan.Request);
+        _alarm = new Alarm(_replication.Time, Self);
         _until = _clientUntil = plan.Unfinished?.Until ?? Now + plan.Request.Timeout;
         _span = Spans.BeginUnder(plan.Request.Span, "kv.ballots", ActivityKind.Internal);
     }
@@ -60,7 +60,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
                 _write.OnReply(served.Reply);
                 break;
             case Stored { Entry: null or { Intent: null } } read:
-                _write.OnRead(read.SeenAt(_shared.WriteClock.ExpiryTime));
+                _write.OnRead(read.SeenAt(_replication.WriteClock.ExpiryTime));
                 break;
             case ClientReply failure:
                 _write.OnFailure(failure);
@@ -119,17 +119,17 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         return true;
     }
 
-    void IBallotHost.Read() => _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), Self, _shared));
+    void IBallotHost.Read() => _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), Self, _replication));
 
     void IBallotHost.AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
-        request = request with { Ring = _shared.VersionOf(ballot.Ring), Deadline = _until };
+        request = request with { Ring = _replication.VersionOf(ballot.Ring), Deadline = _until };
         foreach (var (position, node) in ballot.Quorum.Acceptors.Nodes.Index())
         {
-            _asks.AskWithoutHandover(new AskArguments(_shared.Peers[node], request, round, position)
+            _asks.AskWithoutTransfer(new AskArguments(_replication.Peers[node], request, round, position)
             {
                 Ring = ballot.Ring,
-                Shared = _shared,
+                Replication = _replication,
                 Span = _span,
             });
         }
@@ -145,7 +145,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         if (_plan.IsClosing || _plan.Request.IsStep)
             _plan.ReplyTo.Tell(reply, Self);
         else if (reply is Stored met)
-            _shared.Intents.Finish(_plan.Request, met, _clientUntil, _plan.TellClient);
+            _replication.Intents.Finish(_plan.Request, met, _clientUntil, _plan.TellClient);
         else
             _plan.TellClient(reply);
     }

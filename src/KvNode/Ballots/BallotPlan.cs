@@ -10,14 +10,14 @@ namespace KvNode.Ballots;
 
 /// <summary>The arguments of a <see cref="BallotCoordinator"/>.</summary>
 /// <param name="request">Uses the ring's default quorum.</param>
-internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Balloting node)
+internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, BallotContext node)
     : IBallotPlan, IActorProducer<BallotCoordinator>
 {
     public ClientRequest Request { get; } = request with { Given = default(Quorum) };
 
     public IActorRef ReplyTo { get; } = replyTo;
 
-    public Balloting Node { get; } = node;
+    public BallotContext Node { get; } = node;
 
     /// <summary>The plain write that the ballots have to finish; null = nothing was sent yet.</summary>
     public UnfinishedWrite? Unfinished { get; init; }
@@ -28,9 +28,9 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public BallotSettings Settings => Node.Settings;
 
-    public ReplicationSettings Replication => Node.Shared.Settings;
+    public ReplicationSettings Replication => Node.Replication.Settings;
 
-    public HashRing Ring => Node.Shared.Ring;
+    public HashRing Ring => Node.Replication.Ring;
 
     public KeyQueues Queues => Node.Queues;
 
@@ -43,7 +43,7 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
     public bool IsContended => Node.IsContended(Request.Key);
 
     /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
-    public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, Balloting node)
+    public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, BallotContext node)
     {
         var never = new DeleteEntity(key, default, timeout) { Condition = Condition.Match() };
         return new BallotPlan(never, replyTo, node) { IsClosing = true };
@@ -68,8 +68,8 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed)
     {
-        WriteHints.ForMissed(Node.Shared, entry, owners, missed, owners.Count);
-        WriteHints.ForNewOwners(Node.Shared, entry, owners);
+        WriteHints.ForMissed(Node.Replication, entry, owners, missed, owners.Count);
+        WriteHints.ForNewOwners(Node.Replication, entry, owners);
     }
 
     public void TellClient(ClientReply reply)

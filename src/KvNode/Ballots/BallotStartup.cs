@@ -12,13 +12,13 @@ namespace KvNode.Ballots;
 internal static class BallotStartup
 {
     /// <param name="partitions">Finds the actor of a partition.</param>
-    /// <param name="isWhole">See <see cref="Balloting.IsWhole"/>.</param>
-    public static Balloting Start(
-        NodeContext node, BallotSettings settings, Replication shared, LocalReplica store, IActorRef gossiper,
+    /// <param name="isWhole">See <see cref="BallotContext.IsWhole"/>.</param>
+    public static BallotContext Start(
+        NodeContext node, BallotSettings settings, Replication replication, LocalReplica store, IActorRef gossiper,
         Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
     {
         var metrics = new BallotMetrics(node.Meter, store.Promises);
-        var balloting = new Balloting(shared, settings, metrics, store.State, store.Promises, gossiper)
+        var balloting = new BallotContext(replication, settings, metrics, store.State, store.Promises, gossiper)
         {
             Claims = store.Claims,
             IsWhole = isWhole,

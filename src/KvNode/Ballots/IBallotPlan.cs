@@ -25,13 +25,13 @@ internal interface IBallotPlan
 
     KeyQueues Queues { get; }
 
-    /// <inheritdoc cref="Balloting.WriteTime"/>
+    /// <inheritdoc cref="BallotContext.WriteTime"/>
     TimeSpan WriteTime { get; set; }
 
-    /// <inheritdoc cref="Balloting.IsContended"/>
+    /// <inheritdoc cref="BallotContext.IsContended"/>
     bool IsContended { get; }
 
-    /// <inheritdoc cref="Balloting.FindCopy"/>
+    /// <inheritdoc cref="BallotContext.FindCopy"/>
     LocalCopy FindCopy();
 
     /// <summary>Whether this node's promise is closed, or a ballot above this one has claimed the key here.</summary>

@@ -11,7 +11,7 @@ namespace KvNode.Ballots;
 /// client's refusal.
 /// </summary>
 /// <param name="timeout">How long the nodes may take to hear of each other.</param>
-internal sealed class LevelWait(Balloting node, RingLevel level, TimeSpan timeout, IActorRef replyTo)
+internal sealed class LevelWait(BallotContext node, RingLevel level, TimeSpan timeout, IActorRef replyTo)
     : UntypedActor, IWithTimers
 {
     private string _reason =
@@ -19,7 +19,7 @@ internal sealed class LevelWait(Balloting node, RingLevel level, TimeSpan timeou
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(Balloting node, RingLevel level, TimeSpan timeout, IActorRef replyTo) =>
+    public static Props Props(BallotContext node, RingLevel level, TimeSpan timeout, IActorRef replyTo) =>
         Akka.Actor.Props.Create(() => new LevelWait(node, level, timeout, replyTo));
 
     protected override void PreStart()
@@ -42,10 +42,10 @@ internal sealed class LevelWait(Balloting node, RingLevel level, TimeSpan timeou
                 End(new Unsupported(storage.Reason));
                 break;
             case LevelRefused release:
-                End(new Unavailable(release.Reason, node.Shared.Settings.RetryAfter));
+                End(new Unavailable(release.Reason, node.Replication.Settings.RetryAfter));
                 break;
             case Deadline:
-                End(new Unavailable(_reason, node.Shared.Settings.RetryAfter));
+                End(new Unavailable(_reason, node.Replication.Settings.RetryAfter));
                 break;
             case LevelReached:
                 End(message);

@@ -14,7 +14,7 @@ namespace KvNode.Ballots;
 /// until its deadline, or until its node is lost. The timer runs only while a promise is open.
 /// </summary>
 /// <param name="partitions">Finds the actor of a partition.</param>
-internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partitions) : UntypedActor, IWithTimers
+internal sealed class PromiseCloser(BallotContext node, Func<int, IActorRef> partitions) : UntypedActor, IWithTimers
 {
     public const string Name = "promise-closer";
 
@@ -36,7 +36,7 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
     private EventHandler? _wake;
 
     /// <summary>A try that times out leaves new promises, so the next one gets more time than the last took.</summary>
-    private TimeSpan _timeout = node.Shared.Settings.Deadline;
+    private TimeSpan _timeout = node.Replication.Settings.Deadline;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -65,7 +65,7 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
                 Poll();
                 break;
             case ClientReply when _running.Remove(Sender, out var ended):
-                var usual = node.Shared.Settings.Deadline;
+                var usual = node.Replication.Settings.Deadline;
                 _timeout = usual * Math.Clamp(2 * (Now - ended.Since) / usual, 1, MaxDeadlines);
                 break;
             default:
@@ -110,7 +110,7 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
 
     private bool HasLostCoordinator(Watched watched, Version ballot)
     {
-        var peers = node.Shared.Peers;
+        var peers = node.Replication.Peers;
         if (peers.Others.FirstOrDefault(other => other.Member.Ordinal == ballot.Node) is not { } peer)
             return ballot.Node != peers.Self.Member.Ordinal;
         if (watched.Claimant.Ballot != ballot)
@@ -127,8 +127,9 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
     /// <summary>Replicas step in one after another, so that the first one's claim keeps the others out.</summary>
     private TimeSpan Stagger(Key key)
     {
-        var rank = Acceptors.Of(node.Shared.Ring, key.Partition, node.Shared.Settings).Nodes
-            .TakeWhile(member => member != node.Shared.Peers.Self.Member).Count(member => node.WhyDown(member) is null);
+        var rank = Acceptors.Of(node.Replication.Ring, key.Partition, node.Replication.Settings).Nodes
+            .TakeWhile(member => member != node.Replication.Peers.Self.Member)
+            .Count(member => node.WhyDown(member) is null);
         return node.Settings.CloseAfter * Math.Min(rank, MaxRank);
     }
 
@@ -152,9 +153,9 @@ internal sealed class PromiseCloser(Balloting node, Func<int, IActorRef> partiti
 
     private bool IsCountedOn(int partition)
     {
-        var (ring, self) = (node.Shared.Ring, node.Shared.Peers.Self.Member);
+        var (ring, self) = (node.Replication.Ring, node.Replication.Peers.Self.Member);
         return ring.Allows(RingLevel.Conditions) && node.IsWhole(ring, partition)
-            && Acceptors.Of(ring, partition, node.Shared.Settings).Nodes.Contains(self);
+            && Acceptors.Of(ring, partition, node.Replication.Settings).Nodes.Contains(self);
     }
 
     private sealed record Watched(OpenPromise Promise)

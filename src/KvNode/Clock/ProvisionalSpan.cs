@@ -33,7 +33,7 @@ internal sealed record ProvisionalSpan(long From, long To, long Shift, Provision
     public Entry Timed(Entry entry)
     {
         if (entry.Intent is { } intent)
-            return Timed(entry.Unmark()).Mark(intent);
+            return Timed(entry.WithoutIntent()).WithIntent(intent);
         var first = entry.ExpiresAt is { } expiry
             ? Entry.Put(entry.Key, entry.Tag, entry.Value, Math.Min(expiry, long.MaxValue - Lag) + Lag)
             : entry;

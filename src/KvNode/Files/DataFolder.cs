@@ -22,7 +22,7 @@ public sealed class DataFolder : IDisposable
     internal const string IntentFormat = "6";
 
     /// <summary>The first release's format, which is migrated at the start.</summary>
-    private const string FormerFormat = "2";
+    private const string Format2 = "2";
 
     /// <summary>A new ext4 volume has this folder, which only root may read.</summary>
     internal const string LostAndFound = "lost+found";
@@ -31,7 +31,7 @@ public sealed class DataFolder : IDisposable
     internal static readonly string[] NoData = [FolderFiles.LockName, LostAndFound];
 
     /// <summary>Each admits all that the earlier ones do.</summary>
-    private static readonly string[] Formats = [FormerFormat, Format, TaggedFormat, BlobFormat, IntentFormat];
+    private static readonly string[] Formats = [Format2, Format, TaggedFormat, BlobFormat, IntentFormat];
 
     private readonly FileStream _lock;
     private readonly Lock _formatting = new();
@@ -54,7 +54,7 @@ public sealed class DataFolder : IDisposable
     internal HeldFiles Held { get; } = new();
 
     /// <summary>Whether the folder is in the previous release's format.</summary>
-    internal bool IsFormer => _format == FormerFormat;
+    internal bool IsFormat2 => _format == Format2;
 
     /// <summary>Whether the folder's format admits promises and lifted entries.</summary>
     internal bool AllowsTags => IsAtLeast(TaggedFormat);
@@ -149,7 +149,7 @@ public sealed class DataFolder : IDisposable
     /// <exception cref="IOException">The path is not a data folder of this release.</exception>
     internal static void CheckFormat(string path)
     {
-        if (FormatOf(path) == FormerFormat)
+        if (FormatOf(path) == Format2)
         {
             throw new IOException(
                 $"the data folder {path} was written by an older release: back it up with that release, or first start "
@@ -173,7 +173,7 @@ public sealed class DataFolder : IDisposable
         return Formats.Contains(found)
             ? found
             : throw new IOException(
-                $"the data folder {path} has format {found}, but this release supports only formats {FormerFormat} to "
+                $"the data folder {path} has format {found}, but this release supports only formats {Format2} to "
                 + $"{IntentFormat}");
     }
 
@@ -190,8 +190,8 @@ public sealed class DataFolder : IDisposable
 
     private void Raise(string format)
     {
-        if (IsFormer)
-            throw new IOException($"the data folder {Path} has not been migrated from format {FormerFormat} yet");
+        if (IsFormat2)
+            throw new IOException($"the data folder {Path} has not been migrated from format {Format2} yet");
         lock (_formatting)
         {
             if (!IsAtLeast(format))

@@ -47,7 +47,7 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
             case ProbeResult { Failure: { } failure } result:
                 HistoryOf(result.Probe.Kind).OnFailed(failure);
                 own.Reconsider();
-                repair.Shared.Peers.Self.Faults = own.Flags;
+                repair.Replication.Peers.Self.Faults = own.Flags;
                 break;
             case ProbeResult result:
                 HistoryOf(result.Probe.Kind).OnSucceeded(repair.Node.Time.GetElapsedTime(result.Probe.SentAt));
@@ -66,11 +66,11 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
         ProbeIfDue(ProbeKind.Read, _reader);
 
         own.Update();
-        repair.Shared.Peers.Self.Faults = own.Flags;
+        repair.Replication.Peers.Self.Faults = own.Flags;
         _log.ReportStorage(own.Probed, own.IsDiskFull);
         var (status, isMember) = (repair.Node.Status, repair.Ring.Find(repair.Self.Address) is not null);
         if (status.HasStarted && !Founding.IsUnderWay(status) && isMember)
-            _log.ReportOutage(LocalVerdict.Of(repair.Shared).Outage);
+            _log.ReportOutage(LocalVerdict.Of(repair.Replication).Outage);
     }
 
     private void ProbeIfDue(ProbeKind kind, IActorRef target)

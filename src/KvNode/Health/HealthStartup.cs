@@ -25,26 +25,26 @@ internal static class HealthStartup
         node.Status.AddCheck(own.WhyNotReady);
         node.System.ActorOf(
             Props.Create(() => new HealthMonitor(repair, store, own, remindInterval)), HealthMonitor.Name);
-        AddMetrics(node.Meter, repair.Shared);
+        AddMetrics(node.Meter, repair.Replication);
         return own;
     }
 
-    private static void AddMetrics(Meter meter, Replication shared)
+    private static void AddMetrics(Meter meter, Replication replication)
     {
         meter.CreateObservableGauge(
             "kv.ring.health",
-            () => StatusFlags(LocalVerdict.Of(shared).Status),
+            () => StatusFlags(LocalVerdict.Of(replication).Status),
             unit: null,
             "1 for the ring's verdict as this node sees it: healthy, degraded or unavailable.");
         meter.CreateObservableGauge(
             "kv.ring.partitions_without_majority",
-            () => LocalVerdict.Of(shared).PartitionsWithoutMajority,
+            () => LocalVerdict.Of(replication).PartitionsWithoutMajority,
             "{partition}",
             "Partitions of which this node knows no majority of owners that read and store.");
         meter.CreateObservableGauge(
             "kv.node.fault",
             () => FaultKind.All.Where(kind => !SeenByOthers.HasFlag(kind.Flag))
-                .Select(kind => Flag("fault", kind.Code, shared.Peers.Self.Faults.HasFlag(kind.Flag))),
+                .Select(kind => Flag("fault", kind.Code, replication.Peers.Self.Faults.HasFlag(kind.Flag))),
             unit: null,
             "1 while this node has the fault.");
     }

@@ -17,10 +17,10 @@ internal static class LocalVerdict
     /// <summary>A node is added to the ring before it has finished its start, or even begun it.</summary>
     private static readonly TimeSpan JoinerAbsentAfter = TimeSpan.FromMinutes(1);
 
-    public static RingVerdict Of(Replication shared)
+    public static RingVerdict Of(Replication replication)
     {
-        var ring = shared.Ring;
-        var copies = shared.Settings.ReplicasIn(ring);
+        var ring = replication.Ring;
+        var copies = replication.Settings.ReplicasIn(ring);
         var indexes = new Lazy<Dictionary<RingMember, int>>(
             () => ring.Members.Index().ToDictionary(member => member.Item, member => member.Index));
         return new RingVerdict(
@@ -30,7 +30,7 @@ internal static class LocalVerdict
 
         MemberHealth HealthOf(RingMember node) => new(
             node.Address, MemberStates.Of(ring, node.Address),
-            Fault.In(AnnouncedBy(shared.Peers[node], shared.Peers, MemberHealth.UnreachableAfter)
+            Fault.In(AnnouncedBy(replication.Peers[node], replication.Peers, MemberHealth.UnreachableAfter)
                 ?? NodeFaults.Unreachable));
     }
 

@@ -17,13 +17,13 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
     /// <summary>In bytes. With less space, a failed commit means a full disk, whatever the threshold.</summary>
     private const long HardlyAnySpace = 16 << 20;
 
-    private readonly CeilingCheck _ceiling = new(repair.Shared.Clock, repair.Shared.Settings.Deadline);
+    private readonly CeilingCheck _ceiling = new(repair.Replication.Clock, repair.Replication.Settings.Deadline);
     private volatile Fault[] _probed = [];
     private volatile bool _isOutOfSpace;
 
-    public ProbeHistory Commits { get; } = new(repair.Shared.Settings.Deadline);
+    public ProbeHistory Commits { get; } = new(repair.Replication.Settings.Deadline);
 
-    public ProbeHistory Reads { get; } = new(repair.Shared.Settings.Deadline);
+    public ProbeHistory Reads { get; } = new(repair.Replication.Settings.Deadline);
 
     /// <summary>What the probes have found.</summary>
     public IReadOnlyList<Fault> Probed => _probed;
@@ -95,7 +95,7 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
             failing, history.Cause ?? $"a {operation} hung for over {Display.Duration(ProbeHistory.TimeToFault)}"),
         _ => new Fault(
             FaultKind.SlowStorage,
-            $"most {operation}s fail or take longer than {Display.Duration(repair.Shared.Settings.Deadline)}"
+            $"most {operation}s fail or take longer than {Display.Duration(repair.Replication.Settings.Deadline)}"
             + (history.Cause is { } cause ? $": {cause}" : "")),
     };
 }

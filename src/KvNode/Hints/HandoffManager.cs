@@ -14,7 +14,8 @@ namespace KvNode.Hints;
 /// each reachable peer that has some. A starting peer asks for its hints, and is told when it has them all.
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
-internal sealed class HandoffManager(Replication shared, HintSettings settings, HintCounters counters, Props? store)
+internal sealed class HandoffManager(
+    Replication replication, HintSettings settings, HintCounters counters, Props? store)
     : UntypedActor, IWithTimers
 {
     public const string Name = "hints";
@@ -99,7 +100,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
         if (store is null)
             return [];
         List<HandoffState> handoffs = [];
-        foreach (var peer in shared.Peers.Others.Append(shared.Peers.Self))
+        foreach (var peer in replication.Peers.Others.Append(replication.Peers.Self))
         {
             if (!_handoffs.TryGetValue(peer, out var handoff))
                 _handoffs[peer] = handoff = new HandoffState(peer);
@@ -118,17 +119,17 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
             return;
         if (handoff.Peer.State == HealthState.Open)
             handoff.WasAway = true;
-        else if (shared.Time.GetElapsedTime(handoff.EndedAt) >= handoff.Pause)
+        else if (replication.Time.GetElapsedTime(handoff.EndedAt) >= handoff.Pause)
             StartDelivery(handoff, isWaitedFor);
     }
 
     /// <summary>No lambda, which Akka would compile each time: a move starts ten deliveries a second.</summary>
     private void StartDelivery(HandoffState handoff, bool isUrgent) => handoff.Delivery =
-        Context.ActorOf(Props.Create<HintDelivery>(shared, settings, handoff.Peer, _store, isUrgent));
+        Context.ActorOf(Props.Create<HintDelivery>(replication, settings, handoff.Peer, _store, isUrgent));
 
     private void OnEnded(HandoffState handoff, DeliveryEnded ended)
     {
-        handoff.End(ended.Delivered, isDrained: ended.Fault is null, shared.Time.GetTimestamp());
+        handoff.End(ended.Delivered, isDrained: ended.Fault is null, replication.Time.GetTimestamp());
         if (ended.Fault is null)
             OnDrained(handoff);
         else if (handoff.WasAway || handoff.Asker is not null)
@@ -147,7 +148,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
             _log.Info(HintEvents.HintsDrained, handoff.Address, handoff.Delivered, counters);
         }
 
-        handoff.Asker?.Tell(new HintsDelivered(shared.Peers.Self.Member.Address, handoff.Delivered), Self);
+        handoff.Asker?.Tell(new HintsDelivered(replication.Peers.Self.Member.Address, handoff.Delivered), Self);
         handoff.Drained();
     }
 
@@ -156,7 +157,7 @@ internal sealed class HandoffManager(Replication shared, HintSettings settings, 
     {
         if (handoff is null)
         {
-            Sender.Tell(new HintsDelivered(shared.Peers.Self.Member.Address, 0), Self);
+            Sender.Tell(new HintsDelivered(replication.Peers.Self.Member.Address, 0), Self);
             return;
         }
 

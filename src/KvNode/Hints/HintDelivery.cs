@@ -13,7 +13,8 @@ namespace KvNode.Hints;
 /// </summary>
 /// <param name="store">The <see cref="HintStore"/>.</param>
 /// <param name="isUrgent">Starts at the highest rate, because a node is waiting for the delivery.</param>
-internal sealed class HintDelivery(Replication shared, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
+internal sealed class HintDelivery(
+    Replication replication, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
     : UntypedActor, IWithTimers
 {
     private readonly RequestParent _asks = new(Context);
@@ -29,7 +30,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>A batch that takes longer is given up, and the delivery with it.</summary>
-    private TimeSpan Patience => shared.Settings.Deadline;
+    private TimeSpan Timeout => replication.Settings.Deadline;
 
     protected override void PreStart() => AskForPage();
 
@@ -81,7 +82,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     {
         _page = page;
         _batch++;
-        _beganAt = shared.Time.GetTimestamp();
+        _beganAt = replication.Time.GetTimestamp();
         if (page.Hints.Count == 0)
         {
             Settle();
@@ -89,13 +90,13 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
             return;
         }
 
-        Timers.StartSingleTimer(nameof(BatchTimedOut), new BatchTimedOut(), Patience);
-        var deadline = Context.System.Scheduler.MonotonicClock + Patience;
-        var ring = shared.Ring;
+        Timers.StartSingleTimer(nameof(BatchTimedOut), new BatchTimedOut(), Timeout);
+        var deadline = Context.System.Scheduler.MonotonicClock + Timeout;
+        var ring = replication.Ring;
         for (var i = 0; i < page.Hints.Count; i++)
         {
             _unanswered.Add(i);
-            var entry = shared.Clock.Provisional.Timed(page.Hints[i].Entry);
+            var entry = replication.Clock.Provisional.Timed(page.Hints[i].Entry);
             var request = new WriteReplica(entry, IsWriteBack: true) { RingId = ring.Name, Deadline = deadline };
             _asks.Spawn(ReplicaAsk.Props(new AskArguments(peer, request, _batch, i) { Ring = ring }));
         }
@@ -118,7 +119,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     {
         Timers.Cancel(nameof(BatchTimedOut));
         var count = _page.Hints.Count;
-        var took = shared.Time.GetElapsedTime(_beganAt);
+        var took = replication.Time.GetElapsedTime(_beganAt);
         _pace = _pace.After(count, took, _failed.Count > 0);
         if (_failed.Count == count)
         {
@@ -141,7 +142,7 @@ internal sealed class HintDelivery(Replication shared, HintSettings settings, Pe
     {
         _failed.AddRange(_unanswered.Order().Select(i => _page.Hints[i]));
         Settle();
-        End($"no answer within {Patience.TotalMilliseconds} ms");
+        End($"no answer within {Timeout.TotalMilliseconds} ms");
     }
 
     private void Settle()

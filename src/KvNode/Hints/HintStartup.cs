@@ -39,15 +39,15 @@ internal sealed class HintStartup
     public HintCounters? Counters => Buffer?.Counters;
 
     /// <summary>Call this before the first write, and before greeting the peers, which ask for their hints.</summary>
-    public void Start(Replication shared, IHintFolder folder)
+    public void Start(Replication replication, IHintFolder folder)
     {
         var limits = new HintLogLimits(_settings.MaxSize, Math.Min(MaxSegmentSize, _settings.MaxSize / 4));
         var retention = new HintRetention(
-            _settings.Window, _time, (peer, hint) => IsReplica(_peers.Ring, shared.Settings, peer, hint),
+            _settings.Window, _time, (peer, hint) => IsReplica(_peers.Ring, replication.Settings, peer, hint),
             peer => peer != _peers.Self.Member.Address && _peers.FindOther(peer) is null);
         var store = Buffer is null ? null : HintStore.Props(Buffer, folder, limits, retention, _settings.SyncInterval);
         _manager = _node.System.ActorOf(
-            Props.Create(() => new HandoffManager(shared, _settings, _counters, store)), HandoffManager.Name);
+            Props.Create(() => new HandoffManager(replication, _settings, _counters, store)), HandoffManager.Name);
         if (_settings.Enabled)
             _node.Stop.Add(StopPhase.HandOver, "hints", _settings.HandOverTimeout + SyncTimeout, HandOverAsync);
     }
@@ -97,10 +97,10 @@ internal sealed class HintStartup
     /// <summary>Waits up to the limit; undelivered hints stay on disk.</summary>
     private async Task AskAsync<T>(object message, TimeSpan limit)
     {
-        using var patience = new CancellationTokenSource(limit, _node.Time);
+        using var timeout = new CancellationTokenSource(limit, _node.Time);
         try
         {
-            await _manager.Ask<T>(message, patience.Token);
+            await _manager.Ask<T>(message, timeout.Token);
         }
         catch (OperationCanceledException)
         {

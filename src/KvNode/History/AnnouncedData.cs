@@ -13,7 +13,7 @@ namespace KvNode.History;
 
 /// <summary>
 /// The last stage of a start: the gossiper knows that the data is open, and losses can be declared. Read
-/// <see cref="FolderHistory"/> next, then <see cref="Witness"/> and <see cref="RestoreCheck"/>.
+/// <see cref="FolderHistory"/> next, then <see cref="RollbackDetector"/> and <see cref="RestoreCheck"/>.
 /// </summary>
 internal sealed class AnnouncedData
 {
@@ -53,18 +53,19 @@ internal sealed class AnnouncedData
         await CheckReplicaAsync(repair);
 
         var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
-        var witness = new Witness(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
+        var detector =
+            new RollbackDetector(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
         var live = new LiveHistory(
-            repair, _data.Folder.Stores, witness, _data.NewRestoreCheck(), _data.Folder.HasTransactions);
+            repair, _data.Folder.Stores, detector, _data.NewRestoreCheck(), _data.Folder.HasTransactions);
         live.CheckRestore();
         var props = Props.Create(() => new HistoryRecorder(_node, live, _gossiper, interval));
         var recorder = _node.System.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
-        var running = new RunningHistory(witness, live.Refusal, recorder);
+        var running = new RunningHistory(detector, live.Refusal, recorder);
         await running.PollAsync();
         return running;
     }
 
-    private static int CopiesIn(RepairContext repair) => repair.Shared.Settings.ReplicasIn(repair.Ring);
+    private static int CopiesIn(RepairContext repair) => repair.Replication.Settings.ReplicasIn(repair.Ring);
 
     /// <summary>The damage was logged when the state was opened.</summary>
     private async Task CheckDamageAsync(RepairContext repair)
@@ -95,10 +96,10 @@ internal sealed class AnnouncedData
 }
 
 /// <summary>What the other parts of a node need of its history.</summary>
-/// <param name="Refusal">See <see cref="RingGuard.Refusal"/>.</param>
+/// <param name="Refusal">See <see cref="RingFence.Refusal"/>.</param>
 /// <param name="Recorder">The <see cref="HistoryRecorder"/>.</param>
 internal sealed record RunningHistory(
-    IWitness Witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
+    IRollbackDetector RollbackDetector, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
     public Task PollAsync() =>

@@ -11,7 +11,7 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="hasTransactions">See <see cref="CheckedFolder.HasTransactions"/>.</param>
 internal sealed class LiveHistory(
-    RepairContext repair, HistoryStores stores, Witness witness, RestoreCheck restore, bool hasTransactions)
+    RepairContext repair, HistoryStores stores, RollbackDetector detector, RestoreCheck restore, bool hasTransactions)
 {
     private static readonly ReplicaFailed RolledBack = new("the node has lost data: its data folder is an older copy");
     private static readonly ReplicaFailed Unchecked = new("the node has not checked its restored data yet");
@@ -20,18 +20,18 @@ internal sealed class LiveHistory(
     /// <summary>What was saved last, with the time that it had then.</summary>
     private (string Text, long Time) _saved = ("", 0);
 
-    /// <inheritdoc cref="Witness.IsDoubtedIn"/>
-    public bool IsDoubted => witness.IsDoubtedIn(repair.Ring.State!);
+    /// <inheritdoc cref="RollbackDetector.IsDoubtedIn"/>
+    public bool IsDoubted => detector.IsDoubtedIn(repair.Ring.State!);
 
     /// <inheritdoc cref="FolderHistory.Cutoff"/>
     public static Version CutoffOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Cutoff);
 
     /// <summary>
-    /// The <see cref="Peers.RingGuard.Refusal"/>: the history's reasons, then those of the watermarks and a restore.
+    /// The <see cref="Peers.RingFence.Refusal"/>: the history's reasons, then those of the watermarks and a restore.
     /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
     {
-        if (witness.IsDoubtedIn(ring.State!))
+        if (detector.IsDoubtedIn(ring.State!))
             return RolledBack;
         // The asker may be unable to read an intent. Roots hold none, and tell who is up and what was restored.
         if (hasTransactions && !ring.Allows(RingLevel.Transactions) && request is not ReadRoots)
@@ -60,7 +60,7 @@ internal sealed class LiveHistory(
         var now = Math.Max(_saved.Time, repair.Node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var history = At(now);
         stores.Save(history);
-        witness.RunIsSaved();
+        detector.RunIsSaved();
         // Besides a rollback, the late commit of a save that was reported as failed can have changed the copy.
         if (!stores.TrySaveCopy(history))
             return !stores.IsTableRolledBack();
@@ -73,7 +73,7 @@ internal sealed class LiveHistory(
         var ring = repair.Ring.State!;
         var self = SelfIn(ring);
         var origin = restore.PendingFor(self);
-        return witness.History with
+        return detector.History with
         {
             Incarnation = self.Incarnation,
             Cutoff = CutoffOf(repair),

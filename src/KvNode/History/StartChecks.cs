@@ -103,7 +103,7 @@ internal static class StartChecks
             f => $"{f.State.Place} is an older copy: {f.Path} has later events. {Remedies.PutBack}"),
         RefuseIf<TableFacts>(
             f => f.Ring.Level > f.Supported,
-            f => RingGate.WhyUnfit(f.Ring, f.Supported)!),
+            f => RingConsent.WhyUnfit(f.Ring, f.Supported)!),
 
         // 6. Is the data what the last run left behind?
         LostIf(
@@ -147,7 +147,7 @@ internal static class StartChecks
                 + "until you have checked the result. See docs/operate/backup.md"),
 
         // 9. Has a peer seen later data of this node? Peers may answer long after the start.
-        RefillIf<WitnessFacts>(
+        RefillIf<RollbackFacts>(
             f => !f.History.Includes(f.Run, f.Seen),
             f => $"its data is an older copy: {f.Peer} has seen it reach {f.Seen} in run {f.Run}"),
     ];

@@ -82,7 +82,7 @@ internal sealed record RestoreFacts(Lineage Origin, RingState Ring, bool IsToBeF
     : StartFacts;
 
 /// <param name="Seen">How far the peer has seen this node's journal come in that run.</param>
-internal sealed record WitnessFacts(FolderHistory History, string Peer, long Run, JournalPosition Seen) : StartFacts;
+internal sealed record RollbackFacts(FolderHistory History, string Peer, long Run, JournalPosition Seen) : StartFacts;
 
 /// <summary>A table's <see cref="IEntryTable.Id"/> and <see cref="IEntryTable.Place"/>.</summary>
 internal sealed record TableName(string Id, string Place);

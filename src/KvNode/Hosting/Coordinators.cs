@@ -11,10 +11,10 @@ namespace KvNode.Hosting;
 /// <summary>Gives each of the front's requests the coordinator of its kind.</summary>
 internal sealed class Coordinators : IBatchCoordinators
 {
-    private readonly Replication _shared;
-    private readonly Balloting _ballots;
+    private readonly Replication _replication;
+    private readonly BallotContext _ballots;
     private readonly RangeSource _ranges;
-    private readonly Transacting _transactions;
+    private readonly TransactionContext _transactions;
     private readonly Action<UnfinishedWrite> _finishByBallot;
 
     /// <summary>Null until the first request.</summary>
@@ -23,9 +23,9 @@ internal sealed class Coordinators : IBatchCoordinators
     /// <summary>The open requests of batches, less the one that each batch's actor stands for.</summary>
     private int _sharers;
 
-    public Coordinators(Balloting ballots, RangeSource ranges, Transacting transactions)
+    public Coordinators(BallotContext ballots, RangeSource ranges, TransactionContext transactions)
     {
-        (_shared, _ballots, _ranges, _transactions) = (ballots.Shared, ballots, ranges, transactions);
+        (_replication, _ballots, _ranges, _transactions) = (ballots.Replication, ballots, ranges, transactions);
         _finishByBallot = FinishByBallot;
     }
 
@@ -38,13 +38,13 @@ internal sealed class Coordinators : IBatchCoordinators
     {
         _parent ??= new RequestParent(front);
         if (request is GetEntity get)
-            Spawn(request, ReadCoordinator.Props(get, replyTo, _shared));
+            Spawn(request, ReadCoordinator.Props(get, replyTo, _replication));
         else if (request is TransactionRequest transaction)
             _transactions.Start(transaction, replyTo);
         else if (request is ViewRequest view)
             _transactions.Start(view, replyTo);
         else if (!request.NeedsBallot)
-            Spawn(request, WriteCoordinator.Props(request, replyTo, _shared, _finishByBallot));
+            Spawn(request, WriteCoordinator.Props(request, replyTo, _replication, _finishByBallot));
         else
             Spawn(request, new BallotPlan(request, replyTo, _ballots).ToProps());
     }
@@ -68,7 +68,7 @@ internal sealed class Coordinators : IBatchCoordinators
     public void StopAll() => _parent?.Stop();
 
     public Props OfRange(RangeEntities range, IActorRef replyTo) => range.Listing?.View is null
-        ? RangeCoordinator.Props(range, replyTo, _shared, _ranges)
+        ? RangeCoordinator.Props(range, replyTo, _replication, _ranges)
         : ViewPageStream.Props(_transactions, range, replyTo);
 
     private void StartTogether(IActorContext front, List<BatchedRequest> requests)
@@ -79,7 +79,8 @@ internal sealed class Coordinators : IBatchCoordinators
         }
         else if (requests.Count > 1)
         {
-            var plan = new BatchPlan(requests, _shared, _finishByBallot, more => Interlocked.Add(ref _sharers, more));
+            var plan =
+                new BatchPlan(requests, _replication, _finishByBallot, more => Interlocked.Add(ref _sharers, more));
             (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
         }
     }

@@ -25,19 +25,19 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
     public async Task<IEntryTable> OpenTableAsync(RingState ring)
     {
         if (storage is not FolderStorage files)
-            return await MigrationStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormerFiles: false);
+            return await MigrationStartup.OpenTableAsync(node, settings, storage, folder: null, hasFormat2Files: false);
 
         files.Log = node.System.Log;
-        if (files.Folder.IsFormer)
+        if (files.Folder.IsFormat2)
         {
             var peers = HashRing.Of(ring).Nodes.Select(member => member.Address).Except([node.Remoting.Address]);
-            await RemotingStartup.RefuseFormerPeersAsync(node.System, peers, node.Time);
+            await RemotingStartup.RefuseLegacyPeersAsync(node.System, peers, node.Time);
         }
 
         // The journal's database opens in parallel with the state. A refusal waits for it too: the plugin logs a stack
         // trace if the actors end while it starts.
-        var plugin = files.Folder.IsFormer || files.SchemaLock is not null ? Task.CompletedTask : StartPluginAsync();
-        var opening = MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormerFiles);
+        var plugin = files.Folder.IsFormat2 || files.SchemaLock is not null ? Task.CompletedTask : StartPluginAsync();
+        var opening = MigrationStartup.OpenTableAsync(node, settings, storage, files.Folder, files.HasFormat2Files);
         await Task.WhenAll(opening, plugin);
         var table = await opening;
         if (files.SchemaLock is { } schema)

@@ -21,7 +21,7 @@ namespace KvNode.Hosting;
 internal sealed class FolderStorage : INodeStorage
 {
     /// <summary>Longer than the 10 s that the server takes to notice that the lock's holder is gone.</summary>
-    private static readonly TimeSpan LockPatience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(15);
 
     private readonly NodeSettings _settings;
     private readonly DataFolder _folder;
@@ -35,15 +35,15 @@ internal sealed class FolderStorage : INodeStorage
     {
         _settings = settings;
         if (settings.Database is { IsPostgres: true } database)
-            SchemaLock = new PostgresLock(new(database.ConnectionString, database.Schema), LockPatience);
+            SchemaLock = new PostgresLock(new(database.ConnectionString, database.Schema), LockTimeout);
         _folder = DataFolder.Open(settings.DataFolder);
         _ring = new FolderRing(_folder, SchemaLock);
         try
         {
             Held.Add(_folder.Files.Lock);
             DiskReserve.Release(_folder.Files.Reserve);
-            if (!_folder.IsFormer)
-                FormerFiles.Remove(_folder.Files);
+            if (!_folder.IsFormat2)
+                Format2Files.Remove(_folder.Files);
             _isJournalNew = !File.Exists(_folder.Files.Journal);
             if (!settings.Database.IsPostgres)
                 PrepareJournal();
@@ -64,7 +64,7 @@ internal sealed class FolderStorage : INodeStorage
     internal PostgresLock? SchemaLock { get; }
 
     /// <summary>Whether the folder holds database files of the previous release.</summary>
-    internal bool HasFormerFiles => _folder.IsFormer && !_settings.Database.IsPostgres;
+    internal bool HasFormat2Files => _folder.IsFormat2 && !_settings.Database.IsPostgres;
 
     private HeldFiles Held => _folder.Held;
 

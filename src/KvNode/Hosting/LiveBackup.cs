@@ -1,5 +1,5 @@
 using System.Text.Json;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Backup;
 using KvNode.Lifecycle;
 using KvNode.Settings;

@@ -89,7 +89,7 @@ public sealed record NodeSettings
     internal WatchSettings Watch { get; init; } = WatchSettings.Default;
 
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
-    internal int FormerFrame => Config.HasPath(FrameSize.Key)
+    internal int LegacyFrameSize => Config.HasPath(FrameSize.Key)
         ? (int)Config.GetByteSize(FrameSize.Key)!.Value
         : Math.Max(Http.MaxValueSize, Range.ChunkSize) + FrameSize.Overhead;
 

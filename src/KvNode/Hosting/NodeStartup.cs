@@ -57,7 +57,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             node, settings.Clock with { SaveTimeout = saveTimeout }, storage.OpenCeiling(), storage.OpenLone(),
             ring.Self.Ordinal, ring.Ring.Members.Union([ring.Self]).Count());
         var peers = new PeerStartup(
-            node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.FormerFrame);
+            node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.LegacyFrameSize);
         var requests = new RequestDefaults(copies, settings.Replication.AskAgainAfter);
         var gossiper = ring.Start(
             node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
@@ -72,19 +72,19 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var store = recovered.Store;
         var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
-        var shared = new Replication(peers.Table, clock, settings.Replication, node.Time)
+        var replication = new Replication(peers.Table, clock, settings.Replication, node.Time)
         {
             Hints = handoff.Buffer,
             CachedVersion = store.State.CachedVersion,
         };
 
         var announced = await AnnouncedData.AnnounceAsync(recovered, ring, gossiper);
-        var context = new RepairContext(node, settings.Repair, shared, store.State, marks, ring.Restore);
+        var context = new RepairContext(node, settings.Repair, replication, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
         var history = await announced.StartHistoryAsync(context, settings.Peers.HistoryInterval);
 
         var replicas = ReplicaStartup.Start(
-            node, settings.Storage, store, marks.Of, clock, shared.Provisional, settings.FlushTimeout);
+            node, settings.Storage, store, marks.Of, clock, replication.Provisional, settings.FlushTimeout);
         return new LocalData(store, history, replicas, handoff, repair);
     }
 
@@ -93,19 +93,21 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     {
         var (peers, gossiper) = (identity.Peers, identity.Gossiper);
         var (store, history, replicas, handoff, repair) = data;
-        var (shared, marks) = (repair.Context.Shared, repair.Context.Marks);
+        var (replication, marks) = (repair.Context.Replication, repair.Context.Marks);
 
         // Peers ask for entries, hints and reports as soon as they are greeted.
         var ranges = RangeStartup.Start(node, settings.Range, store);
-        peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.Witness, history.Refusal);
-        handoff.Start(shared, storage.OpenHints());
-        var ballots = BallotStartup.Start(node, settings.Ballots, shared, store, gossiper, replicas, marks.IsWhole);
+        peers.Serve(
+            gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.RollbackDetector, history.Refusal);
+        handoff.Start(replication, storage.OpenHints());
+        var ballots =
+            BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, marks.IsWhole);
         var transactions = TransactionStartup.Start(
             node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval);
         var health = HealthStartup.Start(repair.Context, store, settings.RingKeeping.RemindInterval);
         var reporter = admin.StartReporter(repair.Context, store, health, handoff.Counters, settings.Zone);
 
-        await peers.GreetAsync(settings.Peers, settings.Common, history.Witness);
+        await peers.GreetAsync(settings.Peers, settings.Common, history.RollbackDetector);
         await history.PollAsync();
         await handoff.CatchUpAsync();
         await repair.StartAsync(gossiper, settings.Hints.CatchUpTimeout);
@@ -123,7 +125,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             node, settings.Telemetry, context, store, data.Handoff.Counters, settings.Storage.MemtableSize,
             settings.Zone);
 
-        var http = new HttpStartup(node, settings, context.Shared);
+        var http = new HttpStartup(node, settings, context.Replication);
         var front = http.StartFront(services.Coordinators, identity.Folder.Grace);
         var listener = await http.ListenAsync(front, services.Reporter, traffic);
 
@@ -131,7 +133,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         await admin.StartCommandsAsync(
             settings.Pbm, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(node, front, services.Coordinators, listener, context.Shared);
+        return new NodeHost(node, front, services.Coordinators, listener, context.Replication);
     }
 
     private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(

@@ -1,8 +1,8 @@
 using KvHttp.Front;
 using KvNode.Access;
 using KvNode.Admin;
-using KvNode.Admin.Commands;
-using KvNode.Admin.Commands.Palettes;
+using KvNode.Admin.Pbm;
+using KvNode.Admin.Pbm.Palettes;
 using KvNode.Ballots;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
@@ -100,7 +100,7 @@ internal static class SupervisionTree
 
         // The start.
         Part.Of<RingInquiry>("ring-inquiry", EndsNode),
-        Part.Of<FormerJournal>("migration", EndsNode),
+        Part.Of<Format2Journal>("migration", EndsNode),
         Part.Of<ProvisionalRestamper>("restamper", EndsNode),
         Part.Of<FirstContact>("first-contact", RestartsSoon),
         Part.Of<CatchUp>("catch-up", Stops),

@@ -16,7 +16,7 @@ internal sealed class NodeStop : IExtension
     private const string Keys = "akka.coordinated-shutdown.";
 
     /// <summary>Steps enforce their own limits. A step that overruns by this much is abandoned.</summary>
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _phaseTimeout;
 
     /// <summary>How long the actors may take to end.</summary>
     private readonly TimeSpan _limit;
@@ -37,7 +37,7 @@ internal sealed class NodeStop : IExtension
         _system = system;
         _log = Akka.Event.Logging.GetLogger(system, nameof(NodeStop));
         var config = system.Settings.Config;
-        _patience = config.GetTimeSpan(Keys + "default-phase-timeout");
+        _phaseTimeout = config.GetTimeSpan(Keys + "default-phase-timeout");
         _limit = config.GetTimeSpan(Keys + "phases.actor-system-terminate.timeout");
         // Capture the task now: it waits only for the termination callbacks that are registered after this read.
         _ended = system.WhenTerminated;
@@ -154,7 +154,7 @@ internal sealed class NodeStop : IExtension
     {
         try
         {
-            await step.Run().WaitAsync(step.Limit + _patience, time);
+            await step.Run().WaitAsync(step.Limit + _phaseTimeout, time);
         }
         catch (Exception e)
         {

@@ -8,7 +8,7 @@ namespace KvNode.Membership;
 /// shares only what is <see cref="Saved"/>, so a crash takes back nothing that a peer has heard.
 /// </summary>
 /// <param name="address">This node's, which the initial ring must have.</param>
-internal sealed class GossipRules(string address, RingState initial, RingGate gate)
+internal sealed class GossipRules(string address, RingState initial, RingConsent gate)
 {
     /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
     private long _incarnation = initial.Find(address)!.Incarnation;
@@ -52,7 +52,7 @@ internal sealed class GossipRules(string address, RingState initial, RingGate ga
     }
 
     /// <summary>Adds the changes that all nodes have consented to.</summary>
-    /// <inheritdoc cref="RingGate.Apply"/>
+    /// <inheritdoc cref="RingConsent.Apply"/>
     public void AddAgreed(int defaultFrom, ulong identity) => Known = gate.Apply(Known, defaultFrom, identity);
 
     /// <summary>Keeps this node's zone in the ring in step with its configuration, for as long as it joins.</summary>

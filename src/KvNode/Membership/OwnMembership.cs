@@ -47,13 +47,13 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         "this node's data includes transactions, which its ring does not allow yet"
         + (obstacle is null ? "" : $": {obstacle.Reason}")));
 
-    /// <summary>Gives up the node's ring for that of a caller, if <see cref="RingEntry"/> says so.</summary>
+    /// <summary>Gives up the node's ring for that of a caller, if <see cref="JoinRules"/> says so.</summary>
     /// <param name="data">Null while the node starts.</param>
     /// <returns>False if the node stays in its ring. If it still starts or cannot save, call again.</returns>
     public bool TryEnter(RingState own, RingState other, string caller, OwnData? data)
     {
         var hasData = data?.HasEntries() == true;
-        var verdict = RingEntry.Judge(own, other, _self.Address, caller, hasData);
+        var verdict = JoinRules.Judge(own, other, _self.Address, caller, hasData);
         return TryEnter(verdict, other, caller, data, hasData);
     }
 
@@ -71,7 +71,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
     public void RefuseLevel(RingState other, string caller, OwnData? data, bool isMember)
     {
-        if (data is null || RingGate.WhyUnfit(other, data.Supported) is not { } reason)
+        if (data is null || RingConsent.WhyUnfit(other, data.Supported) is not { } reason)
             return;
         if (isMember)
             node.Status.Set("level", new Refusal(reason));

@@ -119,7 +119,7 @@ internal sealed record ApplyZones(IReadOnlyDictionary<string, string> Zones) : R
             throw new InvalidOperationException($"'{invalid}' is not a zone; expected {ZoneName.Rule}, in lower case");
         return ring.Allows(RingLevel.Identified)
             ? RingZones.Apply(ring, Zones)
-            : throw new InvalidOperationException(RingGate.NoIdentity);
+            : throw new InvalidOperationException(RingConsent.NoIdentity);
     }
 }
 

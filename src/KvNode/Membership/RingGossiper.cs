@@ -24,7 +24,7 @@ internal sealed class RingGossiper(
 
     private readonly GossipRules _rules = start.Rules;
     private readonly OwnMembership _membership = new(node, start, settings.Zone, Context.GetLogger());
-    private readonly RingGossip _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
+    private readonly GossipSender _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 

@@ -16,7 +16,7 @@ internal sealed class RingSaver(
         ((ulong)node.Remoting.Run << 32) | (uint)node.Status.StartedAt.ToUnixTimeMilliseconds();
 
     /// <summary>Adds this node's zone, and the changes that all nodes have consented to.</summary>
-    /// <param name="defaultFrom">As in <see cref="RingGossip.DefaultFrom"/>.</param>
+    /// <param name="defaultFrom">As in <see cref="GossipSender.DefaultFrom"/>.</param>
     public void AddDueChanges(int defaultFrom)
     {
         _rules.NameZone(zone);

@@ -28,7 +28,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     public RingMember Self { get; } = state.Find(address)!.Member;
 
     /// <summary>Only the gossiper may use it.</summary>
-    public RingGate Gate { get; } = new(state.Find(address)!.Address, state.Level);
+    public RingConsent Gate { get; } = new(state.Find(address)!.Address, state.Level);
 
     /// <summary>Likewise. They outlive its restarts, which would otherwise undo the changes since the start.</summary>
     public GossipRules Rules => field ??= new(Self.Address, State, Gate);

@@ -104,7 +104,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     /// <param name="peer">Announces a level below the ring's. If it is starting, it may yet announce more.</param>
     public void ReportOutdated(RingMessage peer)
     {
-        if (RingGate.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))
+        if (RingConsent.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))
             return;
         if (peer.LacksIntents)
             log.Warning(MembershipEvents.PeerLacksIntents, peer.Node);

@@ -27,12 +27,12 @@ internal sealed class FileMigration(
     /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public async Task<IEntryTable> RunAsync(Func<IEntryTable> open, Config node)
     {
-        log.Info(MigrationEvents.MigrationStarted, folder.Path, FormerFiles.SizeOf(_files));
+        log.Info(MigrationEvents.MigrationStarted, folder.Path, Format2Files.SizeOf(_files));
         var state = await FillAsync(open, node);
         try
         {
             folder.Renew();
-            FormerFiles.Remove(_files);
+            Format2Files.Remove(_files);
             JournalFile.Prepare(_files.Journal, settings.Fsync);
             return state;
         }
@@ -45,9 +45,9 @@ internal sealed class FileMigration(
 
     private async Task<IEntryTable> FillAsync(Func<IEntryTable> open, Config node)
     {
-        using var table = new FormerTable(_files.Entries, settings.CheckBelow);
-        using var journal = FormerFiles.OpenJournal(_files);
-        var lastEvent = FormerFiles.LastEvent(journal);
+        using var table = new Format2Table(_files.Entries, settings.CheckBelow);
+        using var journal = Format2Files.OpenJournal(_files);
+        var lastEvent = Format2Files.LastEvent(journal);
         var position = MigrationPosition.ResumeOrReset(_files, $"{table.Id} {table.Flushes} {lastEvent}");
         var space = new MigrationSpace(_files);
         space.Check();
@@ -73,7 +73,7 @@ internal sealed class FileMigration(
         }
     }
 
-    private void CopyRows(FormerTable table, IEntryWriter writer, MigrationPosition position)
+    private void CopyRows(Format2Table table, IEntryWriter writer, MigrationPosition position)
     {
         var batches = new EntryBatches(writer, settings);
         var bytes = 0L;
@@ -93,12 +93,12 @@ internal sealed class FileMigration(
         batches.End();
     }
 
-    private async Task<long> CopyEventsAsync(FormerTable table, IEntryWriter writer, Config node)
+    private async Task<long> CopyEventsAsync(Format2Table table, IEntryWriter writer, Config node)
     {
-        var system = FormerSystem.Start(node);
+        var system = Format2System.Start(node);
         try
         {
-            var journals = new FormerJournals(system, table.Id, _files.Entries, table.Marks);
+            var journals = new Format2Journals(system, table.Id, _files.Entries, table.Marks);
             await journals.MoveAsync(writer, settings, trims: false);
             return journals.Entries;
         }

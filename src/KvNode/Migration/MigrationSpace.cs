@@ -13,7 +13,7 @@ internal sealed class MigrationSpace(FolderFiles files)
         var made = Directory.Exists(files.State)
             ? new DirectoryInfo(files.State).EnumerateFiles().Sum(file => file.Length)
             : 0;
-        var needed = FormerFiles.SizeOf(files) - made;
+        var needed = Format2Files.SizeOf(files) - made;
         var free = DiskSpace.Of(files.Folder).Free;
         if (free >= needed)
             return;

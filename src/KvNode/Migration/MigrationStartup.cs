@@ -12,13 +12,13 @@ namespace KvNode.Migration;
 internal static class MigrationStartup
 {
     /// <param name="folder">The node's data folder; null with a custom storage provider.</param>
-    /// <param name="hasFormerFiles">Whether the entries are in that folder, in format 2.</param>
+    /// <param name="hasFormat2Files">Whether the entries are in that folder, in format 2.</param>
     /// <exception cref="IOException">The old data is damaged, or the disk is full; the data is unchanged.</exception>
     public static async Task<IEntryTable> OpenTableAsync(
-        NodeContext node, StorageSettings settings, INodeStorage storage, DataFolder? folder, bool hasFormerFiles)
+        NodeContext node, StorageSettings settings, INodeStorage storage, DataFolder? folder, bool hasFormat2Files)
     {
         var system = node.System;
-        if (folder is not null && hasFormerFiles)
+        if (folder is not null && hasFormat2Files)
         {
             return await new FileMigration(folder, settings, node.Time, system.Log)
                 .RunAsync(storage.OpenTable, system.Settings.Config);

@@ -18,11 +18,11 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
     /// <exception cref="IOException">A journal is damaged, or the table cannot be written.</exception>
     public async Task<IEntryTable> RunAsync(DataFolder? folder)
     {
-        var isOld = folder is null || folder.IsFormer || table.Marks.Count > 0;
+        var isOld = folder is null || folder.IsFormat2 || table.Marks.Count > 0;
         var migrated = isOld && table.Marks.All(checkpoint => checkpoint.SequenceNr != FlushMark.TakenOver)
-            ? await MoveAsync(folder is null && !FormerSystem.IsNeededFor(system.Settings.Config))
+            ? await MoveAsync(folder is null && !Format2System.IsNeededFor(system.Settings.Config))
             : table;
-        if (folder?.IsFormer == true)
+        if (folder?.IsFormat2 == true)
             folder.Renew();
         return migrated;
     }
@@ -31,11 +31,11 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
     /// reads the journals, so that they are not opened twice.</param>
     private async Task<IEntryTable> MoveAsync(bool isForeign)
     {
-        var journals = isForeign ? system : FormerSystem.Start(system.Settings.Config);
+        var journals = isForeign ? system : Format2System.Start(system.Settings.Config);
         try
         {
             using var writer = table.OpenWriter();
-            var former = new FormerJournals(journals, table.Id, table.Place, table.Marks);
+            var former = new Format2Journals(journals, table.Id, table.Place, table.Marks);
             var checkpoints = await former.MoveAsync(writer, settings, trims: true);
             if (former.Entries == 0 && table.Marks.Count == 0)
                 return table;

@@ -6,7 +6,7 @@ using KvNode.Ring;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Passes a replica's answer on, unless the key's replicas have changed since the <see cref="RingGuard"/> admitted the
+/// Passes a replica's answer on, unless the key's replicas have changed since the <see cref="RingFence"/> admitted the
 /// request. So whoever reads this node with the new ring sees every write that it acknowledged with the old one.
 /// </summary>
 internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : MinimalActorRef

@@ -122,7 +122,7 @@ public sealed class Peer
     /// <summary>How long nothing was heard from the peer.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Volatile.Read(ref _heardAt));
 
-    /// <summary>Takes requests for the peer: its link, or this node's <see cref="RingGuard"/>.</summary>
+    /// <summary>Takes requests for the peer: its link, or this node's <see cref="RingFence"/>.</summary>
     public IActorRef Replicas => _replicas ??= _resolve(Member.Address);
 
     /// <summary>

@@ -4,13 +4,13 @@ namespace KvNode.Peers;
 /// Finds peers that answer nothing although remoting has a connection to them. Remoting keeps a dead connection until
 /// TCP gives up, which takes minutes; and after two dials race, it may write to one while the peer reads the other.
 /// </summary>
-/// <param name="patience">Must be longer than a dial takes, so that a dial in progress is not cut off.</param>
-internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
+/// <param name="timeout">Must be longer than a dial takes, so that a dial in progress is not cut off.</param>
+internal sealed class PeerConnections(TimeSpan timeout, TimeProvider time)
 {
     private readonly Dictionary<Peer, long> _changes = [];
     private long _polledAt = time.GetTimestamp();
 
-    public TimeSpan RedialAfter => patience;
+    public TimeSpan RedialAfter => timeout;
 
     /// <summary>
     /// Call this at a steady pace, before checking the peers. If this process was paused, it could hear nobody, so the
@@ -18,7 +18,7 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     /// </summary>
     public void BeginPoll()
     {
-        if (time.GetElapsedTime(_polledAt) > patience / 2)
+        if (time.GetElapsedTime(_polledAt) > timeout / 2)
             _changes.Clear();
         _polledAt = time.GetTimestamp();
     }
@@ -33,7 +33,7 @@ internal sealed class PeerConnections(TimeSpan patience, TimeProvider time)
     {
         if (!_changes.TryGetValue(peer, out var change))
             Changed(peer);
-        else if (peer.Silence > patience && time.GetElapsedTime(change) > patience)
+        else if (peer.Silence > timeout && time.GetElapsedTime(change) > timeout)
         {
             Changed(peer);
             return true;

@@ -18,7 +18,7 @@ namespace KvNode.Peers;
 /// <param name="settled">Done when the <see cref="Greeting"/> is over.</param>
 internal sealed class PeerMonitor(
     NodeContext node, PeerSettings settings, IReadOnlyDictionary<string, string> common, PeerTable peers,
-    ClockMonitor clocks, IWitness witness, TaskCompletionSource settled) : UntypedActor, IWithTimers
+    ClockMonitor clocks, IRollbackDetector detector, TaskCompletionSource settled) : UntypedActor, IWithTimers
 {
     public const string Name = "peers";
 
@@ -48,7 +48,7 @@ internal sealed class PeerMonitor(
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
         _polls = new PollTimer(settings, node.Time, Timers, Self);
         peers.Changed += _polls.Notify;
-        witness.Advanced += _polls.Notify;
+        detector.Advanced += _polls.Notify;
         _greeting.Check();
         foreach (var peer in peers.Others)
         {
@@ -110,7 +110,7 @@ internal sealed class PeerMonitor(
     protected override void PostStop()
     {
         peers.Changed -= _polls.Notify;
-        witness.Advanced -= _polls.Notify;
+        detector.Advanced -= _polls.Notify;
         // The peers learn of the last commits, and so can tell a copy that lacks them.
         foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
             Probe(peer);
@@ -135,16 +135,16 @@ internal sealed class PeerMonitor(
 
     private void Answer(PeerHello hello)
     {
-        witness.Hear(hello.Node, hello.Own, hello.Seen);
+        detector.Hear(hello.Node, hello.Own, hello.Seen);
         Heard(hello, isAnswer: false);
-        var (own, seen) = (witness.OwnFor(hello.Node), witness.SeenOf(hello.Node));
+        var (own, seen) = (detector.OwnFor(hello.Node), detector.SeenOf(hello.Node));
         var alive = _alive with { Own = own, Seen = seen, Faults = peers.Self.Faults };
         Sender.Tell(clocks.Answer(_settings.Answer(alive), hello), Self);
     }
 
     private void Hear(PeerAlive alive)
     {
-        witness.Hear(alive.Node, alive.Own, alive.Seen);
+        detector.Hear(alive.Node, alive.Own, alive.Seen);
         peers.FindOther(alive.Node)?.Faults = alive.Faults;
         Heard(alive, isAnswer: true);
         clocks.Hear(alive);
@@ -222,11 +222,11 @@ internal sealed class PeerMonitor(
     }
 
     private bool IsProbeDue(Peer peer) =>
-        ScheduleOf(peer).IsDue(Now, peer.Silence, peer.AwaitsProbe, witness.OwnFor(peer.Member.Address));
+        ScheduleOf(peer).IsDue(Now, peer.Silence, peer.AwaitsProbe, detector.OwnFor(peer.Member.Address));
 
     /// <summary>Whether polls have nothing to do but the routine probes.</summary>
     private bool IsSettled() => settled.Task.IsCompleted && peers.Self.IsIdle && peers.Others.All(peer =>
-        peer.IsIdle && ScheduleOf(peer).IsSettled(Now, peer.Silence, witness.OwnFor(peer.Member.Address)));
+        peer.IsIdle && ScheduleOf(peer).IsSettled(Now, peer.Silence, detector.OwnFor(peer.Member.Address)));
 
     private void Lost(Address address, string reason)
     {
@@ -263,7 +263,7 @@ internal sealed class PeerMonitor(
         var address = peer.Member.Address;
         if (!_monitors.TryGetValue(peer, out var monitor))
             _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
-        var hello = _hello with { Own = witness.OwnFor(address), Seen = witness.SeenOf(address) };
+        var hello = _hello with { Own = detector.OwnFor(address), Seen = detector.SeenOf(address) };
         ScheduleOf(peer).Sent(Now, peer.Silence, hello.Own);
         monitor.Tell(clocks.Ask(hello), Self);
     }

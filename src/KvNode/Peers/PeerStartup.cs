@@ -46,14 +46,14 @@ internal sealed class PeerStartup
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
     /// <param name="journal">Answers for the change log.</param>
-    /// <param name="witness">Knows which peers have been heard.</param>
-    /// <param name="refusal">See <see cref="RingGuard.Refusal"/>.</param>
+    /// <param name="detector">Knows which peers have been heard.</param>
+    /// <param name="refusal">See <see cref="RingFence.Refusal"/>.</param>
     public void Serve(
         IActorRef gossiper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IActorRef journal,
-        IWitness witness, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
+        IRollbackDetector detector, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
-        var askers = new HeardAskers(Table, witness);
-        _links.Serve(new RingGuard(Table, gossiper, MustWait, ServerOf) { Refusal = refusal });
+        var askers = new HeardAskers(Table, detector);
+        _links.Serve(new RingFence(Table, gossiper, MustWait, ServerOf) { Refusal = refusal });
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 
@@ -70,7 +70,8 @@ internal sealed class PeerStartup
     /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
     /// </summary>
     /// <param name="common">The settings that should be the same on all nodes.</param>
-    public async Task GreetAsync(PeerSettings settings, IReadOnlyDictionary<string, string> common, IWitness witness)
+    public async Task GreetAsync(
+        PeerSettings settings, IReadOnlyDictionary<string, string> common, IRollbackDetector detector)
     {
         var polled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var greeted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -80,7 +81,7 @@ internal sealed class PeerStartup
             _clock, _node.Time, Table, settings.SilentAfter,
             reason => _node.Status.Set("clock", reason is null ? null : new Refusal(reason, OnlyWrites: true)),
             Akka.Event.Logging.GetLogger(_node.System, typeof(PeerMonitor)));
-        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, clocks, witness, greeted));
+        var monitor = Props.Create(() => new PeerMonitor(_node, settings, common, Table, clocks, detector, greeted));
         _node.System.ActorOf(monitor, PeerMonitor.Name);
         await polled.Task;
     }

@@ -9,8 +9,8 @@ using KvNode.Remoting;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Checks whether disconnected peers run a former release (<see cref="FormerRelease"/>). While one does, this node is
-/// not ready, because the two releases would form separate rings that both take writes.
+/// Checks whether disconnected peers run release 1.0.0 (<see cref="LegacyProtocolProbe"/>). While one does, this node
+/// is not ready, because the two releases would form separate rings that both take writes.
 /// </summary>
 /// <param name="interval">The time between two checks, and the timeout of each.</param>
 /// <param name="greeted">The checks begin when the peers have been greeted.</param>
@@ -22,8 +22,8 @@ internal sealed class ReleaseMonitor(
     public const string Name = "releases";
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Func<string, Task<bool>> _isFormer =
-        RemotingStartup.ProbeForFormer(node.System, interval, node.Time);
+    private readonly Func<string, Task<bool>> _isLegacy =
+        RemotingStartup.ProbeForLegacyProtocol(node.System, interval, node.Time);
 
     private readonly HashSet<Peer> _former = [];
 
@@ -67,13 +67,13 @@ internal sealed class ReleaseMonitor(
     }
 
     private async Task<Seen> SeeAsync(Peer[] suspects) =>
-        new(await Task.WhenAll(suspects.Select(async peer => (peer, await _isFormer(peer.Member.Address)))));
+        new(await Task.WhenAll(suspects.Select(async peer => (peer, await _isLegacy(peer.Member.Address)))));
 
     private void Take(Seen seen)
     {
-        foreach (var (peer, isFormer) in seen.Peers)
+        foreach (var (peer, isLegacy) in seen.Peers)
         {
-            if (!isFormer)
+            if (!isLegacy)
                 _former.Remove(peer);
             else if (_former.Add(peer))
                 _log.Error(PeerEvents.PeerOfFormerRelease, peer.Member.Address);
@@ -91,5 +91,5 @@ internal sealed class ReleaseMonitor(
         public static readonly Poll Instance = new();
     }
 
-    private sealed record Seen((Peer Peer, bool IsFormer)[] Peers) : INoSerializationVerificationNeeded;
+    private sealed record Seen((Peer Peer, bool IsLegacy)[] Peers) : INoSerializationVerificationNeeded;
 }

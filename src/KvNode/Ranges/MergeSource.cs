@@ -35,7 +35,7 @@ internal sealed class MergeSource
     public int HeadSize => _rows[_at].Size;
 
     /// <summary>The unmerged keys that have an intent on this node.</summary>
-    public IEnumerable<Key> MarkedKeys =>
+    public IEnumerable<Key> KeysWithIntents =>
         _rows.Skip(_at).Where(static row => row.Entry.Intent is not null).Select(static row => row.Entry.Key);
 
     public bool HasEnded => _isLastPage && _at == _rows.Count;

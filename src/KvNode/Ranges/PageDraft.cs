@@ -39,13 +39,13 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
     public bool TakesTombstones => IsInRun && _bytes + Key.MaxBytes <= page.MaxBytes;
 
     /// <summary>The last entry ends a run, so a further dead one takes its place.</summary>
-    private bool IsInRun => _dead > page.Abridgement?.DeadKeys;
+    private bool IsInRun => _dead > page.ScanFilter?.DeadKeys;
 
     /// <summary>Leaves out the rest of the row's folder, if the page has enough of it.</summary>
     /// <returns>The key after which the scan goes on; null = the row is wanted.</returns>
     public Key? TryCut(Entry row)
     {
-        if (_folder is not ({ } name, var live) || live < page.Abridgement!.LiveKeys
+        if (_folder is not ({ } name, var live) || live < page.ScanFilter!.LiveKeys
             || !row.Key.Utf8.Span.StartsWith(name.Utf8.Span))
             return null;
         _cuts.Add(_entries.Count - 1);
@@ -58,8 +58,8 @@ internal sealed class PageDraft(ScanPage page, int maxRows)
     public bool TryAdd(Entry row)
     {
         // An intent may stand for a committed value.
-        var isDead = page.Abridgement is { } abridgement && !row.IsLiveAt(abridgement.Now) && row.Intent is null;
-        var folder = isDead ? null : page.Abridgement?.Folders?.FolderOf(row.Key);
+        var isDead = page.ScanFilter is { } filter && !row.IsLiveAt(filter.Now) && row.Intent is null;
+        var folder = isDead ? null : page.ScanFilter?.Folders?.FolderOf(row.Key);
         var entry = page.KeysOnly || isDead || folder is not null ? row.WithoutValue() : row;
         var bytes = ScannedPage.SizeOf(entry);
         if (page.LiveAt is { } now && !entry.IsLiveAt(now))

@@ -30,16 +30,16 @@ internal sealed class PageOrders(
     public ScanPage NextOf(int source, Key? after)
     {
         var (position, detail) = (merge.PositionOf(source) ?? after, merge.DetailOf(source));
-        var abridgement = quotas is null
+        var filter = quotas is null
             ? null
-            : new Abridgement(now, DeadKeysOfRun * detail, LiveKeysOfFolder * detail, request.Listing?.Folders);
+            : new ScanFilter(now, DeadKeysOfRun * detail, LiveKeysOfFolder * detail, request.Listing?.Folders);
         return new ScanPage(
             position ?? request.Start, AfterStart: position is not null && !merge.IncludesPosition(source), request.End,
-            LiveAt: request.IsCluster ? null : now, MaxEntries(source, abridgement), MaxBytes(source))
+            LiveAt: request.IsCluster ? null : now, MaxEntries(source, filter), MaxBytes(source))
         {
             KeysOnly = KeysOnly && !_withoutSizes.Contains(source),
             WantsSizes = WantsSizes,
-            Abridgement = abridgement,
+            ScanFilter = filter,
         };
     }
 
@@ -63,10 +63,10 @@ internal sealed class PageOrders(
     };
 
     /// <summary>Whatever its share of the keys, a node may have some in every folder.</summary>
-    private int MaxEntries(int source, Abridgement? abridgement)
+    private int MaxEntries(int source, ScanFilter? filter)
     {
         var left = Math.Min(merge.Left, int.MaxValue);
-        var ofFolders = abridgement is { Folders: not null } ? left * abridgement.LiveKeys : 0;
+        var ofFolders = filter is { Folders: not null } ? left * filter.LiveKeys : 0;
         return (int)Math.Clamp(ofFolders, quotas?[source].Entries(merge.Left) ?? left, int.MaxValue);
     }
 

@@ -48,7 +48,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _plan = plan;
         _request = plan.Request;
         _chunkSize = plan.Own.Settings.ChunkSize;
-        _now = plan.Shared.Clock.Expiry.Now;
+        _now = plan.Replication.Clock.Expiry.Now;
         if (_request.Listing is { } listing)
         {
             var limits = plan.Own.Settings;
@@ -60,8 +60,8 @@ internal sealed class RangeCoordinator : UntypedActor
         _asker = plan.ReplyTo;
     }
 
-    public static Props Props(RangeEntities request, IActorRef replyTo, Replication shared, RangeSource own) =>
-        Akka.Actor.Props.CreateBy(new RangePlan(request, replyTo, shared, own, shared.Ring));
+    public static Props Props(RangeEntities request, IActorRef replyTo, Replication replication, RangeSource own) =>
+        Akka.Actor.Props.CreateBy(new RangePlan(request, replyTo, replication, own, replication.Ring));
 
     protected override void PreStart()
     {
@@ -83,7 +83,7 @@ internal sealed class RangeCoordinator : UntypedActor
                 OnLate();
                 break;
             case MarkedRead { Reply: Resolved resolved } read:
-                _merge.Marked!.Set(read.Keys, resolved.Entries);
+                _merge.Intents!.Set(read.Keys, resolved.Entries);
                 HandOut(TakeChunk());
                 break;
             case MarkedRead failed:
@@ -111,7 +111,8 @@ internal sealed class RangeCoordinator : UntypedActor
     private RangeMerge NewMerge(long limit) =>
         new(_plan.Sources.Length, limit, _now, _budget, _request.Listing?.Folders)
         {
-            Marked = _request.IsCluster && _plan.Quorum.IsMajority ? new(_request.Listing is { KeysOnly: true }) : null,
+            Intents =
+                _request.IsCluster && _plan.Quorum.IsMajority ? new(_request.Listing is { KeysOnly: true }) : null,
         };
 
     private void Begin()
@@ -143,7 +144,7 @@ internal sealed class RangeCoordinator : UntypedActor
         if (chunk.Entries.Count > 0 || chunk.IsLast)
             HandOut(chunk);
         else if (_merge.KeysToRead() is { Count: > 0 } marked)
-            ReadMarked(marked);
+            ResolveIntents(marked);
         else
             AskForPages();
     }
@@ -165,14 +166,14 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         var page = _orders.NextOf(source, _last) with
         {
-            Ring = _plan.Shared.VersionOf(_plan.Ring),
+            Ring = _plan.Replication.VersionOf(_plan.Ring),
             Deadline = _pagesUntil,
         };
         _asks[source] = Context.ActorOf(ReplicaAsk.Props(
             new AskArguments(_plan.Sources[source], page, _round, source)
             {
                 Ring = _plan.Ring,
-                Shared = _plan.Shared,
+                Replication = _plan.Replication,
                 Server = _targets[source],
             }));
         _outstanding++;
@@ -227,10 +228,10 @@ internal sealed class RangeCoordinator : UntypedActor
         }
     }
 
-    private void ReadMarked(IReadOnlyList<Key> keys)
+    private void ResolveIntents(IReadOnlyList<Key> keys)
     {
         var (self, until) = (Self, Context.System.Scheduler.MonotonicClock + _request.Timeout);
-        _plan.Shared.Intents.Read(keys, until, reply => self.Tell(new MarkedRead(keys, reply), self));
+        _plan.Replication.Intents.Read(keys, until, reply => self.Tell(new MarkedRead(keys, reply), self));
     }
 
     private void Fail(ClientReply reply)

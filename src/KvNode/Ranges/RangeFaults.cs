@@ -20,12 +20,13 @@ internal sealed class RangeFaults(RangePlan plan)
         if (Array.TrueForAll(_faults, static fault => fault is null))
             return null;
         if (!plan.Request.IsCluster)
-            return new Unavailable($"this node cannot read the range: {_faults[0]}", plan.Shared.Settings.RetryAfter);
+            return new Unavailable(
+                $"this node cannot read the range: {_faults[0]}", plan.Replication.Settings.RetryAfter);
         var lacking = RangeCoverage.Lacking(plan.Ring, plan.Quorum, IsScanned);
         if (plan.Ring.Former is { } former)
         {
             lacking ??= RangeCoverage.Lacking(
-                former, partition => FormerQuorums.Of(plan.Ring, partition, plan.Quorum, plan.Shared.Settings),
+                former, partition => FormerQuorums.Of(plan.Ring, partition, plan.Quorum, plan.Replication.Settings),
                 IsScanned);
         }
 

@@ -25,7 +25,7 @@ internal sealed class RangeMerge(
     private Key? _deadName;
 
     /// <summary>The merge stops at a key with an intent until that is found here; null = it ignores intents.</summary>
-    public MarkedKeys? Marked { get; init; }
+    public ResolvedIntents? Intents { get; init; }
 
     /// <summary>How many entries may still be shown.</summary>
     public long Left { get; private set; } = limit;
@@ -42,7 +42,7 @@ internal sealed class RangeMerge(
     /// <summary>True: the range, or the listing's page, is complete.</summary>
     public bool IsDone => Left == 0 || HasEnded || IsOutOfBudget;
 
-    private int KeysAtOnce => (int)Math.Min(Left, MarkedKeys.AtOnce);
+    private int KeysAtOnce => (int)Math.Min(Left, ResolvedIntents.AtOnce);
 
     private bool IsOutOfBudget => budget is not null
         && (budget.IsSpent || Array.Exists(_sources, source => source.IsDry && !budget.AllowsScanAfter(source.Pages)));
@@ -76,11 +76,11 @@ internal sealed class RangeMerge(
     {
         var shown = new List<Entry>();
         var size = 0L;
-        while (Left > 0 && Lowest() is { Head: { } head } holder && Marked?.Lacks(head) != true)
+        while (Left > 0 && Lowest() is { Head: { } head } holder && Intents?.Lacks(head) != true)
         {
-            var (newest, valueSize) = head.Intent is null || Marked is null
+            var (newest, valueSize) = head.Intent is null || Intents is null
                 ? (head, holder.HeadSize)
-                : Marked.InPlaceOf(head);
+                : Intents.InPlaceOf(head);
             var folder = folders?.FolderOf(newest.Key);
             if (!newest.IsLiveAt(now))
             {
@@ -103,9 +103,9 @@ internal sealed class RangeMerge(
         return shown;
     }
 
-    /// <summary>If <see cref="Marked"/> lacks the next key: that one, and those with intents behind it.</summary>
-    public List<Key> KeysToRead() => Lowest()?.Head is { } head && Marked?.Lacks(head) == true
-        ? [.. _sources.SelectMany(source => source.MarkedKeys).Distinct().Order().Take(KeysAtOnce)]
+    /// <summary>If <see cref="Intents"/> lacks the next key: that one, and those with intents behind it.</summary>
+    public List<Key> KeysToRead() => Lowest()?.Head is { } head && Intents?.Lacks(head) == true
+        ? [.. _sources.SelectMany(source => source.KeysWithIntents).Distinct().Order().Take(KeysAtOnce)]
         : [];
 
     /// <returns>Whether there are any.</returns>

@@ -9,14 +9,14 @@ namespace KvNode.Ranges;
 
 /// <summary>The arguments of a <see cref="RangeCoordinator"/>.</summary>
 internal sealed class RangePlan(
-    RangeEntities request, IActorRef replyTo, Replication shared, RangeSource own, HashRing ring)
+    RangeEntities request, IActorRef replyTo, Replication replication, RangeSource own, HashRing ring)
     : IActorProducer<RangeCoordinator>
 {
     public RangeEntities Request => request;
 
     public IActorRef ReplyTo => replyTo;
 
-    public Replication Shared => shared;
+    public Replication Replication => replication;
 
     /// <summary>This node's entries.</summary>
     public RangeSource Own => own;
@@ -26,22 +26,22 @@ internal sealed class RangePlan(
 
     /// <summary>The nodes to scan: the whole ring for a cluster range, else only this node.</summary>
     public Peer[] Sources { get; } = request.IsCluster
-        ? [.. ring.Members.Union(ring.Former?.Members ?? []).Select(member => shared.Peers[member])]
-        : [shared.Peers.Self];
+        ? [.. ring.Members.Union(ring.Former?.Members ?? []).Select(member => replication.Peers[member])]
+        : [replication.Peers.Self];
 
-    public Quorum Quorum => shared.Settings.QuorumOf(request, ring);
+    public Quorum Quorum => replication.Settings.QuorumOf(request, ring);
 
-    public int SourceOf(RingMember member) => Array.IndexOf(Sources, shared.Peers[member]);
+    public int SourceOf(RingMember member) => Array.IndexOf(Sources, replication.Peers[member]);
 
     /// <summary>The first quota of each source of a cluster range.</summary>
     public PageQuota[] Quotas()
     {
-        var (shares, chunkSize) = (new KeyShares(ring, shared.Settings, Quorum.From), own.Settings.ChunkSize);
+        var (shares, chunkSize) = (new KeyShares(ring, replication.Settings, Quorum.From), own.Settings.ChunkSize);
         return [.. Sources.Select(peer => new PageQuota(shares.Of(peer.Member), Sources.Length, chunkSize))];
     }
 
     /// <summary>The same request on the current ring.</summary>
-    public RangePlan Renewed() => new(request, replyTo, shared, own, shared.Ring);
+    public RangePlan Renewed() => new(request, replyTo, replication, own, replication.Ring);
 
     public ActorBase Produce() => new RangeCoordinator(this);
 }

@@ -23,11 +23,11 @@ internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names
     public async Task FindAsync(string contact, Action<Result> report)
     {
         var uri = new Uri($"tcp://{contact}");
-        using var patience = new CancellationTokenSource(limit);
+        using var timeout = new CancellationTokenSource(limit);
         try
         {
-            var addresses = await names.ResolveAsync(uri.DnsSafeHost, patience.Token);
-            await Task.WhenAll(addresses.Select(async address => report(await AskAsync(uri, address, patience.Token))));
+            var addresses = await names.ResolveAsync(uri.DnsSafeHost, timeout.Token);
+            await Task.WhenAll(addresses.Select(async address => report(await AskAsync(uri, address, timeout.Token))));
         }
         catch (IOException e)
         {

@@ -14,7 +14,7 @@ namespace KvNode.Remoting;
 internal static class RemotingStartup
 {
     /// <summary>Long enough for a busy peer to answer, since a migration cannot be undone.</summary>
-    private static readonly TimeSpan MigrationPatience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MigrationTimeout = TimeSpan.FromSeconds(5);
 
     /// <param name="access">Null without <c>--secure</c>.</param>
     /// <returns>
@@ -60,12 +60,12 @@ internal static class RemotingStartup
     /// by a few seconds at most.
     /// </summary>
     /// <exception cref="IOException">A peer runs the former release.</exception>
-    public static async Task RefuseFormerPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
+    public static async Task RefuseLegacyPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
     {
-        var isFormer = ProbeForFormer(system, MigrationPatience, time);
+        var isLegacy = ProbeForLegacyProtocol(system, MigrationTimeout, time);
         await Task.WhenAll(peers.Select(async peer =>
         {
-            if (await isFormer(peer))
+            if (await isLegacy(peer))
             {
                 throw new IOException(
                     $"{peer} still runs an older, incompatible release: stop all nodes, "
@@ -75,11 +75,12 @@ internal static class RemotingStartup
     }
 
     /// <summary>Returns a probe for the former release, which ran over real sockets only.</summary>
-    public static Func<string, Task<bool>> ProbeForFormer(ActorSystem system, TimeSpan patience, TimeProvider time)
+    public static Func<string, Task<bool>> ProbeForLegacyProtocol(
+        ActorSystem system, TimeSpan timeout, TimeProvider time)
     {
         var config = system.Settings.Config;
         return UsesSockets(config)
-            ? new FormerRelease(PeerTls.Of(system), patience, time).RunsAtAsync
+            ? new LegacyProtocolProbe(PeerTls.Of(system), timeout, time).RunsAtAsync
             : static _ => Task.FromResult(false);
     }
 

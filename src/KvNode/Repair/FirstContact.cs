@@ -53,13 +53,13 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
     private bool CannotTell(RingMember node, object message) => message switch
     {
         AssociationErrorEvent { RemoteAddress: var failed } =>
-            repair.Shared.Peers.FindOther($"{failed.Host}:{failed.Port}")?.Member == node,
+            repair.Replication.Peers.FindOther($"{failed.Host}:{failed.Port}")?.Member == node,
         RingNews news => news.Node == node.Address && IsForeign(news),
         // A busy peer counts as down long before a connection to it has failed.
-        _ => IsDown(node) && repair.Shared.Peers[node].Silence > repair.Node.Remoting.LongestDial,
+        _ => IsDown(node) && repair.Replication.Peers[node].Silence > repair.Node.Remoting.LongestDial,
     };
 
-    private bool IsDown(RingMember node) => repair.Shared.Peers[node].State == HealthState.Open;
+    private bool IsDown(RingMember node) => repair.Replication.Peers[node].State == HealthState.Open;
 
     private bool IsForeign(RingNews news)
     {

@@ -9,18 +9,18 @@ namespace KvNode.Repair;
 
 /// <summary>What the repairs, refills and moves of a node share.</summary>
 internal sealed record RepairContext(
-    NodeContext Node, RepairSettings Settings, Replication Shared, IEntryState State, GcWatermarks Marks,
+    NodeContext Node, RepairSettings Settings, Replication Replication, IEntryState State, GcWatermarks Marks,
     RingRestore Restore)
 {
     public RepairStatus Status { get; } = new();
 
-    public HashRing Ring => Shared.Ring;
+    public HashRing Ring => Replication.Ring;
 
     /// <summary>Whether the node may still hold partitions that a move or a restore has taken from it.</summary>
     public bool NeedsCleanup(HashRing ring) =>
         !ring.IsMoving && State.CanPurge && ring.State!.Changes != Marks.Sheet.CleanedAt;
 
-    public RingMember Self => Shared.Peers.Self.Member;
+    public RingMember Self => Replication.Peers.Self.Member;
 
     /// <summary>The work that this node has to do with that ring, begun or not; null = none.</summary>
     public TransferStage? StageIn(HashRing ring)

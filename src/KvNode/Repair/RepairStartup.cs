@@ -30,8 +30,8 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
     public Props SchedulerOf(int partition) => Props.Create<RepairScheduler>(partition, Context, Rounds);
 
     /// <summary>Starts the background work. Call it after greeting the peers.</summary>
-    /// <param name="patience">How long to wait for a refill, so that a small store is whole when it serves.</param>
-    public async Task StartAsync(IActorRef gossiper, TimeSpan patience)
+    /// <param name="timeout">How long to wait for a refill, so that a small store is whole when it serves.</param>
+    public async Task StartAsync(IActorRef gossiper, TimeSpan timeout)
     {
         var system = Context.Node.System;
         Context.Node.Status.AddGate(request => Context.Restore.WhyRefused(Context.Ring, request));
@@ -41,7 +41,7 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
             Props.Create<Mover>(Context, gossiper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
         var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using var timer = Context.Node.Time.CreateTimer(
-            _ => over.TrySetResult(), null, patience, Timeout.InfiniteTimeSpan);
+            _ => over.TrySetResult(), null, timeout, Timeout.InfiniteTimeSpan);
         await Task.WhenAny(_contact, over.Task);
         if (Context.StageIn(Context.Ring) is not (TransferStage.Refilling or TransferStage.Restoring))
             return;

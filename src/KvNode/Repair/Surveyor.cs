@@ -20,11 +20,11 @@ internal sealed class Surveyor(RepairContext repair) : UntypedActor
         var (asker, ring) = (Sender, repair.Ring);
         int[] partitions = [.. Enumerable.Range(0, Key.Partitions)];
         RunTask(async () =>
-            asker.Tell(new Taken(await Survey.TakeAsync(new Caller(repair, ring), ring.Nodes, partitions)), Self));
+            asker.Tell(new Taken(await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, partitions)), Self));
     }
 
     /// <summary>The answer is <see cref="Taken"/>, within <see cref="RepairSettings.Timeout"/> of its turn.</summary>
     internal sealed record Take : INoSerializationVerificationNeeded;
 
-    internal sealed record Taken(Survey Survey) : INoSerializationVerificationNeeded;
+    internal sealed record Taken(TreeRoots Roots) : INoSerializationVerificationNeeded;
 }

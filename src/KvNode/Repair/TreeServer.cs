@@ -60,7 +60,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
     private ReplicaReply Answer(TreeRequest request) => request switch
     {
         ReadRoots roots => new Roots(
-            [.. roots.Partitions.Select(Summary)], repair.Shared.Settings.CopiesIn(repair.Ring),
+            [.. roots.Partitions.Select(Summary)], repair.Replication.Settings.CopiesIn(repair.Ring),
             repair.State.Highest, HasMoved(roots.Ring))
         {
             Clients = repair.Node.Status.Traffic.Tally(repair.Settings.SlowRequest),

@@ -65,16 +65,16 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         _isSweeping = true;
         (_upTo, _last, _fault) = (upTo, null, null);
         SetReceiveTimeout(AnswerTimeout);
-        BuryPage();
+        TombstonePage();
     }
 
-    private void BuryPage()
+    private void TombstonePage()
     {
         while (_isSweeping && _unanswered == 0)
-            BuryOrPassPage();
+            TombstoneOrPassPage();
     }
 
-    private void BuryOrPassPage()
+    private void TombstoneOrPassPage()
     {
         IReadOnlyList<Entry> expired;
         try
@@ -110,7 +110,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
         if (--_unanswered > 0)
             return;
         if (_fault is null)
-            BuryPage();
+            TombstonePage();
         else
             End(_fault);
     }

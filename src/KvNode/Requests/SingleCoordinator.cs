@@ -9,8 +9,8 @@ internal abstract class SingleCoordinator : UntypedActor, ICoordinator
     private readonly IScheduler _scheduler = Context.System.Scheduler;
     private RequestTimer? _timer;
 
-    protected SingleCoordinator(ClientRequest request, Replication shared) =>
-        (Asks, Until) = (new ReplicaAsks(Context, shared, request), Now + request.Timeout);
+    protected SingleCoordinator(ClientRequest request, Replication replication) =>
+        (Asks, Until) = (new ReplicaAsks(Context, replication, request), Now + request.Timeout);
 
     public ReplicaAsks Asks { get; }
 

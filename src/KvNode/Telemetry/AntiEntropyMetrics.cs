@@ -27,6 +27,6 @@ internal static class AntiEntropyMetrics
     {
         var since = RepairReadings.AntiEntropy(repair).RepairedAt
             ?? repair.Node.Status.StartedAt.ToUnixTimeMilliseconds();
-        return Math.Max(0, repair.Shared.Now - since) / 1000.0;
+        return Math.Max(0, repair.Replication.Now - since) / 1000.0;
     }
 }

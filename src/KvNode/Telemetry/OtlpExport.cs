@@ -16,7 +16,7 @@ namespace KvNode.Telemetry;
 internal static class OtlpExport
 {
     /// <summary>In milliseconds: a collector that does not answer must not hold up the end of the node.</summary>
-    private const int Patience = 2_000;
+    private const int TimeoutMs = 2_000;
 
     /// <summary>Exports until the actor system terminates, then flushes.</summary>
     /// <param name="endpoint">The collector's base URL, without the OTLP paths.</param>
@@ -41,8 +41,8 @@ internal static class OtlpExport
             .Build();
         node.System.RegisterOnTermination(() =>
         {
-            traces.Shutdown(Patience);
-            metrics.Shutdown(Patience);
+            traces.Shutdown(TimeoutMs);
+            metrics.Shutdown(TimeoutMs);
             traces.Dispose();
             metrics.Dispose();
         });
@@ -53,11 +53,11 @@ internal static class OtlpExport
         options.Protocol = OtlpExportProtocol.HttpProtobuf;
         options.Endpoint = target.Url;
         options.Headers = null;
-        options.TimeoutMilliseconds = Patience;
+        options.TimeoutMilliseconds = TimeoutMs;
         var createClient = options.HttpClientFactory;
         options.HttpClientFactory = () => new HttpClient(new OtlpHandler(target, createClient(), log))
         {
-            Timeout = TimeSpan.FromMilliseconds(Patience),
+            Timeout = TimeSpan.FromMilliseconds(TimeoutMs),
         };
     }
 }

@@ -7,25 +7,25 @@ namespace KvNode.Telemetry;
 /// <summary>Metrics of the node's ring, clock and build.</summary>
 internal static class RingMetrics
 {
-    public static void AddTo(Meter meter, Replication shared)
+    public static void AddTo(Meter meter, Replication replication)
     {
         meter.CreateObservableUpDownCounter(
-            "kv.ring.members", () => shared.Ring.Members.Length, "{node}", "Ring members that serve requests.");
+            "kv.ring.members", () => replication.Ring.Members.Length, "{node}", "Ring members that serve requests.");
         meter.CreateObservableGauge(
             "kv.ring.info",
-            () => Info(shared.Ring.Version.ToString("x16", null)),
+            () => Info(replication.Ring.Version.ToString("x16", null)),
             unit: null,
             "Always 1; the ring version in use on this node.");
         meter.CreateObservableGauge(
             "kv.build.info", () => Info(Build.Version), unit: null, "Always 1; the version of the program.");
         meter.CreateObservableGauge(
             "kv.clock.ahead",
-            () => shared.Clock.Ahead.TotalSeconds,
+            () => replication.Clock.Ahead.TotalSeconds,
             "s",
             "Lead of the newest known version over this node's wall clock.");
         meter.CreateObservableCounter(
             "kv.clock.refused",
-            () => shared.Clock.Refused,
+            () => replication.Clock.Refused,
             "{version}",
             "Versions refused for being further ahead than kv.clock.max-drift.");
     }

@@ -30,21 +30,21 @@ internal static class TelemetryStartup
         NodeContext node, TelemetrySettings settings, RepairContext repair, LocalReplica store, HintCounters? hints,
         long memoryLimit, string? zone)
     {
-        var shared = repair.Shared;
+        var replication = repair.Replication;
         node.Meter.CreateObservableGauge(
             "kv.ready", () => node.Status.IsReady ? 1 : 0, unit: null, "1 while this node is ready for clients.");
         MemoryMetrics.AddTo(node);
         ProcessMetrics.AddTo(node.Meter);
-        PeerMetrics.AddTo(node.Meter, shared.Peers);
-        RingMetrics.AddTo(node.Meter, shared);
-        ZoneMetrics.AddTo(node.Meter, shared, zone);
+        PeerMetrics.AddTo(node.Meter, replication.Peers);
+        RingMetrics.AddTo(node.Meter, replication);
+        ZoneMetrics.AddTo(node.Meter, replication, zone);
         StorageMetrics.AddTo(node.Meter, store, memoryLimit);
-        RepairMetrics.AddTo(node.Meter, shared.Extra, store.Late);
+        RepairMetrics.AddTo(node.Meter, replication.Extra, store.Late);
         AntiEntropyMetrics.AddTo(node.Meter, repair);
         MoveMetrics.AddTo(node.Meter, repair);
         if (hints is not null)
             HintMetrics.AddTo(node.Meter, hints, node.Time);
         if (settings.OtlpEndpoint is { } collector)
-            OtlpExport.Begin(node, collector, settings.TraceShare, shared.Peers.Self);
+            OtlpExport.Begin(node, collector, settings.TraceShare, replication.Peers.Self);
     }
 }

@@ -13,22 +13,22 @@ internal static class ZoneMetrics
     private const string Applied = "ring_zone";
 
     /// <param name="configured">This node's <c>kv.node.zone</c>.</param>
-    public static void AddTo(Meter meter, Replication shared, string? configured)
+    public static void AddTo(Meter meter, Replication replication, string? configured)
     {
-        var peers = shared.Peers;
+        var peers = replication.Peers;
         meter.CreateObservableGauge(
             "kv.zone.info",
             () => new Measurement<int>(
-                1, Tag(Applied, shared.Ring.ZoneOf(peers.Self.Member)), Tag("configured_zone", configured)),
+                1, Tag(Applied, replication.Ring.ZoneOf(peers.Self.Member)), Tag("configured_zone", configured)),
             unit: null,
             "Always 1; this node's applied and configured zones.");
         meter.CreateObservableGauge(
-            "kv.zone.differs", () => Differs(shared.Ring.State!, peers.Self.Member.Address, configured) ? 1 : 0,
+            "kv.zone.differs", () => Differs(replication.Ring.State!, peers.Self.Member.Address, configured) ? 1 : 0,
             unit: null, "1 while this node's configured zone is neither applied nor being applied.");
         meter.CreateObservableGauge(
-            "kv.zone.members", () => ByZone(shared.Ring, _ => true), "{node}", "Ring members in the zone.");
+            "kv.zone.members", () => ByZone(replication.Ring, _ => true), "{node}", "Ring members in the zone.");
         meter.CreateObservableGauge(
-            "kv.zone.members_up", () => ByZone(shared.Ring, member => IsUp(peers, member)), "{node}",
+            "kv.zone.members_up", () => ByZone(replication.Ring, member => IsUp(peers, member)), "{node}",
             "Ring members in the zone that this node sees as up.");
     }
 

@@ -10,7 +10,7 @@ namespace KvNode.Transactions;
 /// Clears away what transactions leave on this node: commits whose coordinator has died, intents that keep an expired
 /// value from being swept, and the images of closed views.
 /// </summary>
-internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : UntypedActor, IWithTimers
+internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) : UntypedActor, IWithTimers
 {
     public const string Name = "finisher";
 
@@ -56,7 +56,7 @@ internal sealed class Finisher(Transacting node, TimeSpan sweepInterval) : Untyp
     {
         switch (message)
         {
-            case Due due when !node.Ballots.Shared.Ring.Allows(RingLevel.Transactions):
+            case Due due when !node.Ballots.Replication.Ring.Allows(RingLevel.Transactions):
                 Schedule(due.Chore);
                 break;
             case Due { Chore: Chore.Commits }:

@@ -11,20 +11,20 @@ namespace KvNode.Transactions;
 
 /// <summary>Turns the messages of one procedure into tasks. Dispose it when the procedure has ended.</summary>
 /// <param name="span">The steps are traced under it; null = they are not traced.</param>
-internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedureHost, IDisposable
+internal sealed class ProcedureHost(TransactionContext node, Activity? span) : IProcedureHost, IDisposable
 {
     private readonly ActorSystem _system = node.Context.System;
-    private readonly Replication _shared = node.Ballots.Shared;
+    private readonly Replication _replication = node.Ballots.Replication;
     private readonly MemoryLease _memory = node.Context.ClientMemory.Lease();
     private readonly List<ITimer> _pauses = [];
 
     public TimeSpan Now => _system.Scheduler.MonotonicClock;
 
-    public IWriteClock Clock => _shared.WriteClock;
+    public IWriteClock Clock => _replication.WriteClock;
 
     public Quorum Quorum => node.Steps.Quorum;
 
-    public bool HasLevel => _shared.Ring.Allows(RingLevel.Transactions);
+    public bool HasLevel => _replication.Ring.Allows(RingLevel.Transactions);
 
     public TimeSpan? Grace => node.Grace.Shortest;
 
@@ -43,7 +43,7 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
     {
         var timeout = node.Timeout;
         request = request with { Deadline = Now + timeout };
-        return await CallAsync(timeout, call => _shared.Peers.Self.Replicas.Tell(request, call)) as ReplicaReply
+        return await CallAsync(timeout, call => _replication.Peers.Self.Replicas.Tell(request, call)) as ReplicaReply
             ?? new ReplicaFailed($"this node's table gave {Deadline.Explain(timeout)}");
     }
 
@@ -51,7 +51,8 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
     public async Task PauseAsync(TimeSpan pause)
     {
         var over = new TaskCompletionSource();
-        await using var timer = _shared.Time.CreateTimer(_ => over.SetResult(), null, pause, Timeout.InfiniteTimeSpan);
+        await using var timer =
+            _replication.Time.CreateTimer(_ => over.SetResult(), null, pause, Timeout.InfiniteTimeSpan);
         _pauses.Add(timer);
         await over.Task;
         _pauses.Remove(timer);
@@ -65,16 +66,17 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
     public bool HasLost(Intent intent)
     {
         var ordinal = intent.Slot / HiddenKeys.SlotsPerNode;
-        if (ordinal == _shared.Peers.Self.Member.Ordinal)
+        if (ordinal == _replication.Peers.Self.Member.Ordinal)
             return node.Slots.IsFree(intent.Slot);
-        return _shared.Peers.Others.FirstOrDefault(peer => peer.Member.Ordinal == ordinal) is not { } coordinator
+        return _replication.Peers.Others.FirstOrDefault(peer => peer.Member.Ordinal == ordinal) is not { } coordinator
             || node.Ballots.WhyDown(coordinator.Member) is not null;
     }
 
-    public bool Owns(Key key) => _shared.Ring.Owners(key.Partition, Quorum.From).Contains(_shared.Peers.Self.Member);
+    public bool Owns(Key key) =>
+        _replication.Ring.Owners(key.Partition, Quorum.From).Contains(_replication.Peers.Self.Member);
 
     public ClientReply? Charge(long bytes) =>
-        _memory.TryGrowTo(bytes) ? null : new Unavailable(MemoryLease.Refusal, _shared.Settings.RetryAfter);
+        _memory.TryGrowTo(bytes) ? null : new Unavailable(MemoryLease.Refusal, _replication.Settings.RetryAfter);
 
     public void Count(TransactionEvent happened) => node.Metrics.Count(happened);
 
@@ -91,8 +93,8 @@ internal sealed class ProcedureHost(Transacting node, Activity? span) : IProcedu
         return result.Task;
     }
 
-    private Task<object> CallAsync(TimeSpan timeout, Action<Call> send) =>
-        AwaitAsync<object>(then => send(new Call(_system, timeout, then)));
+    private Task<object> CallAsync(TimeSpan timeout, Action<TimedReply> send) =>
+        AwaitAsync<object>(then => send(new TimedReply(_system, timeout, then)));
 
     private async Task<ClientReply> ListAsync(RangeEntities range)
     {

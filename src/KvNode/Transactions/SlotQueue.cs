@@ -7,7 +7,7 @@ namespace KvNode.Transactions;
 internal sealed class SlotQueue(SlotPool pool, Func<ushort, bool> hasMajority)
 {
     private readonly Lock _lock = new();
-    private readonly Queue<Call> _waiting = [];
+    private readonly Queue<TimedReply> _waiting = [];
 
     public int Busy
     {
@@ -25,7 +25,7 @@ internal sealed class SlotQueue(SlotPool pool, Func<ushort, bool> hasMajority)
     }
 
     /// <param name="waiter">Is sent its <see cref="OwnSlot"/>.</param>
-    public void Await(Call waiter)
+    public void Await(TimedReply waiter)
     {
         lock (_lock)
             _waiting.Enqueue(waiter);
@@ -50,7 +50,7 @@ internal sealed class SlotQueue(SlotPool pool, Func<ushort, bool> hasMajority)
         }
     }
 
-    private (Call Waiter, OwnSlot Slot)? Next()
+    private (TimedReply Waiter, OwnSlot Slot)? Next()
     {
         lock (_lock)
             return _waiting.Count > 0 && pool.Take(hasMajority) is { } slot ? (_waiting.Dequeue(), slot) : null;

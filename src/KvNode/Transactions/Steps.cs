@@ -11,7 +11,7 @@ namespace KvNode.Transactions;
 
 /// <summary>Gives each step of the node's procedures the ordinary coordinator of its kind. Thread-safe.</summary>
 /// <param name="actors">Their parent. They outlive their replies, and so may outlive their procedure.</param>
-internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ranges, ActorGroup actors)
+internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource ranges, ActorGroup actors)
 {
     /// <summary>Steps may have this share of the requests that can be open at a peer.</summary>
     private const int ShareOfPeer = 4;
@@ -19,17 +19,18 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
     /// <summary>A coordinator answers at its deadline and says why, unless it has crashed.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
-    private readonly Replication _shared = ballots.Shared;
-    private readonly StepWindow _window = new(Math.Max(1, ballots.Shared.Settings.Health.MaxInFlight / ShareOfPeer));
+    private readonly Replication _replication = ballots.Replication;
+    private readonly StepLimiter _window =
+        new(Math.Max(1, ballots.Replication.Settings.Health.MaxInFlight / ShareOfPeer));
 
     /// <summary>The keys with an optional amendment. A crowd of readers would otherwise hold a ballot each.</summary>
     private readonly ConcurrentDictionary<Key, bool> _beingTidied = new();
 
-    public Quorum Quorum => Quorum.Majority(_shared.Settings.ReplicasIn(_shared.Ring));
+    public Quorum Quorum => Quorum.Majority(_replication.Settings.ReplicasIn(_replication.Ring));
 
     private TimeSpan Now => node.System.Scheduler.MonotonicClock;
 
-    /// <summary>Starts a step for one key as soon as the <see cref="StepWindow"/> has room.</summary>
+    /// <summary>Starts a step for one key as soon as the <see cref="StepLimiter"/> has room.</summary>
     public void Queue(ClientRequest step, Action<ClientReply> then)
     {
         if (step is not AmendEntity { IsOptional: true })
@@ -46,7 +47,7 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
         }
         else
         {
-            then(new Unavailable("another request is settling the key", _shared.Settings.RetryAfter));
+            then(new Unavailable("another request is settling the key", _replication.Settings.RetryAfter));
         }
     }
 
@@ -61,8 +62,8 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
         var call = Await(step, then);
         var coordinator = step switch
         {
-            GetEntity get => ReadCoordinator.Props(get, call, _shared),
-            RangeEntities range => RangeCoordinator.Props(range, call, _shared, ranges),
+            GetEntity get => ReadCoordinator.Props(get, call, _replication),
+            RangeEntities range => RangeCoordinator.Props(range, call, _replication, ranges),
             _ => new BallotPlan(step, call, ballots).ToProps(),
         };
         actors.Spawn(coordinator, lease);
@@ -74,7 +75,7 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
     /// <param name="then">Gets null once the level is reached.</param>
     public void RaiseLevel(TimeSpan timeout, Action<ClientReply?> then)
     {
-        var call = new Call(
+        var call = new TimedReply(
             node.System, timeout + Slack, reply => then(reply is Deadline ? Late(timeout) : reply as ClientReply));
         actors.Spawn(LevelWait.Props(ballots, RingLevel.Transactions, timeout, call));
     }
@@ -91,7 +92,7 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
         }
 
         var until = Now + step.Timeout;
-        _window.Await(new Call(node.System, step.Timeout, message =>
+        _window.Await(new TimedReply(node.System, step.Timeout, message =>
         {
             if (message is Deadline)
                 then(Late(step.Timeout));
@@ -109,7 +110,7 @@ internal sealed class Steps(NodeContext node, Balloting ballots, RangeSource ran
     private TimeSpan TimeUntil(TimeSpan until) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (long)(until - Now).TotalMilliseconds));
 
-    private Call Await(ClientRequest step, Action<ClientReply> then) => new(
+    private TimedReply Await(ClientRequest step, Action<ClientReply> then) => new(
         node.System, step.Timeout + Slack,
         reply => then(reply as ClientReply ?? Late(step.Timeout, step is not (GetEntity or RangeEntities))));
 }

@@ -5,17 +5,17 @@ using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;
 
-/// <summary>Runs each of the node's transactions when the <see cref="RivalQueue"/> lets it. Thread-safe.</summary>
-internal sealed class TransactionRunner(Transacting node)
+/// <summary>Runs each of the node's transactions when the <see cref="KeyLatches"/> lets it. Thread-safe.</summary>
+internal sealed class TransactionRunner(TransactionContext node)
 {
     private readonly Lock _lock = new();
-    private readonly RivalQueue _queue = new();
+    private readonly KeyLatches _queue = new();
 
     public void Start(TransactionRequest request, IActorRef replyTo)
     {
         var turn = new TaskCompletionSource();
         var until = node.Context.System.Scheduler.MonotonicClock + request.Timeout;
-        RivalQueue.Rival rival;
+        KeyLatches.Rival rival;
         bool isReady;
         lock (_lock)
         {
@@ -53,7 +53,7 @@ internal sealed class TransactionRunner(Transacting node)
         host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false,
         $"{Deadline.Explain(request.Timeout / 2)}, half of the timeout: queued behind other transactions of its keys");
 
-    private void Leave(RivalQueue.Rival rival)
+    private void Leave(KeyLatches.Rival rival)
     {
         List<Action> starts;
         lock (_lock)

@@ -11,11 +11,11 @@ internal static class TransactionStartup
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(2);
 
-    public static Transacting Start(
-        NodeContext node, Balloting ballots, RangeSource ranges, RingGrace grace, TimeSpan sweepInterval)
+    public static TransactionContext Start(
+        NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace, TimeSpan sweepInterval)
     {
-        var transacting = new Transacting(node, ballots, ranges, grace);
-        ballots.Shared.Intents = transacting;
+        var transacting = new TransactionContext(node, ballots, ranges, grace);
+        ballots.Replication.Intents = transacting;
         var finisher = node.System.ActorOf(Props.Create(() => new Finisher(transacting, sweepInterval)), Finisher.Name);
         node.Stop.Add(
             StopPhase.EndRequests, "transactions", StopTimeout, () => End().WaitAsync(StopTimeout, node.Time));

@@ -9,7 +9,7 @@ namespace KvNode.Transactions;
 /// Hands out a <see cref="ViewPage"/>. That takes several scans, so meanwhile its reader gets empty chunks as signs of
 /// life.
 /// </summary>
-internal sealed class ViewPageStream(Transacting node, RangeEntities request, IActorRef replyTo)
+internal sealed class ViewPageStream(TransactionContext node, RangeEntities request, IActorRef replyTo)
     : UntypedActor, IWithTimers
 {
     /// <summary>Null while the reader has yet to ask for the next chunk.</summary>
@@ -19,7 +19,7 @@ internal sealed class ViewPageStream(Transacting node, RangeEntities request, IA
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(Transacting node, RangeEntities request, IActorRef replyTo) =>
+    public static Props Props(TransactionContext node, RangeEntities request, IActorRef replyTo) =>
         Akka.Actor.Props.Create(() => new ViewPageStream(node, request, replyTo));
 
     protected override void PreStart()

@@ -73,8 +73,8 @@ internal sealed class PrefixStream : Watch
     protected override void EnterEra() => Resume(_copy?.CursorsInNewEra());
 
     /// <summary>A stream whose reads lack memory outlasts the stalled readers that hold it.</summary>
-    protected override TimeSpan PatienceWith(ClientReply failure) =>
-        base.PatienceWith(failure) + (failure is Unavailable ? Limits.Range.IdleTimeout : TimeSpan.Zero);
+    protected override TimeSpan TimeoutAfter(ClientReply failure) =>
+        base.TimeoutAfter(failure) + (failure is Unavailable ? Limits.Range.IdleTimeout : TimeSpan.Zero);
 
     protected override void Start()
     {

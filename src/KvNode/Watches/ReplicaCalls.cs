@@ -7,7 +7,7 @@ using KvNode.Ring;
 namespace KvNode.Watches;
 
 /// <summary>The open requests of the <see cref="WatchHub"/>. Each has an actor, and calls back exactly once.</summary>
-internal sealed class ReplicaCalls(IActorContext hub, Replication shared, MemoryBudget memory)
+internal sealed class ReplicaCalls(IActorContext hub, Replication replication, MemoryBudget memory)
 {
     private readonly RequestParent _actors = new(hub);
     private readonly Dictionary<IActorRef, (TimeSpan Until, Action<object?> Then)> _open = [];
@@ -19,8 +19,9 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication shared, Memory
     /// <param name="then">Gets a <see cref="ReplicaFailed"/> for every kind of failure.</param>
     public void Ask(HashRing ring, RingMember node, ReplicaRequest request, TimeSpan timeout, Action<ReplicaReply> then)
     {
-        request = request with { Ring = shared.VersionOf(ring), Deadline = Now + timeout };
-        var arguments = new AskArguments(shared.Peers[node], request, 0, 0) { Ring = ring, Shared = shared };
+        request = request with { Ring = replication.VersionOf(ring), Deadline = Now + timeout };
+        var arguments =
+            new AskArguments(replication.Peers[node], request, 0, 0) { Ring = ring, Replication = replication };
         _open[_actors.Spawn(ReplicaAsk.Props(arguments))] = (request.Deadline, message => then(message switch
         {
             ReplicaAnswer { Reply: NotAsked notAsked } => new ReplicaFailed(notAsked.Reason),
@@ -31,13 +32,13 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication shared, Memory
 
     public void Read(DirectedRead read, Action<ReadOutcome> then)
     {
-        var (timeout, lease) = (shared.Settings.Deadline, memory.Lease());
+        var (timeout, lease) = (replication.Settings.Deadline, memory.Lease());
         var get = new GetEntity(read.Key, default, timeout) { Given = new(Ack: 0, From: 0), Memory = lease };
-        var plan = new ReadPlan(get, hub.Self, shared, shared.Ring, read);
+        var plan = new ReadPlan(get, hub.Self, replication, replication.Ring, read);
         // The coordinator answers at its own deadline, unless it has crashed.
         _open[_actors.Spawn(Props.CreateBy(plan), held: lease)] = (Now + 2 * timeout, message => then(
             message as ReadOutcome
-            ?? new ReadOutcome(new Unavailable(Deadline.Explain(timeout), shared.Settings.RetryAfter), null, [])));
+            ?? new ReadOutcome(new Unavailable(Deadline.Explain(timeout), replication.Settings.RetryAfter), null, [])));
     }
 
     /// <param name="answer">Null = none has come in time.</param>

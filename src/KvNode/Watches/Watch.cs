@@ -87,7 +87,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     protected virtual void EnterEra() => StartOver(cursors: null);
 
     /// <summary>How long a key's reads may fail in this way before the watch ends.</summary>
-    protected virtual TimeSpan PatienceWith(ClientReply failure) => timeout;
+    protected virtual TimeSpan TimeoutAfter(ClientReply failure) => timeout;
 
     protected void StartOver(Dictionary<int, ChangeCursor>? cursors)
     {
@@ -162,7 +162,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         {
             // Any time beyond the read's deadline was spent in the node's queue.
             var sent = host.Now - limits.Replication.Deadline;
-            if (host.Now - (dirty.FailingSince ??= began > sent ? began : sent) >= PatienceWith(failure))
+            if (host.Now - (dirty.FailingSince ??= began > sent ? began : sent) >= TimeoutAfter(failure))
                 End(failure);
             return dirty.Settle(read, outcome, Sources);
         }

@@ -22,17 +22,17 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     private readonly Dictionary<WatchRequest, WatchSession> _sessions = new(ReferenceEqualityComparer.Instance);
     private bool _isStopping;
 
-    public WatchHub(NodeContext node, Replication shared, WatchLimits limits, WatchMetrics metrics)
+    public WatchHub(NodeContext node, Replication replication, WatchLimits limits, WatchMetrics metrics)
     {
-        (_status, Shared, _limits, Metrics) = (node.Status, shared, limits, metrics);
-        _calls = new ReplicaCalls(Context, shared, node.ClientMemory);
+        (_status, Replication, _limits, Metrics) = (node.Status, replication, limits, metrics);
+        _calls = new ReplicaCalls(Context, replication, node.ClientMemory);
         Memory = new StreamMemory(node.ClientMemory);
-        Poller = new WatchPoller(shared, _calls, limits, metrics, Context.GetLogger());
+        Poller = new WatchPoller(replication, _calls, limits, metrics, Context.GetLogger());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public Replication Shared { get; }
+    public Replication Replication { get; }
 
     public WatchMetrics Metrics { get; }
 

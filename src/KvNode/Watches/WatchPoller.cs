@@ -9,16 +9,16 @@ namespace KvNode.Watches;
 /// <summary>Talks to the members for all watches of a node: polls their logs, and queues reads and pages.</summary>
 internal sealed class WatchPoller
 {
-    private readonly Replication _shared;
+    private readonly Replication _replication;
     private readonly ReplicaCalls _calls;
     private readonly ILoggingAdapter _log;
     private readonly HashSet<ulong> _warnedOf = [];
     private ChangeFeeds? _feeds;
 
     public WatchPoller(
-        Replication shared, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
+        Replication replication, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
     {
-        (_shared, _calls, _log, Ring) = (shared, calls, log, shared.Ring);
+        (_replication, _calls, _log, Ring) = (replication, calls, log, replication.Ring);
         Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
         Reads = new(limits.Watch.MaxReads, (read, then) =>
         {
@@ -41,8 +41,8 @@ internal sealed class WatchPoller
     /// <summary>Gives all watches new feeds if the replicas' earlier answers no longer count.</summary>
     public void FollowRing()
     {
-        Ring = _shared.Ring;
-        if (_feeds is null || _shared.Settings.HasSameReplicas(Ring, _feeds.Ring))
+        Ring = _replication.Ring;
+        if (_feeds is null || _replication.Settings.HasSameReplicas(Ring, _feeds.Ring))
             return;
         _feeds = null;
         Watches.WakeAll();
@@ -58,13 +58,14 @@ internal sealed class WatchPoller
         {
             if (!feeds.IsPollDue(feed, hasIntervalPassed))
                 continue;
-            feeds.BeginPoll(feed, _shared.Clock.Expiry.Now);
+            feeds.BeginPoll(feed, _replication.Clock.Expiry.Now);
             var poll = new ReadChanges(Watches.Filter, feed.Cursor);
-            _calls.Ask(feeds.Ring, feed.Member, poll, _shared.Settings.Deadline, reply => Take(feeds, feed, reply));
+            _calls.Ask(
+                feeds.Ring, feed.Member, poll, _replication.Settings.Deadline, reply => Take(feeds, feed, reply));
         }
     }
 
-    private ChangeFeeds FeedsOf(HashRing ring) => new(ring, Quorum.Majority(_shared.Settings.ReplicasIn(ring)));
+    private ChangeFeeds FeedsOf(HashRing ring) => new(ring, Quorum.Majority(_replication.Settings.ReplicasIn(ring)));
 
     private void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)
     {

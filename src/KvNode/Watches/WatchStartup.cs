@@ -7,10 +7,11 @@ namespace KvNode.Watches;
 /// <summary>Starts the <see cref="WatchHub"/>; read that next.</summary>
 internal static class WatchStartup
 {
-    public static IActorRef Start(NodeContext node, Replication shared, WatchLimits limits)
+    public static IActorRef Start(NodeContext node, Replication replication, WatchLimits limits)
     {
         var metrics = new WatchMetrics(node.Meter);
-        var hub = node.System.ActorOf(Props.Create(() => new WatchHub(node, shared, limits, metrics)), WatchHub.Name);
+        var hub =
+            node.System.ActorOf(Props.Create(() => new WatchHub(node, replication, limits, metrics)), WatchHub.Name);
         // Otherwise HTTP would wait for the watches until its drain times out.
         node.Stop.Add(StopPhase.Announce, WatchHub.Name, TimeSpan.Zero, () =>
         {

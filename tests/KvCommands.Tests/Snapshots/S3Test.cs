@@ -28,7 +28,7 @@ public abstract class S3Test : SnapshotTest, IAsyncLifetime
         config.SetWebProxy(proxy);
         return new(address, new(
             new(new BasicAWSCredentials("id", "key"), config),
-            TimeSpan.FromMilliseconds(timeoutMs), S3Connection.DefaultPatience, Said.WriteLine, _clock));
+            TimeSpan.FromMilliseconds(timeoutMs), S3Connection.DefaultRetryTimeout, Said.WriteLine, _clock));
     }
 
     /// <summary>Moves only by pauses, which are the periodic timers. Timeouts run in real time.</summary>

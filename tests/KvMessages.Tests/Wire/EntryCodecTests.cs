@@ -41,12 +41,12 @@ public sealed class EntryCodecTests
     [Fact]
     public void An_intent_stands_between_the_tag_and_the_value() =>
         AssertForm("1112131415161718 28 0102030405060708 2122 0000000000000031 0000000000000041 CAFE",
-            Entry.Put(Key, Version, new byte[] { 0xCA, 0xFE }).Mark(Intent).Lift(Ballot));
+            Entry.Put(Key, Version, new byte[] { 0xCA, 0xFE }).WithIntent(Intent).Lift(Ballot));
 
     [Fact]
     public void A_marked_tombstone_is_stored_as_an_expired_value() =>
         AssertForm("0102030405060708 22 0000000000000000 2122 0000000000000031 0000000000000041",
-            Entry.Tombstone(Key, Version).Mark(Intent));
+            Entry.Tombstone(Key, Version).WithIntent(Intent));
 
     [Fact]
     public void A_promise_is_read_only_from_a_journal()

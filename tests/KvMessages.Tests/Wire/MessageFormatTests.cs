@@ -98,7 +98,7 @@ public sealed class MessageFormatTests
     public void A_tag_and_an_intent_survive_in_every_message_that_carries_their_entry()
     {
         var lifted = Entry.Put(Key.Of("k"), new Version(1), new byte[] { 1 }, expiresAt: 5).Lift(new Version(2))
-            .Mark(new Intent(Slot: 1, new Version(4), new Version(3)));
+            .WithIntent(new Intent(Slot: 1, new Version(4), new Version(3)));
         object[] messages =
         [
             lifted, new WriteReplica(lifted), new RepairReplica(lifted, Version.None), new Held(lifted),

@@ -103,7 +103,8 @@ internal static class Samples
         ["Promised"] = new Promised(Expiring.Lift(Ballot), [Version, Ballot], MayHaveForgotten: true),
         ["Promised.nothing"] = new Promised(null, [], MayHaveForgotten: false),
         ["WriteReplica.lifted"] = new WriteReplica(Tombstone.Lift(Ballot), IsWriteBack: true) { MustHold = true },
-        ["WriteReplica.marked"] = new WriteReplica(Value.Mark(new Intent(0x0102, new Version(4), new Version(3)))),
+        ["WriteReplica.marked"] =
+            new WriteReplica(Value.WithIntent(new Intent(0x0102, new Version(4), new Version(3)))),
         ["ReadReplica.slot"] = new ReadReplica(HiddenKeys.Slot(0x0102)),
         ["ReadReplica.of-version"] = new ReadReplica(Key) { IsOfVersion = true },
         ["ReadReplica.awaits-promise"] = new ReadReplica(Key) { AwaitsPromise = true },

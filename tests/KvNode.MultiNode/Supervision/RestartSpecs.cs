@@ -2,7 +2,7 @@ using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
 using KvMessages;
-using KvNode.Admin.Commands.Palettes;
+using KvNode.Admin.Pbm.Palettes;
 using KvNode.Clustering;
 using KvNode.Hints;
 using KvNode.Membership;
@@ -191,7 +191,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     {
         var since = Node.Host.Replication.Clock.Now;
         return Eventually.Holds(
-            async () => (await Ask<Surveyor.Taken>(Surveyor.Name, new Surveyor.Take())).Survey.Answers
+            async () => (await Ask<Surveyor.Taken>(Surveyor.Name, new Surveyor.Take())).Roots.Answers
                 .Count(answer => answer.Roots.Partitions.All(partition => partition.Mark.RepairedAt > since)) == 3,
             "all partitions are repaired");
     }

@@ -9,7 +9,7 @@ public sealed class TreeSpecs
     /// <summary>Each serves one request or command, which has a deadline.</summary>
     private static readonly string[] OfRequests =
     [
-        "BallotCoordinator", "BatchCoordinator", "ClusterInquiry", "KeyHandover", "KeyInquiry", "LevelWait", "NodeAsk",
+        "BallotCoordinator", "BatchCoordinator", "ClusterInquiry", "KeyTransfer", "KeyInquiry", "LevelWait", "NodeAsk",
         "RangeCoordinator", "ReadCoordinator", "ReplicaAsk", "StreamPort", "VersionProbe", "WriteCoordinator",
         "LoadSampler", "ProcedureActor", "ViewPageStream",
     ];

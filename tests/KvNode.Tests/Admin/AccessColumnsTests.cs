@@ -1,4 +1,4 @@
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 
 namespace KvNode.Tests.Admin;
 

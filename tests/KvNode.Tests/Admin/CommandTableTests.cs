@@ -1,5 +1,5 @@
 using KvMessages.Admin;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 
 namespace KvNode.Tests.Admin;
 

@@ -25,7 +25,7 @@ public sealed class KeyAnswersTests
         { "value 3 old, value 4 new*", [Old, Newer] },
         { "none, expired 4 new*", [null, Expired] },
         { "tombstone deleted*, value 4 new", [Deletion, Newer] },
-        { "tombstone deleted*, value 4 new", [Deletion.Mark(Intent), Newer.Mark(Intent)] },
+        { "tombstone deleted*, value 4 new", [Deletion.WithIntent(Intent), Newer.WithIntent(Intent)] },
         { "unknown (disk full), value 3 old*", ["disk full", Old] },
         { "unknown (it is down), unknown (disk full)", [new NotAsked("it is down"), "disk full"] },
         { "unknown (no answer), none*", ["no answer", null] },

@@ -1,6 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Admin;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Admin.Moves;
 using KvNode.Membership;
 using KvNode.Ring;

@@ -28,7 +28,7 @@ public sealed class ReporterTests : ActorTest
         : base(TestConfig.Local)
     {
         _stage = new Stage(this);
-        foreach (var member in _stage.Shared.Ring.Members)
+        foreach (var member in _stage.Replication.Ring.Members)
             _reporters[member.Address] = CreateTestProbe();
     }
 
@@ -140,11 +140,12 @@ public sealed class ReporterTests : ActorTest
     {
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
         var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
-        var repair = new RepairContext(node, new RepairSettings(), _stage.Shared, state, watermarks, Restores.None);
+        var repair =
+            new RepairContext(node, new RepairSettings(), _stage.Replication, state, watermarks, Restores.None);
         var store = TestStore.Of(state);
         var self = new NodeDescription(
             repair, store, new OwnHealth(repair, store), hints: null, zone: null, settings.ResidentMemory);
-        return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Shared, self)));
+        return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Replication, self)));
     }
 
     private void AnswerAll()

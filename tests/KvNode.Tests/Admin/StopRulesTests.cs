@@ -130,6 +130,6 @@ public sealed class StopRulesTests
         Assert.Null(StopRules.Judge(Three.Survey(), ["c:1"], cluster).Refusal);
     }
 
-    private static StopRules.Verdict Judge(Survey survey, string node = "a:1") =>
+    private static StopRules.Verdict Judge(TreeRoots survey, string node = "a:1") =>
         StopRules.Judge(survey, [node], survey.Ring.State!.Report());
 }

@@ -121,7 +121,7 @@ public sealed class TopSamplingTests : ActorTest
     }
 
     private static RingSampling SamplingOf(Stage stage, Func<string, IActorRef> reporters) => new(
-        new FakeRemoting(reporters), new AdminSettings(TimeSpan.FromTicks(1), Long, Long), stage.Shared,
+        new FakeRemoting(reporters), new AdminSettings(TimeSpan.FromTicks(1), Long, Long), stage.Replication,
         grace: TimeSpan.Zero);
 
     private IActorRef StartSampler(TimeSpan duration, IActorRef asker)

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using KvMessages.Sampling;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Admin.Top;
 
 namespace KvNode.Tests.Admin;

@@ -1,4 +1,4 @@
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Admin.Moves;
 using KvNode.Membership;
 using KvNode.Ring;

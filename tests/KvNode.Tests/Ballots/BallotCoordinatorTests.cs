@@ -217,7 +217,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Action<UnfinishedWrite> finish = write =>
             Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Node) { Unfinished = write }.ToProps());
         var delete = new DeleteEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline);
-        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, Stage.Shared, finish));
+        Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, Stage.Replication, finish));
         var sent = Answer<WriteReplica>().Entry;
         var lifted = sent.Lift(new Version(sent.Version.Value + 1));
         foreach (var replica in Stage.Replicas[..2])

@@ -25,7 +25,7 @@ public abstract class BallotTest : ActorTest
             Patience = Stage.Deadline,
         };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
-        Node = new Balloting(Stage.Shared, settings, metrics, State, Promises, Gossiper.Ref)
+        Node = new BallotContext(Stage.Replication, settings, metrics, State, Promises, Gossiper.Ref)
         {
             Claims = new Claims(Sys.Scheduler),
             IsWhole = (_, _) => true,
@@ -42,7 +42,7 @@ public abstract class BallotTest : ActorTest
 
     internal OpenPromises Promises { get; } = new();
 
-    internal Balloting Node { get; set; }
+    internal BallotContext Node { get; set; }
 
     internal IActorRef Put(Condition condition, TimeSpan? timeout = null)
     {

@@ -12,7 +12,7 @@ public sealed class BlockedWriteTests : BallotTest
     private static readonly Promised Marked = Holds(ProbeResolver.Marked(Value(3)));
     private static readonly Journaled Taken = new(V(1));
 
-    public BlockedWriteTests() => Stage.Shared.Intents = new ProbeResolver(TestActor);
+    public BlockedWriteTests() => Stage.Replication.Intents = new ProbeResolver(TestActor);
 
     [Fact]
     public void A_write_closes_its_promises_and_gives_up_its_turn_before_it_waits_for_the_outcome()

@@ -28,11 +28,11 @@ public sealed class ProvisionalSpansTests
         var (key, version) = (Key.Of("k"), Version.Of(1_200, 1, Node));
         var intent = new Intent(Slot: 1, new Version(6), new Version(5));
 
-        var value = span.Timed(Entry.Put(key, version, new byte[1], expiresAt: 100).Mark(intent));
-        var absent = span.Timed(Entry.Tombstone(key, version).Mark(intent));
+        var value = span.Timed(Entry.Put(key, version, new byte[1], expiresAt: 100).WithIntent(intent));
+        var absent = span.Timed(Entry.Tombstone(key, version).WithIntent(intent));
 
         Assert.Equal(Entry.Put(key, span.Timed(version), new byte[1], expiresAt: 107), value);
-        Assert.Equal(Entry.Tombstone(key, span.Timed(version)), absent.Unmark());
+        Assert.Equal(Entry.Tombstone(key, span.Timed(version)), absent.WithoutIntent());
         Assert.Equal(intent, value.Intent);
         Assert.Equal(intent, absent.Intent);
     }

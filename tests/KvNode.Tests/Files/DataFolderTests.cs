@@ -54,13 +54,14 @@ public sealed class DataFolderTests : IDisposable
     [InlineData("4", false, true)]
     [InlineData("5", false, true)]
     [InlineData("6", false, true)]
-    public void Each_known_format_opens_as_it_is(string format, bool isFormer, bool allowsTags)
+    public void Each_known_format_opens_as_it_is(string format, bool isFormat2, bool allowsTags)
     {
         File.WriteAllText(Path.Combine(_root, "format"), format);
 
         using var folder = DataFolder.Open(_root);
 
-        Assert.Equal((isFormer, allowsTags, format), (folder.IsFormer, folder.AllowsTags, DataFolder.FormatOf(_root)));
+        Assert.Equal(
+            (isFormat2, allowsTags, format), (folder.IsFormat2, folder.AllowsTags, DataFolder.FormatOf(_root)));
     }
 
     [Theory]

@@ -172,7 +172,8 @@ public sealed class HandoffManagerTests : ActorTest
         var limits = new HintLogLimits(MaxSize: 1_000_000, SegmentSize: 100_000);
         var retention = new HintRetention(settings.Window, TimeProvider.System, (_, _) => true, isGone: _ => false);
         var store = HintStore.Props(_buffer, new HintFolder(_folder), limits, retention, settings.SyncInterval);
-        var shared = _stage.Shared with { Settings = _stage.Shared.Settings with { Deadline = patience ?? Patience } };
+        var shared =
+            _stage.Replication with { Settings = _stage.Replication.Settings with { Deadline = patience ?? Patience } };
         return Sys.ActorOf(Props.Create(() => new HandoffManager(shared, settings, _counters, isOn ? store : null)));
     }
 

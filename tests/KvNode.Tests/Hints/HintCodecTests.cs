@@ -50,7 +50,7 @@ public class HintCodecTests
         var (hint, intent) = (HintOf("longest key"), new Intent(Slot: 1, new Version(6), new Version(5)));
         var image = Entry.Tombstone(HiddenKeys.Image(new Version(3), hint.Entry.Key), new Version(7));
 
-        Assert.Equal(intent, RoundTrip(hint.Entry.Mark(intent))?.Intent);
+        Assert.Equal(intent, RoundTrip(hint.Entry.WithIntent(intent))?.Intent);
         Assert.Equal(image, RoundTrip(image));
 
         Entry? RoundTrip(Entry entry) => HintCodec.Read(HintCodec.ToBytes(hint with { Entry = entry }))?.Entry;

@@ -203,7 +203,7 @@ public sealed class StartChecksTests
     [InlineData(100, 13, "refill: b:1 has seen it reach event 13 in run 100")]
     [InlineData(150, 1, "refill: in run 150")]
     public void The_history_must_include_what_a_peer_has_seen(long run, long last, string verdict) =>
-        AssertVerdict(verdict, new WitnessFacts(TwoRuns, "b:1", run, At(last)));
+        AssertVerdict(verdict, new RollbackFacts(TwoRuns, "b:1", run, At(last)));
 
     private static JournalPosition At(long last) => new(1, last);
 

@@ -48,7 +48,7 @@ public sealed class LevelTests : IDisposable
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start("own", WithoutTags, Join(first)));
 
-        Assert.Equal(RingGate.LacksTags, refusal.Message);
+        Assert.Equal(RingConsent.LacksTags, refusal.Message);
         Assert.Single(first.Replication.Ring.State!.Nodes);
         await using var second = await Start("second", Join(first));
         Assert.Equal("4", FormatOf("second"));
@@ -83,7 +83,7 @@ public sealed class LevelTests : IDisposable
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start("own", WithoutTags));
 
-        Assert.Equal(RingGate.LacksTags, refusal.Message);
+        Assert.Equal(RingConsent.LacksTags, refusal.Message);
     }
 
     [Fact]

@@ -41,7 +41,7 @@ public sealed class OwnStorageTests : IDisposable
     public async Task What_commit_14a8683_has_left_in_its_table_and_journal_is_served()
     {
         ReleasedFolder.Extract(_data);
-        using (var former = new FormerTable(Path.Combine(_data, "entries.db"), checkBelow: 0))
+        using (var former = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0))
         {
             var table = OwnStorage.Tables[_data] = new OwnTable(former.Id);
             table.Mark(former.Marks);

@@ -95,7 +95,7 @@ public sealed class GossipRulesTests
     public void A_joiner_that_loses_its_ordinal_takes_another(RingStatus rival)
     {
         var joiner = new RingNode(7, "d:1", RingStatus.Joining, 10, 11);
-        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingGate(joiner.Address));
+        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingConsent(joiner.Address));
         var other = Pair.With(new RingNode(7, "c:1", rival, 20, 20));
 
         rules.Hear(NewsOf(other), other);
@@ -113,7 +113,7 @@ public sealed class GossipRulesTests
     public void A_cancelled_or_dead_joiner_takes_no_other_ordinal(int turns, string holder, bool isDead)
     {
         var joiner = new RingNode(7, "d:1", RingStatus.Joining, 10, 10) { Turns = turns };
-        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingGate(joiner.Address));
+        var rules = new GossipRules(joiner.Address, Pair.With(joiner), new RingConsent(joiner.Address));
         var other = Pair.With(new RingNode(7, holder, RingStatus.Joining, 10, 10) { IsDead = isDead });
 
         rules.Hear(NewsOf(other), other);
@@ -143,7 +143,7 @@ public sealed class GossipRulesTests
     [Fact]
     public void A_level_is_usable_once_all_nodes_support_it_and_it_is_saved()
     {
-        var gate = new RingGate(Self);
+        var gate = new RingConsent(Self);
         var rules = new GossipRules(Self, Pair, gate);
         gate.Open(RingHeader.Supported);
         Assert.NotNull(rules.Raise(RingLevel.Conditions));
@@ -157,7 +157,7 @@ public sealed class GossipRulesTests
         Assert.Null(rules.WhyUnusable(RingLevel.Conditions));
     }
 
-    private static GossipRules RulesOf(RingState ring) => new(Self, ring, new RingGate(Self));
+    private static GossipRules RulesOf(RingState ring) => new(Self, ring, new RingConsent(Self));
 
     private static RingState Founded(params string[] members) => RingState.Of(members)
         .WithEach(node => node.Renew(10)).With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));

@@ -110,7 +110,7 @@ public sealed class RaiseLevelTests : ActorTest
             .ExpectOne(() => _gossiper.Tell(News(former) with { Node = "c:1" }, _b));
 
         Assert.Equal((Two.ToString(), 1), OwnNews());
-        Assert.Equal(RingGate.LacksTags, _node.Status.Reason);
+        Assert.Equal(RingConsent.LacksTags, _node.Status.Reason);
         Assert.Null(_store.Load());
     }
 
@@ -151,7 +151,7 @@ public sealed class RaiseLevelTests : ActorTest
         _gossiper.Tell(new RingDigest("x:1", 0) { Level = 2 }, TestActor);
         var own = ExpectMsg<RingNews>();
         Assert.Equal((Two.ToString(), 3, true), (own.State, own.Level, own.LacksIntents));
-        Assert.Equal(RingGate.LacksIntents, _node.Status.Reason);
+        Assert.Equal(RingConsent.LacksIntents, _node.Status.Reason);
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class RingLevelTests
     private static readonly RingState Founded = RingState.Of("a:1", "b:1", "c:1").Started();
     private static readonly RingState Three = Founded.Identified();
 
-    private readonly RingGate _gate = new("b:1");
+    private readonly RingConsent _gate = new("b:1");
 
     public RingLevelTests() => _gate.Open(RingHeader.Supported);
 
@@ -135,8 +135,8 @@ public sealed class RingLevelTests
     [Fact]
     public void A_starting_node_announces_no_more_than_its_saved_ring_has_proved()
     {
-        Assert.Equal(RingLevel.Identified, new RingGate("b:1").Supported);
-        Assert.Equal(RingLevel.Conditions, new RingGate("b:1", RingLevel.Conditions).Supported);
+        Assert.Equal(RingLevel.Identified, new RingConsent("b:1").Supported);
+        Assert.Equal(RingLevel.Conditions, new RingConsent("b:1", RingLevel.Conditions).Supported);
     }
 
     private void Hear(string node, int level, int from = 3) =>

@@ -10,7 +10,7 @@ public sealed class TransactionGateTests
 {
     private static readonly RingState Three = RingState.Of("a:1", "b:1", "c:1").Started().Identified();
 
-    private readonly RingGate _gate = new("b:1");
+    private readonly RingConsent _gate = new("b:1");
 
     public TransactionGateTests()
     {

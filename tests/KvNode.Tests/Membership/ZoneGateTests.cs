@@ -11,7 +11,7 @@ public sealed class ZoneGateTests
     private static readonly RingState Three = Unzoned(3);
     private static readonly RingState New = Three.AtInitialLevel();
 
-    private readonly RingGate _gate = new("a:1");
+    private readonly RingConsent _gate = new("a:1");
 
     public ZoneGateTests() => _gate.Open(RingHeader.Supported, "x");
 

@@ -36,7 +36,7 @@ public sealed class MigrationTests : IDisposable
     [Fact]
     public async Task A_folder_stays_as_it_was_while_a_peer_runs_the_release_that_wrote_it()
     {
-        using var former = new FormerNode();
+        using var former = new LegacyNode();
         var port = FreePorts.Next();
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start(

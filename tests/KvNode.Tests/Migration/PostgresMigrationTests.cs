@@ -53,7 +53,7 @@ public sealed class PostgresMigrationTests : IDisposable
 
     private void CopyTable()
     {
-        using var former = new FormerTable(Path.Combine(_data, "entries.db"), checkBelow: 0);
+        using var former = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0);
         using var table = PostgresEntryTable.Open(_database);
         using var writer = table.OpenWriter();
         writer.Mark(former.Marks);

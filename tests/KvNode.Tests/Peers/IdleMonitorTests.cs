@@ -42,14 +42,14 @@ public sealed class IdleMonitorTests : ActorTest
         var health = Stage.Health with { TimeoutsToOpen = 1, ForgetAfter = Ms(500) };
         _peers = new(ring, ring.Find("a:1")!, member => new Peer(member, health, _time, _ => ActorRefs.Nobody));
         _clock = new HybridClock(_time, new MemoryCeiling(), 0, new ClockSettings(Ms(60_000), Ms(3000)));
-        var witness = new Witness(
+        var detector = new RollbackDetector(
             FolderHistory.None.Begin(100, default, isIntact: true), _journal, () => Stage.First, 0, Assert.Fail);
-        witness.RunIsSaved();
+        detector.RunIsSaved();
         var node = TestNode.In(Sys, new FakeRemoting(peer => new Recorder(this, peer))) with { Time = _time };
         var clocks = new ClockMonitor(_clock, _time, _peers, Ms(1000), _ => { }, Sys.Log);
         _monitor = ActorOfAsTestActorRef<PeerMonitor>(Props.Create<PeerMonitor>(
             node, new PeerSettings(Ms(100), Ms(1000), Ms(1000)), new Dictionary<string, string>(), _peers, clocks,
-            witness, new TaskCompletionSource()));
+            detector, new TaskCompletionSource()));
         RunUntil(0);
         _probes.Clear();
         _polls.Clear();

@@ -248,11 +248,11 @@ public sealed class PeerMonitorTests : ActorTest
         _status = node.Status;
         node.Stop.Add(StopPhase.Announce, "test", TimeSpan.Zero, () => Task.FromResult(_ended.TrySetResult()));
         var common = new Dictionary<string, string> { ["key"] = "own" };
-        var witness = Witnesses.OfNewFolder(_stage.Peers.Ring.State!);
+        var detector = RollbackDetectors.OfNewFolder(_stage.Peers.Ring.State!);
         var clocks = new ClockMonitor(
-            _stage.Shared.Clock, node.Time, _stage.Peers, settings.SilentAfter, _ => { }, Sys.Log);
+            _stage.Replication.Clock, node.Time, _stage.Peers, settings.SilentAfter, _ => { }, Sys.Log);
         return Sys.ActorOf(Props.Create(() => new PeerMonitor(
-            node, settings, common, _stage.Peers, clocks, witness, _settled)));
+            node, settings, common, _stage.Peers, clocks, detector, _settled)));
     }
 
     private void Publish(object @event)

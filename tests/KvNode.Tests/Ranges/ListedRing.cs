@@ -18,7 +18,7 @@ internal sealed class ListedRing(params Entry[][] stores)
 
     public int MaxScans { get; init; } = 16;
 
-    /// <summary>The node that knows neither abridgements nor sizes; -1 = none.</summary>
+    /// <summary>The node that knows neither filters nor sizes; -1 = none.</summary>
     public int Older { get; init; } = -1;
 
     /// <summary>What a quorum read finds for a key with an intent.</summary>
@@ -67,8 +67,8 @@ internal sealed class ListedRing(params Entry[][] stores)
             Listing = new ListingPage(AfterStart: false, KeysOnly: true) { Folders = folders, WantsSizes = true },
         };
         var budget = new ListingBudget(ScanLimit, int.MaxValue, MaxScans);
-        var marked = new MarkedKeys(keysOnly: true);
-        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Marked = marked };
+        var marked = new ResolvedIntents(keysOnly: true);
+        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Intents = marked };
         var orders = new PageOrders(
             request, merge, [.. _tables.Select(_ => new PageQuota(1, _tables.Length, ChunkSize))],
             new RangeSettings(1, ChunkSize, ScanLimit, time, time, time, Threads: 1), RangeSamples.Now);
@@ -100,7 +100,7 @@ internal sealed class ListedRing(params Entry[][] stores)
 
     private ScannedPage Scan(int source, ScanPage order)
     {
-        var known = Carried(source == Older ? order with { Abridgement = null, WantsSizes = false } : order);
+        var known = Carried(source == Older ? order with { ScanFilter = null, WantsSizes = false } : order);
         using var reader = _tables[source].OpenReader();
         using var scan = SnapshotScan.Begin(reader, known);
         var page = Carried(scan.Read(known, ScanLimit));

@@ -71,11 +71,11 @@ public sealed class MarkedListingTests
 
     [Theory]
     [InlineData(3, 3)]
-    [InlineData(1000, MarkedKeys.AtOnce)]
+    [InlineData(1000, ResolvedIntents.AtOnce)]
     public void Marked_keys_are_read_together_but_no_more_than_may_be_shown_or_held(int limit, int atOnce)
     {
         Entry[] rows = [.. Enumerable.Range(100, 100).Select(key => Marked(RangeSamples.Of($"k{key}", 1)))];
-        var merge = new RangeMerge(2, limit, RangeSamples.Now) { Marked = new MarkedKeys(keysOnly: false) };
+        var merge = new RangeMerge(2, limit, RangeSamples.Now) { Intents = new ResolvedIntents(keysOnly: false) };
         merge.Add(0, new ScannedPage(rows[1..], Next: null));
         merge.Add(1, new ScannedPage(rows, Next: null));
 

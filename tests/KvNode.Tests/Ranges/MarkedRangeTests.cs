@@ -29,7 +29,7 @@ public sealed class MarkedRangeTests : RangeCoordinatorTest
 
     private PassedOn ReachIntent()
     {
-        Stage.Shared.Intents = new ProbeResolver(TestActor);
+        Stage.Replication.Intents = new ProbeResolver(TestActor);
         Start();
         var marked = ProbeResolver.Marked(RangeSamples.Of("k2", 1));
         foreach (var node in Servers.Keys)

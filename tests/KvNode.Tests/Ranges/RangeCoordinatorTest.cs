@@ -20,7 +20,7 @@ public abstract class RangeCoordinatorTest : ActorTest
     {
         Stage = new Stage(this);
         Client = CreateTestProbe();
-        foreach (var member in Stage.Shared.Ring.Members)
+        foreach (var member in Stage.Replication.Ring.Members)
             Servers[member.Address] = Stage.ProbeOf(member.Address);
     }
 
@@ -49,7 +49,8 @@ public abstract class RangeCoordinatorTest : ActorTest
         var request = new RangeEntities(
             RangeSamples.First, end, limit, IsCluster: true, Quorum.Majority(3), timeout ?? Long);
         var range = Sys.ActorOf(RangeCoordinator.Props(
-            request with { Listing = listing }, Client.Ref, Stage.Shared, StoreOf(idle ?? Long, new MemoryTable())));
+            request with { Listing = listing }, Client.Ref, Stage.Replication,
+            StoreOf(idle ?? Long, new MemoryTable())));
         return Watch(range);
     }
 

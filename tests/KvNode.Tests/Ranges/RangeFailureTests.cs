@@ -60,7 +60,7 @@ public sealed class RangeFailureTests : RangeCoordinatorTest
     [Fact]
     public void A_node_that_is_known_to_be_down_costs_no_time()
     {
-        Stage.Peers[Stage.Shared.Ring.Find("b:1")!].Lost("was not heard");
+        Stage.Peers[Stage.Replication.Ring.Find("b:1")!].Lost("was not heard");
         Start();
         Answer("a:1", [], next: null);
         Answer("c:1", [], next: null);
@@ -76,7 +76,7 @@ public sealed class RangeFailureTests : RangeCoordinatorTest
         Answer("c:1", [], next: null);
         Servers["b:1"].ExpectMsg<ScanPage>();
 
-        Stage.Peers[Stage.Shared.Ring.Find("b:1")!].Lost("the connection was closed");
+        Stage.Peers[Stage.Replication.Ring.Find("b:1")!].Lost("the connection was closed");
 
         Assert.True(Client.ExpectMsg<RangeChunk>().IsLast);
     }
@@ -106,7 +106,7 @@ public sealed class RangeFailureTests : RangeCoordinatorTest
         var store = StoreOf(Long, table);
         var request = new RangeEntities(
             RangeSamples.First, null, 10, IsCluster: false, new Quorum(1, 1), TimeSpan.FromSeconds(10));
-        var range = Sys.ActorOf(RangeCoordinator.Props(request, Client.Ref, Stage.Shared, store));
+        var range = Sys.ActorOf(RangeCoordinator.Props(request, Client.Ref, Stage.Replication, store));
         Watch(range);
 
         Assert.Contains("a damaged row", Client.ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);

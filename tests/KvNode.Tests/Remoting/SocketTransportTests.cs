@@ -127,9 +127,10 @@ public sealed class SocketTransportTests : ActorTest
         var connections = new Events<InboundAssociation>();
         incoming.SetResult(connections);
 
-        var isFormer = new FormerRelease(null, Limit, TimeProvider.System).RunsAtAsync($"127.0.0.1:{address.Port}");
+        var isLegacy =
+            new LegacyProtocolProbe(null, Limit, TimeProvider.System).RunsAtAsync($"127.0.0.1:{address.Port}");
 
-        Assert.False(await isFormer);
+        Assert.False(await isLegacy);
         Assert.Equal(0, connections.Count);
     }
 

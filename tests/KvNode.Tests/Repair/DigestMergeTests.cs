@@ -17,15 +17,15 @@ public sealed class DigestMergeTests
         var held = Array.ConvertAll([0, 0.1, 0.5, 1], share => keys.FindAll(_ => chance.NextDouble() < share));
         var (merge, rows) = (new DigestMerge(held.Length), new List<EntryStamp?[]>());
 
-        while (merge.Dry is [var party, ..])
+        while (merge.Dry is [var participant, ..])
         {
-            var rest = held[party].Skip(held[party].IndexOf(merge.PositionOf(party)!) + 1)
+            var rest = held[participant].Skip(held[participant].IndexOf(merge.PositionOf(participant)!) + 1)
                 .Select(key => new EntryStamp(key, new Version(1), IsTombstone: false, 0)).ToList();
-            merge.Add(party, new Stamps([.. rest.Take(pageSize)], IsLast: rest.Count < pageSize));
+            merge.Add(participant, new Stamps([.. rest.Take(pageSize)], IsLast: rest.Count < pageSize));
             rows.AddRange(merge.Take());
         }
 
-        Assert.All(held, (own, party) => Assert.Equal(
-            keys.Select(key => own.Contains(key) ? key : null), rows.Select(row => row[party]?.Key)));
+        Assert.All(held, (own, participant) => Assert.Equal(
+            keys.Select(key => own.Contains(key) ? key : null), rows.Select(row => row[participant]?.Key)));
     }
 }

@@ -8,8 +8,8 @@ namespace KvNode.Tests.Repair;
 public sealed class ExchangeRulesTests
 {
     private static readonly RepairMark Past = new(1, new Version(100), new Version(100));
-    private static readonly Party A = Owner("a");
-    private static readonly Party B = Owner("b");
+    private static readonly Participant A = Owner("a");
+    private static readonly Participant B = Owner("b");
 
     public static TheoryData<string> Unsound => ["emptied", "rolled back", "no owner"];
 
@@ -72,11 +72,11 @@ public sealed class ExchangeRulesTests
     [Fact]
     public void A_cleanup_hands_over_missing_entries_and_lists_only_where_it_has_rows()
     {
-        Party[] parties = [A, B with { Role = Role.Cleanup, IsOwner = false }];
+        Participant[] participants = [A, B with { Role = Role.Cleanup, IsOwner = false }];
 
-        Assert.Equal("b -> a, purge b", Judge(parties, Value(150), Value(200)));
-        Assert.True(new ExchangeRules(parties).Differ([5, 5]));
-        Assert.False(new ExchangeRules(parties).Differ([5, 0]));
+        Assert.Equal("b -> a, purge b", Judge(participants, Value(150), Value(200)));
+        Assert.True(new ExchangeRules(participants).Differ([5, 5]));
+        Assert.False(new ExchangeRules(participants).Differ([5, 0]));
     }
 
     [Theory]
@@ -127,7 +127,7 @@ public sealed class ExchangeRulesTests
         Assert.Equal("b -> a", Judge([emptied, As("stray", B)], null, Value(50)));
     }
 
-    private static Party As(string kind, Party owner) => kind switch
+    private static Participant As(string kind, Participant owner) => kind switch
     {
         "target" => owner,
         "unsettled target" =>
@@ -138,18 +138,18 @@ public sealed class ExchangeRulesTests
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 
-    private static Party Owner(string name) =>
+    private static Participant Owner(string name) =>
         new(new RingMember(name, 0), Role.Target, IsOwner: true, new PartitionSummary(default, Past, IsWhole: true));
 
     private static EntryStamp Value(ulong version) => new(Key.Of("k"), new Version(version), IsTombstone: false, 1);
 
     private static EntryStamp Tombstone(ulong version) => Value(version) with { IsTombstone = true, Size = 0 };
 
-    private static string? Judge(Party[] parties, params EntryStamp?[] held) =>
-        new ExchangeRules(parties).Judge(held) is { } repair
+    private static string? Judge(Participant[] participants, params EntryStamp?[] held) =>
+        new ExchangeRules(participants).Judge(held) is { } repair
             ? $"{Names(repair.Holders)} -> {Names(repair.Receivers)}"
-                + string.Concat(repair.Purges.Select(row => $", purge {row.Party.Node}"))
+                + string.Concat(repair.Purges.Select(row => $", purge {row.Participant.Node}"))
             : null;
 
-    private static string Names(Party[] parties) => string.Join(' ', parties.Select(party => party.Node));
+    private static string Names(Participant[] participants) => string.Join(' ', participants.Select(each => each.Node));
 }

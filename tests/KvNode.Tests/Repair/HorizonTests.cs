@@ -27,14 +27,14 @@ public sealed class HorizonTests
     public void An_owner_settles_the_lowest_cutoff_unless_a_copy_awaits_its_cleanup(
         bool isCleanedUp, int hash, int settled)
     {
-        Party[] all =
+        Participant[] all =
             [Copy(Role.Target, 7, cutoff: 100), Copy(isCleanedUp ? Role.Stray : Role.Source, hash, cutoff: 80)];
 
         Assert.Equal(new Version((ulong)settled), Horizon.Settled(all, all[0]));
         Assert.Equal(Version.None, Horizon.Settled(all, all[1]));
     }
 
-    private static Party Copy(Role role, int hash, ulong cutoff) => new(
+    private static Participant Copy(Role role, int hash, ulong cutoff) => new(
         new RingMember($"{role}", (int)role), role, IsOwner: role == Role.Target,
         new PartitionSummary(
             new TreeRoot((ulong)hash, 0, 0, 0), new RepairMark(0, new Version(cutoff), Version.None), IsWhole: true));

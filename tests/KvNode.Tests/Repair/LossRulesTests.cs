@@ -117,6 +117,6 @@ public sealed class LossRulesTests
     private static RingState Identified(RingState ring, int copies) =>
         ring.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(copies)));
 
-    private static int Waiting(Survey survey, string node) => Enumerable.Range(0, Key.Partitions)
+    private static int Waiting(TreeRoots survey, string node) => Enumerable.Range(0, Key.Partitions)
         .Count(partition => LossRules.NeedsConsent(survey, survey.Ring.State!.Find(node)!.Member, partition));
 }

@@ -80,11 +80,12 @@ public sealed class PromiseBarrierTests : ActorTest
     }
 
     private RepairContext ContextOf(IEntryState state) => new(
-        TestNode.In(Sys), new RepairSettings(), _stage.Shared, state,
+        TestNode.In(Sys), new RepairSettings(), _stage.Replication, state,
         new GcWatermarks(store: null, 0, _stage.Peers.Self.Member), Restores.None);
 
-    private Task<Survey> Survey(TransferStage stage) => PromiseBarrier.SurveyAsync(
-        new Caller(ContextOf(new MemoryState()), _stage.Shared.Ring), stage, _stage.Shared.Ring.Members, Partitions);
+    private Task<TreeRoots> Survey(TransferStage stage) => PromiseBarrier.SurveyAsync(
+        new Caller(ContextOf(new MemoryState()), _stage.Replication.Ring), stage,
+        _stage.Replication.Ring.Members, Partitions);
 
     /// <param name="whole">How many of the nodes have their data.</param>
     /// <returns>Whether the requests await promises.</returns>

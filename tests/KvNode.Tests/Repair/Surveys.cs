@@ -17,12 +17,12 @@ internal static class Surveys
 
     /// <summary>Nodes that have lost their data are not refilled yet, and the dead are not asked.</summary>
     /// <param name="down">The first letters of the nodes that do not answer.</param>
-    public static Survey Survey(this RingState state, int copies = 3, string down = "", string refilled = "")
+    public static TreeRoots Survey(this RingState state, int copies = 3, string down = "", string refilled = "")
     {
         var ring = HashRing.Of(state);
         var answers = ring.Nodes.Where(node => !ring.IsDead(node) && !down.Contains(node.Address[0]))
             .Select(node => (node, RootsOf(ring.LossOf(node) == 0 || refilled.Contains(node.Address[0]))));
-        return new Survey(
+        return new TreeRoots(
             ring, [.. Enumerable.Range(0, Key.Partitions)], [.. answers], down == "" ? null : $"{down}: down");
 
         Roots RootsOf(bool isWhole) => new(

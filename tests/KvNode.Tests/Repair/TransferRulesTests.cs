@@ -27,11 +27,11 @@ public sealed class TransferRulesTests
         var nodes = ring.PreferenceList(0);
         var answers = list.Index().Where(node => node.Item != '-').Select(node => (nodes[node.Index], new Roots(
             [new PartitionSummary(default, default, node.Item == 'w')], list.Length, Version.None, HasMoved: false)));
-        var (survey, self) = (new Survey(ring, [0], [.. answers], null), nodes[list.IndexOf('S')]);
+        var (survey, self) = (new TreeRoots(ring, [0], [.. answers], null), nodes[list.IndexOf('S')]);
 
-        var parties = TransferRules.Parties(TransferStage.Refilling, survey, self, 0);
+        var participants = TransferRules.Participants(TransferStage.Refilling, survey, self, 0);
 
-        Assert.Equal(isEnough, RefillRules.CanRefill(survey, self, 0, parties));
+        Assert.Equal(isEnough, RefillRules.CanRefill(survey, self, 0, participants));
     }
 
     /// <param name="self">Who catches up on a partition that moves from a, b and c to a, b and d.</param>
@@ -48,11 +48,11 @@ public sealed class TransferRulesTests
         var ring = HashRing.Of(RingState.Of("a:1", "b:1", "c:1").Switched(new TakeIn("d:1"), new TakeOut("c:1")));
         var answers = ring.Nodes.Where(node => node.Address[..1] != dead).Select(node => (node, new Roots(
             [new PartitionSummary(default, default, node.Address[..1] != emptied)], 3, Version.None, false)));
-        var (survey, own) = (new Survey(ring, [0], [.. answers], null), ring.Find($"{self}:1")!);
+        var (survey, own) = (new TreeRoots(ring, [0], [.. answers], null), ring.Find($"{self}:1")!);
 
-        var parties = TransferRules.Parties(TransferStage.CatchingUp, survey, own, 0);
+        var participants = TransferRules.Participants(TransferStage.CatchingUp, survey, own, 0);
 
-        Assert.Equal(compared, string.Concat(parties.Select(party => party.Node.Address[0]).Order()));
+        Assert.Equal(compared, string.Concat(participants.Select(participant => participant.Node.Address[0]).Order()));
     }
 
     [Theory]
@@ -81,11 +81,11 @@ public sealed class TransferRulesTests
         var ring = RingState.Of("a:1", "b:1", "c:1").Started().Emptied(emptied).Copying(new TakeIn("d:1"));
         var (survey, self) = (ring.Survey(down: down), ring.Find("d:1")!.Member);
 
-        var parties = TransferRules.Parties(TransferStage.Copying, survey, self, 0);
+        var participants = TransferRules.Participants(TransferStage.Copying, survey, self, 0);
 
-        var found = TransferRules.SalvageSources(TransferStage.Copying, parties);
+        var found = TransferRules.SalvageSources(TransferStage.Copying, participants);
         Assert.Equal(sources, string.Concat(found.Select(node => node.Address[0])));
-        Assert.False(TransferRules.Completes(TransferStage.Copying, survey, self, 0, parties));
+        Assert.False(TransferRules.Completes(TransferStage.Copying, survey, self, 0, participants));
     }
 
     [Fact]
@@ -93,10 +93,10 @@ public sealed class TransferRulesTests
     {
         var settings = NodeSettings.Read(ConfigLayers.Reference).Repair;
         var large = new PartitionSummary(default(TreeRoot) with { Entries = 10 * settings.Batch }, default, true);
-        Party[] parties = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, large)];
+        Participant[] participants = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, large)];
 
-        Assert.Equal(1, RefillRules.AtOnce(TransferStage.Copying, parties, settings));
-        Assert.Equal(settings.Batch, RefillRules.AtOnce(TransferStage.CatchingUp, parties, settings));
+        Assert.Equal(1, RefillRules.AtOnce(TransferStage.Copying, participants, settings));
+        Assert.Equal(settings.Batch, RefillRules.AtOnce(TransferStage.CatchingUp, participants, settings));
     }
 
     [Theory]
@@ -107,11 +107,11 @@ public sealed class TransferRulesTests
     {
         var founded = RingState.Of("a:1", "b:1");
         var ring = HashRing.Of(hasMoved ? founded.Moved(new TakeIn("c:1")) : founded);
-        Party[] parties = [Holding(0, Role.Stray, strays), Holding(1, Role.Source, 5)];
+        Participant[] participants = [Holding(0, Role.Stray, strays), Holding(1, Role.Source, 5)];
 
-        Assert.Equal(isDue, TransferRules.CallsForCleanup(TransferStage.Refilling, ring, parties));
+        Assert.Equal(isDue, TransferRules.CallsForCleanup(TransferStage.Refilling, ring, participants));
 
-        Party Holding(int node, Role role, int entries) => new(
+        Participant Holding(int node, Role role, int entries) => new(
             ring.Members[node], role, role != Role.Stray, new(new TreeRoot(1, entries, 0, Bytes: 0), default, true));
     }
 
@@ -123,9 +123,9 @@ public sealed class TransferRulesTests
     public void Partitions_overlap_as_far_as_their_entries_fit_one_batch(int size, int? batch, int overlap)
     {
         var summary = new PartitionSummary(new TreeRoot(1, Entries: 100, 0, Bytes: 100L * size), default, true);
-        Party[] parties = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, summary)];
+        Participant[] participants = [new(HashRing.Of(["a:1"]).Members[0], Role.Source, true, summary)];
 
-        Assert.Equal(overlap, RefillRules.Overlap(parties, new RepairSettings { FixedBatch = batch }));
+        Assert.Equal(overlap, RefillRules.Overlap(participants, new RepairSettings { FixedBatch = batch }));
     }
 
     [Theory]
@@ -136,6 +136,6 @@ public sealed class TransferRulesTests
         var ring = HashRing.Of(RingState.Of("a:1").Copying(new TakeIn("b:1")));
         var answers = ring.Nodes.Select((node, i) => (node, new Roots([], i == 0 ? 3 : copies, Version.None, false)));
 
-        Assert.Equal(misconfigured, TransferRules.Misconfigured(new Survey(ring, [], [.. answers], null))?.Address);
+        Assert.Equal(misconfigured, TransferRules.Misconfigured(new TreeRoots(ring, [], [.. answers], null))?.Address);
     }
 }

@@ -112,7 +112,8 @@ public sealed class BatchCoordinatorTests : ActorTest
         var batch = requests
             .Select((request, i) => new BatchedRequest(request with { Memory = _budget.Lease() }, clients[i].Ref))
             .ToList();
-        var shared = _stage.Shared with { Settings = _stage.Shared.Settings with { SlowAfter = TimeSpan.Zero } };
+        var shared =
+            _stage.Replication with { Settings = _stage.Replication.Settings with { SlowAfter = TimeSpan.Zero } };
         var plan = new BatchPlan(batch, shared, Stage.NoBallot, change => Interlocked.Add(ref _sharers, change));
         foreach (var (request, _) in batch)
         {

@@ -23,7 +23,7 @@ public sealed class MarkedReadTests : ActorTest
     public MarkedReadTests()
     {
         _stage = new Stage(this);
-        _stage.Shared.Intents = new ProbeResolver(TestActor);
+        _stage.Replication.Intents = new ProbeResolver(TestActor);
         _stage.Peers.FindOther("c:1")!.Lost("connection refused");
     }
 
@@ -67,7 +67,7 @@ public sealed class MarkedReadTests : ActorTest
         Assert.Same(held, _stage.Client.ExpectMsg<Stored>().Entry);
     }
 
-    private void Start(GetEntity get) => Sys.ActorOf(ReadCoordinator.Props(get, _stage.Client.Ref, _stage.Shared));
+    private void Start(GetEntity get) => Sys.ActorOf(ReadCoordinator.Props(get, _stage.Client.Ref, _stage.Replication));
 
     private void Hold(Entry entry, params string[] replicas)
     {

@@ -91,7 +91,8 @@ public class OtherRingTests : ActorTest
     public void A_refused_hint_tells_a_member_that_knows_more_from_a_stranger(ulong strangeness, string reason)
     {
         var hint = new WriteReplica(Entry.Tombstone(Stage.Key, new Version(1))) { RingId = Stage.First.Id };
-        ChildActorOf(ReplicaAsk.Props(new AskArguments(_stage.PeerAt(0), hint, 1, 0) { Ring = _stage.Shared.Ring }));
+        ChildActorOf(
+            ReplicaAsk.Props(new AskArguments(_stage.PeerAt(0), hint, 1, 0) { Ring = _stage.Replication.Ring }));
         _stage.Replicas[0].ExpectMsg<WriteReplica>();
 
         _stage.Replicas[0].Reply(new OtherRing(5, Stage.First.Id + strangeness) { Identity = 9 });

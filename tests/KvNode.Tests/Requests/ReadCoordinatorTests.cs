@@ -33,7 +33,7 @@ public class ReadCoordinatorTests : ActorTest
     {
         var stage = new Stage(this, hedgeAfter: TimeSpan.FromMilliseconds(1));
         Sys.ActorOf(Akka.Actor.Props.CreateBy(new ReadPlan(
-            new GetEntity(Stage.Key, TwoOfThree, Stage.Deadline), TestActor, stage.Shared, stage.Shared.Ring,
+            new GetEntity(Stage.Key, TwoOfThree, Stage.Deadline), TestActor, stage.Replication, stage.Replication.Ring,
             new DirectedRead(Stage.Key, First: 2, Insists: true))));
         Hold(stage.ProbeOf("a:1"), 5);
         stage.ProbeOf("b:1").ExpectNoMsg(TimeSpan.FromMilliseconds(100));
@@ -148,7 +148,7 @@ public class ReadCoordinatorTests : ActorTest
         Assert.Equal((5, true), (writeBack.Entry.Version.Milliseconds, writeBack.IsWriteBack));
         stage.ProbeOf("c:1").Reply(new Journaled(Version.Of(5, 0, 0)));
         ExpectTerminated(coordinator);
-        Assert.Equal((2, 1), (stage.Shared.Extra.Comparisons, stage.Shared.Extra.WriteBacks));
+        Assert.Equal((2, 1), (stage.Replication.Extra.Comparisons, stage.Replication.Extra.WriteBacks));
     }
 
     [Fact]
@@ -188,11 +188,11 @@ public class ReadCoordinatorTests : ActorTest
     {
         using var timers = new HeldTimers(Sys);
         var coordinator = _stage.Get(TwoOfThree, timeout: TimeSpan.FromMilliseconds(100));
-        var ahead = Version.Of(_stage.Shared.Now + 30_000, 0, 2);
+        var ahead = Version.Of(_stage.Replication.Now + 30_000, 0, 2);
         Local.ExpectMsg<ReadReplica>();
         Local.Reply(new Held(Entry.Put(Stage.Key, ahead, new byte[1])));
         // The clock shows that the answer has reached the coordinator.
-        AwaitCondition(() => _stage.Shared.Clock.TryNext(out var next) && next > ahead);
+        AwaitCondition(() => _stage.Replication.Clock.TryNext(out var next) && next > ahead);
         timers.Release();
 
         Assert.Equal(1, _stage.Client.ExpectMsg<NotEnoughReplicas>().Acks);
@@ -216,13 +216,13 @@ public class ReadCoordinatorTests : ActorTest
     [Fact]
     public void The_clock_moves_past_what_is_read()
     {
-        var ahead = _stage.Shared.Now + 30_000;
+        var ahead = _stage.Replication.Now + 30_000;
         _stage.Get(new Quorum(1, 3));
         Local.ExpectMsg<ReadReplica>();
         Local.Reply(new Held(Entry.Put(Stage.Key, Version.Of(ahead, 0, 2), new byte[1])));
         _stage.Client.ExpectMsg<Found>();
 
-        Assert.True(_stage.Shared.Clock.TryNext(out var next));
+        Assert.True(_stage.Replication.Clock.TryNext(out var next));
         Assert.True(next > Version.Of(ahead, 0, 2));
     }
 

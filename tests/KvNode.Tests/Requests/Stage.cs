@@ -38,7 +38,7 @@ internal sealed class Stage
         var settings = new ReplicationSettings(
             null, Deadline, Deadline, TimeSpan.FromSeconds(1),
             Reads with { HedgeAfter = hedgeAfter ?? Deadline, CompareShare = compareShare }, Health);
-        Shared = new Replication(Peers, clock, settings, TimeProvider.System)
+        Replication = new Replication(Peers, clock, settings, TimeProvider.System)
         {
             Hints = Hints,
             CachedVersion = _ => Cached,
@@ -76,13 +76,13 @@ internal sealed class Stage
 
     public PeerTable Peers { get; }
 
-    public Replication Shared { get; }
+    public Replication Replication { get; }
 
     /// <summary>The replicas in the order of the preference list.</summary>
     public TestProbe[] Replicas =>
-        [.. Shared.Ring.Replicas(Key, 3).AsSpan().ToArray().Select(member => _probes[member.Address])];
+        [.. Replication.Ring.Replicas(Key, 3).AsSpan().ToArray().Select(member => _probes[member.Address])];
 
-    public Peer PeerAt(int position) => Peers[Shared.Ring.Replicas(Key, 3)[position]];
+    public Peer PeerAt(int position) => Peers[Replication.Ring.Replicas(Key, 3)[position]];
 
     public TestProbe ProbeOf(string member) => _probes[member];
 
@@ -102,9 +102,9 @@ internal sealed class Stage
         var coordinator = _kit.Sys.ActorOf(request switch
         {
             _ when _kit is IInBatch =>
-                Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Shared, NoBallot, countSharers: _ => { })),
-            GetEntity get => ReadCoordinator.Props(get, Client.Ref, Shared),
-            _ => WriteCoordinator.Props(request, Client.Ref, Shared, NoBallot),
+                Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Replication, NoBallot, countSharers: _ => { })),
+            GetEntity get => ReadCoordinator.Props(get, Client.Ref, Replication),
+            _ => WriteCoordinator.Props(request, Client.Ref, Replication, NoBallot),
         });
         _kit.Watch(coordinator);
         return coordinator;

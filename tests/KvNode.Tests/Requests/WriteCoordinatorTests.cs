@@ -127,7 +127,7 @@ public class WriteCoordinatorTests : ActorTest
     public void A_version_too_far_ahead_is_not_followed()
     {
         var coordinator = _stage.Put(TwoOfThree);
-        var ahead = Version.Of(_stage.Shared.Now + 3_600_000, 0, 1);
+        var ahead = Version.Of(_stage.Replication.Now + 3_600_000, 0, 1);
         for (var replica = 0; replica < 3; replica++)
             Answer(replica, new Superseded(ahead));
 
@@ -228,7 +228,7 @@ public class WriteCoordinatorTests : ActorTest
     public void Without_a_ceiling_for_the_clock_nothing_is_sent()
     {
         _stage.Ceiling.Broken = true;
-        _stage.Shared.Clock.TryObserve(Version.Of(_stage.Shared.Now + 50_000, 0, 1));
+        _stage.Replication.Clock.TryObserve(Version.Of(_stage.Replication.Now + 50_000, 0, 1));
 
         var coordinator = _stage.Put(TwoOfThree);
 
@@ -240,7 +240,7 @@ public class WriteCoordinatorTests : ActorTest
     [Fact]
     public void Before_another_node_was_heard_a_quorum_write_is_certainly_nowhere()
     {
-        _stage.Shared.Clock.Comparison = ClockComparison.None;
+        _stage.Replication.Clock.Comparison = ClockComparison.None;
 
         var coordinator = _stage.Put(TwoOfThree);
 

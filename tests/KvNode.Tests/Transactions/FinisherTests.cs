@@ -98,7 +98,7 @@ public sealed class FinisherTests : BallotTest
             Late = new LateRequests(new HandClock()),
             Settings = new RangeSettings(1, 1024, 1000, Never, Never, Never, Threads: 1),
         };
-        var node = new Transacting(TestNode.In(Sys), Node, ranges, new RingGrace(own: null));
+        var node = new TransactionContext(TestNode.In(Sys), Node, ranges, new RingGrace(own: null));
         return Sys.ActorOf(Props.Create(() => new Finisher(node, sweepInterval)));
     }
 }

@@ -12,7 +12,7 @@ public sealed class QueueingTests : ActorTest
     [Fact]
     public void Steps_enter_the_window_in_their_order_and_one_whose_time_has_passed_takes_no_room()
     {
-        var window = new StepWindow(width: 2);
+        var window = new StepLimiter(width: 2);
         Assert.Equal((true, true, false), (window.TryEnter(), window.TryEnter(), window.TryEnter()));
         window.Await(Overdue());
         window.Await(Waiter("first"));
@@ -32,7 +32,7 @@ public sealed class QueueingTests : ActorTest
     [Fact]
     public void A_step_enters_at_once_if_the_last_one_has_left_since_it_tried()
     {
-        var window = new StepWindow(width: 1);
+        var window = new StepLimiter(width: 1);
 
         window.Await(Waiter("first"));
 
@@ -62,18 +62,18 @@ public sealed class QueueingTests : ActorTest
     [Fact]
     public void A_call_without_an_answer_gets_its_deadline_and_nothing_after_that()
     {
-        var call = new Call(Sys, TimeSpan.FromMilliseconds(1), message => TestActor.Tell(message, TestActor));
+        var call = new TimedReply(Sys, TimeSpan.FromMilliseconds(1), message => TestActor.Tell(message, TestActor));
 
         ExpectMsg<Deadline>();
 
         Assert.False(call.TryAnswer("late"));
     }
 
-    private Call Waiter(string name) => new(Sys, TimeSpan.FromHours(1), _ => _served.Add(name));
+    private TimedReply Waiter(string name) => new(Sys, TimeSpan.FromHours(1), _ => _served.Add(name));
 
-    private Call Overdue()
+    private TimedReply Overdue()
     {
-        var call = new Call(Sys, TimeSpan.FromHours(1), _ => { });
+        var call = new TimedReply(Sys, TimeSpan.FromHours(1), _ => { });
         Assert.True(call.TryAnswer(Deadline.Passed));
         return call;
     }

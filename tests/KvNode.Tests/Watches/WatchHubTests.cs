@@ -34,8 +34,8 @@ public sealed class WatchHubTests : ActorTest
 
         _node = TestNode.In(Sys);
         _hub = WatchStartup.Start(
-            _node, stage.Shared,
-            new(WatchSettings.Default with { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Shared.Settings)
+            _node, stage.Replication,
+            new(WatchSettings.Default with { MaxOpen = 1 }, ModelHost.Defaults.Range, stage.Replication.Settings)
             {
                 Grace = () => null,
                 IsDurable = true,

@@ -1,7 +1,7 @@
 using System.Diagnostics.Metrics;
 using KvNode;
 using KvNode.Access;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Settings;
 using KvTesting.Secure;
 using Microsoft.Extensions.Diagnostics.Metrics.Testing;

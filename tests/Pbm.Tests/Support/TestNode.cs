@@ -1,5 +1,5 @@
 using System.CommandLine;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 using KvNode.Settings;
 using KvTesting.Processes;
 using Microsoft.Extensions.Logging;

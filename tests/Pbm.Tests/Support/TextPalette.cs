@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
-using KvNode.Admin.Commands;
+using KvNode.Admin.Pbm;
 
 namespace Pbm.Tests.Support;
 

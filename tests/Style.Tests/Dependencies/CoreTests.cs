@@ -15,8 +15,8 @@ public sealed class CoreTests
         "BoundedPlacement", "Entry", "HashRing", "Key", "LatencyEstimate", "PreferenceList", "Quorum", "ReadQuorum",
         "ReplicaHealth", "ReplicaState", "RingState", "Version", "VirtualNodes", "WriteQuorum", "XxHash64",
         "MoveGuards", "MoveNotes", "MovePlan", "WatermarkRules", "ExchangeRules", "DigestMerge", "TransferRules",
-        "Horizon", "RingCopies", "RingEntry", "RingGate", "RingHeader", "RingLineage",
-        "RingMove", "FormerQuorums", "HandoverTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
+        "Horizon", "RingCopies", "JoinRules", "RingConsent", "RingHeader", "RingLineage",
+        "RingMove", "FormerQuorums", "TransferTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
@@ -31,7 +31,7 @@ public sealed class CoreTests
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
-        "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "MarkedKeys", "Intent", "HiddenKeys",
+        "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "ResolvedIntents", "Intent", "HiddenKeys",
     ];
 
     [Theory]

@@ -40,10 +40,10 @@ internal sealed class Attempts(Node[] nodes, int first)
         return Array.Exists(_tried, tried => tried.NotBefore != TimeSpan.MaxValue);
     }
 
-    private (TimeSpan Wait, Standing Standing, int Failures) Rank(int index, TimeSpan now)
+    private (TimeSpan Wait, NodeHealth Health, int Failures) Rank(int index, TimeSpan now)
     {
         var (failures, notBefore) = _tried[index];
         var wait = notBefore == TimeSpan.MaxValue ? notBefore : notBefore > now ? notBefore - now : TimeSpan.Zero;
-        return (wait, nodes[index].Standing, failures);
+        return (wait, nodes[index].Health, failures);
     }
 }

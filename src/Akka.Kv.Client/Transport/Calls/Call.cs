@@ -175,7 +175,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         // A quick failure leaves time to try the others one by one.
         var quick = deadline.PerAttempt / 5;
         if (failure is { Status: null } && ring.Clock.Now - sentAt - request.Wait > quick)
-            ring.RollCall.Begin(sentAt, patience: quick);
+            ring.RollCall.Begin(sentAt, timeout: quick);
         if (failure?.ProblemType == "other-ring" && ring.Pin.HasSuccessor)
             ring.Survey.Sample(node);
     }

@@ -36,7 +36,7 @@ internal sealed class Node(Uri url, int maxRequests)
     /// <summary>It has yet to answer a <see cref="RollCall"/>.</summary>
     public bool IsSuspect { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
 
-    public Standing Standing => IsAvoided ? Standing.Avoided : IsSuspect ? Standing.Suspect : Standing.Good;
+    public NodeHealth Health => IsAvoided ? NodeHealth.Avoided : IsSuspect ? NodeHealth.Suspect : NodeHealth.Good;
 
     /// <summary>Null unless the last lookup of the <see cref="ReplicaRouter"/> has succeeded.</summary>
     public Share? Share { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
@@ -92,7 +92,7 @@ internal sealed class Node(Uri url, int maxRequests)
 }
 
 /// <summary>A node's health as the client sees it, best first.</summary>
-internal enum Standing
+internal enum NodeHealth
 {
     Good,
     Suspect,

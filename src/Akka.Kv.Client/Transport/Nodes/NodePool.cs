@@ -49,7 +49,7 @@ internal sealed class NodePool(
 
         Router.LookUpIfDue();
         // A node whose share is unknown keeps its turn, or the first upgraded node could get all requests.
-        if (order[first] is { Share: null, Standing: Standing.Good })
+        if (order[first] is { Share: null, Health: NodeHealth.Good })
             return new(order, first);
         return new(
             needsBallot ? ReplicaRouter.Agreed(order, text, first) : ReplicaRouter.Nearest(order, text, turn),

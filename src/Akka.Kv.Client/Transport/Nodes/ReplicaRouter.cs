@@ -32,7 +32,7 @@ internal sealed class ReplicaRouter(Ring ring, string? zone)
         var partition = PartitionOf(key);
         Node[] order = [.. nodes];
         var ranks = Array.ConvertAll(order, node =>
-            (node.Standing, Lacks: !Holds(node, partition), IsFar: node.Share is not { IsInZone: true }));
+            (node.Health, Lacks: !Holds(node, partition), IsFar: node.Share is not { IsInZone: true }));
         Array.Sort(ranks, order);
         var chosen = turn % (Array.LastIndexOf(ranks, ranks[0]) + 1);
         (order[0], order[chosen]) = (order[chosen], order[0]);

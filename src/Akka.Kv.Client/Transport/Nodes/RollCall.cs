@@ -16,25 +16,25 @@ internal sealed class RollCall(Ring ring)
     public Task FirstAnswer => _firstAnswer;
 
     /// <param name="sentAt">When the unanswered request was sent. One roll call since then is enough.</param>
-    /// <param name="patience">The limit for <see cref="FirstAnswer"/>.</param>
-    public void Begin(TimeSpan sentAt, TimeSpan patience)
+    /// <param name="timeout">The limit for <see cref="FirstAnswer"/>.</param>
+    public void Begin(TimeSpan sentAt, TimeSpan timeout)
     {
         lock (_gate)
         {
-            var others = ring.Pool.Nodes.Where(node => node.Standing == Standing.Good).ToList();
+            var others = ring.Pool.Nodes.Where(node => node.Health == NodeHealth.Good).ToList();
             if (_beganAt > sentAt || others.Count < 2)
                 return;
             _beganAt = ring.Clock.Now;
-            _firstAnswer = AskAllAsync(others, patience);
+            _firstAnswer = AskAllAsync(others, timeout);
         }
     }
 
-    private async Task AskAllAsync(List<Node> nodes, TimeSpan patience)
+    private async Task AskAllAsync(List<Node> nodes, TimeSpan timeout)
     {
         var answered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Task first = Task.WhenAny(answered.Task, Task.WhenAll(nodes.Select(node => AskAsync(node, answered))));
         // Without an answer in time, calls take their chance.
-        await first.WaitAsync(patience, ring.Clock.Provider).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await first.WaitAsync(timeout, ring.Clock.Provider).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task AskAsync(Node node, TaskCompletionSource answered)

@@ -81,7 +81,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
             if (results.Any(result => result.Outcome != KvOutcome.Unknown))
                 answeredAt = time.GetTimestamp();
-            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= settings.Patience))
+            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= settings.Timeout))
                 throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
             if (_unknown.Count == 0)
                 continue;

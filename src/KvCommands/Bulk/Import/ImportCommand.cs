@@ -67,7 +67,7 @@ internal static class ImportCommand
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
             parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines), parsed.GetValue(AssumeStopped))
         {
-            Patience = command.Timeout,
+            Timeout = command.Timeout,
             AllowBlanking = parsed.GetValue(AllowBlanking),
         };
         var encoding = parsed.GetValue(TextEncoding) is { } name

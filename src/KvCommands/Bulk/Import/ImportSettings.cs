@@ -6,13 +6,13 @@ internal sealed record ImportSettings(
     string Prefix = "", bool NoOverwrite = false, bool SkipBadLines = false, bool AssumeStopped = false)
 {
     /// <summary>How long puts are repeated while none of them gets an answer.</summary>
-    public TimeSpan Patience { get; init; } = BulkCommand.DefaultTimeout;
+    public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 
     /// <summary>
     /// How long a running node may work on a batch: twice its <c>kv.replication.deadline</c>, so 4 s by default.
     /// Nodes with a longer deadline need more patience too.
     /// </summary>
-    public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Patience.TotalSeconds / 3, 5, 60));
+    public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Timeout.TotalSeconds / 3, 5, 60));
 
     /// <summary>An input without values may replace those in the ring with empty ones.</summary>
     public bool AllowBlanking { get; init; }

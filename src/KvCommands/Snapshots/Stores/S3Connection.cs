@@ -7,11 +7,12 @@ namespace KvCommands.Snapshots.Stores;
 /// for a few seconds, and a download that breaks off not at all.
 /// </summary>
 /// <param name="timeout">How long one attempt may make no progress.</param>
-/// <param name="patience">How long a call is repeated, from its first failure.</param>
+/// <param name="retryTimeout">How long a call is repeated, from its first failure.</param>
 internal sealed class S3Connection(
-    AmazonS3Client client, TimeSpan timeout, TimeSpan patience, Action<string> note, TimeProvider time) : IDisposable
+    AmazonS3Client client, TimeSpan timeout, TimeSpan retryTimeout, Action<string> note, TimeProvider time)
+        : IDisposable
 {
-    public static readonly TimeSpan DefaultPatience = TimeSpan.FromMinutes(2);
+    public static readonly TimeSpan DefaultRetryTimeout = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(5);
@@ -31,9 +32,9 @@ internal sealed class S3Connection(
             catch (StoreFailure e) when (e.Trouble == StoreTrouble.Outage)
             {
                 if (firstFailure is null)
-                    note($"{e.Message} Trying again for up to {patience.TotalSeconds:0.###} s.");
+                    note($"{e.Message} Trying again for up to {retryTimeout.TotalSeconds:0.###} s.");
                 var spent = time.GetElapsedTime(firstFailure ??= time.GetTimestamp());
-                if (spent >= patience)
+                if (spent >= retryTimeout)
                 {
                     throw new StoreFailure(
                         e.Trouble,

@@ -15,7 +15,7 @@ internal static class StopRules
     /// <param name="survey">Of all partitions.</param>
     /// <param name="addresses">Canonical. These nodes stop together.</param>
     /// <param name="cluster">A node that has a fault in its <see cref="RingVerdict"/> counts in no majority.</param>
-    public static Verdict Judge(Survey survey, IReadOnlyCollection<string> addresses, ClusterReport cluster)
+    public static Verdict Judge(TreeRoots survey, IReadOnlyCollection<string> addresses, ClusterReport cluster)
     {
         var ring = survey.Ring;
         foreach (var address in addresses)
@@ -51,7 +51,7 @@ internal static class StopRules
             : health.WhyUnreliable(node.Address);
     }
 
-    private static Verdict Refuse(Survey survey, List<Shortage> endangered)
+    private static Verdict Refuse(TreeRoots survey, List<Shortage> endangered)
     {
         var reasons = endangered.SelectMany(one => one.Faults).Distinct().Order(StringComparer.Ordinal).ToList();
         var tooFew = endangered.Find(one => one.HasTooFewCopies);

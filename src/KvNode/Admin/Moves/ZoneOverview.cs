@@ -9,7 +9,7 @@ internal sealed record ZoneOverview(
     IReadOnlyList<string> Warnings)
 {
     /// <param name="survey">Of all partitions.</param>
-    public static ZoneOverview Of(ClusterReport cluster, Survey survey)
+    public static ZoneOverview Of(ClusterReport cluster, TreeRoots survey)
     {
         var nodes = cluster.Members.Select((member, index) => new NodeRow(
             member.Address, member.IsReachable, member.Report?.Zone, member.Zone, member.NextZone,

@@ -7,7 +7,7 @@ namespace KvNode.Peers.Links;
 internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, uint run, MemoryBudget memory)
     : MinimalActorRef
 {
-    /// <summary>A path on the peer, so that the <see cref="RingGuard"/> can tell which node asks.</summary>
+    /// <summary>A path on the peer, so that the <see cref="RingFence"/> can tell which node asks.</summary>
     public override ActorPath Path => other.Path;
 
     public override IActorRefProvider Provider => ((IInternalActorRef)link).Provider;

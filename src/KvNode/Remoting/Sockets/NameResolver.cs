@@ -22,10 +22,10 @@ internal sealed class NameResolver(Func<string, IPAddress[]> lookUp, ILoggingAda
     {
         if (IPAddress.TryParse(host, out var literal))
             return [literal];
-        var patience = Known(host) is null ? Timeout.InfiniteTimeSpan : Dialer.AttemptDelay;
+        var timeout = Known(host) is null ? Timeout.InfiniteTimeSpan : Dialer.AttemptDelay;
         try
         {
-            return await LookUpAsync(host).WaitAsync(patience, cancellation);
+            return await LookUpAsync(host).WaitAsync(timeout, cancellation);
         }
         catch (Exception e)
             when (e is SocketException or TimeoutException or OperationCanceledException or TaskSchedulerException)

@@ -114,14 +114,14 @@ internal sealed class SocketConnection : AssociationHandle
 
     private async Task RunAsync()
     {
-        using var patience = new CancellationTokenSource();
-        var (reading, sending) = (ListenAsync(), SendAsync(patience.Token));
+        using var timeout = new CancellationTokenSource();
+        var (reading, sending) = (ListenAsync(), SendAsync(timeout.Token));
         try
         {
             // Neither loop is of any use without the other, whatever has ended it.
             await Task.WhenAny(_closed.Task, reading, sending);
             Close();
-            patience.CancelAfter(Linger);
+            timeout.CancelAfter(Linger);
             await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await (Tls?.DisposeAsync() ?? _stream.DisposeAsync());
             await Task.WhenAll(reading, sending);
@@ -219,8 +219,8 @@ internal sealed class SocketConnection : AssociationHandle
         if (!_isSessionOver)
             return false;
         _isSessionOver = false;
-        using var patience = new CancellationTokenSource(_settings.ConnectionTimeout);
-        await Tls!.RenewAsync(patience.Token);
+        using var timeout = new CancellationTokenSource(_settings.ConnectionTimeout);
+        await Tls!.RenewAsync(timeout.Token);
         return true;
     }
 

@@ -100,12 +100,12 @@ internal sealed class SocketTransport : Transport, IDisposable
     public async Task<AssociationHandle> AssociateAsync(Address remoteAddress, int port)
     {
         var (host, peer) = (remoteAddress.Host!, Handshake.NameOf(remoteAddress));
-        using var patience = new CancellationTokenSource(_settings.ConnectionTimeout);
+        using var timeout = new CancellationTokenSource(_settings.ConnectionTimeout);
         Socket? socket = null;
         try
         {
-            var due = _rotation.Next(peer, await _names.ResolveAsync(host, patience.Token));
-            var (address, stream, tls) = await _dialer.DialAsync(host, due, port, patience.Token);
+            var due = _rotation.Next(peer, await _names.ResolveAsync(host, timeout.Token));
+            var (address, stream, tls) = await _dialer.DialAsync(host, due, port, timeout.Token);
             socket = stream.Socket;
             _rotation.Take(peer, address);
             return Begin(stream, tls, remoteAddress, greeting: null, answer => Verify(peer, address, answer));
@@ -210,24 +210,24 @@ internal sealed class SocketTransport : Transport, IDisposable
     /// <returns>Null when the caller is not a node, or has dialled another one.</returns>
     private async Task<SocketConnection?> AdmitAsync(Socket socket, IPEndPoint from)
     {
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
-        patience.CancelAfter(_settings.ConnectionTimeout);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token);
+        timeout.CancelAfter(_settings.ConnectionTimeout);
         socket.NoDelay = true;
         var inner = new ReaderStream(socket);
-        var tls = _tls is null ? null : await _tls.AcceptAsync(inner, from.Address.ToString(), _log, patience.Token);
+        var tls = _tls is null ? null : await _tls.AcceptAsync(inner, from.Address.ToString(), _log, timeout.Token);
         var stream = tls?.Stream ?? inner;
-        var greeting = await Handshake.ReadAsync(stream, patience.Token);
+        var greeting = await Handshake.ReadAsync(stream, timeout.Token);
         if (Handshake.Parse(greeting) is not { } caller)
             return null;
         if (caller.Target.Length > 0 && caller.Target != Handshake.NameOf(_local!))
         {
             // Remoting must not see this connection, or it would drop the caller's working one for it.
-            await Handshake.WriteAsync(stream, Handshake.From(_local!), patience.Token);
+            await Handshake.WriteAsync(stream, Handshake.From(_local!), timeout.Token);
             return null;
         }
 
         if (tls is not null)
-            await tls.IdentifyAsync(caller.Host, patience.Token);
+            await tls.IdentifyAsync(caller.Host, timeout.Token);
         var remote = new Address(SchemeIdentifier, System.Name, from.Address.ToString(), from.Port);
         return _pending.Remove(socket) ? Begin(inner, tls, remote, greeting, verify: null) : null;
     }

@@ -21,9 +21,9 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
     public bool IsOver => repair.Ring.Version != ring.Version;
 
     /// <summary>Completes when each call has its answer or has failed.</summary>
-    public async Task<Call[]> CallAsync(IEnumerable<Call> requests)
+    public async Task<RepairCall[]> CallAsync(IEnumerable<RepairCall> requests)
     {
-        Call[] calls = [.. requests];
+        RepairCall[] calls = [.. requests];
         var clock = repair.Node.System.Scheduler;
         var deadline = clock.MonotonicClock + repair.Settings.Timeout;
         foreach (var call in calls)
@@ -46,21 +46,21 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
     }
 
     /// <exception cref="RepairException">One of the calls has failed.</exception>
-    public async Task<T[]> AskAsync<T>(IEnumerable<Call> requests)
+    public async Task<T[]> AskAsync<T>(IEnumerable<RepairCall> requests)
         where T : ReplicaReply => Array.ConvertAll(await CallAsync(requests), call => call.Answer<T>());
 
-    private void Send(Call call, TimeSpan deadline)
+    private void Send(RepairCall call, TimeSpan deadline)
     {
         // A read that names a ring belongs to a quorum, and a node that is being refilled would refuse it.
         var version = call.Request is ReadReplica ? 0 : ring.Version;
         if (WhyNot(call.Node) is { } reason)
             call.Fail(reason);
         else
-            call.Send(repair.Shared.Peers[call.Node], version, MustEnd(call) ? TimeSpan.MaxValue : deadline);
+            call.Send(repair.Replication.Peers[call.Node], version, MustEnd(call) ? TimeSpan.MaxValue : deadline);
     }
 
     /// <summary>A purge that was given up could still remove a row that the next move has counted on.</summary>
-    private bool MustEnd(Call call) => call.Request is PurgeReplica && call.Node == repair.Self;
+    private bool MustEnd(RepairCall call) => call.Request is PurgeReplica && call.Node == repair.Self;
 
     private string? WhyNot(RingMember node)
     {
@@ -68,7 +68,7 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
             return NotAsked.Moved.Reason;
         if (_silent.Contains(node))
             return Deadline.Explain(repair.Settings.Timeout);
-        var peer = repair.Shared.Peers[node];
+        var peer = repair.Replication.Peers[node];
         return peer.Condition is (HealthState.Open, var reason, _) ? reason ?? "the node is down" : peer.Refusal();
     }
 }

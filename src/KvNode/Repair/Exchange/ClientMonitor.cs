@@ -10,7 +10,7 @@ namespace KvNode.Repair.Exchange;
 /// </summary>
 internal sealed class ClientMonitor(RepairContext repair, HashRing ring)
 {
-    private readonly Dictionary<RingMember, (Call Call, TimeSpan Deadline)> _open = [];
+    private readonly Dictionary<RingMember, (RepairCall Call, TimeSpan Deadline)> _open = [];
     private long? _polledAt;
 
     public Pace Pace { get; } = new(repair.Settings);
@@ -31,14 +31,14 @@ internal sealed class ClientMonitor(RepairContext repair, HashRing ring)
 
     private void Ask(RingMember node)
     {
-        var (peer, now) = (repair.Shared.Peers[node], repair.Node.System.Scheduler.MonotonicClock);
+        var (peer, now) = (repair.Replication.Peers[node], repair.Node.System.Scheduler.MonotonicClock);
         if (peer.State == HealthState.Open)
         {
             _open.Remove(node);
         }
         else if (!_open.TryGetValue(node, out var open) || open.Call.Reply.IsCompleted || open.Deadline <= now)
         {
-            _open[node] = open = (new Call(node, new ReadRoots([])), now + repair.Settings.Timeout);
+            _open[node] = open = (new RepairCall(node, new ReadRoots([])), now + repair.Settings.Timeout);
             open.Call.Send(peer, ring.Version, open.Deadline);
         }
     }

@@ -3,28 +3,28 @@ using KvMessages.Repair;
 
 namespace KvNode.Repair.Exchange;
 
-/// <summary>Lines up the parties' listings of the same buckets by key, page by page.</summary>
-internal sealed class DigestMerge(int parties)
+/// <summary>Lines up the participants' listings of the same buckets by key, page by page.</summary>
+internal sealed class DigestMerge(int participants)
 {
     private readonly Queue<EntryStamp>[] _pages =
-        [.. Enumerable.Range(0, parties).Select(_ => new Queue<EntryStamp>())];
+        [.. Enumerable.Range(0, participants).Select(_ => new Queue<EntryStamp>())];
 
-    private readonly Key?[] _positions = new Key?[parties];
-    private readonly bool[] _hasEnded = new bool[parties];
+    private readonly Key?[] _positions = new Key?[participants];
+    private readonly bool[] _hasEnded = new bool[participants];
 
-    /// <summary>The parties whose next page is needed.</summary>
+    /// <summary>The participants whose next page is needed.</summary>
     public int[] Dry => [.. Enumerable.Range(0, _pages.Length).Where(IsDry)];
 
-    /// <summary>The party's next page begins after this key.</summary>
-    public Key? PositionOf(int party) => _positions[party];
+    /// <summary>The participant's next page begins after this key.</summary>
+    public Key? PositionOf(int participant) => _positions[participant];
 
-    public void Add(int party, Stamps page)
+    public void Add(int participant, Stamps page)
     {
-        (_pages[party], _hasEnded[party]) = (new Queue<EntryStamp>(page.Entries), page.IsLast);
-        _positions[party] = page.IsLast ? null : page.Entries[^1].Key;
+        (_pages[participant], _hasEnded[participant]) = (new Queue<EntryStamp>(page.Entries), page.IsLast);
+        _positions[participant] = page.IsLast ? null : page.Entries[^1].Key;
     }
 
-    /// <summary>Each party's entry of the next key, until a party is dry or all have ended.</summary>
+    /// <summary>Each participant's entry of the next key, until a participant is dry or all have ended.</summary>
     public IEnumerable<EntryStamp?[]> Take()
     {
         while (Lowest() is { } key)
@@ -34,16 +34,16 @@ internal sealed class DigestMerge(int parties)
         }
     }
 
-    private bool IsDry(int party) => _pages[party].Count == 0 && !_hasEnded[party];
+    private bool IsDry(int participant) => _pages[participant].Count == 0 && !_hasEnded[participant];
 
     private Key? Lowest()
     {
         Key? lowest = null;
-        for (var party = 0; party < _pages.Length; party++)
+        for (var participant = 0; participant < _pages.Length; participant++)
         {
-            if (IsDry(party))
+            if (IsDry(participant))
                 return null;
-            if (_pages[party].TryPeek(out var head)
+            if (_pages[participant].TryPeek(out var head)
                 && (lowest is null || EntryStamp.Order.Compare(head.Key, lowest) < 0))
                 lowest = head.Key;
         }

@@ -18,19 +18,19 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
         var read = await ReadAsync(batch.FindAll(key => key.Receivers.Length > 0));
         // Superseded is a success too: the receiver has something newer by now.
         var written = await caller.AskAsync<ReplicaReply>(read.SelectMany(one => one.Key.Receivers.Select(
-            party => new Call(party.Node, new RepairReplica(one.Entry, party.Summary.Mark.Settled)))));
+            each => new RepairCall(each.Node, new RepairReplica(one.Entry, each.Summary.Mark.Settled)))));
         var bytes = read.Sum(
             one => (long)one.Key.Receivers.Length * (one.Entry.Key.Utf8.Length + one.Entry.Value.Length));
         Copied += written.Length;
         repair.Status.CountCopied(written.Length, bytes);
 
         await PurgeAsync(batch.SelectMany(key => key.Purges.Select(
-            row => new Call(row.Party.Node, new PurgeReplica(key.Newest.Key, row.Version)))));
+            row => new RepairCall(row.Participant.Node, new PurgeReplica(key.Newest.Key, row.Version)))));
         return bytes;
     }
 
     /// <exception cref="RepairException">Some of the rows may be left.</exception>
-    public async Task PurgeAsync(IEnumerable<Call> purges) =>
+    public async Task PurgeAsync(IEnumerable<RepairCall> purges) =>
         repair.Status.CountPurged((await caller.AskAsync<ReplicaReply>(purges)).Count(reply => reply is Journaled));
 
     /// <summary>Reads each key from one of its holders, and from the next if that one fails.</summary>
@@ -40,7 +40,7 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
         for (var attempt = 0; keys.Count > 0; attempt++)
         {
             var calls = await caller.CallAsync(
-                keys.Select(key => new Call(Holder(key, attempt), new ReadReplica(key.Newest.Key))));
+                keys.Select(key => new RepairCall(Holder(key, attempt), new ReadReplica(key.Newest.Key))));
             var again = new List<KeyRepair>();
             foreach (var (key, call) in keys.Zip(calls))
             {
@@ -61,7 +61,7 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
     /// <summary>This node if it can; else the partitions spread over the holders.</summary>
     private RingMember Holder(KeyRepair key, int attempt)
     {
-        var own = Array.FindIndex(key.Holders, party => party.Node == repair.Self);
+        var own = Array.FindIndex(key.Holders, participant => participant.Node == repair.Self);
         return key.Holders[((own >= 0 ? own : key.Newest.Key.Partition) + attempt) % key.Holders.Length].Node;
     }
 }

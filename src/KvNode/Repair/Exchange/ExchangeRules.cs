@@ -18,15 +18,15 @@ internal sealed class ExchangeRules
     private readonly int[] _all;
     private readonly bool[] _isSound;
 
-    public ExchangeRules(Party[] parties)
+    public ExchangeRules(Participant[] participants)
     {
-        Parties = parties;
-        _all = [.. Enumerable.Range(0, parties.Length)];
-        Settled = parties.Where(IsWholeOwner).Select(party => party.Summary.Mark.Settled).DefaultIfEmpty().Max();
-        _isSound = Array.ConvertAll(parties, IsSound);
+        Participants = participants;
+        _all = [.. Enumerable.Range(0, participants.Length)];
+        Settled = participants.Where(IsWholeOwner).Select(each => each.Summary.Mark.Settled).DefaultIfEmpty().Max();
+        _isSound = Array.ConvertAll(participants, IsSound);
     }
 
-    public Party[] Parties { get; }
+    public Participant[] Participants { get; }
 
     /// <summary>
     /// The highest settled version of a whole owner. That owner is sound, so the invariant has a witness. Without a
@@ -38,16 +38,16 @@ internal sealed class ExchangeRules
     /// Whether there may be work below a node of the trees. A needless true costs a listing, in which
     /// <see cref="Judge"/> decides.
     /// </summary>
-    /// <param name="hashes">Its hash for each party; 0 = empty.</param>
+    /// <param name="hashes">Its hash for each participant; 0 = empty.</param>
     public bool Differ(ulong[] hashes)
     {
         // A cleanup has to remove all its rows, even those that equal the owners'. It repairs no other keys.
-        if (Array.FindIndex(Parties, party => party.Role == Role.Cleanup) is var cleanup and >= 0)
+        if (Array.FindIndex(Participants, participant => participant.Role == Role.Cleanup) is var cleanup and >= 0)
             return hashes[cleanup] != Empty;
-        return _all.Any(party => MayChange(party) && _all.Any(other => MayNeedWork(party, other, hashes)));
+        return _all.Any(each => MayChange(each) && _all.Any(other => MayNeedWork(each, other, hashes)));
     }
 
-    /// <param name="held">The key's entry at each party; at least one has one.</param>
+    /// <param name="held">The key's entry at each participant; at least one has one.</param>
     /// <returns>Null when there is nothing to do.</returns>
     public KeyRepair? Judge(EntryStamp?[] held)
     {
@@ -55,99 +55,102 @@ internal sealed class ExchangeRules
         // By the invariant, a sound copy would hold the value if the key were alive.
         var isDeleted = IsOld(newest) && !HasSoundValue(held);
         // Copying a deleted value would bring it back, and its tombstone is not needed: the rows are purged instead.
-        var receivers = isDeleted ? [] : Array.FindAll(_all, party => Receives(party, held[party], newest));
+        var receivers = isDeleted ? [] : Array.FindAll(_all, each => Receives(each, held[each], newest));
         var purges = Array.FindAll(
-            _all, party => held[party] is not null && (HandsOver(party) || (isDeleted && MayForget(party))));
+            _all, each => held[each] is not null && (HandsOver(each) || (isDeleted && MayForget(each))));
         if (receivers.Length + purges.Length == 0)
             return null;
         return new KeyRepair(
             newest,
-            [.. Parties.Where((_, party) => !newest.Supersedes(held[party]))],
-            Array.ConvertAll(receivers, party => Parties[party]),
-            Array.ConvertAll(purges, party => (Parties[party], held[party]!.Value.Version)));
+            [.. Participants.Where((_, participant) => !newest.Supersedes(held[participant]))],
+            Array.ConvertAll(receivers, participant => Participants[participant]),
+            Array.ConvertAll(purges, participant => (Participants[participant], held[participant]!.Value.Version)));
     }
 
     /// <summary>Any other copy may lack a key that is alive: it never got the key, or has lost it.</summary>
-    private static bool IsWholeOwner(Party party) => party is { IsOwner: true, Summary.IsWhole: true };
+    private static bool IsWholeOwner(Participant participant) =>
+        participant is { IsOwner: true, Summary.IsWhole: true };
 
     /// <summary>
     /// Every node's cutoff had reached a version before it was settled. A lower cutoff shows a copy that missed those
     /// repairs, as one that was rolled back.
     /// </summary>
-    private bool IsSound(Party party) => IsWholeOwner(party) && party.Summary.Mark.Cutoff >= Settled;
+    private bool IsSound(Participant participant) =>
+        IsWholeOwner(participant) && participant.Summary.Mark.Cutoff >= Settled;
 
     /// <summary>A source is only read, so its own gaps and stale rows are no work for this exchange.</summary>
-    private bool MayChange(int party) => Parties[party].Role != Role.Source;
+    private bool MayChange(int participant) => Participants[participant].Role != Role.Source;
 
-    /// <summary>Whether the other copy may be a reason to change this party's.</summary>
-    private bool MayNeedWork(int party, int other, ulong[] hashes)
+    /// <summary>Whether the other copy may be a reason to change this participant's.</summary>
+    private bool MayNeedWork(int participant, int other, ulong[] hashes)
     {
         // The same keys in the same versions: neither copy can correct the other.
-        if (hashes[party] == hashes[other])
+        if (hashes[participant] == hashes[other])
             return false;
-        // The party lacks all that the other has, and has no row to refresh or to purge.
-        if (hashes[party] == Empty)
-            return GetsMissingKeys(party);
-        // The other has nothing to give, but its emptiness may prove that the party's keys were deleted.
+        // The participant lacks all that the other has, and has no row to refresh or to purge.
+        if (hashes[participant] == Empty)
+            return GetsMissingKeys(participant);
+        // The other has nothing to give, but its emptiness may prove that the participant's keys were deleted.
         if (hashes[other] == Empty)
-            return MayProveDeletion(other, party);
+            return MayProveDeletion(other, participant);
         // Both have entries, and only a listing shows which is behind.
         return true;
     }
 
     /// <summary>A stray is not completed: no quorum relies on it for a key that it never stored.</summary>
-    private bool GetsMissingKeys(int party) => Parties[party].Role == Role.Target;
+    private bool GetsMissingKeys(int participant) => Participants[participant].Role == Role.Target;
 
     /// <summary>
     /// A missing key proves a deletion only on a sound copy, and only against an unsound one: a sound copy's values are
     /// alive, and its node collects its old tombstones.
     /// </summary>
-    private bool MayProveDeletion(int witness, int party) => _isSound[witness] && !_isSound[party];
+    private bool MayProveDeletion(int witness, int participant) => _isSound[witness] && !_isSound[participant];
 
     /// <summary>No tombstone was collected from <see cref="Settled"/> on, so there a missing key is a gap.</summary>
     private bool IsOld(EntryStamp entry) => entry.Version < Settled;
 
     /// <summary>A value on an unsound copy proves nothing: that copy may have missed the deletion.</summary>
     private bool HasSoundValue(EntryStamp?[] held) =>
-        _all.Any(party => _isSound[party] && held[party] is { IsTombstone: false });
+        _all.Any(participant => _isSound[participant] && held[participant] is { IsTombstone: false });
 
-    /// <summary>Whether the party gets the newest entry of a key that does not count as deleted.</summary>
-    private bool Receives(int party, EntryStamp? held, EntryStamp newest)
+    /// <summary>Whether the participant gets the newest entry of a key that does not count as deleted.</summary>
+    private bool Receives(int participant, EntryStamp? held, EntryStamp newest)
     {
         // It has that entry already.
         if (!newest.Supersedes(held))
             return false;
         // A stale row is replaced on a stray too, or it could outlive the tombstone of its key.
         if (held is not null)
-            return Parties[party].Role is Role.Target or Role.Stray;
-        // An old tombstone has no value to remove here, and the party may just have collected it.
+            return Participants[participant].Role is Role.Target or Role.Stray;
+        // An old tombstone has no value to remove here, and the participant may just have collected it.
         if (IsOld(newest) && newest.IsTombstone)
             return false;
-        return GetsMissingKeys(party);
+        return GetsMissingKeys(participant);
     }
 
     /// <summary>
     /// A cleanup loses no write: <see cref="EntryCopier"/> purges only after all receivers have stored the entry, and
     /// a purge names its version, so a row that was written since stays.
     /// </summary>
-    private bool HandsOver(int party) => Parties[party].Role == Role.Cleanup;
+    private bool HandsOver(int participant) => Participants[participant].Role == Role.Cleanup;
 
-    /// <summary>Whether the party's row of a deleted key may go without leaving a tombstone.</summary>
-    private bool MayForget(int party)
+    /// <summary>Whether the participant's row of a deleted key may go without leaving a tombstone.</summary>
+    private bool MayForget(int participant)
     {
-        if (!MayChange(party))
+        if (!MayChange(participant))
             return false;
         // The row is a deleted value or its tombstone, and no exchange relies on an unsound copy's old rows.
-        if (!_isSound[party])
+        if (!_isSound[participant])
             return true;
         // The row is a tombstone. It keeps late writes of the value out until the copy's own watermark does.
-        return Parties[party].Summary.Mark.Settled >= Settled;
+        return Participants[participant].Summary.Mark.Settled >= Settled;
     }
 }
 
 /// <summary>What an exchange does about one key.</summary>
-/// <param name="Holders">The parties that have <paramref name="Newest"/>.</param>
-/// <param name="Receivers">The parties that get it.</param>
+/// <param name="Holders">The participants that have <paramref name="Newest"/>.</param>
+/// <param name="Receivers">The participants that get it.</param>
 /// <param name="Purges">The rows to remove afterwards.</param>
 internal sealed record KeyRepair(
-    EntryStamp Newest, Party[] Holders, Party[] Receivers, (Party Party, Version Version)[] Purges);
+    EntryStamp Newest, Participant[] Holders, Participant[] Receivers,
+    (Participant Participant, Version Version)[] Purges);

@@ -4,8 +4,8 @@ namespace KvNode.Repair.Exchange;
 
 /// <summary>
 /// Compares the copies of a partition from the root down, lists the buckets that differ, and has the entries copied.
-/// Afterwards each target holds, for every key, at least what any party held when its root was read. Repairs, refills
-/// and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> makes the decisions.
+/// Afterwards each target holds, for every key, at least what any participant held when its root was read. Repairs,
+/// refills and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> makes the decisions.
 /// </summary>
 internal sealed class PartitionExchange(RepairContext repair, Caller caller, Throttle throttle)
 {
@@ -17,21 +17,21 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
     public int Overlap { get; init; } = 1;
 
     /// <exception cref="RepairException">The targets may still lack entries.</exception>
-    public async Task RunAsync(int partition, Party[] parties)
+    public async Task RunAsync(int partition, Participant[] participants)
     {
         // An empty copy has nothing to give. An owner's still shows what was deleted.
-        parties = [.. parties.Where(party => party.IsOwner || party.Summary.Root.Hash != 0 || IsSubject(party))];
-        var rules = new ExchangeRules(parties);
-        if (!rules.Differ(Array.ConvertAll(parties, party => party.Summary.Root.Hash)))
+        participants = [.. participants.Where(each => each.IsOwner || each.Summary.Root.Hash != 0 || IsSubject(each))];
+        var rules = new ExchangeRules(participants);
+        if (!rules.Differ(Array.ConvertAll(participants, participant => participant.Summary.Root.Hash)))
             return;
-        var buckets = IsSmall(parties) ? AllBuckets : await DifferingAsync(partition, rules);
-        var merge = new DigestMerge(parties.Length);
+        var buckets = IsSmall(participants) ? AllBuckets : await DifferingAsync(partition, rules);
+        var merge = new DigestMerge(participants.Length);
         while (buckets.Length > 0 && merge.Dry is { Length: > 0 } dry)
         {
-            var pages = await caller.AskAsync<Stamps>(dry.Select(party =>
-                new Call(parties[party].Node, new ReadStamps(partition, buckets, merge.PositionOf(party)))));
-            foreach (var (party, page) in dry.Zip(pages))
-                merge.Add(party, page);
+            var pages = await caller.AskAsync<Stamps>(dry.Select(index =>
+                new RepairCall(participants[index].Node, new ReadStamps(partition, buckets, merge.PositionOf(index)))));
+            foreach (var (index, page) in dry.Zip(pages))
+                merge.Add(index, page);
             await throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
             foreach (var batch in Batches(merge.Take().Select(rules.Judge).OfType<KeyRepair>()))
                 await throttle.PayAsync(await Copier.RunAsync(batch));
@@ -41,16 +41,16 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
     private async Task<int[]> DifferingAsync(int partition, ExchangeRules rules)
     {
         var leaves = await caller.AskAsync<Leaves>(
-            rules.Parties.Select(party => new Call(party.Node, new ReadLeaves(partition))));
+            rules.Participants.Select(participant => new RepairCall(participant.Node, new ReadLeaves(partition))));
         await throttle.PayAsync(leaves.Sum(tree => tree.Hashes.Count(hash => hash != 0)) * sizeof(ulong));
         return Array.FindAll(AllBuckets, bucket => rules.Differ(Array.ConvertAll(leaves, tree => tree.Hashes[bucket])));
     }
 
     /// <summary>Listing so few entries costs less than a round trip for the leaves.</summary>
-    private static bool IsSmall(Party[] parties) =>
-        Array.TrueForAll(parties, party => party.Summary.Root.Entries <= EntryStamp.Buckets / 4);
+    private static bool IsSmall(Participant[] participants) =>
+        Array.TrueForAll(participants, participant => participant.Summary.Root.Entries <= EntryStamp.Buckets / 4);
 
-    private static bool IsSubject(Party party) => party.Role is Role.Target or Role.Cleanup;
+    private static bool IsSubject(Participant participant) => participant.Role is Role.Target or Role.Cleanup;
 
     private bool IsFull(int entries, long bytes)
     {

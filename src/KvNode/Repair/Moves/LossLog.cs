@@ -12,7 +12,7 @@ internal sealed class LossLog(ILoggingAdapter log, RingMember self)
     private int _removed;
 
     /// <returns>How many of the partitions wait for an operator.</returns>
-    public int ReviewRefill(Survey survey, IReadOnlyCollection<int> partitions)
+    public int ReviewRefill(TreeRoots survey, IReadOnlyCollection<int> partitions)
     {
         var lost = partitions.Where(one => LossRules.LostMajority(survey, one).Contains(self)).ToList();
         var waiting = lost.Count(one => LossRules.NeedsConsent(survey, self, one));
@@ -23,7 +23,7 @@ internal sealed class LossLog(ILoggingAdapter log, RingMember self)
         return waiting;
     }
 
-    public void ReviewCatchUp(Survey survey, IReadOnlyCollection<int> partitions)
+    public void ReviewCatchUp(TreeRoots survey, IReadOnlyCollection<int> partitions)
     {
         if (Grows(ref _removed, partitions.Count(one => LossRules.HasDeadMajority(survey, one))))
             log.Error(RepairEvents.MajorityDead, _removed);

@@ -14,9 +14,9 @@ internal static class LossRules
     /// The owners that are dead or wait for the partition's refill, if they are a majority; else none. An owner that
     /// has not answered may be intact, and is not among them.
     /// </summary>
-    public static RingMember[] LostMajority(Survey survey, int partition)
+    public static RingMember[] LostMajority(TreeRoots survey, int partition)
     {
-        var parties = survey.Parties(partition, _ => Role.Source);
+        var participants = survey.Participants(partition, _ => Role.Source);
         return
         [
             .. OwnersOf(survey, partition).SelectMany(owners => Array.FindAll(owners, HasLostCopy) is var lost
@@ -24,26 +24,26 @@ internal static class LossRules
         ];
 
         bool HasLostCopy(RingMember node) =>
-            survey.Ring.IsDead(node) || Array.Exists(parties, party => party.Node == node && !party.Summary.IsWhole);
+            survey.Ring.IsDead(node) || Array.Exists(participants, each => each.Node == node && !each.Summary.IsWhole);
     }
 
     /// <summary>
     /// Whether the node's refill of the partition needs an operator's consent. A consent covers only the losses that
     /// were known when it was given: one more emptied owner needs a new one.
     /// </summary>
-    public static bool NeedsConsent(Survey survey, RingMember self, int partition) =>
+    public static bool NeedsConsent(TreeRoots survey, RingMember self, int partition) =>
         LostMajority(survey, partition) is var lost && lost.Contains(self) && !IsAccepted(survey.Ring, lost);
 
     /// <summary>
     /// Whether a majority of the owners was declared dead, which an operator can only do by force. No refill waits
     /// then, and the move goes on with the remaining copies.
     /// </summary>
-    public static bool HasDeadMajority(Survey survey, int partition) => OwnersOf(survey, partition)
+    public static bool HasDeadMajority(TreeRoots survey, int partition) => OwnersOf(survey, partition)
         .Any(owners => owners.Count(survey.Ring.IsDead) >= Quorum.Majority(owners.Length).Ack);
 
     /// <param name="survey">Of all partitions.</param>
     /// <returns>The loss for which refills wait; null = there is none.</returns>
-    public static Loss? Unaccepted(Survey survey)
+    public static Loss? Unaccepted(TreeRoots survey)
     {
         var ring = survey.Ring;
         int[] partitions =
@@ -62,11 +62,11 @@ internal static class LossRules
         ring.IsDead(node) || ring.State!.Nodes.Any(
             known => known.Ordinal == node.Ordinal && known.AcceptedLoss == known.Incarnation));
 
-    private static bool HasIntactOwner(Survey survey, int partition) => Array.Exists(
-        survey.Parties(partition, _ => Role.Source), party => party is { IsOwner: true, Summary.IsWhole: true });
+    private static bool HasIntactOwner(TreeRoots survey, int partition) => Array.Exists(
+        survey.Participants(partition, _ => Role.Source), each => each is { IsOwner: true, Summary.IsWhole: true });
 
     /// <summary>One list for each placement under which writes may have been acknowledged.</summary>
-    private static IEnumerable<RingMember[]> OwnersOf(Survey survey, int partition) =>
+    private static IEnumerable<RingMember[]> OwnersOf(TreeRoots survey, int partition) =>
         new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>()
             .Select(placement => survey.Owners(placement, partition).AsSpan().ToArray());
 }

@@ -95,7 +95,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     private Transfer? Choose(HashRing ring)
     {
         if (ring.Era != repair.Status.Era)
-            (repair.Status.Era, repair.Status.ChangedAt) = (ring.Era, repair.Shared.Clock.Now);
+            (repair.Status.Era, repair.Status.ChangedAt) = (ring.Era, repair.Replication.Clock.Now);
         if (repair.StageIn(ring) is not { } stage)
         {
             repair.Status.Transfer = null;
@@ -136,14 +136,14 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         else
         {
             repair.Status.MovedFor = ring.Version;
-            var survey = await Survey.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
+            var survey = await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
             if (survey.Absence is { } absence)
                 throw new RepairException(absence);
             var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
             if (busy.Count > 0)
                 transfer.Meter.Wait($"{string.Join(", ", busy)} to finish this stage");
             // As the last member, this node would acknowledge quorum writes whose tags are still to change.
-            else if (repair.Shared.Clock.IsApart)
+            else if (repair.Replication.Clock.IsApart)
                 transfer.Meter.Wait("this node to stop using provisional versions");
             else if (TransferRules.MayEndStage(ring, repair.Self))
                 gossiper.Tell(new EndStage(ring.Version), Self);

@@ -11,29 +11,29 @@ namespace KvNode.Repair.Moves;
 internal static class PromiseBarrier
 {
     /// <exception cref="RepairException">A source has not closed its promises in time.</exception>
-    public static async Task<Survey> SurveyAsync(
+    public static async Task<TreeRoots> SurveyAsync(
         Caller caller, TransferStage stage, IEnumerable<RingMember> nodes, int[] partitions)
     {
         if (stage == TransferStage.CatchingUp)
-            return await Survey.TakeAsync(caller, nodes, partitions, awaitsPromises: true);
-        var survey = await Survey.TakeAsync(caller, nodes, partitions);
+            return await TreeRoots.TakeAsync(caller, nodes, partitions, awaitsPromises: true);
+        var survey = await TreeRoots.TakeAsync(caller, nodes, partitions);
         if (stage != TransferStage.Refilling || !caller.Ring.Allows(RingLevel.Conditions))
             return survey;
         var closable = Array.FindAll(partitions, partition => HasIntactMajority(survey, partition));
         if (closable.Length == 0)
             return survey;
         RingMember[] present = [.. survey.Answers.Select(answer => answer.Node)];
-        if ((await Survey.TakeAsync(caller, present, closable, awaitsPromises: true)).Absence is { } absence)
+        if ((await TreeRoots.TakeAsync(caller, present, closable, awaitsPromises: true)).Absence is { } absence)
             throw new RepairException(absence);
-        return (await Survey.TakeAsync(caller, present, partitions)).AlsoWithout(survey.Absence);
+        return (await TreeRoots.TakeAsync(caller, present, partitions)).AlsoWithout(survey.Absence);
     }
 
     /// <summary>Without one no ballot can close a promise until the refill has ended.</summary>
-    private static bool HasIntactMajority(Survey survey, int partition)
+    private static bool HasIntactMajority(TreeRoots survey, int partition)
     {
-        var intact = survey.Parties(partition, _ => Role.Source).Where(party => party.Summary.IsWhole).ToList();
+        var intact = survey.Participants(partition, _ => Role.Source).Where(each => each.Summary.IsWhole).ToList();
         return new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>()
             .Select(placement => survey.Owners(placement, partition))
-            .All(owners => intact.Count(party => owners.Contains(party.Node)) >= Quorum.Majority(owners.Count).Ack);
+            .All(owners => intact.Count(each => owners.Contains(each.Node)) >= Quorum.Majority(owners.Count).Ack);
     }
 }

@@ -16,25 +16,25 @@ internal static class RefillRules
     /// Whether a member shares this node's ring. An emptied node may have got an old one from an outsider, and would
     /// take the partitions that it did not own there for refilled.
     /// </summary>
-    public static bool IsConfirmed(Survey survey, RingMember self) =>
+    public static bool IsConfirmed(TreeRoots survey, RingMember self) =>
         survey.Answers.Any(answer => answer.Node == self)
         && survey.Answers.Any(answer => answer.Node != self && survey.Ring.Members.Contains(answer.Node));
 
     /// <summary>
-    /// Whether the parties hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
+    /// Whether these nodes hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
     /// If all other replicas are there, nothing better can be had.
     /// </summary>
-    public static bool CanRefill(Survey survey, RingMember self, int partition, Party[] parties) =>
+    public static bool CanRefill(TreeRoots survey, RingMember self, int partition, Participant[] participants) =>
         new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>().All(placement =>
         {
             var (from, whole, isAnyAbsent, isReplica) = (0, 0, false, false);
             foreach (var node in survey.Owners(placement, partition).AsSpan())
             {
-                var party = Array.Find(parties, one => one.Node == node);
+                var participant = Array.Find(participants, one => one.Node == node);
                 from++;
                 isReplica |= node == self;
-                isAnyAbsent |= party is null && !survey.Ring.IsDead(node);
-                whole += party is { Summary.IsWhole: true } ? 1 : 0;
+                isAnyAbsent |= participant is null && !survey.Ring.IsDead(node);
+                whole += participant is { Summary.IsWhole: true } ? 1 : 0;
                 if (isReplica && isAnyAbsent && whole <= from - Quorum.Majority(from).Ack)
                     return false;
             }
@@ -46,22 +46,22 @@ internal static class RefillRules
     /// How many partitions share the limits of a batch, so that the sources read while this node commits. Each has at
     /// least one entry in flight, so there are fewer if the entries are large.
     /// </summary>
-    public static int Overlap(IReadOnlyCollection<Party> parties, RepairSettings settings)
+    public static int Overlap(IReadOnlyCollection<Participant> participants, RepairSettings settings)
     {
         var (entries, bytes) =
-            (parties.Sum(party => party.Summary.Root.Entries), parties.Sum(party => party.Summary.Root.Bytes));
+            (participants.Sum(each => each.Summary.Root.Entries), participants.Sum(each => each.Summary.Root.Bytes));
         return settings.FixedBatch is not null || bytes == 0
             ? 1
             : (int)Math.Clamp((double)settings.BatchSize * entries / bytes, 1, MaxOverlap);
     }
 
     /// <summary>How many partitions fill a batch together. Small ones then share their round trips.</summary>
-    public static int AtOnce(TransferStage stage, IEnumerable<Party> parties, RepairSettings settings)
+    public static int AtOnce(TransferStage stage, IEnumerable<Participant> participants, RepairSettings settings)
     {
         // The copy is done, so a partition lacks only the last writes.
         if (stage == TransferStage.CatchingUp)
             return settings.Batch;
-        var batches = parties.Select(party => party.Summary.Root).Where(root => root.Entries > 0)
+        var batches = participants.Select(participant => participant.Summary.Root).Where(root => root.Entries > 0)
             .Select(root => Math.Max((double)root.Entries / settings.Batch, (double)root.Bytes / settings.BatchSize));
         return (int)Math.Ceiling(1 / batches.DefaultIfEmpty(1).Average());
     }

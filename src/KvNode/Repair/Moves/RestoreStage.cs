@@ -20,7 +20,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
     {
         var request = new ReadRoots([]) { WantsRestore = true };
         var calls = await new Caller(repair, ring).CallAsync(
-            ring.Nodes.Where(node => !ring.IsDead(node)).Select(node => new Call(node, request)));
+            ring.Nodes.Where(node => !ring.IsDead(node)).Select(node => new RepairCall(node, request)));
         var answered = Array.FindAll(calls, call => call.Fault is null);
         var held = (
             from call in answered
@@ -62,7 +62,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
     {
         // A cleanup and a repair follow, as after a move.
         repair.Marks.Change(sheet => sheet with { CleanedAt = WatermarkSheet.CleanupDue });
-        repair.Status.ChangedAt = repair.Shared.Clock.Now;
+        repair.Status.ChangedAt = repair.Replication.Clock.Now;
         repair.Restore.Finish(repair.Restore.Check.Loss);
         log.Info(RepairEvents.Merged, _backups, fetched);
         if (_hasTransactions && _backups > 1)

@@ -71,12 +71,12 @@ internal sealed class Transfer(
     }
 
     /// <summary>The exchanges to run now. Those that complete their partition come first.</summary>
-    private List<Job> Plan(Survey survey)
+    private List<Job> Plan(TreeRoots survey)
     {
         var self = repair.Self;
         _left.RemoveWhere(partition => !TransferRules.Concerns(stage, survey, self, partition));
         List<Job> all = [.. _left.Select(JobOf)];
-        Meter.Expect(all.Count, all.Sum(job => TransferRules.Bytes(job.Parties, self)));
+        Meter.Expect(all.Count, all.Sum(job => TransferRules.Bytes(job.Participants, self)));
         if (IsRefill)
             Meter.CountLost(losses.ReviewRefill(survey, _left));
         else if (stage == TransferStage.CatchingUp)
@@ -86,18 +86,19 @@ internal sealed class Transfer(
 
         Job JobOf(int partition)
         {
-            var parties = TransferRules.Parties(stage, survey, self, partition);
+            var participants = TransferRules.Participants(stage, survey, self, partition);
             return new Job(
-                partition, parties, IsSalvage: !TransferRules.Completes(stage, survey, self, partition, parties));
+                partition, participants,
+                IsSalvage: !TransferRules.Completes(stage, survey, self, partition, participants));
         }
     }
 
     /// <returns>The first failure. It does not hold up the other partitions.</returns>
     private async Task<string?> ExchangeAsync(Caller caller, List<Job> work)
     {
-        Party[] parties = [.. work.SelectMany(job => job.Parties)];
-        var (exchange, began) = (NewExchange(caller, parties), repair.Node.Time.GetTimestamp());
-        var atOnce = RefillRules.AtOnce(stage, parties, repair.Settings);
+        Participant[] participants = [.. work.SelectMany(job => job.Participants)];
+        var (exchange, began) = (NewExchange(caller, participants), repair.Node.Time.GetTimestamp());
+        var atOnce = RefillRules.AtOnce(stage, participants, repair.Settings);
         var jobs = new Queue<Job>(work);
         string? fault = null;
         RepairException? ringChange = null;
@@ -131,7 +132,7 @@ internal sealed class Transfer(
         {
             try
             {
-                await exchange.RunAsync(job.Partition, job.Parties);
+                await exchange.RunAsync(job.Partition, job.Participants);
                 Finish(job);
             }
             catch (RepairException e) when (!caller.IsOver)
@@ -141,7 +142,7 @@ internal sealed class Transfer(
         }
     }
 
-    private PartitionExchange NewExchange(Caller caller, Party[] parties)
+    private PartitionExchange NewExchange(Caller caller, Participant[] participants)
     {
         // Requests cost twice as much while the owners catch up, so pauses would only prolong that.
         if (stage == TransferStage.CatchingUp)
@@ -150,7 +151,7 @@ internal sealed class Transfer(
             new Throttle(repair.Settings.MoveRate, repair.Settings.TimeShare, repair.Node) { Clients = _clients };
         return new PartitionExchange(repair, caller, throttle)
         {
-            Overlap = RefillRules.Overlap(parties, repair.Settings),
+            Overlap = RefillRules.Overlap(participants, repair.Settings),
         };
     }
 
@@ -159,11 +160,11 @@ internal sealed class Transfer(
         repair.Node.Time.GetElapsedTime(began) < SalvagePolls * repair.Settings.LookInterval;
 
     private IEnumerable<(int Partition, RingMember Source)> SourcesOf(Job job) =>
-        TransferRules.SalvageSources(stage, job.Parties).Select(source => (job.Partition, source));
+        TransferRules.SalvageSources(stage, job.Participants).Select(source => (job.Partition, source));
 
     private void Finish(Job job)
     {
-        var bytes = TransferRules.Bytes(job.Parties, repair.Self);
+        var bytes = TransferRules.Bytes(job.Participants, repair.Self);
         if (job.IsSalvage)
         {
             _salvaged.UnionWith(SourcesOf(job));
@@ -188,35 +189,36 @@ internal sealed class Transfer(
     /// <summary>The watermarks that must be on the disk before the partition's exchange begins.</summary>
     private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
-        if (TransferRules.CallsForCleanup(stage, ring, job.Parties))
+        if (TransferRules.CallsForCleanup(stage, ring, job.Participants))
             sheet = sheet with { CleanedAt = WatermarkSheet.CleanupDue };
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });
         // A new copy gets no old tombstones, so its cutoff has to turn old hints away from the start.
         return stage is TransferStage.Copying or TransferStage.Refilling
-            ? sheet.Raise(job.Partition, new RepairMark(0, CutoffOf(job.Parties), Version.None))
+            ? sheet.Raise(job.Partition, new RepairMark(0, CutoffOf(job.Participants), Version.None))
             : sheet;
     }
 
     /// <summary>The watermarks that the partition's finished exchange has earned.</summary>
     private WatermarkSheet After(WatermarkSheet sheet, Job job)
     {
-        var (partition, parties, _) = job;
+        var (partition, participants, _) = job;
         // An owner now holds every value that the sound copies have, so their settled version holds for it too.
-        if (parties.Any(party => party.Node == repair.Self && party.IsOwner))
-            sheet = sheet.Raise(partition, new RepairMark(0, CutoffOf(parties), new ExchangeRules(parties).Settled));
+        if (participants.Any(participant => participant.Node == repair.Self && participant.IsOwner))
+            sheet = sheet.Raise(
+                partition, new RepairMark(0, CutoffOf(participants), new ExchangeRules(participants).Settled));
         return IsRefill
             ? sheet with { Refilled = sheet.Refilled.SetItem(partition, ring.LossOf(repair.Self)) }
             : sheet;
     }
 
-    private bool HasCutoffRisen(Job job) => job.Parties.Any(
-        party => party.Node == repair.Self && party.Summary.Mark.Cutoff < repair.Marks.Of(job.Partition).Cutoff);
+    private bool HasCutoffRisen(Job job) => job.Participants.Any(
+        each => each.Node == repair.Self && each.Summary.Mark.Cutoff < repair.Marks.Of(job.Partition).Cutoff);
 
-    private static Version CutoffOf(Party[] parties) => parties.Max(party => party.Summary.Mark.Cutoff);
+    private static Version CutoffOf(Participant[] participants) => participants.Max(each => each.Summary.Mark.Cutoff);
 
     /// <param name="IsSalvage">The sources do not suffice to complete the partition. What they have is fetched all
     /// the same, since they may fail too.</param>
-    private sealed record Job(int Partition, Party[] Parties, bool IsSalvage);
+    private sealed record Job(int Partition, Participant[] Participants, bool IsSalvage);
 }

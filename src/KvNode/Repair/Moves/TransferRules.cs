@@ -7,7 +7,7 @@ namespace KvNode.Repair.Moves;
 internal static class TransferRules
 {
     /// <summary>What the node has to wait for before it works on the stage; null = nothing.</summary>
-    public static string? WaitsFor(TransferStage stage, Survey survey, RingMember self) => stage switch
+    public static string? WaitsFor(TransferStage stage, TreeRoots survey, RingMember self) => stage switch
     {
         // A refill can do with some of the owners, unless they may still lack what an absent node's backup holds.
         TransferStage.Refilling when RefillRules.IsConfirmed(survey, self) && survey.Restoring.Length == 0 => null,
@@ -22,7 +22,7 @@ internal static class TransferRules
     };
 
     /// <summary>Whether the stage has work for the node in this partition.</summary>
-    public static bool Concerns(TransferStage stage, Survey survey, RingMember self, int partition) => stage switch
+    public static bool Concerns(TransferStage stage, TreeRoots survey, RingMember self, int partition) => stage switch
     {
         TransferStage.Copying =>
             !survey.IsOwner(self, partition) && survey.Owners(survey.Ring.Next!, partition).Contains(self),
@@ -32,35 +32,39 @@ internal static class TransferRules
         _ => true,
     };
 
-    public static Party[] Parties(TransferStage stage, Survey survey, RingMember self, int partition)
+    public static Participant[] Participants(TransferStage stage, TreeRoots survey, RingMember self, int partition)
     {
         if (stage == TransferStage.CleaningUp)
         {
             return Array.FindAll(
-                survey.Parties(partition, node => node == self ? Role.Cleanup : Role.Target),
-                party => party.IsOwner || party.Node == self);
+                survey.Participants(partition, node => node == self ? Role.Cleanup : Role.Target),
+                participant => participant.IsOwner || participant.Node == self);
         }
 
         var own = stage == TransferStage.Copying || survey.IsOwner(self, partition) ? Role.Target : Role.Stray;
-        var parties = survey.Parties(partition, node => node == self ? own : Role.Source);
-        return stage == TransferStage.CatchingUp ? WithoutNewOwners(parties, survey, self, partition) : parties;
+        var participants = survey.Participants(partition, node => node == self ? own : Role.Source);
+        return stage == TransferStage.CatchingUp
+            ? WithoutNewOwners(participants, survey, self, partition)
+            : participants;
     }
 
-    /// <summary>Whether an exchange with these parties ends the partition's stage. Any other is a salvage.</summary>
-    public static bool Completes(TransferStage stage, Survey survey, RingMember self, int partition, Party[] parties) =>
+    /// <summary>Whether an exchange with these nodes ends the partition's stage. Any other is a salvage.</summary>
+    public static bool Completes(
+        TransferStage stage, TreeRoots survey, RingMember self, int partition, Participant[] participants) =>
         stage == TransferStage.Refilling
-            ? RefillRules.CanRefill(survey, self, partition, parties)
+            ? RefillRules.CanRefill(survey, self, partition, participants)
                 && !LossRules.NeedsConsent(survey, self, partition)
             : survey.Absence is null;
 
     /// <summary>Whether a cleanup must follow the exchange, even if the ring counts no further change.</summary>
-    public static bool CallsForCleanup(TransferStage stage, HashRing ring, Party[] parties) => stage switch
+    public static bool CallsForCleanup(TransferStage stage, HashRing ring, Participant[] participants) => stage switch
     {
         // A cancelled change of the number of copies is not counted.
         TransferStage.Copying => true,
         // The folder may be from before the last cleanup. In a restored ring, that cleanup followed no change.
         TransferStage.Refilling =>
-            ring.State!.Changes > 0 || parties.Any(party => party is { Role: Role.Stray, Summary.Root.Entries: > 0 }),
+            ring.State!.Changes > 0
+                || participants.Any(each => each is { Role: Role.Stray, Summary.Root.Entries: > 0 }),
         _ => false,
     };
 
@@ -68,9 +72,10 @@ internal static class TransferRules
     /// The nodes that are each worth one salvage. A move needs an intact owner, since any other copy may hold deleted
     /// values. A node in a refill serves nothing of the partition, and so takes whatever there is.
     /// </summary>
-    public static IEnumerable<RingMember> SalvageSources(TransferStage stage, Party[] parties) => parties
-        .Where(party => stage == TransferStage.Refilling || party is { IsOwner: true, Summary.IsWhole: true })
-        .Select(party => party.Node);
+    public static IEnumerable<RingMember> SalvageSources(TransferStage stage, Participant[] participants) =>
+        participants
+            .Where(each => stage == TransferStage.Refilling || each is { IsOwner: true, Summary.IsWhole: true })
+            .Select(each => each.Node);
 
     /// <summary>
     /// Only a node that every later stage waits for. A departing one could be gone before it has told anybody. A
@@ -80,7 +85,7 @@ internal static class TransferRules
         ring.Members.Contains(self) || ring.Members.All(ring.IsDead);
 
     /// <summary>A joining node whose number of copies would become that of a ring that does not hold one.</summary>
-    public static RingMember? Misconfigured(Survey survey)
+    public static RingMember? Misconfigured(TreeRoots survey)
     {
         if (survey.Ring.Copies is not null)
             return null;
@@ -90,26 +95,28 @@ internal static class TransferRules
     }
 
     /// <summary>Estimates the bytes to fetch or to clean up.</summary>
-    public static long Bytes(Party[] parties, RingMember self) => parties.First(party => party.Node == self) switch
-    {
-        { Role: Role.Cleanup } own => own.Summary.Root.Bytes,
-        { Role: Role.Target } own => parties.Max(party => party.Summary.Root.Bytes) - own.Summary.Root.Bytes,
-        _ => 0,
-    };
+    public static long Bytes(Participant[] participants, RingMember self) =>
+        participants.First(each => each.Node == self) switch
+        {
+            { Role: Role.Cleanup } own => own.Summary.Root.Bytes,
+            { Role: Role.Target } own => participants.Max(each => each.Summary.Root.Bytes) - own.Summary.Root.Bytes,
+            _ => 0,
+        };
 
     /// <summary>Until the ring holds the number of copies, an absent node's setting may change the owners.</summary>
-    private static bool CanCopyAhead(Survey survey, RingMember self) =>
+    private static bool CanCopyAhead(TreeRoots survey, RingMember self) =>
         survey.Ring.Copies is not null && RefillRules.IsConfirmed(survey, self);
 
     /// <summary>
     /// Other new owners have only what they got from the former ones, less the hints still on their way, so their trees
     /// would differ for nothing. They are asked all the same if a former owner is dead or has lost its data.
     /// </summary>
-    private static Party[] WithoutNewOwners(Party[] parties, Survey survey, RingMember self, int partition)
+    private static Participant[] WithoutNewOwners(
+        Participant[] participants, TreeRoots survey, RingMember self, int partition)
     {
         var former = survey.Owners(survey.Ring.Former!, partition);
-        return parties.Count(party => former.Contains(party.Node) && party.Summary.IsWhole) < former.Count
-            ? parties
-            : Array.FindAll(parties, party => party.Node == self || !party.IsOwner || former.Contains(party.Node));
+        return participants.Count(each => former.Contains(each.Node) && each.Summary.IsWhole) < former.Count
+            ? participants
+            : Array.FindAll(participants, each => each.Node == self || !each.IsOwner || former.Contains(each.Node));
     }
 }

@@ -22,12 +22,12 @@ internal static class Horizon
         return Version.Of(Math.Min(old - (old % step), highest.Milliseconds + 1), 0, 0);
     }
 
-    /// <summary>The version that a repair with all nodes settles on the party; none = its old one stays.</summary>
+    /// <summary>The version that a repair with all nodes settles on this one; none = its old one stays.</summary>
     /// <param name="all">Every node of the ring, as it was before the repair.</param>
-    public static Version Settled(Party[] all, Party party)
+    public static Version Settled(Participant[] all, Participant participant)
     {
         // The repair completes only the owners, so any other copy may lack a key that is alive.
-        if (!party.IsOwner)
+        if (!participant.IsOwner)
             return Version.None;
         // That copy may hold a deleted value, and the tombstones have to stay until it is cleaned up.
         if (Array.Exists(all, MayBeStale))
@@ -37,5 +37,6 @@ internal static class Horizon
     }
 
     /// <summary>The repair has only read this copy, and has not refreshed its rows.</summary>
-    private static bool MayBeStale(Party party) => party is { Role: Role.Source, Summary.Root.Hash: not 0 };
+    private static bool MayBeStale(Participant participant) =>
+        participant is { Role: Role.Source, Summary.Root.Hash: not 0 };
 }

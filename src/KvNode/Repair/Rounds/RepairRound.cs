@@ -14,7 +14,7 @@ internal sealed class RepairRound(RepairContext repair)
     private const string Moving = "a move is in progress";
 
     private readonly Caller _caller = new(repair, repair.Ring);
-    private readonly long _began = repair.Shared.Clock.Now;
+    private readonly long _began = repair.Replication.Clock.Now;
 
     /// <param name="partitions">Ascending.</param>
     public async Task<RepairOutcome> RunAsync(int[] partitions)
@@ -22,18 +22,18 @@ internal sealed class RepairRound(RepairContext repair)
         var ring = _caller.Ring;
         if (ring.Former is not null)
             return new RepairOutcome(partitions.Length, 0, 0, Moving);
-        var survey = await Survey.TakeAsync(_caller, ring.Members, partitions);
+        var survey = await TreeRoots.TakeAsync(_caller, ring.Members, partitions);
         var exchange = new PartitionExchange(
             repair, _caller, new Throttle(repair.Settings.Rate, repair.Settings.TimeShare, repair.Node));
-        var repaired = new SortedDictionary<int, Party[]>();
+        var repaired = new SortedDictionary<int, Participant[]>();
         string? fault = null;
         foreach (var partition in partitions)
         {
-            var parties = survey.Parties(partition, node => RoleOf(survey, node, partition));
-            if (await ExchangeAsync(exchange, partition, parties) is { } reason)
+            var participants = survey.Participants(partition, node => RoleOf(survey, node, partition));
+            if (await ExchangeAsync(exchange, partition, participants) is { } reason)
                 fault ??= reason;
             else
-                repaired[partition] = parties;
+                repaired[partition] = participants;
         }
 
         var notRaised = survey.Absence ?? (ring.IsMoving ? Moving : await RaiseWatermarksAsync(survey, repaired));
@@ -42,19 +42,20 @@ internal sealed class RepairRound(RepairContext repair)
     }
 
     /// <summary>A node in a cleanup gets nothing: the entry could arrive after its purge, and would stay.</summary>
-    private static Role RoleOf(Survey survey, RingMember node, int partition) =>
+    private static Role RoleOf(TreeRoots survey, RingMember node, int partition) =>
         survey.IsOwner(node, partition) ? Role.Target
         : survey.Answers.Any(answer => answer.Node == node && answer.Roots.HasMoved) ? Role.Stray
         : Role.Source;
 
-    /// <returns>Why a party may still lack entries; null = none does.</returns>
-    private static async Task<string?> ExchangeAsync(PartitionExchange exchange, int partition, Party[] parties)
+    /// <returns>Why a participant may still lack entries; null = none does.</returns>
+    private static async Task<string?> ExchangeAsync(
+        PartitionExchange exchange, int partition, Participant[] participants)
     {
         try
         {
             // A node that has lost its data fetches it by itself.
-            await exchange.RunAsync(partition, Array.FindAll(parties, party => party.Summary.IsWhole));
-            return Array.Find(parties, party => !party.Summary.IsWhole) is { } lost
+            await exchange.RunAsync(partition, Array.FindAll(participants, participant => participant.Summary.IsWhole));
+            return Array.Find(participants, participant => !participant.Summary.IsWhole) is { } lost
                 ? $"{lost.Node} is being refilled"
                 : null;
         }
@@ -65,17 +66,17 @@ internal sealed class RepairRound(RepairContext repair)
     }
 
     /// <returns>Why a node may have kept its old watermarks; null = none has.</returns>
-    private async Task<string?> RaiseWatermarksAsync(Survey survey, SortedDictionary<int, Party[]> repaired)
+    private async Task<string?> RaiseWatermarksAsync(TreeRoots survey, SortedDictionary<int, Participant[]> repaired)
     {
         var highest = survey.Answers.Max(answer => answer.Roots.Highest);
-        var grace = repair.Shared.Clock.Refusal is null ? repair.Settings.Grace : null;
+        var grace = repair.Replication.Clock.Refusal is null ? repair.Settings.Grace : null;
         var cutoff = Horizon.Cutoff(_began, grace, highest);
-        var calls = await _caller.CallAsync(survey.Answers.Select((answer, party) => new Call(
+        var calls = await _caller.CallAsync(survey.Answers.Select((answer, participant) => new RepairCall(
             answer.Node,
             new RaiseMarks(
                 [.. repaired.Keys],
                 [.. repaired.Values.Select(
-                    all => new RepairMark(_began, cutoff, Horizon.Settled(all, all[party])))]))));
+                    all => new RepairMark(_began, cutoff, Horizon.Settled(all, all[participant])))]))));
         return calls.Select(call => call.Fault).FirstOrDefault(fault => fault is not null);
     }
 }

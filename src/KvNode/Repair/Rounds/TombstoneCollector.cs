@@ -48,7 +48,7 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
             return;
         var caller = new Caller(repair, repair.Ring);
         var throttle = new Throttle(long.MaxValue, repair.Settings.TimeShare, repair.Node);
-        var roots = await caller.AskAsync<Roots>([new Call(repair.Self, new ReadRoots(partitions))]);
+        var roots = await caller.AskAsync<Roots>([new RepairCall(repair.Self, new ReadRoots(partitions))]);
         foreach (var (partition, summary) in partitions.Zip(roots[0].Partitions))
         {
             if (summary.Root.Tombstones > 0)
@@ -63,9 +63,9 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         for (Stamps? page = null; page?.IsLast != true;)
         {
             var next = new ReadStamps(partition, PartitionExchange.AllBuckets, page?.Entries[^1].Key);
-            page = (await caller.AskAsync<Stamps>([new Call(repair.Self, next)]))[0];
+            page = (await caller.AskAsync<Stamps>([new RepairCall(repair.Self, next)]))[0];
             var purges = page.Entries.Where(digest => digest.IsTombstone && digest.Version < below)
-                .Select(digest => new Call(repair.Self, new PurgeReplica(digest.Key, digest.Version)));
+                .Select(digest => new RepairCall(repair.Self, new PurgeReplica(digest.Key, digest.Version)));
             foreach (var batch in purges.Chunk(repair.Settings.Batch))
                 await copier.PurgeAsync(batch);
             await throttle.PayAsync(0);

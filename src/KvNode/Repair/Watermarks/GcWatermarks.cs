@@ -30,7 +30,7 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
         ? []
         : [.. Enumerable.Range(0, Key.Partitions).Where(partition => !IsWhole(ring, partition))];
 
-    /// <inheritdoc cref="Peers.RingGuard.Refusal"/>
+    /// <inheritdoc cref="Peers.RingFence.Refusal"/>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) => ring.IsDead(self) ? Dead : request switch
     {
         ReadReplica or WriteReplica or ReplaceReplica or PrepareReplica when !IsWhole(ring, request.Key.Partition) =>

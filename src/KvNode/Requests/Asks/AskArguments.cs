@@ -20,10 +20,10 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     public HashRing? Ring { get; init; }
 
     /// <summary>Null = a replica with another version of the <see cref="Ring"/> is not asked again.</summary>
-    public Replication? Shared { get; init; }
+    public Replication? Replication { get; init; }
 
     /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>
-    public ReplicaRequest? Renewed => Shared!.Ring is var now && Shared.Settings.HasSameReplicas(now, Ring!)
+    public ReplicaRequest? Renewed => Replication!.Ring is var now && Replication.Settings.HasSameReplicas(now, Ring!)
         ? Request with { Ring = now.Version }
         : null;
 
@@ -75,7 +75,7 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     public AskArguments After(OtherRing reply) => new(Peer, Request, Round, Replica)
     {
         Ring = Ring,
-        Shared = Shared,
+        Replication = Replication,
         Span = Span,
         Server = Server,
         TurnedAway = reply,

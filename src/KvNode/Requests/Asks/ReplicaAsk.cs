@@ -80,8 +80,8 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        if (_open.IsOpen && _arguments.Shared is { } shared && IsOverdue)
-            _arguments.Peer.TimedOut(_open, shared.Settings.SlowAfter);
+        if (_open.IsOpen && _arguments.Shared is { } replication && IsOverdue)
+            _arguments.Peer.TimedOut(_open, replication.Settings.SlowAfter);
         else
             _arguments.Peer.GivenUp(_open);
         _span?.Dispose();
@@ -102,13 +102,13 @@ internal sealed class ReplicaAsk : UntypedActor
             return;
         }
 
-        if (_arguments.Shared is not { } shared)
+        if (_arguments.Shared is not { } replication)
         {
             Finish(new NotAsked("the node has a different version of the ring"));
             return;
         }
 
-        var pause = shared.Settings.AskAgainAfter * (1 << Math.Min(_retries++, MaxDoublings));
+        var pause = replication.Settings.AskAgainAfter * (1 << Math.Min(_retries++, MaxDoublings));
         _again = new RequestTimer(Context.System.Scheduler, pause, Self, AskAgain.Instance);
     }
 

@@ -8,15 +8,16 @@ using KvNode.Ring;
 namespace KvNode.Requests;
 
 /// <summary>The replica requests of one coordinator; each is answered by a <see cref="ReplicaAnswer"/>.</summary>
-internal sealed class ReplicaAsks(ActorSystem system, IActorRef coordinator, Replication shared, ClientRequest request)
+internal sealed class ReplicaAsks(
+    ActorSystem system, IActorRef coordinator, Replication replication, ClientRequest request)
 {
     private RequestParent? _actors;
     private List<OwnAsk>? _own;
     private (HashRing Ring, IActorRef Actor)? _handover;
 
     /// <param name="context">The coordinator's context.</param>
-    public ReplicaAsks(IActorContext context, Replication shared, ClientRequest request)
-        : this(context.System, context.Self, shared, request)
+    public ReplicaAsks(IActorContext context, Replication replication, ClientRequest request)
+        : this(context.System, context.Self, replication, request)
     {
     }
 
@@ -35,19 +36,20 @@ internal sealed class ReplicaAsks(ActorSystem system, IActorRef coordinator, Rep
             return;
         }
 
-        var arguments = new AskArguments(peer, message, round, replica) { Ring = ring, Shared = shared, Span = span };
+        var arguments =
+            new AskArguments(peer, message, round, replica) { Ring = ring, Replication = replication, Span = span };
         if (ring.Former is not null && HasMoved(ring))
-            HandoverIn(ring, message.Deadline).Tell(arguments, coordinator);
+            TransferIn(ring, message.Deadline).Tell(arguments, coordinator);
         else if (AskInBatch is not null)
             AskInBatch(arguments);
         else
-            AskWithoutHandover(arguments);
+            AskWithoutTransfer(arguments);
     }
 
     /// <summary>For a coordinator that asks the former owners itself.</summary>
-    public void AskWithoutHandover(AskArguments arguments)
+    public void AskWithoutTransfer(AskArguments arguments)
     {
-        if (arguments.Peer != shared.Peers.Self)
+        if (arguments.Peer != replication.Peers.Self)
         {
             AskByActor(arguments);
             return;
@@ -71,12 +73,12 @@ internal sealed class ReplicaAsks(ActorSystem system, IActorRef coordinator, Rep
     }
 
     private bool HasMoved(HashRing ring) => !FormerQuorums.AreUnchanged(
-        ring, request.Key.Partition, shared.Settings.QuorumOf(request, ring), shared.Settings);
+        ring, request.Key.Partition, replication.Settings.QuorumOf(request, ring), replication.Settings);
 
-    private IActorRef HandoverIn(HashRing ring, TimeSpan deadline)
+    private IActorRef TransferIn(HashRing ring, TimeSpan deadline)
     {
         if (_handover?.Ring != ring)
-            _handover = (ring, Actors.Spawn(KeyHandover.Props(shared, request, ring, deadline)));
+            _handover = (ring, Actors.Spawn(KeyTransfer.Props(replication, request, ring, deadline)));
         return _handover.Value.Actor;
     }
 }

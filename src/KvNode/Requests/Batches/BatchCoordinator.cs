@@ -139,7 +139,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     private void Ask(int index, AskArguments ask)
     {
         if (!_nodes.TryGetValue(ask.Peer, out var node))
-            _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer, plan.Shared)));
+            _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer, plan.Replication)));
         (node.Unsent ??= new(plan.Open)).Add((index, ask));
     }
 
@@ -181,7 +181,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 
     /// <summary>
     /// The coordinator as one request sees it. It is also the parent of the actors that the request starts on a rare
-    /// path, such as a <see cref="VersionProbe"/> or a <see cref="KeyHandover"/>.
+    /// path, such as a <see cref="VersionProbe"/> or a <see cref="KeyTransfer"/>.
     /// </summary>
     private sealed class Slot : MinimalActorRef, ICoordinator
     {
@@ -192,7 +192,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         {
             var request = plan.RequestAt(index);
             (_batch, _index, Until) = (batch, index, batch._startedAt + request.Timeout);
-            Asks = new ReplicaAsks(batch._system, this, plan.Shared, request) { AskInBatch = Ask };
+            Asks = new ReplicaAsks(batch._system, this, plan.Replication, request) { AskInBatch = Ask };
             Request = plan.Prepare(index, this);
         }
 

@@ -17,17 +17,18 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     /// <param name="finishByBallot">Takes over a write that only a ballot can finish.</param>
     /// <param name="countSharers">Gets each change in the number of open requests beyond the first.</param>
     public BatchPlan(
-        IReadOnlyList<BatchedRequest> requests, Replication shared, Action<UnfinishedWrite> finishByBallot,
+        IReadOnlyList<BatchedRequest> requests, Replication replication, Action<UnfinishedWrite> finishByBallot,
         Action<int> countSharers)
     {
-        (Shared, _finishByBallot, _countSharers, Open) = (shared, finishByBallot, countSharers, requests.Count);
+        (Replication, _finishByBallot, _countSharers, Open) =
+            (replication, finishByBallot, countSharers, requests.Count);
         _requests = [.. requests];
         foreach (var (request, _) in requests)
             request.Memory?.Share();
         countSharers(Open - 1);
     }
 
-    public Replication Shared { get; }
+    public Replication Replication { get; }
 
     public int Count => _requests.Length;
 
@@ -41,8 +42,8 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     {
         var (request, replyTo) = _requests[index]!.Value;
         return request is GetEntity get
-            ? new RunningRead(new ReadPlan(get, replyTo, Shared, Shared.Ring), coordinator)
-            : new RunningWrite(new WritePlan(request, replyTo, Shared, _finishByBallot), coordinator);
+            ? new RunningRead(new ReadPlan(get, replyTo, Replication, Replication.Ring), coordinator)
+            : new RunningWrite(new WritePlan(request, replyTo, Replication, _finishByBallot), coordinator);
     }
 
     public void Release(int index)

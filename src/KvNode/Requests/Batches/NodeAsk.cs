@@ -10,7 +10,7 @@ namespace KvNode.Requests;
 /// Sends one node all replica requests of a batch: the counterpart of <see cref="ReplicaAsk"/>. The node answers each
 /// on its own. Answers that arrive while the coordinator is busy go to it together, but none waits for another.
 /// </summary>
-internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
+internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
 {
     private readonly IActorRef _self = Context.Self;
 
@@ -20,7 +20,8 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
     private List<(int Index, object Answer)>? _answers;
     private bool _isCoordinatorReady = true;
 
-    public static Props Props(Peer peer, Replication shared) => Akka.Actor.Props.CreateBy(new Producer(peer, shared));
+    public static Props Props(Peer peer, Replication replication) =>
+        Akka.Actor.Props.CreateBy(new Producer(peer, replication));
 
     protected override void OnReceive(object message)
     {
@@ -62,8 +63,8 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
             if (_calls[number] is not { } call || !hasEnded(call.Index))
                 continue;
             _calls[number] = null;
-            if (call.Ask.Request.Deadline <= now && peer != shared.Peers.Self)
-                peer.TimedOut(call.Open, shared.Settings.SlowAfter);
+            if (call.Ask.Request.Deadline <= now && peer != replication.Peers.Self)
+                peer.TimedOut(call.Open, replication.Settings.SlowAfter);
             else
                 peer.GivenUp(call.Open);
             call.Span?.Dispose();
@@ -74,7 +75,7 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
     {
         var open = new PendingRequest(new Asker(_self, _calls.Count), ask.IsOfRead)
         {
-            Bytes = peer == shared.Peers.Self ? 0 : ask.Bytes,
+            Bytes = peer == replication.Peers.Self ? 0 : ask.Bytes,
         };
         var call = new Call(index, ask, open, ask.BeginSpan());
         if (ask.Send(ask.Request, open, call.Span) is { } refusal)
@@ -141,8 +142,8 @@ internal sealed class NodeAsk(Peer peer, Replication shared) : UntypedActor
             owner.Tell(new Replied(number, message), sender);
     }
 
-    private sealed class Producer(Peer peer, Replication shared) : IActorProducer<NodeAsk>
+    private sealed class Producer(Peer peer, Replication replication) : IActorProducer<NodeAsk>
     {
-        public ActorBase Produce() => new NodeAsk(peer, shared);
+        public ActorBase Produce() => new NodeAsk(peer, replication);
     }
 }

@@ -7,10 +7,10 @@ namespace KvNode.Requests;
 internal sealed class ReadCoordinator : SingleCoordinator
 {
     internal ReadCoordinator(ReadPlan plan)
-        : base(plan.Request, plan.Shared) => Request = new RunningRead(plan, this);
+        : base(plan.Request, plan.Replication) => Request = new RunningRead(plan, this);
 
     protected override IRunningRequest Request { get; }
 
-    public static Props Props(GetEntity request, IActorRef replyTo, Replication shared) =>
-        Akka.Actor.Props.CreateBy(new ReadPlan(request, replyTo, shared, shared.Ring));
+    public static Props Props(GetEntity request, IActorRef replyTo, Replication replication) =>
+        Akka.Actor.Props.CreateBy(new ReadPlan(request, replyTo, replication, replication.Ring));
 }

@@ -13,9 +13,9 @@ namespace KvNode.Requests;
 internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
 {
     public ReadPlan(
-        GetEntity request, IActorRef replyTo, Replication shared, HashRing ring, DirectedRead? directed = null)
+        GetEntity request, IActorRef replyTo, Replication replication, HashRing ring, DirectedRead? directed = null)
     {
-        (Request, ReplyTo, Shared, Directed) = (request, replyTo, shared, directed);
+        (Request, ReplyTo, Replication, Directed) = (request, replyTo, replication, directed);
         ChooseFrom(ring);
     }
 
@@ -23,7 +23,7 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
 
     public IActorRef ReplyTo { get; }
 
-    public Replication Shared { get; }
+    public Replication Replication { get; }
 
     /// <summary>Null for a client's read.</summary>
     public DirectedRead? Directed { get; }
@@ -36,20 +36,20 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
     /// <summary>The nodes to ask, in order; fewer than requested if the ring has shrunk.</summary>
     public Peer[] Replicas { get; private set; }
 
-    public ulong RingVersion => Shared.VersionOf(Ring);
+    public ulong RingVersion => Replication.VersionOf(Ring);
 
-    public ReplicationSettings Settings => Shared.Settings;
+    public ReplicationSettings Settings => Replication.Settings;
 
-    public ExtraAsks Extra => Shared.Extra;
+    public ExtraAsks Extra => Replication.Extra;
 
     public bool Insists => Directed is { Insists: true };
 
     public Version ExpectedHere =>
-        Quorum.Ack > 1 && Replicas[0] == Shared.Peers.Self ? Shared.CachedVersion(Request.Key) : Version.None;
+        Quorum.Ack > 1 && Replicas[0] == Replication.Peers.Self ? Replication.CachedVersion(Request.Key) : Version.None;
 
-    public long ExpiryTime => Shared.Clock.Expiry.Now;
+    public long ExpiryTime => Replication.Clock.Expiry.Now;
 
-    public TimeSpan OwnMedian => Shared.Peers.Self.ReadMedian;
+    public TimeSpan OwnMedian => Replication.Peers.Self.ReadMedian;
 
     /// <returns>Null if the ring has no node for this replica.</returns>
     public Peer? PeerAt(int replica) => replica < Replicas.Length ? Replicas[replica] : null;
@@ -58,9 +58,9 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
 
     public string NameOf(int replica) => PeerAt(replica)?.Member.Address ?? "missing replica";
 
-    public void Observe(Version seen) => Shared.Clock.TryObserve(seen);
+    public void Observe(Version seen) => Replication.Clock.TryObserve(seen);
 
-    public void Renew() => ChooseFrom(Shared.Ring);
+    public void Renew() => ChooseFrom(Replication.Ring);
 
     public ActorBase Produce() => new ReadCoordinator(this);
 
@@ -69,7 +69,7 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
     {
         Ring = ring;
         Quorum = Settings.QuorumOf(Request, ring);
-        Replicas = ReadOrder.Of(ring.Owners(Request.Key.Partition, Quorum.From), Shared.Peers, Directed?.First);
+        Replicas = ReadOrder.Of(ring.Owners(Request.Key.Partition, Quorum.From), Replication.Peers, Directed?.First);
     }
 }
 

@@ -75,7 +75,7 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
     private void Resolve(Stored met)
     {
         var (replyTo, self, heard) = (_plan.ReplyTo, _coordinator.Self, _plan.Directed is null ? null : OutcomeOf(met));
-        _plan.Shared.Intents.Finish(
+        _plan.Replication.Intents.Finish(
             _plan.Request, met, _coordinator.Until,
             reply => replyTo.Tell(heard is null ? reply : heard with { Reply = reply }, self));
     }

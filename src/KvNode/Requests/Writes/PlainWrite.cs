@@ -13,7 +13,7 @@ namespace KvNode.Requests;
 internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost host)
 {
     private WriteQuorum _quorum = new(plan.Quorum);
-    private Standing _standing;
+    private VersionStatus _status;
     private TimeSpan _until;
 
     /// <summary>Null before it is stamped, and once a ballot has taken over.</summary>
@@ -29,7 +29,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private bool _isProvisional;
 
     /// <summary>What is known about the entry's version.</summary>
-    private enum Standing : byte
+    private enum VersionStatus : byte
     {
         /// <summary>It comes from this node's clock alone, so an earlier write may have a higher one.</summary>
         Unchecked,
@@ -134,7 +134,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         }
 
         Stage = WriteStage.Asking;
-        _standing = version > above ? Standing.AboveEarlier : Standing.Unchecked;
+        _status = version > above ? VersionStatus.AboveEarlier : VersionStatus.Unchecked;
         _entry = clock.Stamp(plan.Request, version);
         AskAll();
     }
@@ -144,7 +144,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         var request = new WriteReplica(_entry!)
         {
             // That a new owner once showed the entry does not place it before what was written meanwhile.
-            MustHold = _standing is Standing.Moved or Standing.Pinned,
+            MustHold = _status is VersionStatus.Moved or VersionStatus.Pinned,
             Ring = plan.RingVersion,
             Deadline = _until,
         };
@@ -160,7 +160,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     {
         plan.Renew();
         _quorum = _quorum.Moved(plan.Quorum);
-        _standing = _quorum.WasSentBefore ? Standing.Pinned : Standing.Moved;
+        _status = _quorum.WasSentBefore ? VersionStatus.Pinned : VersionStatus.Moved;
         AskAll();
     }
 
@@ -172,7 +172,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
             clock.Observe(superseded.Version);
             _hasMetPromise |= superseded.IsPromised;
             // As if the replica had taken this entry just before the newer one.
-            if (_standing == Standing.AboveEarlier && superseded.IsOverwritten)
+            if (_status == VersionStatus.AboveEarlier && superseded.IsOverwritten)
                 reply = new Journaled(_entry!.Version);
         }
 
@@ -214,7 +214,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>Replicas hold a newer version. The clock is past it, unless it is too far ahead to follow.</summary>
     private void Restamp()
     {
-        if (_standing == Standing.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest
+        if (_status == VersionStatus.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest
             || !plan.Request.MayHave(version))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
@@ -253,7 +253,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     {
         if (!_hasMetPromise || _quorum.IsReplacing || !plan.SuitsBallot)
             return false;
-        host.FinishByBallot(_entry!.Version, isTraceable: _standing != Standing.Pinned, _until);
+        host.FinishByBallot(_entry!.Version, isTraceable: _status != VersionStatus.Pinned, _until);
         // It leaves no hints, which would count as shown.
         (Stage, _entry) = (WriteStage.Done, null);
         return true;

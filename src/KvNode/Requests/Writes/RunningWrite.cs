@@ -17,7 +17,7 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
     public RunningWrite(WritePlan plan, ICoordinator coordinator)
     {
         (_plan, _coordinator) = (plan, coordinator);
-        _write = new PlainWrite(plan, plan.Shared.WriteClock, this);
+        _write = new PlainWrite(plan, plan.Replication.WriteClock, this);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
     }
 

@@ -11,8 +11,8 @@ namespace KvNode.Requests;
 /// <param name="until">The deadline of the requests. The parent stops this actor then.</param>
 internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActor
 {
-    private readonly ReplicaAsks _asks = new(Context, plan.Shared, plan.Request);
-    private readonly HandoverTally _tally = new(plan.Quorum);
+    private readonly ReplicaAsks _asks = new(Context, plan.Replication, plan.Request);
+    private readonly TransferTally _tally = new(plan.Quorum);
     private Version _newest;
 
     public static Props Props(WritePlan plan, TimeSpan until) => Akka.Actor.Props.CreateBy(new Producer(plan, until));

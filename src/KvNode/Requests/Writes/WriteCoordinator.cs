@@ -7,11 +7,11 @@ namespace KvNode.Requests;
 internal sealed class WriteCoordinator : SingleCoordinator
 {
     internal WriteCoordinator(WritePlan plan)
-        : base(plan.Request, plan.Shared) => Request = new RunningWrite(plan, this);
+        : base(plan.Request, plan.Replication) => Request = new RunningWrite(plan, this);
 
     protected override IRunningRequest Request { get; }
 
     public static Props Props(
-        ClientRequest request, IActorRef replyTo, Replication shared, Action<UnfinishedWrite> finishByBallot) =>
-        Akka.Actor.Props.CreateBy(new WritePlan(request, replyTo, shared, finishByBallot));
+        ClientRequest request, IActorRef replyTo, Replication replication, Action<UnfinishedWrite> finishByBallot) =>
+        Akka.Actor.Props.CreateBy(new WritePlan(request, replyTo, replication, finishByBallot));
 }

@@ -9,25 +9,25 @@ internal static class WriteHints
     /// <param name="missed">Positions in the preference list. The ring may have no node for some.</param>
     /// <param name="from">The request's <c>from</c>.</param>
     public static void ForMissed(
-        Replication shared, Entry entry, PreferenceList replicas, IEnumerable<int> missed, int from)
+        Replication replication, Entry entry, PreferenceList replicas, IEnumerable<int> missed, int from)
     {
         foreach (var replica in missed)
         {
             if (replica < replicas.Count)
-                shared.Hints?.Add(replicas[replica], entry, from);
+                replication.Hints?.Add(replicas[replica], entry, from);
         }
     }
 
     /// <summary>Keeps a move's copy fresh, so that little is left to catch up on after the switch.</summary>
-    public static void ForNewOwners(Replication shared, Entry entry, PreferenceList replicas)
+    public static void ForNewOwners(Replication replication, Entry entry, PreferenceList replicas)
     {
-        if (shared.Ring.Next is not { } next)
+        if (replication.Ring.Next is not { } next)
             return;
-        var copies = shared.Settings.ReplicasIn(next);
+        var copies = replication.Settings.ReplicasIn(next);
         foreach (var owner in next.Replicas(entry.Key, copies).AsSpan())
         {
             if (!replicas.Contains(owner))
-                shared.Hints?.Add(owner, entry, copies);
+                replication.Hints?.Add(owner, entry, copies);
         }
     }
 }

@@ -16,9 +16,9 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
 
     /// <param name="finishByBallot">Takes over a write that only a ballot can finish.</param>
     public WritePlan(
-        ClientRequest request, IActorRef replyTo, Replication shared, Action<UnfinishedWrite> finishByBallot)
+        ClientRequest request, IActorRef replyTo, Replication replication, Action<UnfinishedWrite> finishByBallot)
     {
-        (Request, ReplyTo, Shared, _finishByBallot) = (request, replyTo, shared, finishByBallot);
+        (Request, ReplyTo, Replication, _finishByBallot) = (request, replyTo, replication, finishByBallot);
         Renew();
     }
 
@@ -26,7 +26,7 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
 
     public IActorRef ReplyTo { get; }
 
-    public Replication Shared { get; }
+    public Replication Replication { get; }
 
     /// <summary>The ring from which the replicas were chosen.</summary>
     public HashRing Ring { get; private set; }
@@ -36,11 +36,11 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
     /// <summary>The nodes that get the entry; fewer than requested if the ring has shrunk.</summary>
     public PreferenceList Replicas { get; private set; }
 
-    public ulong RingVersion => Shared.VersionOf(Ring);
+    public ulong RingVersion => Replication.VersionOf(Ring);
 
-    public TimeSpan RetryAfter => Shared.Settings.RetryAfter;
+    public TimeSpan RetryAfter => Replication.Settings.RetryAfter;
 
-    public bool IsMoving => Shared.Ring.Next is not null;
+    public bool IsMoving => Replication.Ring.Next is not null;
 
     /// <summary>A restamp may be impossible while a replica is down, and would send a large value again.</summary>
     public bool AsksForVersion
@@ -49,33 +49,34 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
         {
             var up = 0;
             foreach (var replica in Replicas.AsSpan())
-                up += Shared.Peers[replica].State == HealthState.Closed ? 1 : 0;
-            var isLarge = Request is PutEntity put && put.Value.Length >= Shared.Settings.AskVersionFrom;
+                up += Replication.Peers[replica].State == HealthState.Closed ? 1 : 0;
+            var isLarge = Request is PutEntity put && put.Value.Length >= Replication.Settings.AskVersionFrom;
             return Quorum.IsMajority && up >= Quorum.Ack && (up < Quorum.From || (isLarge && Quorum.From > 1));
         }
     }
 
     public bool SuitsBallot =>
-        Quorum == Quorum.Majority(Shared.Settings.ReplicasIn(Ring)) && Shared.Ring.Allows(RingLevel.Conditions);
+        Quorum == Quorum.Majority(Replication.Settings.ReplicasIn(Ring))
+            && Replication.Ring.Allows(RingLevel.Conditions);
 
     /// <param name="replica">A position in <see cref="Replicas"/>, or beyond.</param>
     public void Ask(ReplicaAsks asks, ReplicaRequest message, int round, int replica, Activity? span) => asks.Ask(
-        replica < Replicas.Count ? Shared.Peers[Replicas[replica]] : null, Ring, message, round, replica, span);
+        replica < Replicas.Count ? Replication.Peers[Replicas[replica]] : null, Ring, message, round, replica, span);
 
     public string NameOf(int replica) => replica < Replicas.Count ? Replicas[replica].Address : "missing replica";
 
     [MemberNotNull(nameof(Ring))]
     public void Renew()
     {
-        Ring = Shared.Ring;
-        Quorum = Shared.Settings.QuorumOf(Request, Ring);
+        Ring = Replication.Ring;
+        Quorum = Replication.Settings.QuorumOf(Request, Ring);
         Replicas = Ring.Owners(Request.Key.Partition, Quorum.From);
     }
 
     public void HintMissed(Entry entry, IReadOnlyList<int> replicas) =>
-        WriteHints.ForMissed(Shared, entry, Replicas, replicas, Quorum.From);
+        WriteHints.ForMissed(Replication, entry, Replicas, replicas, Quorum.From);
 
-    public void HintNewOwners(Entry entry) => WriteHints.ForNewOwners(Shared, entry, Replicas);
+    public void HintNewOwners(Entry entry) => WriteHints.ForNewOwners(Replication, entry, Replicas);
 
     /// <inheritdoc cref="IWriteHost.FinishByBallot"/>
     public void FinishByBallot(Version version, bool isTraceable, TimeSpan until) =>

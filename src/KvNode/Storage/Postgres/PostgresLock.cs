@@ -27,7 +27,7 @@ internal sealed class PostgresLock : IDisposable
     private readonly PostgresPrimary _primary = new();
     private readonly string _meta;
     private readonly string _place;
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _timeout;
 
     /// <summary>Holds the lock while no other connection is open.</summary>
     private readonly PostgresLink _link;
@@ -38,11 +38,11 @@ internal sealed class PostgresLock : IDisposable
     private volatile bool _isOwner;
     private volatile bool _isLost;
 
-    /// <param name="patience">How long a start waits for the lock: the server needs time to notice a dead
+    /// <param name="timeout">How long a start waits for the lock: the server needs time to notice a dead
     /// holder.</param>
-    public PostgresLock(PostgresTableSettings settings, TimeSpan patience)
+    public PostgresLock(PostgresTableSettings settings, TimeSpan timeout)
     {
-        (Settings, _patience) = (settings with { Primary = _primary }, patience);
+        (Settings, _timeout) = (settings with { Primary = _primary }, timeout);
         _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
         _place = PostgresSession.PlaceOf(settings);
         _link = new PostgresLink(Settings, session =>
@@ -67,7 +67,7 @@ internal sealed class PostgresLock : IDisposable
         // A request that waits in the lock's queue would keep the owner from opening connections.
         for (var waited = TimeSpan.Zero; !Call(session.Connection, "pg_try_advisory_lock"); waited += Pause)
         {
-            if (waited >= _patience)
+            if (waited >= _timeout)
                 throw new EntryTableException($"another node is using {_place}: {Advice}");
             session.Execute($"SELECT pg_sleep({Pause.Milliseconds} / 1000.0)");
         }

@@ -11,7 +11,7 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksDatabase : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
     private readonly RocksHandles _handles;
     private readonly BackgroundErrors _errors;
@@ -201,7 +201,7 @@ internal sealed class RocksDatabase : IDisposable
         _users.Signal();
         _errors.Dispose();
         // After a timeout the database stays open until the process exits: closing it while in use would crash.
-        if (!_users.Wait(Patience))
+        if (!_users.Wait(Timeout))
             return;
         if (_held?.FindLoss() is null)
             Close();

@@ -31,6 +31,6 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
         // A commit has its slot's owners to settle it. If this fails, the next read tries again.
         if (!willAmend && outcome.Commit is null && outcome.Decides(entry))
             _ = Registers.ForCleanup(registers.Host).TrySettleAsync(key, outcome);
-        return outcome.Settle(entry).Unmark();
+        return outcome.Settle(entry).WithoutIntent();
     }
 }

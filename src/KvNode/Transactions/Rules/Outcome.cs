@@ -23,7 +23,7 @@ internal sealed record Outcome(ushort Slot, Version Id, Commit? Commit)
         if (!Decides(entry))
             return entry;
         if (Commit?.Entries.GetValueOrDefault(entry.Key) is not { } written)
-            return entry.Unmark();
+            return entry.WithoutIntent();
         return entry.Version > written.Version ? written.Lift(entry.Version) : written;
     }
 

@@ -39,10 +39,10 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     /// <exception cref="StepFailedException">See <see cref="MayBeCommitted"/>.</exception>
     public async Task<ClientReply?> RunAsync()
     {
-        await Fork.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.IsToBeMarked).Select(ReadAsync));
+        await Fork.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.NeedsIntent).Select(ReadAsync));
         if (Refusal() is { } early)
             return early;
-        if (Array.Exists(_keys, key => key.IsToBeMarked) && await MarkAllAsync() is { } overtaken)
+        if (Array.Exists(_keys, key => key.NeedsIntent) && await WriteIntentsAsync() is { } overtaken)
             return overtaken;
 
         Doing = "verifying the keys";
@@ -73,7 +73,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         // Reopening has settled a commit, so any intent that is left counts as aborted.
         if (_intent is { } intent && !_isSettled && (id is not null || !MayBeCommitted))
         {
-            var marked = _keys.Where(key => key.MayBeMarked).Select(key => key.Key);
+            var marked = _keys.Where(key => key.MayHaveIntent).Select(key => key.Key);
             await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, marked));
         }
     }
@@ -93,7 +93,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key);
 
     /// <returns>A refusal, if a key has changed since it was read.</returns>
-    private async Task<ClientReply?> MarkAllAsync()
+    private async Task<ClientReply?> WriteIntentsAsync()
     {
         Doing = "opening a record for the outcome";
         if (!_host.HasLevel && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
@@ -104,25 +104,26 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         _intent = new Intent(_slot.Number, _slot.Id.Value, age);
 
         Doing = "locking the keys";
-        var refusals = await Fork.WhenAll(_keys.Where(key => key.IsToBeMarked).Select(key => MarkAsync(key, _intent)));
+        var refusals =
+            await Fork.WhenAll(_keys.Where(key => key.NeedsIntent).Select(key => WriteIntentAsync(key, _intent)));
         return Array.Find(refusals, one => one is not null) ?? Refusal();
     }
 
     /// <returns>Null once the key is marked. A doomed attempt stops early, since rivals would wait for it.</returns>
-    private async Task<ClientReply?> MarkAsync(TransactionKey key, Intent own)
+    private async Task<ClientReply?> WriteIntentAsync(TransactionKey key, Intent own)
     {
         for (Outcome? outcome = null; ;)
         {
             var known = outcome;
-            key.MayBeMarked = true;
-            var entry = await registers.AmendAsync(key.Key, basis => Marked(known?.Settle(basis) ?? basis, own));
+            key.MayHaveIntent = true;
+            var entry = await registers.AmendAsync(key.Key, basis => WithOwnIntent(known?.Settle(basis) ?? basis, own));
             if (entry.Intent == own)
             {
-                (key.Entry, key.FutureTag) = (entry.Unmark(), entry.Version);
+                (key.Entry, key.FutureTag) = (entry.WithoutIntent(), entry.Version);
                 return null;
             }
 
-            key.MayBeMarked = false;
+            key.MayHaveIntent = false;
             outcome = await _outcomes.LearnAsync(entry.Intent!, own);
             if (key.Operation.HasCondition)
                 key.Entry = await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true);
@@ -131,11 +132,11 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         }
     }
 
-    private static Entry Marked(Entry basis, Intent own) => basis.Intent is null ? basis.Mark(own) : basis;
+    private static Entry WithOwnIntent(Entry basis, Intent own) => basis.Intent is null ? basis.WithIntent(own) : basis;
 
     private async Task<bool> VerifyAsync(TransactionKey key)
     {
-        if (key.IsToBeMarked)
+        if (key.NeedsIntent)
             return (await registers.ReadAsync(key.Key))?.Intent == _intent;
         var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
         if (first is null && second is null)
@@ -161,7 +162,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
             throw new StepFailedException(reply);
 
         Doing = "storing the committed values";
-        var marked = _keys.Where(key => key.IsToBeMarked).Select(key => key.Key);
+        var marked = _keys.Where(key => key.NeedsIntent).Select(key => key.Key);
         await new Outcome(_intent.Slot, _intent.Id, commit).SettleAsync(registers, marked);
         (_slot, _isSettled) = (_slot! with { Id = written.Version }, true);
         return commit;

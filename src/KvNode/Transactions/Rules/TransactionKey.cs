@@ -5,16 +5,16 @@ using KvNode.Requests;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>What a <see cref="TransactionAttempt"/> knows of one of its keys.</summary>
-internal sealed class TransactionKey(TransactionOperation operation, bool isToBeMarked, IWriteClock clock)
+internal sealed class TransactionKey(TransactionOperation operation, bool needsIntent, IWriteClock clock)
 {
     public TransactionOperation Operation => operation;
 
     public Key Key => operation.Key;
 
-    public bool IsToBeMarked => isToBeMarked;
+    public bool NeedsIntent => needsIntent;
 
     /// <summary>Whether a replica may hold the attempt's intent.</summary>
-    public bool MayBeMarked { get; set; }
+    public bool MayHaveIntent { get; set; }
 
     /// <summary>The ballot that has marked the key. Whatever overwrites the intent has a higher version.</summary>
     public Version FutureTag { get; set; }

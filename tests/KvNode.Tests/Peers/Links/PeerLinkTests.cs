@@ -32,7 +32,7 @@ public sealed class PeerLinkTests : ActorTest
     {
         (_other, _replica, _asker) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
         var remoting = new FakeRemoting(_ => _other) { Run = Run, MaxFrame = int.MaxValue };
-        var replicas = new RingGuard(new Stage(this).Peers, TestActor, _ => false, _ =>
+        var replicas = new RingFence(new Stage(this).Peers, TestActor, _ => false, _ =>
         {
             _mayGoOn.Wait(TimeSpan.FromSeconds(20));
             return _replica;

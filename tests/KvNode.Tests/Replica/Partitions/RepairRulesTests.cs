@@ -27,7 +27,7 @@ public sealed class RepairRulesTests : PartitionTest
         { WriteBack(9), 0, new ReplicaFailed("the key was deleted after this value was written"), null },
         { WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)) }, 0, new Journaled(V(9)), null },
         {
-            WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)).Mark(new Intent(Slot: 1, V(8), V(7))) }, 0,
+            WriteBack(9) with { Entry = Entry.Tombstone(Key, V(9)).WithIntent(new Intent(Slot: 1, V(8), V(7))) }, 0,
             new ReplicaFailed("the key was deleted after this value was written"), null
         },
         { WriteBack(9), 5, new Journaled(V(9)), Value(9) },

@@ -18,7 +18,7 @@ public sealed class PostgresFormatTests
         using var session = new PostgresSession(settings);
         using var writer = table.OpenWriter();
         var old = Put("a", 1, expiresAt: 5);
-        var marked = Put("b", 1).Mark(new Intent(Slot: 1, Version.Of(3, 0, 0), Version.Of(2, 0, 0)));
+        var marked = Put("b", 1).WithIntent(new Intent(Slot: 1, Version.Of(3, 0, 0), Version.Of(2, 0, 0)));
         writer.Merge([old]);
         if (former == "2")
             PostgresSchema.AllowTags(settings);

@@ -47,12 +47,12 @@ public abstract class EntryTableTests : IDisposable
     }
 
     [Fact]
-    public void An_abridged_scan_passes_tombstones_and_seeks_past_folders_up_to_its_end()
+    public void A_filtered_scan_passes_tombstones_and_seeks_past_folders_up_to_its_end()
     {
-        Merge(AbridgedRows.All);
+        Merge(FilteredRows.All);
         using var reader = _table.OpenReader();
 
-        AbridgedRows.AssertScanOf(reader);
+        FilteredRows.AssertScanOf(reader);
     }
 
     [Fact]

@@ -16,15 +16,15 @@ public abstract class IntentTableTests : IDisposable
     private static readonly Version First = Version.Of(1, 0, 0);
     private static readonly Version Ballot = Version.Of(50, 0, 0);
     private static readonly Intent Intent = new(Slot: 65, Version.Of(40, 0, 1), Version.Of(30, 0, 1));
-    private static readonly Entry Expiring = Put("a", 5, expiresAt: 99).Mark(Intent).Lift(Ballot);
-    private static readonly Entry Absent = Tombstone("b", 6).Mark(Intent).Lift(Ballot);
+    private static readonly Entry Expiring = Put("a", 5, expiresAt: 99).WithIntent(Intent).Lift(Ballot);
+    private static readonly Entry Absent = Tombstone("b", 6).WithIntent(Intent).Lift(Ballot);
     private static readonly Entry Image = ImageOf(0);
     private static readonly Entry Slot = Entry.Put(HiddenKeys.Slot(ushort.MaxValue), First, new byte[1]);
 
     /// <summary>In key order.</summary>
     private static readonly Entry[] Rows =
     [
-        Expiring, Absent, Put("c", 7).Mark(Intent).Lift(Ballot), Image, Slot,
+        Expiring, Absent, Put("c", 7).WithIntent(Intent).Lift(Ballot), Image, Slot,
         Entry.Put(HiddenKeys.Views, First, new byte[1]),
     ];
 
@@ -60,7 +60,7 @@ public abstract class IntentTableTests : IDisposable
     public void A_settled_key_is_no_longer_among_the_expired_ones()
     {
         Merge(Absent);
-        Merge(Absent.Unmark().Lift(Version.Of(60, 0, 0)));
+        Merge(Absent.WithoutIntent().Lift(Version.Of(60, 0, 0)));
 
         using var reader = _table.OpenReader();
         Assert.Empty(reader.Expired(null, now: 100, limit: 10));

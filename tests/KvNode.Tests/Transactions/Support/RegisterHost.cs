@@ -94,8 +94,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     private async Task<ClientReply> MergeAsync(RangeEntities range, ListingPage listing, ScannedPage page)
     {
-        var marked = new MarkedKeys(listing.KeysOnly);
-        var merge = new RangeMerge(sources: 1, range.Limit, _ring.ExpiryTime) { Marked = marked };
+        var marked = new ResolvedIntents(listing.KeysOnly);
+        var merge = new RangeMerge(sources: 1, range.Limit, _ring.ExpiryTime) { Intents = marked };
         merge.Add(0, page);
         var sizes = listing.WantsSizes ? new List<int>() : null;
         var entries = merge.Take(int.MaxValue, sizes);

@@ -92,14 +92,14 @@ internal static class BallotMutants
         new(
             "resent-must-hold",
             "New owners acknowledge a moved write that they no longer hold",
-            new Edit(Plain, "MustHold = _standing is Standing.Moved or Standing.Pinned", "MustHold = false"))
+            new Edit(Plain, "MustHold = _status is VersionStatus.Moved or VersionStatus.Pinned", "MustHold = false"))
         {
             Test = "OtherRingTests.A_write_that_is_sent_again_to_other_members_must_be_held_by_them",
         },
         new(
             "version-asked-first",
             "An overwritten write is acknowledged although its coordinator has not asked for the version first",
-            new Edit(Plain, "if (_standing == Standing.AboveEarlier && superseded", "if (superseded"))
+            new Edit(Plain, "if (_status == VersionStatus.AboveEarlier && superseded", "if (superseded"))
         {
             HasConditions = true,
             Limit = 80,

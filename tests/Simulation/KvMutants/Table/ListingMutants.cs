@@ -13,14 +13,14 @@ internal static class ListingMutants
             "A listing shows a value without asking the replica that has left out the key's tombstone",
             new Edit(Source, "DeadBefore?.Contains(key.Partition) == true", "DeadBefore?.Bits.IsEmpty == true"))
         {
-            Test = "AbridgedListingTests.A_tombstone_amid_a_run_hides_the_value_of_another_replica",
+            Test = "FilteredListingTests.A_tombstone_amid_a_run_hides_the_value_of_another_replica",
         },
         new(
             "cut-folder-taken-as-read",
             "A listing does not ask for the rest of a folder whose first keys prove deleted",
             new Edit(Source, "with { IsCut = true }", "with { IsCut = false }"))
         {
-            Test = "AbridgedListingTests.A_folder_is_judged_by_all_its_keys_if_its_first_ones_prove_deleted",
+            Test = "FilteredListingTests.A_folder_is_judged_by_all_its_keys_if_its_first_ones_prove_deleted",
         },
         new(
             "folder-ends-at-its-first-key",

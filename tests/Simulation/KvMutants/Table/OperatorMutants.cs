@@ -49,7 +49,7 @@ internal static class OperatorMutants
         new(
             "rollback-not-noticed",
             "A node ignores that a peer has seen later data of it",
-            new Edit("src/KvNode/History/Witness.cs", "Check(node, seen);", "_ = node;"))
+            new Edit("src/KvNode/History/RollbackDetector.cs", "Check(node, seen);", "_ = node;"))
         {
             ChangesMembers = true,
             Options = Folders,
@@ -59,7 +59,7 @@ internal static class OperatorMutants
             "emptied-node-is-a-ring-of-its-own",
             "An emptied node whose command line names no peer stays alone when a member calls",
             new Edit(
-                "src/KvNode/Membership/RingEntry.cs",
+                "src/KvNode/Membership/JoinRules.cs",
                 "if (RingLineage.KnownMember(other, self) is null)",
                 "if (isAlone || RingLineage.KnownMember(other, self) is null)"))
         {

@@ -82,8 +82,8 @@ internal static class OutcomeMutants
             "Removing an aborted intent gives the value a new tag",
             new Edit(
                 Outcome,
-                "return entry.Unmark();",
-                "return entry.Unmark().IsTombstone ? Entry.Tombstone(entry.Key, entry.Version) "
+                "return entry.WithoutIntent();",
+                "return entry.WithoutIntent().IsTombstone ? Entry.Tombstone(entry.Key, entry.Version) "
                 + ": Entry.Put(entry.Key, entry.Version, entry.Value, entry.ExpiresAt);"))
         {
             Test = "OutcomeTests.An_aborted_transaction_changes_no_tag",

@@ -22,7 +22,7 @@ internal static class ProgressMutants
             "no-copy-taken-for-absent",
             "A node without a copy takes a held lease for free, so its waiters start ballots",
             new Edit(
-                Folder + "Ballots/Balloting.cs",
+                Folder + "Ballots/BallotContext.cs",
                 "!IsOwnerIn(ring, key) || !IsOwnerIn(ring.Former ?? ring, key)",
                 "false"))
         {

@@ -82,14 +82,14 @@ internal static class PromiseMutants
         new(
             "handover-waits",
             "A key is handed over while its former owners have open promises",
-            new Edit("src/KvNode/Requests/Asks/KeyHandover.cs", "AwaitsPromise = true", "AwaitsPromise = false"))
+            new Edit("src/KvNode/Requests/Asks/KeyTransfer.cs", "AwaitsPromise = true", "AwaitsPromise = false"))
         {
-            Test = "KeyHandoverTests.The_former_replicas_are_read_only_when_their_promises_are_closed",
+            Test = "KeyTransferTests.The_former_replicas_are_read_only_when_their_promises_are_closed",
         },
         new(
             "fetch-waits",
             "A catch-up or a refill copies partitions that have open promises",
-            new Edit("src/KvNode/Repair/Exchange/Survey.cs", "Promises = awaitsPromises", "Promises = false"))
+            new Edit("src/KvNode/Repair/Exchange/TreeRoots.cs", "Promises = awaitsPromises", "Promises = false"))
         {
             Test = "PromiseBarrierTests.A_catch_up_awaits_the_promises",
         },

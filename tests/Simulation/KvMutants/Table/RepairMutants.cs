@@ -19,7 +19,7 @@ internal static class RepairMutants
             new Edit(
                 Collector,
                 "digest.Version < below",
-                "digest.Version.Milliseconds < repair.Shared.Clock.Now - grace.TotalMilliseconds"))
+                "digest.Version.Milliseconds < repair.Replication.Clock.Now - grace.TotalMilliseconds"))
         {
             ChangesMembers = true,
             Options = Stale + " --faults crash",
@@ -54,8 +54,8 @@ internal static class RepairMutants
             "A value in a restored backup is kept, although it was deleted and its tombstone is gone",
             new Edit(
                 "src/KvNode/Repair/Exchange/ExchangeRules.cs",
-                "_isSound[party] && held[party] is",
-                "held[party] is"))
+                "_isSound[participant] && held[participant] is",
+                "held[participant] is"))
         {
             ChangesMembers = true,
             Options = Quick + " --faults loss",

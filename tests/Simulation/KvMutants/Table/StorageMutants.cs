@@ -44,7 +44,7 @@ internal static class StorageMutants
             "A background actor throws. It is restarted, and clients see no difference",
             new Edit(
                 "src/KvNode/Replica/Sweeper.cs",
-                "SetReceiveTimeout(AnswerTimeout);\n        BuryPage();",
+                "SetReceiveTimeout(AnswerTimeout);\n        TombstonePage();",
                 "throw new InvalidOperationException();"))
         {
             Options = "--nodes 1 --faults none",
@@ -77,7 +77,7 @@ internal static class StorageMutants
             "takeover-forgets-what-was-in-memory",
             "A migration skips the entries that the earlier release had not flushed",
             new Edit(
-                "src/KvNode/Migration/FormerJournals.cs",
+                "src/KvNode/Migration/Format2Journals.cs",
                 "checkpoint = Write(events, checkpoint, target, settings);",
                 "checkpoint = checkpoint with { SequenceNr = events.Last };"))
         {

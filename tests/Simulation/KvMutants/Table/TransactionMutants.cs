@@ -47,8 +47,8 @@ internal static class TransactionMutants
             "A condition is judged only by the read before the mark",
             new Edit(
                 Attempt,
-                "(entry.Unmark(), entry.Version)",
-                "(key.IsKnown ? key.Entry : entry.Unmark(), entry.Version)"))
+                "(entry.WithoutIntent(), entry.Version)",
+                "(key.IsKnown ? key.Entry : entry.WithoutIntent(), entry.Version)"))
         {
             Test = "VerificationTests.A_write_between_the_first_read_and_the_mark_is_not_lost",
         },
@@ -58,7 +58,7 @@ internal static class TransactionMutants
             new Edit(
                 Rules + "KeyReader.cs",
                 "var entry = await registers.ReadAsync(key);",
-                "var entry = (await registers.ReadAsync(key))?.Unmark();"))
+                "var entry = (await registers.ReadAsync(key))?.WithoutIntent();"))
         {
             HasConditions = true,
             HasTransactions = true,
@@ -92,7 +92,7 @@ internal static class TransactionMutants
         new(
             "one-intent",
             "A transaction replaces another one's intent by its own",
-            new Edit(Attempt, "basis.Intent is null ? basis.Mark(own) : basis", "basis.Mark(own)"))
+            new Edit(Attempt, "basis.Intent is null ? basis.WithIntent(own) : basis", "basis.WithIntent(own)"))
         {
             Test = "WaitingTests.A_second_intent_does_not_erase_a_committed_write",
         },

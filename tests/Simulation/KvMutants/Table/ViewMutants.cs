@@ -8,7 +8,7 @@ internal static class ViewMutants
     private const string Images = Rules + "Images.cs";
     private const string Page = Rules + "ViewPage.cs";
     private const string Sweep = Rules + "ImageSweep.cs";
-    private const string Mark = "if (Array.Exists(_keys, key => key.IsToBeMarked)";
+    private const string Mark = "if (Array.Exists(_keys, key => key.NeedsIntent)";
     private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
     private const string Keep =
         "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);";

@@ -53,7 +53,7 @@ internal sealed class Disasters(SimulationWorld world, Cluster cluster, Fleet fl
             if (!isAccepted && Array.Find(victims, victim => victim.Node?.Status.IsReady == true) is { } ready)
                 fleet.Objections.Add($"n{ready.Number} is ready, although nobody has accepted the loss of its data");
             if (world.Now < earliest || asked.Result is not { } taken
-                || LossRules.Unaccepted(taken.Survey) is not { } loss)
+                || LossRules.Unaccepted(taken.Roots) is not { } loss)
                 continue;
             if (!isAccepted)
                 fleet.GiveUp(new Setback(world.Ticks, isLost), "loss accepted");

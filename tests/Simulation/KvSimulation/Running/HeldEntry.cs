@@ -9,7 +9,7 @@ internal static class HeldEntry
 {
     public static ReplicaEntry Of(Entry stored)
     {
-        var entry = stored.Unmark();
+        var entry = stored.WithoutIntent();
         // Like a value that expires, an image becomes a tombstone of the same version.
         var expiresAt = IsImage(entry) ? long.MaxValue : entry.ExpiresAt;
         return new ReplicaEntry(entry.Version.Value, entry.IsTombstone ? null : TextOf(entry), expiresAt)

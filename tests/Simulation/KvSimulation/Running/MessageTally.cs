@@ -95,7 +95,7 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
                 reached.Add("scan: dead run left out", omissions.Runs.Count);
                 reached.Add("scan: folder cut short", omissions.Cuts.Count);
                 break;
-            case ScanPage { Abridgement.LiveKeys: > PageOrders.LiveKeysOfFolder }:
+            case ScanPage { ScanFilter.LiveKeys: > PageOrders.LiveKeysOfFolder }:
                 reached.Add("scan: asked again");
                 break;
         }

@@ -211,7 +211,7 @@ internal sealed class SimulationRun
             _operator!.Playbook.Earlier.Run(Keys);
         // Who has such tables may have them from the release before.
         if (_cluster.HasBufferedTables)
-            FormerWrites.Store(_world, _cluster, _plan.Options, Keys, _history);
+            Format2Writes.Store(_world, _cluster, _plan.Options, Keys, _history);
         foreach (var machine in _cluster.InUse)
             machine.Start();
         Wait(() => _cluster.AllUp, "the cluster has not started");

@@ -28,7 +28,7 @@ internal sealed class DurableRows(Cluster cluster, Func<string, IReadOnlyList<in
     /// </summary>
     private static bool StandsFor(Entry marked, Entry written) =>
         marked.Intent is not null && marked.Version >= written.Tag && (marked.Tag < written.Tag
-            || (marked.Tag == written.Tag && marked.Unmark().IsTombstone && written.IsLiveAt(long.MaxValue)));
+            || (marked.Tag == written.Tag && marked.WithoutIntent().IsTombstone && written.IsLiveAt(long.MaxValue)));
 
     private List<Entry?> CopiesOf(Key key) =>
         [.. ownersOf(KeyNames.Of(key)).Select(node => RowsOf(node).GetValueOrDefault(key))];

@@ -1,9 +1,0 @@
-using KvNode.Admin.Commands.Wire;
-
-namespace KvNode.Admin.Commands;
-
-/// <summary>A command failed. The message tells the operator why.</summary>
-internal sealed class CommandFailedException(string message, int exitCode = CommandReply.Failed) : Exception(message)
-{
-    public int ExitCode => exitCode;
-}

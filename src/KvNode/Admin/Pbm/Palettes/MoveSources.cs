@@ -1,0 +1,101 @@
+using Akka.Actor;
+using KvMessages.Admin;
+using KvNode.Admin.Moves;
+using KvNode.Membership;
+using KvNode.Repair;
+using KvNode.Repair.Exchange;
+using KvNode.Repair.Rounds;
+using KvNode.Ring;
+using KvNode.Settings;
+using KvPlatform.Text;
+
+namespace KvNode.Admin.Pbm.Palettes;
+
+/// <summary>
+/// The calls into the node that the commands about members, moves and refills make. Failures are
+/// <see cref="CommandFailedException"/>s.
+/// </summary>
+internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, AdminSettings settings)
+{
+    public RepairContext Context => repair.Context;
+
+    /// <summary>A node that moves data is busy, so it gets as long as in a repair.</summary>
+    private TimeSpan AnswerTimeout => settings.ReportTimeout + Context.Settings.Timeout;
+
+    /// <summary>A report that does not come from the cache.</summary>
+    public async Task<ClusterReport> DescribeAsync(CancellationToken end) =>
+        await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(), AnswerTimeout, end)
+        ?? throw new CommandFailedException(
+            $"no report within {Display.Duration(AnswerTimeout)}: the node is overloaded or stopping");
+
+    /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
+    public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
+    {
+        var limit = settings.ReportTimeout + Context.Node.Remoting.LongestDial;
+        var asked = nodes.Where(node => Context.Ring.Find(node) is null)
+            .Select(async node => (node, await AskAsync<NodeReport>(node, DescribeNode.Instance, limit, end)));
+        return (await Task.WhenAll(asked)).ToDictionary();
+    }
+
+    /// <summary>Of all partitions on all nodes. Its requests have their own timeout.</summary>
+    public async Task<TreeRoots> SurveyAsync(CancellationToken end) =>
+        (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Roots;
+
+    /// <param name="copies">Of each key, if the ring does not hold that number.</param>
+    public MoveGuards GuardsOf(HashRing ring, ClusterReport cluster, int copies) =>
+        new(ring, cluster, copies) { IsFounding = Founding.IsUnderWay(Context.Node.Status) };
+
+    /// <summary>What a change would make of a state.</summary>
+    public RingState Preview(RingState ring, RingChange change)
+    {
+        if (ring.Find(Context.Self.Address) is not { IsDead: false } self)
+            throw new CommandFailedException($"this node has left the ring; ask {ring.Members[0]} or another member");
+        try
+        {
+            return change.ApplyTo(ring, self, Context.Replication.Now);
+        }
+        catch (InvalidOperationException refusal)
+        {
+            throw new CommandFailedException(refusal.Message);
+        }
+    }
+
+    public async Task ChangeAsync(RingChange change, CancellationToken end)
+    {
+        try
+        {
+            await gossiper.Ask<RingChanged>(change, AnswerTimeout, end);
+        }
+        catch (AskTimeoutException)
+        {
+            throw new CommandFailedException(
+                $"the ring was not saved within {Display.Duration(AnswerTimeout)}, but the change may still apply; "
+                + "check 'pbm kv moves'");
+        }
+        catch (Exception e) when (e is InvalidOperationException or IOException or UnauthorizedAccessException)
+        {
+            throw new CommandFailedException($"the ring was not changed: {e.Message}");
+        }
+    }
+
+    /// <summary>Has no timeout, since the time depends on the data. Cancelling ends only the wait.</summary>
+    public Task<RepairOutcome> RepairAsync(CancellationToken end) =>
+        repair.Rounds.Ask<RepairOutcome>(new Repairer.Now(), Timeout.InfiniteTimeSpan, end);
+
+    /// <summary>The time between two reports for a command that watches.</summary>
+    public Task PauseAsync(CancellationToken end) =>
+        Pause.For(new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node).WaitAsync(end);
+
+    private async Task<T?> AskAsync<T>(string node, object request, TimeSpan limit, CancellationToken end)
+        where T : class
+    {
+        try
+        {
+            return await Context.Node.Remoting.Resolve(node, Reporter.Name).Ask<T>(request, limit, end);
+        }
+        catch (AskTimeoutException)
+        {
+            return null;
+        }
+    }
+}

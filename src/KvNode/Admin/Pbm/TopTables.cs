@@ -1,0 +1,90 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using KvMessages.Sampling;
+using KvNode.Access;
+using KvNode.Admin.Top;
+using KvPlatform.Text;
+
+namespace KvNode.Admin.Pbm;
+
+/// <summary>What <c>kv top</c> shows of a <see cref="TopReport"/>.</summary>
+internal static class TopTables
+{
+    private const string Approximate =
+        "Rows with ~ are approximate, since there were too many names to count each: the requests lie between the two "
+        + "numbers, and the other columns may be too low";
+
+    private static readonly string[] Rates = ["REQUESTS/S", "READS/S", "WRITES/S", "REFUSED/S", "BYTES/S"];
+
+    public static string Text(TopReport top)
+    {
+        var (total, seconds) = (top.Total, top.Seconds);
+        List<string> parts =
+        [
+            $"Sampled {top.Sampled.Count()} of {top.Answers.Count} nodes for {seconds} s: "
+            + $"{Rate(total.Requests, seconds)} requests/s ({Rate(total.Reads, seconds)} reads, "
+            + $"{Rate(total.Writes, seconds)} writes, {Rate(total.Refused, seconds)} refused), "
+            + $"{Display.Bytes(total.Bytes / seconds)}/s{Missing(top)}",
+        ];
+        // Keys come last in their rows, since one may be a kilobyte long.
+        if (top.Keys.Count > 0)
+            parts.Add(Table(top.Keys, seconds, ["KIND", "KEY"], name => [name.Kind, AccessFile.Quote(name.Text)]));
+        if (top.Clients.Count > 0)
+            parts.Add(Table(top.Clients, seconds, ["ADDRESS", "API KEY"], name => [name.Text, ApiKeyOf(name) ?? "-"]));
+        if (top.Keys.Concat(top.Clients).Any(row => row.Uncounted > 0))
+            parts.Add(Approximate);
+        return string.Join("\n\n", parts);
+    }
+
+    /// <summary>A further line for each node whose requests are not counted; usually empty.</summary>
+    public static string Missing(TopReport top) =>
+        string.Concat(top.Missing.Select(one => $"\nMissing: {one.Node}: {one.Reason}"));
+
+    /// <summary>The counts are those of the whole sample.</summary>
+    public static string Json(TopReport top) => new JsonObject
+    {
+        ["seconds"] = top.Seconds,
+        ["nodes"] = ListOf(top.Sampled, node => JsonValue.Create(node)),
+        ["missing"] = ListOf(top.Missing, one => new JsonObject { ["node"] = one.Node, ["reason"] = one.Reason }),
+        ["total"] = WithCounts(new JsonObject(), top.Total, uncounted: 0, top.Seconds),
+        ["keys"] = ListOf(top.Keys, row => WithCounts(
+            new JsonObject { ["kind"] = row.Name.Kind, ["key"] = row.Name.Text },
+            row.Counts, row.Uncounted, top.Seconds)),
+        ["clients"] = ListOf(top.Clients, row => WithCounts(
+            new JsonObject { ["address"] = row.Name.Text, ["apiKey"] = ApiKeyOf(row.Name) },
+            row.Counts, row.Uncounted, top.Seconds)),
+    }.ToJsonString();
+
+    private static string Table(
+        IEnumerable<LoadRow> rows, int seconds, string[] header, Func<LoadName, string[]> cellsOf) => TextTable.Of(
+        [.. Rates, .. header],
+        rows.Select(row => (string[])
+        [
+            row.Uncounted == 0
+                ? Rate(row.Counts.Requests, seconds)
+                : $"~ {Rate(row.Counts.Requests, seconds)} to {Rate(row.AtMost, seconds)}",
+            Rate(row.Counts.Reads, seconds), Rate(row.Counts.Writes, seconds), Rate(row.Counts.Refused, seconds),
+            Display.Bytes(row.Counts.Bytes / seconds), .. cellsOf(row.Name),
+        ]));
+
+    /// <summary>Two decimals, so that one request in the longest sample is not 0.</summary>
+    private static string Rate(long count, int seconds) =>
+        ((double)count / seconds).ToString(count >= 100L * seconds ? "0" : "0.##", CultureInfo.InvariantCulture);
+
+    private static string? ApiKeyOf(LoadName client) => client.Kind.Length > 0 ? client.Kind : null;
+
+    private static JsonArray ListOf<T>(IEnumerable<T> items, Func<T, JsonNode?> map) =>
+        new(items.Select(map).ToArray());
+
+    private static JsonObject WithCounts(JsonObject json, LoadCounts counts, long uncounted, int seconds)
+    {
+        json["requestsPerSecond"] = Math.Round((double)counts.Requests / seconds, 2);
+        json["requests"] = counts.Requests;
+        json["reads"] = counts.Reads;
+        json["writes"] = counts.Writes;
+        json["refused"] = counts.Refused;
+        json["bytes"] = counts.Bytes;
+        json["uncountedAtMost"] = uncounted;
+        return json;
+    }
+}

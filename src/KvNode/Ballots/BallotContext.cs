@@ -1,0 +1,64 @@
+using Akka.Actor;
+using KvMessages;
+using KvNode.Peers.Health;
+using KvNode.Replica;
+using KvNode.Requests;
+using KvNode.Ring;
+using KvNode.Storage;
+using KvNode.Storage.State;
+
+namespace KvNode.Ballots;
+
+/// <summary>What the ballots of a node share. Read <see cref="ConditionalWrite"/> next.</summary>
+/// <param name="State">This node's entries.</param>
+/// <param name="RingGossiper">Raises the ring's level for the first conditional write.</param>
+internal sealed record BallotContext(
+    Replication Replication, BallotSettings Settings, BallotMetrics Metrics, IEntryState State, OpenPromises Promises,
+    IActorRef RingGossiper)
+{
+    private long _writeTicks;
+
+    public KeyQueues Queues { get; } = new();
+
+    public required Claims Claims { get; init; }
+
+    /// <summary>False while this node has lost a partition's data, and with it the promises.</summary>
+    public required Func<HashRing, int, bool> IsWhole { get; init; }
+
+    /// <summary>How long a majority took to store the entry of this node's last successful ballot.</summary>
+    public TimeSpan WriteTime
+    {
+        get => TimeSpan.FromTicks(Volatile.Read(ref _writeTicks));
+        set => Volatile.Write(ref _writeTicks, value.Ticks);
+    }
+
+    public string? WhyDown(RingMember node) => Replication.Peers[node].Condition is (HealthState.Open, var reason, _)
+        ? $"{node.Address}: {reason ?? "the node is down"}"
+        : null;
+
+    /// <summary>Whether this node has promised the key to another node's ballot, which may be changing it.</summary>
+    public bool IsContended(Key key) => (Claims.Of(key)?.Ballot ?? Promises.Of(key)?.Ballot) is { } ballot
+        && ballot.Node != Replication.Peers.Self.Member.Ordinal;
+
+    /// <summary>This node's copy of the key, if it has one at hand. It may block.</summary>
+    public LocalCopy FindCopy(Key key)
+    {
+        var ring = Replication.Ring;
+        if (!IsOwnerIn(ring, key) || !IsOwnerIn(ring.Former ?? ring, key))
+            return default;
+        var isInStep = IsWhole(ring, key.Partition) && !IsContended(key);
+        try
+        {
+            return State.TryFind(key, Version.None, out var held) ? new LocalCopy(held, isInStep) : default;
+        }
+        catch (EntryTableException)
+        {
+            // The read meets the same fault, and reports it if the other replicas do not make up for it.
+            return default;
+        }
+    }
+
+    private bool IsOwnerIn(HashRing ring, Key key) =>
+        ring.Owners(key.Partition, Replication.Settings.ReplicasIn(ring)).AsSpan()
+            .Contains(Replication.Peers.Self.Member);
+}

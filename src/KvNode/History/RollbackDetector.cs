@@ -1,0 +1,124 @@
+using KvMessages.Peer;
+using KvNode.Peers;
+using KvNode.Replica.Journaling;
+using KvNode.Ring;
+
+namespace KvNode.History;
+
+/// <summary>
+/// The <see cref="FolderHistory"/> of a running node, and its exchange with the peers. A peer replaces what it has
+/// seen of this node with whatever this node reports. So this node reports only after it has checked that.
+/// </summary>
+/// <param name="history">With the present run.</param>
+/// <param name="ring">The node's current ring.</param>
+/// <param name="self">The node's ordinal.</param>
+/// <param name="accused">Is told why this node has lost data, on the thread that has heard it.</param>
+internal sealed class RollbackDetector(
+    FolderHistory history, JournalProgress journal, Func<RingState> ring, int self, Action<string> accused)
+        : IRollbackDetector
+{
+    private readonly Lock _lock = new();
+    private readonly HashSet<string> _heard = new(StringComparer.OrdinalIgnoreCase);
+    private FolderHistory _history = history;
+    private long _doubted;
+    private bool _isRunSaved;
+
+    public event Action? Advanced
+    {
+        add
+        {
+            journal.Advanced += value;
+            RunSaved += value;
+        }
+
+        remove
+        {
+            journal.Advanced -= value;
+            RunSaved -= value;
+        }
+    }
+
+    private event Action? RunSaved;
+
+    /// <summary>The runs and the peers as they are now.</summary>
+    public FolderHistory History
+    {
+        get
+        {
+            lock (_lock)
+                return _history = _history.Reach(journal.Durable);
+        }
+    }
+
+    /// <summary>Whether a peer has seen later data of this node, and this ring does not show the loss yet.</summary>
+    public bool IsDoubtedIn(RingState state) =>
+        Volatile.Read(ref _doubted) is var doubted and not 0 && doubted == IncarnationOf(state, self);
+
+    /// <summary>The next start will know the present run, so peers may hear of it.</summary>
+    public void RunIsSaved()
+    {
+        lock (_lock)
+            _isRunSaved = true;
+        RunSaved?.Invoke();
+    }
+
+    public FolderProgress? OwnFor(string node)
+    {
+        var state = ring();
+        lock (_lock)
+        {
+            if (!_isRunSaved || !_heard.Contains(node) || IsDoubtedIn(state))
+                return null;
+            var (began, reached) = History.Runs[^1];
+            return new FolderProgress(IncarnationOf(state, self), began, reached.Journal, reached.Event);
+        }
+    }
+
+    public FolderProgress? SeenOf(string node)
+    {
+        lock (_lock)
+            return _history.Peers.GetValueOrDefault(node);
+    }
+
+    public void Hear(string node, FolderProgress? own, FolderProgress? seen)
+    {
+        var state = ring();
+        lock (_lock)
+        {
+            if (seen is not null && seen.Incarnation == IncarnationOf(state, self) && !IsDoubtedIn(state))
+                Check(node, seen);
+            _heard.Add(node);
+            // Another incarnation is of a lost folder, of another ring, or not known here yet.
+            if (own is not null && state.Nodes.Any(one => one.Address == node && one.Incarnation == own.Incarnation))
+                Remember(node, own);
+        }
+    }
+
+    public bool HasHeard(string node)
+    {
+        lock (_lock)
+            return _heard.Contains(node);
+    }
+
+    private static long IncarnationOf(RingState state, int ordinal) =>
+        state.Nodes.FirstOrDefault(node => node.Ordinal == ordinal)?.Incarnation ?? 0;
+
+    private static JournalPosition PositionOf(FolderProgress progress) => new(progress.Journal, progress.Event);
+
+    private void Check(string node, FolderProgress seen)
+    {
+        if (StartGuard.FindLoss(new RollbackFacts(History, node, seen.Run, PositionOf(seen))) is not { } loss)
+            return;
+        Volatile.Write(ref _doubted, seen.Incarnation);
+        accused(loss.Reason);
+    }
+
+    private void Remember(string node, FolderProgress progress)
+    {
+        var isStale = _history.Peers.GetValueOrDefault(node) is { } known
+            && (known.Incarnation, known.Run) == (progress.Incarnation, progress.Run)
+            && !PositionOf(known).IsBefore(PositionOf(progress));
+        if (!isStale)
+            _history = _history with { Peers = _history.Peers.SetItem(node, progress) };
+    }
+}

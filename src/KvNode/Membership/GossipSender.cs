@@ -1,0 +1,98 @@
+using Akka.Actor;
+using KvMessages.Peer;
+using KvNode.Lifecycle;
+using KvNode.Peers;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to the peers.</summary>
+/// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
+internal sealed class GossipSender(
+    NodeContext node, PeerTable peers, RingStartup start, RingGrace grace, TimeSpan askAgainAfter, IActorRef gossiper)
+{
+    /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
+    private readonly Dictionary<string, long> _told = [];
+
+    private int _turn;
+
+    /// <inheritdoc cref="RingMessage.DefaultFrom"/>
+    public int DefaultFrom { get; set; }
+
+    public RingDigest Digest(RingState ring) => Signed(new RingDigest(start.Self.Address, ring.Version), ring);
+
+    public RingNews News(RingState ring) => Signed(new RingNews(start.Self.Address, ring.ToString()), ring);
+
+    /// <summary>
+    /// Sends the message to the next peers, round-robin, and to the joiners that wait for a zone. Those are not peers
+    /// yet, and may not even know that they were added.
+    /// </summary>
+    public void TellNext(int count, RingMessage message)
+    {
+        var others = peers.Others;
+        for (var i = 0; i < Math.Min(count, others.Length); i++)
+            GossiperOf(others[(int)((uint)_turn++ % others.Length)].Member.Address).Tell(message, gossiper);
+        foreach (var joiner in RingZones.Waiting(peers.Ring.State!).Where(one => one.Address != start.Self.Address))
+            GossiperOf(joiner.Address).Tell(message, gossiper);
+    }
+
+    public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
+
+    /// <summary>
+    /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
+    /// message for each retry pause is enough.
+    /// </summary>
+    public void TellAtOnce(Address asker, RingState ring)
+    {
+        if (!asker.HasGlobalScope)
+            return;
+        var peer = $"{asker.Host}:{asker.Port}";
+        if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
+            return;
+        _told[peer] = node.Time.GetTimestamp();
+        GossiperOf(peer).Tell(News(ring), gossiper);
+    }
+
+    /// <summary>Answers a node whose ring has another version.</summary>
+    public void Answer(RingDigest digest, RingState ring, IActorRef sender)
+    {
+        var canRead = digest.Level >= (int)ring.Level;
+        // The level may have risen just because this node has left, and it still has to learn that it has.
+        var hasLeft = ring.Find(digest.Node) is null or { IsDead: true }
+            && ring.Nodes.Any(known => known.Address == digest.Node);
+        sender.Tell(News(!canRead && hasLeft ? ring.AtInitialLevel() : ring), gossiper);
+        // It will not answer what it cannot read, but its ring may be the one that this node belongs to.
+        if (!canRead && digest.Ring != 0)
+            sender.Tell(Digest(ring), gossiper);
+    }
+
+    /// <summary>Sends this node's ring in return for a peer's, unless that was an answer itself.</summary>
+    public void Answer(RingNews news, RingState ring, IActorRef sender)
+    {
+        if (!news.IsAnswer)
+            sender.Tell(News(ring) with { IsAnswer = true }, gossiper);
+    }
+
+    /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
+    public void Greet(RingDigest digest, RingState ring, IActorRef sender)
+    {
+        // Two starting nodes would greet each other for ever.
+        if (RingConsent.IsStarting(digest) && DefaultFrom > 0 && !ring.Allows(RingHeader.Supported))
+            sender.Tell(Digest(ring), gossiper);
+    }
+
+    private T Signed<T>(T message, RingState ring)
+        where T : RingMessage =>
+        message with
+        {
+            Level = (int)start.Gate.Supported,
+            CommonLevel = (int)start.Gate.CommonLevel(ring),
+            DefaultFrom = DefaultFrom,
+            Zone = start.Gate.Zone,
+            LacksIntents = start.Gate.KeepsOnlyTags,
+            Grace = grace.Own,
+            IsRestoring = start.Restore.IsMerging(ring),
+        };
+
+    private IActorRef GossiperOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);
+}

@@ -1,0 +1,204 @@
+using KvMessages.Peer;
+using KvNode.Ring;
+
+namespace KvNode.Membership;
+
+/// <summary>
+/// Decides the changes of the ring that need the word of every node: it raises the <see cref="RingLevel"/>, and adopts
+/// a number of copies that all members have in their configuration, and the zones of a new ring.
+/// </summary>
+/// <remarks>
+/// The ring rises by itself only when it draws its identity. Only the member with the lowest ordinal acts
+/// then, and only when all others have reported exactly its state. So no two nodes draw an identity for one ring, and
+/// none is drawn for a ring that some node knows to have one.
+/// <para>A level above <see cref="RingLevel.Identified"/> shuts out some tables, so it waits until it is needed.
+/// Nothing is drawn for it, so any member may raise it, on the last word that it has of each node.</para>
+/// </remarks>
+/// <param name="self">This node's address.</param>
+/// <param name="saved">The level of the ring that this node has started with.</param>
+internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initial)
+{
+    /// <summary>Why a node does not start in its ring, or join it.</summary>
+    public const string LacksTags =
+        $"the ring uses conditional writes or zones, but this node's storage class {NoTags}";
+
+    /// <inheritdoc cref="LacksTags"/>
+    public const string LacksIntents = $"the ring uses transactions, but this node's storage class {NoIntents}";
+
+    public const string NoIdentity =
+        "the ring has no identity yet; one is assigned as soon as all nodes are up together. Try again";
+
+    private const string NoTags =
+        "cannot keep the tags of entries. Use a table with IEntryTable.KeepsTags, such as a built-in one";
+
+    private const string NoIntents = "cannot keep the intents of transactions. Use a table with "
+        + "IEntryTable.KeepsTags and IEntryTable.KeepsIntents, such as a built-in one";
+
+    private readonly Dictionary<string, Word> _words = [];
+
+    /// <summary>What each node is known to support at least. The word of a starting node does not tell.</summary>
+    private readonly Dictionary<string, RingLevel> _levels = [];
+
+    private RingLevel? _own;
+
+    /// <summary>The level that this node announces, and the highest that it adopts. It may rise once.</summary>
+    public RingLevel Supported => _own ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
+
+    /// <summary>The configured zone that this node announces once its table is open.</summary>
+    public string? Zone { get; private set; }
+
+    /// <inheritdoc cref="RingMessage.LacksIntents"/>
+    public bool KeepsOnlyTags => _own == RingLevel.Zones;
+
+    /// <summary>Whether the sender has levels, and does not know yet what its table can do.</summary>
+    public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
+
+    /// <summary>Why a node cannot be in the ring; null if it can.</summary>
+    /// <param name="table">The highest level that its table supports.</param>
+    public static string? WhyUnfit(RingState ring, RingLevel table) => ring.Level <= table ? null
+        : ring.Allows(RingLevel.Transactions) ? LacksIntents
+        : LacksTags;
+
+    /// <summary>Notes the highest level that this node's table supports, once it is open.</summary>
+    public void Open(RingLevel table, string? zone = null) => (_own, Zone) = (table, zone);
+
+    /// <param name="version">Of the sender's ring.</param>
+    public void Record(RingMessage message, ulong version)
+    {
+        var level = (RingLevel)message.Level;
+        _words[message.Node] = new Word(
+            version, level, message.DefaultFrom, (RingLevel)message.CommonLevel, ZoneName.Parse(message.Zone),
+            message.LacksIntents);
+        if (!IsStarting(message))
+            _levels[message.Node] = level;
+        // It may have been restarted just to support more.
+        else if (_levels.GetValueOrDefault(message.Node) < RingLevel.Conditions)
+            _levels.Remove(message.Node);
+    }
+
+    /// <inheritdoc cref="RingMessage.CommonLevel"/>
+    public RingLevel CommonLevel(RingState ring) =>
+        CountedIn(ring).Select(node => LevelOf(node) ?? RingLevel.Initial).DefaultIfEmpty().Min();
+
+    /// <summary>The ring with the changes that are due.</summary>
+    /// <param name="defaultFrom">This node's, as in <see cref="RingMessage.DefaultFrom"/>.</param>
+    /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
+    public RingState Apply(RingState ring, int defaultFrom, ulong identity)
+    {
+        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone, KeepsOnlyTags);
+        var nodes = CountedIn(ring);
+        Review(ring, nodes);
+        if (Array.Find(nodes, node => node.Status == RingStatus.Up)?.Address != self
+            || !Array.TrueForAll(nodes, node => HasAgreed(node, ring))
+            || nodes.Min(node => _words[node.Address].Level) < RingLevel.Identified)
+            return ring;
+
+        var members = nodes.Where(node => node.Status != RingStatus.Joining);
+        int[] configured = [.. members.Select(node => _words[node.Address].DefaultFrom)];
+        if (ring.Header.Copies is not { } copies)
+            return Found(ring, nodes, identity, MostCommon(configured));
+        copies = configured.Distinct().Count() == 1 ? copies.Configure(configured[0]) : copies;
+        return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
+    }
+
+    /// <summary>The gravest refusal to raise the ring to a level; null when this node may raise it.</summary>
+    public LevelRefused? WhyNot(RingState ring, RingLevel level)
+    {
+        if (ring.Allows(level))
+            return null;
+        var nodes = CountedIn(ring);
+        Review(ring, nodes);
+        if (!Array.Exists(nodes, node => node.Address == self))
+            return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
+        if (Names(nodes, node => HasUnfitTable(node, level)) is { } unfit)
+        {
+            var lack = level == RingLevel.Transactions ? NoIntents : NoTags;
+            return new(LevelRefusal.Storage, $"the storage class of {unfit} {lack}, or remove such nodes");
+        }
+
+        if (Names(nodes, node => IsOutdated(node, level)) is { } outdated)
+            return new(LevelRefusal.Release, $"an earlier release runs on {outdated}. Upgrade all nodes");
+        if (Names(nodes, node => (LevelOf(node) ?? RingLevel.Initial) < level) is { } unheard)
+        {
+            return new(
+                LevelRefusal.Unsettled,
+                $"{self} does not know yet whether all nodes support {FeatureOf(level)}: it has not heard from "
+                + $"{unheard}. Try again; start a node that is down, or remove it from the ring");
+        }
+
+        return ring.Allows(RingLevel.Identified) ? null : new(LevelRefusal.Unsettled, NoIdentity);
+    }
+
+    /// <summary>Identity and zones are one change, so no node sees a ring at rest between the two.</summary>
+    private RingState Found(RingState ring, RingNode[] nodes, ulong identity, int copies)
+    {
+        var founded = ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(copies)));
+        return Array.TrueForAll(nodes, node => _words[node.Address].Level >= RingLevel.Zones)
+            ? ZoneFounding.Apply(founded, nodes, node => _words[node.Address].Zone)
+            : founded;
+    }
+
+    private static RingNode[] CountedIn(RingState ring) =>
+    [
+        .. ring.Present.Where(node => !node.IsDead && (node.Status != RingStatus.Joining || node.IsWanted))
+            .OrderBy(node => node.Ordinal),
+    ];
+
+    private static string FeatureOf(RingLevel level) => level switch
+    {
+        RingLevel.Transactions => "transactions",
+        RingLevel.Zones => "zones",
+        _ => "conditional writes",
+    };
+
+    /// <summary>Of equally common numbers, the greater one.</summary>
+    private static int MostCommon(int[] numbers) =>
+        numbers.CountBy(number => number).MaxBy(one => (one.Value, one.Key)).Key;
+
+    /// <summary>
+    /// Forgets the nodes that are gone, since others may take their addresses. Takes a peer's word for the nodes that
+    /// this one has not heard itself.
+    /// </summary>
+    private void Review(RingState ring, RingNode[] nodes)
+    {
+        foreach (var gone in _levels.Keys.Except(nodes.Select(node => node.Address)).ToList())
+            _levels.Remove(gone);
+        var vouched = _words.Values.Where(word => word.Version == ring.Version)
+            .Select(word => word.CommonLevel).DefaultIfEmpty().Max();
+        if (vouched <= RingLevel.Identified)
+            return;
+        foreach (var address in nodes.Select(node => node.Address))
+        {
+            // An earlier voucher may date from before the last upgrade.
+            if (!_levels.TryGetValue(address, out var known) || (known < vouched && !_words.ContainsKey(address)))
+                _levels[address] = vouched;
+        }
+    }
+
+    private RingLevel? LevelOf(RingNode node) =>
+        node.Address == self ? _own : _levels.TryGetValue(node.Address, out var level) ? level : null;
+
+    private bool HasUnfitTable(RingNode node, RingLevel level) => LevelOf(node) switch
+    {
+        RingLevel.Identified => level > RingLevel.Identified,
+        RingLevel.Zones => level > RingLevel.Zones
+            && (node.Address == self || _words.GetValueOrDefault(node.Address).LacksIntents),
+        _ => false,
+    };
+
+    /// <summary>A level that a peer has vouched for, or that dates from before a restart, may be too low.</summary>
+    private bool IsOutdated(RingNode node, RingLevel level) => LevelOf(node) == RingLevel.Initial
+        || (LevelOf(node) < level && _words.GetValueOrDefault(node.Address).DefaultFrom > 0);
+
+    /// <returns>Null if no node is such.</returns>
+    private static string? Names(RingNode[] nodes, Predicate<RingNode> isSuch) =>
+        Array.FindAll(nodes, isSuch) is { Length: > 0 } found
+            ? string.Join(", ", found.Select(node => node.Address))
+            : null;
+
+    private bool HasAgreed(RingNode node, RingState ring) =>
+        _words.TryGetValue(node.Address, out var word) && word.Version == ring.Version && word.DefaultFrom > 0;
+
+    private readonly record struct Word(
+        ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel, string? Zone, bool LacksIntents);
+}

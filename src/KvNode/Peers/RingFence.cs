@@ -1,0 +1,90 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Ring;
+
+namespace KvNode.Peers;
+
+/// <summary>
+/// The door to this node's replicas: requests from other nodes and from its own coordinators all pass here. It turns
+/// away whoever works with another ring, since their quorums might not overlap. It runs on the sender's thread.
+/// </summary>
+/// <param name="gossiper">Is told which node has another ring, so that the two exchange what they know.</param>
+/// <param name="mustWait">Whether it is too early in this node's run to serve that other node.</param>
+/// <param name="serverOf">Finds the actor that answers a request.</param>
+internal sealed class RingFence(
+    PeerTable peers, IActorRef gossiper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
+    : MinimalActorRef
+{
+    private static readonly ReplicaFailed TooEarly = new("still starting, not serving peers yet");
+    private static readonly ReplicaFailed BelowLevel = new("the node's ring does not allow transactions yet");
+
+    /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
+    public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }
+
+    public override ActorPath Path { get; } = gossiper.Path / "guard";
+
+    public override IActorRefProvider Provider => ((IInternalActorRef)gossiper).Provider;
+
+    protected override void TellInternal(object message, IActorRef? sender)
+    {
+        var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
+        if (asker.Path.Address is { HasGlobalScope: true } other && mustWait(other))
+        {
+            // An asker that names a ring asks again a little later.
+            asker.Tell(request.Ring == 0 ? TooEarly : Describe(ring), this);
+        }
+        else if (request.Ring == 0 ? IsForeignHint(request, ring) : request.Ring != ring.Version)
+        {
+            asker.Tell(Describe(ring), this);
+            gossiper.Tell(new MetOtherRing(asker.Path.Address), this);
+        }
+        else if (NeedsTransactions(request) && !ring.Allows(RingLevel.Transactions))
+        {
+            // The data's format rises only with the ring. A hint that fails is kept, and sent again.
+            asker.Tell(BelowLevel, this);
+            gossiper.Tell(new MetIntent(), this);
+        }
+        else if (request.Ring == 0)
+        {
+            serverOf(request).Tell(request, asker);
+        }
+        else if (Refusal(ring, request) is { } refusal)
+        {
+            asker.Tell(refusal, this);
+        }
+        else
+        {
+            serverOf(request).Tell(request, new FencedAsker(asker, peers, ring));
+        }
+    }
+
+    private static OtherRing Describe(HashRing ring) =>
+        new(ring.Version, ring.Id) { Identity = ring.State?.Identity ?? 0 };
+
+    /// <summary>The address of a former member may serve another ring by now.</summary>
+    private static bool IsForeignHint(ReplicaRequest request, HashRing ring) =>
+        request is WriteReplica { RingId: not 0 and var id } && id != ring.Name;
+
+    /// <summary>Whether the replica would journal an intent or a hidden key.</summary>
+    private static bool NeedsTransactions(ReplicaRequest request) => request switch
+    {
+        WriteReplica write => IsOfTransaction(write.Entry),
+        ReplaceReplica replace => IsOfTransaction(replace.Entry),
+        RepairReplica repair => IsOfTransaction(repair.Entry),
+        PrepareReplica prepare => prepare.Key.IsHidden,
+        _ => false,
+    };
+
+    private static bool IsOfTransaction(Entry entry) => entry.Intent is not null || entry.Key.IsHidden;
+}
+
+/// <summary>A request has shown that the node at this address works with another ring.</summary>
+internal sealed record MetOtherRing(Address Address) : INoSerializationVerificationNeeded;
+
+/// <summary>
+/// A request has shown that the ring's data includes transactions, although this node's ring does not allow them. Its
+/// ring is either behind, or was founded anew on data whose storage records no format.
+/// </summary>
+internal sealed record MetIntent : INoSerializationVerificationNeeded;

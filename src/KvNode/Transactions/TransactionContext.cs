@@ -1,0 +1,98 @@
+using Akka.Actor;
+using KvMessages;
+using KvMessages.Client;
+using KvNode.Ballots;
+using KvNode.Lifecycle;
+using KvNode.Membership;
+using KvNode.Ranges;
+using KvNode.Requests;
+using KvNode.Transactions.Rules;
+
+namespace KvNode.Transactions;
+
+/// <summary>
+/// Starts the procedures of a node, and holds what they share. Read <see cref="TransactionAttempt"/> next. Thread-safe.
+/// </summary>
+internal sealed class TransactionContext : IIntentResolver
+{
+    private readonly TransactionRunner _runner;
+    private int _count;
+
+    public TransactionContext(NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace)
+    {
+        (Context, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
+        Actors = new ActorGroup(node.System);
+        Steps = new Steps(node, ballots, ranges, Actors);
+        Slots = new SlotQueue(new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal), HasMajority);
+        ViewReads = new SharedRead(Steps.ReadViews);
+        Metrics = new TransactionMetrics(node.Meter, Slots);
+        _runner = new TransactionRunner(this);
+    }
+
+    public NodeContext Context { get; }
+
+    public BallotContext Ballots { get; }
+
+    public RangeSource Ranges { get; }
+
+    public RingGrace Grace { get; }
+
+    public ActorGroup Actors { get; }
+
+    public Steps Steps { get; }
+
+    public SlotQueue Slots { get; }
+
+    public SharedRead ViewReads { get; }
+
+    public TransactionMetrics Metrics { get; }
+
+    /// <summary>For work that no client waits for.</summary>
+    public TimeSpan Timeout => TransactionRequest.Deadlines * Ballots.Replication.Settings.Deadline;
+
+    /// <summary>The running procedures of clients' requests. The front reads it for every request.</summary>
+    public int Count => Volatile.Read(ref _count);
+
+    public void Start(TransactionRequest request, IActorRef replyTo) => _runner.Start(request, replyTo);
+
+    public void Start(ViewRequest request, IActorRef replyTo) => Run(request, async host => replyTo.Tell(
+        await new Views(new Registers(host, host.Now + request.Timeout)).RunAsync(request), ActorRefs.NoSender));
+
+    public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
+        Run(request, async host =>
+        {
+            var reply = await new BlockedRequest(request, new Registers(host, until)).RunAsync(met);
+            answer(reply);
+            // Over slow links, no request of the key may have the time to abort a transaction and remove its intent.
+            if (reply is NotEnoughReplicas)
+                await BlockedRequest.ReadAsync([request.Key], Registers.ForCleanup(host));
+        });
+
+    public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>
+        Run(null, async host => answer(await BlockedRequest.ReadAsync(keys, new Registers(host, until))));
+
+    /// <param name="request">Its memory stays charged until the procedure has ended; null = no client waits.</param>
+    public void Run(ClientRequest? request, Func<IProcedureHost, Task> procedure) => Actors.Spawn(
+        ProcedureActor.Props(async () =>
+        {
+            using var host = new ProcedureHost(this, request?.Span);
+            var requests = request is null ? 0 : 1;
+            Interlocked.Add(ref _count, requests);
+            try
+            {
+                await procedure(host);
+            }
+            finally
+            {
+                Interlocked.Add(ref _count, -requests);
+            }
+        }),
+        request?.Memory?.Share());
+
+    private bool HasMajority(ushort slot)
+    {
+        var acceptors =
+            Acceptors.Of(Ballots.Replication.Ring, HiddenKeys.Slot(slot).Partition, Ballots.Replication.Settings);
+        return acceptors.IsMajority(position => Ballots.WhyDown(acceptors.Nodes[position]) is null);
+    }
+}

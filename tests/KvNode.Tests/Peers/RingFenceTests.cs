@@ -1,0 +1,116 @@
+using Akka.Actor;
+using Akka.TestKit;
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Replica;
+using KvNode.Peers;
+using KvNode.Ring;
+using KvNode.Tests.Requests;
+using KvNode.Tests.Ring;
+
+namespace KvNode.Tests.Peers;
+
+public sealed class RingFenceTests : ActorTest
+{
+    private static readonly ReadReplica Read = new(Key.Of("k"));
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(5, true)]
+    public void Only_a_request_for_another_ring_is_refused_and_reported_to_the_gossiper(ulong ring, bool isTurnedAway)
+    {
+        var (asker, gossiper) = (CreateTestProbe(), CreateTestProbe());
+        var guard = Guard(gossiper.Ref, _ => false);
+
+        guard.Tell(Read with { Ring = ring }, asker.Ref);
+        guard.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
+
+        if (!isTurnedAway)
+            ExpectMsgFrom(asker.Ref, Read);
+        ExpectMsgFrom(asker.Ref, Read with { Ring = Stage.First.Version });
+        if (isTurnedAway)
+        {
+            Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), asker.ExpectMsg<OtherRing>());
+            Assert.Equal(asker.Ref.Path.Address, gossiper.ExpectMsg<MetOtherRing>().Address);
+        }
+
+        asker.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+    }
+
+    [Fact]
+    public void A_hint_is_taken_from_any_version_of_the_own_ring_and_from_no_other_ring()
+    {
+        var guard = Guard(CreateTestProbe().Ref, _ => false);
+        var asker = CreateTestProbe();
+        var hint = new WriteReplica(Entry.Tombstone(Read.Key, new Version(1)), IsWriteBack: true);
+
+        guard.Tell(hint with { RingId = Stage.First.Id + 1 }, asker.Ref);
+        guard.Tell(hint with { RingId = Stage.First.Id }, asker.Ref);
+
+        Assert.Equal(Stage.First.Id, asker.ExpectMsg<OtherRing>().Id);
+        Assert.Equal(Stage.First.Id, ExpectMsg<WriteReplica>().RingId);
+    }
+
+    [Fact]
+    public void No_intent_or_hidden_key_gets_to_a_replica_until_the_ring_allows_transactions()
+    {
+        var (asker, gossiper, peers) = (CreateTestProbe(), CreateTestProbe(), new Stage(this).Peers);
+        var guard = new RingFence(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
+        var (version, slot) = (new Version(1), HiddenKeys.Slot(0));
+        var marked = Entry.Tombstone(Read.Key, version).WithIntent(new Intent(0, version, version));
+        ReplicaRequest[] requests =
+        [
+            new WriteReplica(marked, IsWriteBack: true), new WriteReplica(Entry.Tombstone(slot, version)),
+            new RepairReplica(marked, version), new PrepareReplica(slot, version, Version.None),
+        ];
+
+        foreach (var request in requests.SelectMany(one => new[] { one, one with { Ring = peers.Ring.Version } }))
+        {
+            guard.Tell(request, asker.Ref);
+            Assert.Contains("does not allow transactions", asker.ExpectMsg<ReplicaFailed>().Reason);
+            gossiper.ExpectMsg<MetIntent>();
+        }
+
+        peers.Follow(HashRing.Of(peers.Ring.State!.Identified().AtLeast(RingLevel.Transactions)));
+        foreach (var request in requests)
+        {
+            guard.Tell(request, asker.Ref);
+            Assert.Equal(request, ExpectMsg<ReplicaRequest>());
+        }
+    }
+
+    [Fact]
+    public void An_isolated_node_serves_itself_and_tells_peers_to_retry()
+    {
+        var (gossiper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
+        var isApart = true;
+        var guard = Guard(gossiper.Ref, _ => isApart);
+        var read = Read with { Ring = Stage.First.Version };
+
+        guard.Tell(read, other);
+        Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), other.Probe.ExpectMsg<OtherRing>());
+        guard.Tell(Read, other);
+        Assert.Contains("still starting", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
+        guard.Tell(read, TestActor);
+        ExpectMsgFrom(TestActor, read);
+        isApart = false;
+        guard.Tell(read, other);
+        ExpectMsgFrom(other, read);
+        gossiper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+    }
+
+    private RingFence Guard(IActorRef gossiper, Func<Address, bool> mustWait) =>
+        new(new Stage(this).Peers, gossiper, mustWait, _ => TestActor) { Refusal = (_, _) => null };
+
+    /// <summary>On another node.</summary>
+    private sealed class FarAsker(TestProbe probe) : MinimalActorRef
+    {
+        public TestProbe Probe => probe;
+
+        public override ActorPath Path { get; } = ActorPath.Parse("akka.tcp://kv@b:1/user/link");
+
+        public override IActorRefProvider Provider => ((IInternalActorRef)probe.Ref).Provider;
+
+        protected override void TellInternal(object message, IActorRef? sender) => probe.Ref.Tell(message, sender);
+    }
+}
