@@ -103,7 +103,7 @@ public sealed class NameSpecs
     private static async Task<int?> MembersUp(TestNode node)
     {
         var view = await node.Host.System.ActorSelection($"/user/{ClusterJoiner.Name}")
-            .Ask<ClusterView>(ClusterView.Get.Instance, Limit);
+            .Ask<ClusterView>(new ClusterView.Get(), Limit);
         return view.Cluster?.State.Members.Count(member => member.Status == MemberStatus.Up);
     }
 }

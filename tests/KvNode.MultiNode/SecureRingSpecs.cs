@@ -221,7 +221,7 @@ public sealed class SecureRingSpecs : IAsyncLifetime
 
     private async Task<Cluster> ClusterOf(int i, int members) => (await Eventually.Holds(
         () => _nodes[i].Host.System.ActorSelection($"/user/{ClusterJoiner.Name}")
-            .Ask<ClusterView>(ClusterView.Get.Instance, Limit),
+            .Ask<ClusterView>(new ClusterView.Get(), Limit),
         view => view.Cluster?.State.Members.Count(member => member.Status == MemberStatus.Up) == members,
         $"a cluster of {members}", Limit)).Cluster!;
 

@@ -29,5 +29,5 @@ internal sealed class AccessReloader(NodeAccess access, TimeProvider time, ILogg
 
     private void PollAgain() => Timers.StartSingleTimer(Name, new Poll(), access.Settings.ReloadInterval);
 
-    private sealed record Poll : INoSerializationVerificationNeeded;
+    private sealed record Poll;
 }

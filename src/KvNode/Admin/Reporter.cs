@@ -83,5 +83,5 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     }
 
     /// <summary>Like <see cref="DescribeCluster"/>, but never answered from the cache.</summary>
-    internal sealed record DescribeAnew : INoSerializationVerificationNeeded;
+    internal sealed record DescribeAnew;
 }

@@ -111,6 +111,6 @@ internal sealed class KeyQueues
 }
 
 /// <param name="Last">What the requests before have last found out about the key.</param>
-internal sealed record YourTurn(Observation? Last) : INoSerializationVerificationNeeded;
+internal sealed record YourTurn(Observation? Last);
 
-internal sealed record YourReply(ClientReply Reply) : INoSerializationVerificationNeeded;
+internal sealed record YourReply(ClientReply Reply);

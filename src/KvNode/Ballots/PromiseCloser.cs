@@ -45,7 +45,7 @@ internal sealed class PromiseCloser(BallotContext node, Func<int, IActorRef> par
     protected override void PreStart()
     {
         var self = Self;
-        node.Promises.Opened += _wake = (_, _) => self.Tell(Wake.Instance, self);
+        node.Promises.Opened += _wake = (_, _) => self.Tell(new Wake(), self);
         Poll();
     }
 
@@ -80,7 +80,7 @@ internal sealed class PromiseCloser(BallotContext node, Func<int, IActorRef> par
         foreach (var watched in _watched.Values.OrderBy(watched => watched.Due))
             Check(watched);
         if (_watched.Count > 0)
-            Timers.StartSingleTimer(Name, PollDue.Instance, node.Settings.CloseAfter / 2);
+            Timers.StartSingleTimer(Name, new PollDue(), node.Settings.CloseAfter / 2);
     }
 
     private Watched Watch(OpenPromise promise) =>
@@ -171,13 +171,7 @@ internal sealed class PromiseCloser(BallotContext node, Func<int, IActorRef> par
         public (Version Ballot, int Breaks) Claimant { get; set; }
     }
 
-    private sealed record Wake : INoSerializationVerificationNeeded
-    {
-        public static Wake Instance { get; } = new();
-    }
+    private sealed record Wake;
 
-    private sealed record PollDue : INoSerializationVerificationNeeded
-    {
-        public static PollDue Instance { get; } = new();
-    }
+    private sealed record PollDue;
 }

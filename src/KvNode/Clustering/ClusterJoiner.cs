@@ -46,7 +46,7 @@ internal sealed class ClusterJoiner(
     /// <summary>A ring of one needs no cluster.</summary>
     private bool WantsCluster => _leaver is null && IsInRing && peers.Ring.Members.Length > 1;
 
-    protected override void PreStart() => Timers.StartSingleTimer(Name, Due.Instance, settings.StartDelay);
+    protected override void PreStart() => Timers.StartSingleTimer(Name, new Due(), settings.StartDelay);
 
     protected override void OnReceive(object message)
     {
@@ -59,7 +59,7 @@ internal sealed class ClusterJoiner(
                 else
                     _system?.Leave();
                 // Not periodic: checks that piled up behind a slow one would leave the peers no time to answer.
-                Timers.StartSingleTimer(Name, Due.Instance, settings.LookInterval);
+                Timers.StartSingleTimer(Name, new Due(), settings.LookInterval);
                 break;
             case PeerCluster said:
                 Hear(said);
@@ -235,18 +235,11 @@ internal sealed class ClusterJoiner(
         _heard.TryGetValue(receiver, out var heard) && own.Addresses.Contains(heard.Said.Seat), wantsAnswer);
 
     /// <summary>The node stops. Answered with <see cref="Done"/> when it has left its cluster.</summary>
-    internal sealed class Leave : INoSerializationVerificationNeeded
-    {
-        public static readonly Leave Instance = new();
-    }
+    internal sealed record Leave;
 
-    private sealed record RegionStarted(ClusterSystem System, IActorRef? Region, Exception? Failure)
-        : INoSerializationVerificationNeeded;
+    private sealed record RegionStarted(ClusterSystem System, IActorRef? Region, Exception? Failure);
 
-    private sealed record SystemEnded(ClusterSystem System) : INoSerializationVerificationNeeded;
+    private sealed record SystemEnded(ClusterSystem System);
 
-    private sealed class Due : INoSerializationVerificationNeeded
-    {
-        public static readonly Due Instance = new();
-    }
+    private sealed record Due;
 }

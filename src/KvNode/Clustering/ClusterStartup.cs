@@ -37,7 +37,7 @@ internal static class ClusterStartup
             StopPhase.Drain, "leave-cluster", settings.LeaveTimeout,
             // A node that has ended by itself has left already, and nobody answers.
             () => Task.WhenAny(
-                joiner.Ask<Done>(ClusterJoiner.Leave.Instance, Timeout.InfiniteTimeSpan), node.Stop.Ended));
+                joiner.Ask<Done>(new ClusterJoiner.Leave(), Timeout.InfiniteTimeSpan), node.Stop.Ended));
         return joiner;
     }
 }

@@ -81,5 +81,5 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
 
     private ProbeHistory HistoryOf(ProbeKind kind) => kind == ProbeKind.Commit ? own.Commits : own.Reads;
 
-    private sealed record Tick : INoSerializationVerificationNeeded;
+    private sealed record Tick;
 }

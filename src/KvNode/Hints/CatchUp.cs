@@ -31,7 +31,7 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
 
     protected override void PreStart()
     {
-        Timers.StartPeriodicTimer(nameof(AskAgain), AskAgain.Instance, AskEvery);
+        Timers.StartPeriodicTimer(nameof(AskAgain), new AskAgain(), AskEvery);
         Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, timeout);
         Ask();
     }
@@ -87,8 +87,5 @@ internal sealed class CatchUp(NodeContext node, PeerTable peers, TimeSpan timeou
         Context.Stop(Self);
     }
 
-    private sealed record AskAgain : INoSerializationVerificationNeeded
-    {
-        public static readonly AskAgain Instance = new();
-    }
+    private sealed record AskAgain;
 }

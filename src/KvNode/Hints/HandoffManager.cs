@@ -82,7 +82,7 @@ internal sealed class HandoffManager(
     private void KeepPolling()
     {
         if (!Timers.IsTimerActive(nameof(Poll)))
-            Timers.StartPeriodicTimer(nameof(Poll), Poll.Instance, PollEvery);
+            Timers.StartPeriodicTimer(nameof(Poll), new Poll(), PollEvery);
     }
 
     private void PollAll()
@@ -188,16 +188,13 @@ internal sealed class HandoffManager(
             asker.Tell(new HandedOver(), Self);
     }
 
-    private sealed record Backlog : INoSerializationVerificationNeeded;
+    private sealed record Backlog;
 
-    private sealed record Poll : INoSerializationVerificationNeeded
-    {
-        public static readonly Poll Instance = new();
-    }
+    private sealed record Poll;
 }
 
 /// <summary>The messages with which a <see cref="HandoffManager"/> hands over hints when its node stops.</summary>
-internal abstract record HandoffMessage : INoSerializationVerificationNeeded;
+internal abstract record HandoffMessage;
 
 /// <summary>Deliver as much as possible now: the node stops. The answer is <see cref="HandedOver"/>.</summary>
 internal sealed record HandOver : HandoffMessage;

@@ -54,7 +54,7 @@ public sealed class HintBuffer : IHintSink
         }
 
         if (isFirst)
-            _store.Tell(HintsWaiting.Instance, ActorRefs.NoSender);
+            _store.Tell(new HintsWaiting(), ActorRefs.NoSender);
     }
 
     /// <summary>Sets the actor to notify when a hint arrives in the empty buffer.</summary>

@@ -133,7 +133,7 @@ internal sealed class HintDelivery(
         Settle();
         var pause = _pace.Until(count) - took;
         if (pause > TimeSpan.Zero)
-            Timers.StartSingleTimer(nameof(NextBatch), NextBatch.Instance, pause);
+            Timers.StartSingleTimer(nameof(NextBatch), new NextBatch(), pause);
         else
             AskForPage();
     }
@@ -158,15 +158,12 @@ internal sealed class HintDelivery(
         Context.Stop(Self);
     }
 
-    private sealed record BatchTimedOut : INoSerializationVerificationNeeded;
+    private sealed record BatchTimedOut;
 
-    private sealed record NextBatch : INoSerializationVerificationNeeded
-    {
-        public static readonly NextBatch Instance = new();
-    }
+    private sealed record NextBatch;
 }
 
 /// <summary>A <see cref="HintDelivery"/> has done what it could.</summary>
 /// <param name="Delivered">Hints that the peer has got.</param>
 /// <param name="Fault">Why hints are left; null = all were delivered.</param>
-internal sealed record DeliveryEnded(Peer Peer, int Delivered, string? Fault) : INoSerializationVerificationNeeded;
+internal sealed record DeliveryEnded(Peer Peer, int Delivered, string? Fault);

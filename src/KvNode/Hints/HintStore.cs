@@ -48,7 +48,7 @@ internal sealed class HintStore(
         switch (message)
         {
             case HintsWaiting:
-                Timers.StartSingleTimer(nameof(WriteDue), WriteDue.Instance, WriteDelay);
+                Timers.StartSingleTimer(nameof(WriteDue), new WriteDue(), WriteDelay);
                 break;
             case WriteDue:
                 Write();
@@ -95,7 +95,7 @@ internal sealed class HintStore(
     }
 
     /// <summary>Not periodic: on a slow disk, syncs would pile up in front of the deliveries' reads.</summary>
-    private void ScheduleSync() => Timers.StartSingleTimer(nameof(Tick), Tick.Instance, syncInterval);
+    private void ScheduleSync() => Timers.StartSingleTimer(nameof(Tick), new Tick(), syncInterval);
 
     private HintQueue QueueFor(string peer)
     {
@@ -150,13 +150,7 @@ internal sealed class HintStore(
         }
     }
 
-    private sealed class Tick : INoSerializationVerificationNeeded
-    {
-        public static readonly Tick Instance = new();
-    }
+    private sealed record Tick;
 
-    private sealed class WriteDue : INoSerializationVerificationNeeded
-    {
-        public static readonly WriteDue Instance = new();
-    }
+    private sealed record WriteDue;
 }

@@ -3,13 +3,10 @@ using Akka.Actor;
 namespace KvNode.Hints;
 
 /// <summary>What is asked of a <see cref="HintStore"/>.</summary>
-internal abstract record HintStoreMessage : INoSerializationVerificationNeeded;
+internal abstract record HintStoreMessage;
 
 /// <summary>The <see cref="HintBuffer"/> is no longer empty.</summary>
-internal sealed record HintsWaiting : HintStoreMessage
-{
-    public static HintsWaiting Instance { get; } = new();
-}
+internal sealed record HintsWaiting : HintStoreMessage;
 
 /// <summary>Asks for a peer's next hints. The answer is a <see cref="HintPage"/>, or a disk failure.</summary>
 /// <param name="Peer">Its address.</param>
@@ -23,4 +20,4 @@ internal sealed record SettleHints(string Peer, HintPage Page, IReadOnlyList<Hin
 /// <summary>Sync all hints to disk now. The answer is <see cref="HintsSynced"/>, even if that fails.</summary>
 internal sealed record SyncHints : HintStoreMessage;
 
-internal sealed record HintsSynced : INoSerializationVerificationNeeded;
+internal sealed record HintsSynced;

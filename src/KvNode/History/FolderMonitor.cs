@@ -64,5 +64,5 @@ internal sealed class FolderMonitor(
         }
     }
 
-    private sealed record CheckDue : INoSerializationVerificationNeeded;
+    private sealed record CheckDue;
 }

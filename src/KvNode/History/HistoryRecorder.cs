@@ -114,5 +114,5 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
     }
 
     /// <param name="IsAsked">The sender gets an answer after one attempt at what is due.</param>
-    internal sealed record Poll(bool IsAsked = false) : INoSerializationVerificationNeeded;
+    internal sealed record Poll(bool IsAsked = false);
 }

@@ -32,6 +32,7 @@ internal static class AkkaLayer
             $$"""
             akka {
               actor.guardian-supervisor-strategy = {{ConfigLayers.Quote(TreeStrategy.Configurator.ClassName)}}
+              actor.serialize-messages = off
               actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}
               actor.background-dispatcher.nice = {{settings.Storage.BackgroundNice}}
               remote.dot-netty.tcp.public-hostname = {{ConfigLayers.Quote(settings.Host)}}

@@ -39,7 +39,7 @@ internal sealed class Alarm(TimeProvider time, IActorRef owner)
         (_timer, _pending) = (null, null);
     }
 
-    internal sealed class Ringing(Action action) : INoSerializationVerificationNeeded
+    internal sealed class Ringing(Action action)
     {
         public Action Action => action;
     }

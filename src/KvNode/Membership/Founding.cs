@@ -100,5 +100,5 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
             [.. nodes.Order(StringComparer.Ordinal)], [.. missed.Order(StringComparer.Ordinal)]));
     }
 
-    internal sealed record Searched(SearchResult Result) : INoSerializationVerificationNeeded;
+    internal sealed record Searched(SearchResult Result);
 }

@@ -13,7 +13,6 @@ namespace KvNode.Membership;
 /// must not go along into another one.</param>
 /// <param name="Supported">See <see cref="LevelOf"/>.</param>
 internal sealed record OwnData(Func<bool> HasEntries, Action<RingState> CheckForOtherRing, RingLevel Supported)
-    : INoSerializationVerificationNeeded
 {
     /// <summary>The data may hold intents. A ring that was founded anew on it has to rise to their level.</summary>
     public bool HasTransactions { get; init; }

@@ -7,12 +7,12 @@ namespace KvNode.Membership;
 /// Asks the <see cref="RingGossiper"/> to raise the ring to a level. The answer is <see cref="LevelReached"/> once this
 /// node's ring allows it, or <see cref="LevelRefused"/>.
 /// </summary>
-internal sealed record RaiseLevel(RingLevel Level) : INoSerializationVerificationNeeded;
+internal sealed record RaiseLevel(RingLevel Level);
 
-internal sealed record LevelReached : INoSerializationVerificationNeeded;
+internal sealed record LevelReached;
 
 /// <param name="Reason">For a client: which node is in the way, and what to do.</param>
-internal sealed record LevelRefused(LevelRefusal Refusal, string Reason) : INoSerializationVerificationNeeded;
+internal sealed record LevelRefused(LevelRefusal Refusal, string Reason);
 
 internal enum LevelRefusal
 {

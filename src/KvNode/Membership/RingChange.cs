@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 /// saved, or a <see cref="Status.Failure"/>, in which case no node uses it. The nodes then move the data
 /// by themselves.
 /// </summary>
-internal abstract record RingChange : INoSerializationVerificationNeeded
+internal abstract record RingChange
 {
     /// <summary>The level to which the change raises the ring. All nodes must support it.</summary>
     public virtual RingLevel Level => RingLevel.Initial;
@@ -176,4 +176,4 @@ internal sealed record Renew : RingChange
 
 /// <summary>The node has saved the changed ring, and works with it. Also sent to the event stream.</summary>
 /// <param name="Version">The ring's version.</param>
-internal sealed record RingChanged(ulong Version) : INoSerializationVerificationNeeded;
+internal sealed record RingChanged(ulong Version);

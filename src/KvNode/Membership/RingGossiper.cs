@@ -274,7 +274,7 @@ internal sealed class RingGossiper(
         _advice.Review(peers.Ring);
     }
 
-    private sealed record Tick : INoSerializationVerificationNeeded;
+    private sealed record Tick;
 
-    private sealed record SaveAgain : INoSerializationVerificationNeeded;
+    private sealed record SaveAgain;
 }

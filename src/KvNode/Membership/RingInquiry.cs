@@ -133,7 +133,7 @@ internal sealed class RingInquiry(
     /// <param name="Findings">What was met at each address, for an error message.</param>
     internal sealed record Outcome(RingNews? News, string[] Findings);
 
-    private sealed record Search : INoSerializationVerificationNeeded;
+    private sealed record Search;
 
-    private sealed record TimeUp : INoSerializationVerificationNeeded;
+    private sealed record TimeUp;
 }

@@ -109,7 +109,7 @@ internal sealed class Format2Journal : UntypedPersistentActor
         + $"the journal is damaged. {Format2Table.Cure}", cause);
 
     /// <summary>Deletes the journal's events, once the table holds them all.</summary>
-    internal sealed record Trim(TaskCompletionSource Done) : INoSerializationVerificationNeeded;
+    internal sealed record Trim(TaskCompletionSource Done);
 }
 
 /// <summary>The contents of one partition's journal.</summary>

@@ -263,4 +263,4 @@ public sealed class Peer
 }
 
 /// <summary>Tells an asker that the peer's answer will not come.</summary>
-internal sealed record PeerLost(string Reason) : INoSerializationVerificationNeeded;
+internal sealed record PeerLost(string Reason);

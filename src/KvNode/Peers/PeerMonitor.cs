@@ -57,7 +57,7 @@ internal sealed class PeerMonitor(
         }
 
         _polls.Start();
-        Timers.StartSingleTimer(nameof(HelloTimeout), HelloTimeout.Instance, settings.HelloTimeout);
+        Timers.StartSingleTimer(nameof(HelloTimeout), new HelloTimeout(), settings.HelloTimeout);
     }
 
     protected override void OnReceive(object message)
@@ -271,12 +271,9 @@ internal sealed class PeerMonitor(
     private ProbeSchedule ScheduleOf(Peer peer) =>
         _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
 
-    private sealed class HelloTimeout : INoSerializationVerificationNeeded
-    {
-        public static readonly HelloTimeout Instance = new();
-    }
+    private sealed record HelloTimeout;
 }
 
 /// <summary>Asks the <see cref="PeerMonitor"/> to probe a peer now. Only its own answer counts, not hearsay.</summary>
 /// <param name="Node">Its name in the ring.</param>
-internal sealed record ProbePeer(string Node) : INoSerializationVerificationNeeded;
+internal sealed record ProbePeer(string Node);

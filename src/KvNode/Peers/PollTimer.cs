@@ -58,8 +58,8 @@ internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimer
     private void Repeat(TimeSpan first, TimeSpan interval) =>
         timers.StartPeriodicTimer(nameof(Due), new Due(), first, interval);
 
-    internal sealed record Due : INoSerializationVerificationNeeded;
+    internal sealed record Due;
 
     /// <summary>The monitor must call <see cref="Resume"/>.</summary>
-    internal sealed record Changed : INoSerializationVerificationNeeded;
+    internal sealed record Changed;
 }

@@ -35,7 +35,7 @@ internal sealed class ReleaseMonitor(
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(AssociationEvent));
-        greeted.PipeTo(Self, success: () => Poll.Instance);
+        greeted.PipeTo(Self, success: () => new Poll());
     }
 
     protected override void OnReceive(object message)
@@ -83,13 +83,10 @@ internal sealed class ReleaseMonitor(
             ? new Refusal($"{former.Member.Address} runs an older, incompatible release")
             : null);
         firstPoll.TrySetResult();
-        Timers.StartSingleTimer(Name, Poll.Instance, interval);
+        Timers.StartSingleTimer(Name, new Poll(), interval);
     }
 
-    private sealed class Poll : INoSerializationVerificationNeeded
-    {
-        public static readonly Poll Instance = new();
-    }
+    private sealed record Poll;
 
-    private sealed record Seen((Peer Peer, bool IsLegacy)[] Peers) : INoSerializationVerificationNeeded;
+    private sealed record Seen((Peer Peer, bool IsLegacy)[] Peers);
 }

@@ -81,10 +81,10 @@ internal sealed class RingFence(
 }
 
 /// <summary>A request has shown that the node at this address works with another ring.</summary>
-internal sealed record MetOtherRing(Address Address) : INoSerializationVerificationNeeded;
+internal sealed record MetOtherRing(Address Address);
 
 /// <summary>
 /// A request has shown that the ring's data includes transactions, although this node's ring does not allow them. Its
 /// ring is either behind, or was founded anew on data whose storage records no format.
 /// </summary>
-internal sealed record MetIntent : INoSerializationVerificationNeeded;
+internal sealed record MetIntent;

@@ -261,7 +261,7 @@ internal sealed class RangeCoordinator : UntypedActor
     }
 
     /// <summary>Not all nodes have sent their pages of this round.</summary>
-    private sealed record PageLate(int Round) : INoSerializationVerificationNeeded;
+    private sealed record PageLate(int Round);
 
-    private sealed record MarkedRead(IReadOnlyList<Key> Keys, ClientReply Reply) : INoSerializationVerificationNeeded;
+    private sealed record MarkedRead(IReadOnlyList<Key> Keys, ClientReply Reply);
 }

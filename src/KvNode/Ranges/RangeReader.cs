@@ -160,7 +160,7 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
     /// <summary>
     /// The snapshot has been held long enough: it keeps disk space from being given back.
     /// </summary>
-    private sealed record TooOld : INoSerializationVerificationNeeded;
+    private sealed record TooOld;
 
     private sealed class Producer(RangeSource source, bool keepsSnapshot) : IActorProducer<RangeReader>
     {

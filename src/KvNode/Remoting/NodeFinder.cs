@@ -61,7 +61,7 @@ internal sealed class NodeFinder(string system, PeerTls? tls, NameResolver names
         }
     }
 
-    internal abstract record Result : INoSerializationVerificationNeeded;
+    internal abstract record Result;
 
     internal sealed record Found(string Node) : Result;
 

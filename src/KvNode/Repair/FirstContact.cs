@@ -74,5 +74,5 @@ internal sealed class FirstContact(RepairContext repair, TaskCompletionSource se
         }
     }
 
-    private sealed record Poll : INoSerializationVerificationNeeded;
+    private sealed record Poll;
 }

@@ -24,7 +24,7 @@ internal sealed class Surveyor(RepairContext repair) : UntypedActor
     }
 
     /// <summary>The answer is <see cref="Taken"/>, within <see cref="RepairSettings.Timeout"/> of its turn.</summary>
-    internal sealed record Take : INoSerializationVerificationNeeded;
+    internal sealed record Take;
 
-    internal sealed record Taken(TreeRoots Roots) : INoSerializationVerificationNeeded;
+    internal sealed record Taken(TreeRoots Roots);
 }

@@ -113,6 +113,5 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
         return new MarksRaised();
     }
 
-    private sealed record Awaiting(TreeRequest Request, List<OpenPromise> Promises)
-        : INoSerializationVerificationNeeded;
+    private sealed record Awaiting(TreeRequest Request, List<OpenPromise> Promises);
 }

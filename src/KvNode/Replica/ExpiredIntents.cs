@@ -4,4 +4,4 @@ using KvMessages;
 namespace KvNode.Replica;
 
 /// <summary>The keys that the <see cref="Sweeper"/> must leave alone until a read has settled them.</summary>
-internal sealed record ExpiredIntents(IReadOnlyList<Key> Keys) : INoSerializationVerificationNeeded;
+internal sealed record ExpiredIntents(IReadOnlyList<Key> Keys);

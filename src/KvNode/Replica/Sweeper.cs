@@ -31,7 +31,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(
-        Name, IntervalPassed.Instance, settings.SweepInterval, settings.SweepInterval);
+        Name, new IntervalPassed(), settings.SweepInterval, settings.SweepInterval);
 
     /// <summary>The timeout would outlive a restart.</summary>
     protected override void PostStop() => SetReceiveTimeout(null);
@@ -124,8 +124,5 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
             _log.Warning(ReplicaEvents.SweepFailed, settings.SweepInterval, fault);
     }
 
-    private sealed record IntervalPassed : INoSerializationVerificationNeeded, INotInfluenceReceiveTimeout
-    {
-        public static IntervalPassed Instance { get; } = new();
-    }
+    private sealed record IntervalPassed : INotInfluenceReceiveTimeout;
 }

@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvNode.Requests;
 
 /// <summary>A coordinator's time is up.</summary>
-internal sealed class Deadline : INoSerializationVerificationNeeded
+internal sealed class Deadline
 {
     public static readonly Deadline Passed = new();
 

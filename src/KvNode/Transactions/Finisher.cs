@@ -123,7 +123,7 @@ internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) 
         Timers.StartSingleTimer(chore, new Due(chore), pause);
     }
 
-    private sealed record Due(Chore Chore) : INoSerializationVerificationNeeded;
+    private sealed record Due(Chore Chore);
 
-    private sealed record Done(Chore Chore, string? Fault) : INoSerializationVerificationNeeded;
+    private sealed record Done(Chore Chore, string? Fault);
 }

@@ -11,7 +11,7 @@ internal sealed class ProcedureActor(Func<Task> procedure) : UntypedActor
 {
     public static Props Props(Func<Task> procedure) => Akka.Actor.Props.CreateBy(new Producer(procedure));
 
-    protected override void PreStart() => Self.Tell(Begin.Instance, Self);
+    protected override void PreStart() => Self.Tell(new Begin(), Self);
 
     protected override void OnReceive(object message) => RunTask(async () =>
     {
@@ -19,10 +19,7 @@ internal sealed class ProcedureActor(Func<Task> procedure) : UntypedActor
         Context.Stop(Self);
     });
 
-    private sealed class Begin : INoSerializationVerificationNeeded
-    {
-        public static readonly Begin Instance = new();
-    }
+    private sealed record Begin;
 
     private sealed class Producer(Func<Task> procedure) : IActorProducer<ProcedureActor>
     {

@@ -71,5 +71,5 @@ internal sealed class ViewPageStream(TransactionContext node, RangeEntities requ
         Context.Stop(Self);
     }
 
-    private sealed record Read(ClientReply Page) : INoSerializationVerificationNeeded;
+    private sealed record Read(ClientReply Page);
 }

@@ -17,7 +17,7 @@ internal sealed class StreamPort(WatchRequest request) : UntypedActor
             Unhandled(message);
     }
 
-    internal sealed record Asked(WatchRequest Request) : INoSerializationVerificationNeeded;
+    internal sealed record Asked(WatchRequest Request);
 
     private sealed class Producer(WatchRequest request) : IActorProducer<StreamPort>
     {

@@ -135,7 +135,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
             Timers.StartPeriodicTimer(Name, new Tick(), _limits.Watch.Interval);
     }
 
-    private sealed record Tick : INoSerializationVerificationNeeded;
+    private sealed record Tick;
 
-    internal sealed record NodeStopping : INoSerializationVerificationNeeded;
+    internal sealed record NodeStopping;
 }

@@ -56,5 +56,5 @@ internal static class Failures
         .OfType<ActorRefWithCell>().Select(child => child.Underlying).OfType<ActorCell>()
         .SelectMany(cell => Below(cell.Self).Prepend(cell));
 
-    internal sealed record Poke : INoSerializationVerificationNeeded;
+    internal sealed record Poke;
 }

@@ -33,7 +33,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["reporter"] = spec => Serves(spec.Node, "/v0/cluster"),
         ["ranges"] = spec => spec.Lists(),
         ["range-reader"] = spec => spec.Lists(),
-        ["connections"] = spec => spec.Ask<string>(RemoteConnections.Name, RemoteConnections.Show.Instance),
+        ["connections"] = spec => spec.Ask<string>(RemoteConnections.Name, new RemoteConnections.Show()),
         ["peers"] = spec => spec.DeliversHints(),
         ["hints"] = spec => spec.DeliversHints(),
         ["hint-store"] = spec => spec.DeliversHints(),
@@ -132,7 +132,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     }
 
     private Task JoinsTheCluster() => Eventually.Holds(
-        async () => (await Ask<ClusterView>(ClusterJoiner.Name, ClusterView.Get.Instance)).Cluster
+        async () => (await Ask<ClusterView>(ClusterJoiner.Name, new ClusterView.Get())).Cluster
             is { SelfMember.Status: MemberStatus.Up, State.Members.Count: 3 },
         "the node is one of three members");
 

@@ -105,7 +105,7 @@ public sealed class ClusterStartupTests : ActorTest
     {
         ClusterView view = null!;
         await AwaitConditionAsync(
-            async () => wanted(view = await joiner.Ask<ClusterView>(ClusterView.Get.Instance, Limit)), Limit, Pace);
+            async () => wanted(view = await joiner.Ask<ClusterView>(new ClusterView.Get(), Limit)), Limit, Pace);
         return view;
     }
 

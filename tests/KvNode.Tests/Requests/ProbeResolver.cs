@@ -18,5 +18,4 @@ internal sealed class ProbeResolver(IActorRef probe) : IIntentResolver
         probe.Tell(new PassedOn(keys, answer), ActorRefs.NoSender);
 }
 
-internal sealed record PassedOn(IReadOnlyList<Key> Keys, Action<ClientReply> Answer)
-    : INoSerializationVerificationNeeded;
+internal sealed record PassedOn(IReadOnlyList<Key> Keys, Action<ClientReply> Answer);

@@ -141,13 +141,15 @@ public sealed class LayersTests : IDisposable
     public void A_value_that_would_be_taken_for_another_one_is_refused(string line, string message) =>
         Assert.Contains(message, Refusal(Write("one.conf", line)));
 
-    [Fact]
-    public void A_key_that_the_node_overrules_is_reported()
+    [Theory]
+    [InlineData("akka.coordinated-shutdown.exit-clr", "the node runs")]
+    [InlineData("akka.actor.serialize-messages", "messages within")]
+    public void A_key_that_the_node_overrules_is_reported(string key, string reason)
     {
-        var config = ConfigLayers.Load([], ["akka.coordinated-shutdown.exit-clr=on"]);
+        var config = ConfigLayers.Load([], [$"{key}=on"]);
 
-        Assert.False(AkkaLayer.For(NodeSettings.Read(config)).GetBoolean("akka.coordinated-shutdown.exit-clr"));
-        Assert.StartsWith("akka.coordinated-shutdown.exit-clr: the node", Assert.Single(RetiredKeys.In(config)));
+        Assert.False(AkkaLayer.For(NodeSettings.Read(config)).GetBoolean(key));
+        Assert.StartsWith($"{key}: {reason}", Assert.Single(RetiredKeys.In(config)));
     }
 
     [Theory]

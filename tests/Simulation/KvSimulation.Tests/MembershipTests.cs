@@ -110,7 +110,7 @@ public sealed class MembershipTests : IDisposable
         var machine = _machines[number];
         var keeper = machine.Node!.System.ActorSelection($"/user/{ClusterJoiner.Name}");
         var view = machine.Hardware.Process.Run(
-            () => keeper.Ask<ClusterView>(ClusterView.Get.Instance, Timeout.InfiniteTimeSpan), Patience);
+            () => keeper.Ask<ClusterView>(new ClusterView.Get(), Timeout.InfiniteTimeSpan), Patience);
         return view is { Missing: null, Cluster.State: var state }
             ? state.Members.Except(state.Unreachable).Count
             : null;

@@ -79,11 +79,11 @@ internal sealed class SchedulerHost(
     }
 
     /// <param name="Region">This node's shard region; null = it has none now.</param>
-    internal sealed record RegionChanged(IActorRef? Region) : INoSerializationVerificationNeeded;
+    internal sealed record RegionChanged(IActorRef? Region);
 
-    internal sealed record EntityStarted(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
+    internal sealed record EntityStarted(int Partition, IActorRef Scheduler);
 
-    internal sealed record EntityStopped(int Partition, IActorRef Scheduler) : INoSerializationVerificationNeeded;
+    internal sealed record EntityStopped(int Partition, IActorRef Scheduler);
 
     /// <summary>What sharding has reported. It reports each change once, so this outlives a restart.</summary>
     internal sealed class Sharded
@@ -93,5 +93,5 @@ internal sealed class SchedulerHost(
         public IActorRef? Region { get; set; }
     }
 
-    private sealed record Due : INoSerializationVerificationNeeded;
+    private sealed record Due;
 }

@@ -26,5 +26,4 @@ internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, 
 /// <param name="AskedBy">The run id of the peer that asked.</param>
 /// <param name="Reply">The answer.</param>
 /// <param name="Memory">Pays for a large value while it waits for the link.</param>
-internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply, MemoryLease? Memory)
-    : INoSerializationVerificationNeeded;
+internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply, MemoryLease? Memory);

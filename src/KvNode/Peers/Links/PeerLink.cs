@@ -152,7 +152,7 @@ internal sealed class PeerLink(
     private void SendSoon()
     {
         if (!_isDue)
-            Self.Tell(Due.Instance);
+            Self.Tell(new Due());
         _isDue = true;
     }
 
@@ -247,11 +247,8 @@ internal sealed class PeerLink(
 
     private readonly record struct OpenAsk(IActorRef Asker, TimeSpan Until);
 
-    private sealed class ExpiryDue : INoSerializationVerificationNeeded;
+    private sealed class ExpiryDue;
 
     /// <summary>Time to send: every message ahead of this one in the mailbox has been packed.</summary>
-    private sealed class Due : INoSerializationVerificationNeeded
-    {
-        public static readonly Due Instance = new();
-    }
+    private sealed record Due;
 }

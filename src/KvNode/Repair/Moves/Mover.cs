@@ -160,5 +160,5 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     }
 
     /// <param name="Done">Completes after one attempt at the work that is due.</param>
-    internal sealed record Poll(TaskCompletionSource? Done = null) : INoSerializationVerificationNeeded;
+    internal sealed record Poll(TaskCompletionSource? Done = null);
 }

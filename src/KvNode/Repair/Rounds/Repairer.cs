@@ -52,10 +52,10 @@ internal sealed class Repairer(RepairContext repair) : UntypedActor, IWithTimers
         return outcome;
     }
 
-    internal sealed record Due(int Partition) : INoSerializationVerificationNeeded;
+    internal sealed record Due(int Partition);
 
     /// <summary>Repairs all partitions. The answer is a <see cref="RepairOutcome"/>.</summary>
-    internal sealed record Now : INoSerializationVerificationNeeded;
+    internal sealed record Now;
 
-    private sealed record Gathered : INoSerializationVerificationNeeded;
+    private sealed record Gathered;
 }

@@ -72,5 +72,5 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         }
     }
 
-    private sealed record Poll : INoSerializationVerificationNeeded;
+    private sealed record Poll;
 }

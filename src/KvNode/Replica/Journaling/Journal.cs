@@ -121,7 +121,7 @@ internal sealed class Journal(
             case LogReplaced:
                 _rules.OnReplaced();
                 // Only the state's memory may have the events that the log has lost.
-                _flusher.Tell(FlushDue.Instance, Self);
+                _flusher.Tell(new FlushDue(), Self);
                 OpenLog();
                 break;
             case LogFailed failed:
@@ -168,7 +168,7 @@ internal sealed class Journal(
     {
         if (_rules.OnFlushed(flushed, promises.All, _groups.Pending) is not { } plan)
         {
-            Sender.Tell(LogTrimmed.Instance, Self);
+            Sender.Tell(new LogTrimmed(), Self);
             return;
         }
 
@@ -239,7 +239,7 @@ internal sealed class Journal(
     private void FlushIfDue(long applied)
     {
         if (_rules.OnApplied(applied, state.IsFlushDue))
-            _flusher.Tell(FlushDue.Instance, Self);
+            _flusher.Tell(new FlushDue(), Self);
     }
 
     private void OnFailed(Exception cause)
@@ -248,7 +248,7 @@ internal sealed class Journal(
         Context.Stop(_events);
         _events = ActorRefs.Nobody;
         // An interrupted trim is repeated after the next flush.
-        _flusher.Tell(LogTrimmed.Instance, Self);
+        _flusher.Tell(new LogTrimmed(), Self);
         _rules.OnFailed(cause.Message, !recovered.Task.IsCompleted, cause is TableStoppedException);
         Refuse(_rules.Abandon(_groups.GiveUp(), _rules.Refusal!));
         _probes.Fail(_rules.Refusal!);
@@ -272,5 +272,5 @@ internal sealed class Journal(
     private void Refuse(List<JournalRefusal> refusals) =>
         refusals.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
 
-    private sealed record OpenAgain : INoSerializationVerificationNeeded;
+    private sealed record OpenAgain;
 }

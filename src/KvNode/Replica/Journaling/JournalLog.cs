@@ -74,7 +74,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>The next flush waits for the trim, so there is no pause once it is due or was asked for.</summary>
-    private bool IsPausing => Timers.IsTimerActive(PauseOver.Instance) && LastSequenceNr < _pausedAt + CommitsInPause
+    private bool IsPausing => Timers.IsTimerActive(nameof(PauseOver)) && LastSequenceNr < _pausedAt + CommitsInPause
         && !_state.IsFlushDue && _deleted >= _awaited;
 
     /// <summary>Loads no snapshot, because the state serves as one.</summary>
@@ -218,9 +218,9 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
     private void OnDeleted()
     {
         _isDeleting = false;
-        Timers.Cancel(PauseOver.Instance);
+        Timers.Cancel(nameof(PauseOver));
         if (_deleted < _toDelete && (_waiting is not null || LastSequenceNr > _pausedAt))
-            Timers.StartSingleTimer(PauseOver.Instance, PauseOver.Instance, TrimPause);
+            Timers.StartSingleTimer(nameof(PauseOver), new PauseOver(), TrimPause);
         _pausedAt = LastSequenceNr;
         if (_waiting is { } group)
             Write(group);
@@ -239,13 +239,10 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
         }
         else if (!_asker.IsNobody())
         {
-            _asker.Tell(LogTrimmed.Instance, Self);
+            _asker.Tell(new LogTrimmed(), Self);
             _asker = ActorRefs.Nobody;
         }
     }
 
-    private sealed record PauseOver : INoSerializationVerificationNeeded
-    {
-        public static PauseOver Instance { get; } = new();
-    }
+    private sealed record PauseOver;
 }

@@ -5,7 +5,7 @@ namespace KvNode.Replica.Journaling;
 /// <summary>
 /// Local messages between <see cref="Journal"/>, <see cref="JournalLog"/> and <see cref="StateFlusher"/>.
 /// </summary>
-internal abstract record JournalMessage : INoSerializationVerificationNeeded;
+internal abstract record JournalMessage;
 
 /// <summary>The log has replayed its events into the state.</summary>
 internal sealed record LogRecovered(long Entries) : JournalMessage;
@@ -23,10 +23,7 @@ internal sealed record LogFailed(Exception Cause) : JournalMessage;
 internal sealed record GroupCommitted(long SequenceNr) : JournalMessage;
 
 /// <summary>Enough was committed, or enough time has passed, to flush the state.</summary>
-internal sealed record FlushDue : JournalMessage
-{
-    public static FlushDue Instance { get; } = new();
-}
+internal sealed record FlushDue : JournalMessage;
 
 /// <summary>Requests a flush and a trim of all earlier commits. Answer: <see cref="FlushDone"/>.</summary>
 internal sealed record FlushNow : JournalMessage;
@@ -39,7 +36,4 @@ internal sealed record FlushDone : JournalMessage;
 internal sealed record TrimLog(long SequenceNr) : JournalMessage;
 
 /// <summary>The trim is done, or postponed until the next flush.</summary>
-internal sealed record LogTrimmed : JournalMessage
-{
-    public static LogTrimmed Instance { get; } = new();
-}
+internal sealed record LogTrimmed : JournalMessage;

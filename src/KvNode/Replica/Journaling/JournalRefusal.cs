@@ -6,4 +6,4 @@ namespace KvNode.Replica.Journaling;
 /// The <see cref="Journal"/> could not write an entry. The entry may have been committed nonetheless; if so, it reaches
 /// the state before the journal accepts writes again.
 /// </summary>
-internal sealed record JournalRefusal(JournalWrite Write, string Reason) : INoSerializationVerificationNeeded;
+internal sealed record JournalRefusal(JournalWrite Write, string Reason);

@@ -72,5 +72,5 @@ internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action 
         }
     }
 
-    private sealed record SyncDue : INoSerializationVerificationNeeded;
+    private sealed record SyncDue;
 }

@@ -15,7 +15,6 @@ namespace KvNode.Replica.Journaling;
 /// <param name="IsShown">Whether the entry counts as seen by a read, as in a write-back.</param>
 /// <param name="IsReplacement">Whether reads of the key must wait until the write's outcome is certain.</param>
 internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef Asker, bool IsShown, bool IsReplacement)
-    : INoSerializationVerificationNeeded
 {
     /// <summary>For a promise, the request that is answered after the commit.</summary>
     public PrepareReplica? Prepare { get; init; }

@@ -32,14 +32,14 @@ internal sealed class StateFlusher(
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart() => Timers.StartPeriodicTimer(
-        "interval", FlushDue.Instance, settings.FlushInterval * (1 - settings.FlushHeadStart), settings.FlushInterval);
+        "interval", new FlushDue(), settings.FlushInterval * (1 - settings.FlushHeadStart), settings.FlushInterval);
 
     /// <summary>The next instance flushes at once, for those who wait and for the commits so far.</summary>
     protected override void PreRestart(Exception reason, object message)
     {
         foreach (var asker in _served.Concat(_askers))
             Self.Tell(new FlushNow(), asker);
-        Self.Tell(FlushDue.Instance, Self);
+        Self.Tell(new FlushDue(), Self);
         base.PreRestart(reason, message);
     }
 
@@ -96,7 +96,7 @@ internal sealed class StateFlusher(
             var pause = _backoff.Next();
             _log.Error(ReplicaEvents.FlushFailed, pause.TotalMilliseconds, e.Message);
             _isDue = false;
-            Timers.StartSingleTimer(Retry, FlushDue.Instance, pause);
+            Timers.StartSingleTimer(Retry, new FlushDue(), pause);
         }
     }
 }

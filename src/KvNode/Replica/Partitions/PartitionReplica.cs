@@ -212,7 +212,7 @@ internal sealed class PartitionReplica : UntypedActor
     }
 
     /// <summary>A prepare whose promise is committed. It is a request, since its row may have to be loaded.</summary>
-    private sealed record AnswerPrepare(PrepareReplica Prepare) : ReplicaRequest, INoSerializationVerificationNeeded
+    private sealed record AnswerPrepare(PrepareReplica Prepare) : ReplicaRequest
     {
         public override Key Key => Prepare.Key;
     }

@@ -7,4 +7,4 @@ namespace KvNode.Replica.Partitions;
 /// Has a replica check the requests that wait for the key's promise: it may be dropped, or their deadlines may have
 /// passed. There is no answer.
 /// </summary>
-internal sealed record ServeWaiting(Key Key) : INoSerializationVerificationNeeded;
+internal sealed record ServeWaiting(Key Key);

@@ -128,10 +128,7 @@ internal sealed class ProvisionalRestamper(
     }
 
     private void PollAgain(TimeSpan interval) =>
-        Timers.StartPeriodicTimer(Name, Poll.Instance, interval, interval);
+        Timers.StartPeriodicTimer(Name, new Poll(), interval, interval);
 
-    private sealed record Poll : INoSerializationVerificationNeeded, INotInfluenceReceiveTimeout
-    {
-        public static readonly Poll Instance = new();
-    }
+    private sealed record Poll : INotInfluenceReceiveTimeout;
 }

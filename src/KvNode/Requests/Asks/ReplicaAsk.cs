@@ -80,7 +80,7 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        if (_open.IsOpen && _arguments.Shared is { } replication && IsOverdue)
+        if (_open.IsOpen && _arguments.Replication is { } replication && IsOverdue)
             _arguments.Peer.TimedOut(_open, replication.Settings.SlowAfter);
         else
             _arguments.Peer.GivenUp(_open);
@@ -102,14 +102,14 @@ internal sealed class ReplicaAsk : UntypedActor
             return;
         }
 
-        if (_arguments.Shared is not { } replication)
+        if (_arguments.Replication is not { } replication)
         {
             Finish(new NotAsked("the node has a different version of the ring"));
             return;
         }
 
         var pause = replication.Settings.AskAgainAfter * (1 << Math.Min(_retries++, MaxDoublings));
-        _again = new RequestTimer(Context.System.Scheduler, pause, Self, AskAgain.Instance);
+        _again = new RequestTimer(Context.System.Scheduler, pause, Self, new AskAgain());
     }
 
     /// <summary>A node without an identity may just not have heard it yet.</summary>
@@ -123,8 +123,5 @@ internal sealed class ReplicaAsk : UntypedActor
         Context.Stop(Self);
     }
 
-    private sealed class AskAgain : INoSerializationVerificationNeeded
-    {
-        public static readonly AskAgain Instance = new();
-    }
+    private sealed record AskAgain;
 }

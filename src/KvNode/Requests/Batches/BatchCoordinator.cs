@@ -51,7 +51,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
                     Advance(index, answer);
                 }
 
-                Sender.Tell(NodeAsk.Ready.Instance, _self);
+                Sender.Tell(new NodeAsk.Ready(), _self);
                 break;
             case ToRequest addressed:
                 Advance(addressed.Index, addressed.Message);
@@ -168,9 +168,9 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         }
     }
 
-    private sealed record ToRequest(int Index, object Message) : INoSerializationVerificationNeeded;
+    private sealed record ToRequest(int Index, object Message);
 
-    private sealed record TimerDue(TimeSpan Due) : INoSerializationVerificationNeeded;
+    private sealed record TimerDue(TimeSpan Due);
 
     private sealed class Node(IActorRef actor)
     {

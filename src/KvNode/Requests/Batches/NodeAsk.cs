@@ -110,26 +110,23 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     }
 
     /// <param name="Items">Each with the position of its client request in the batch.</param>
-    internal sealed record Requests(List<(int Index, AskArguments Ask)> Items) : INoSerializationVerificationNeeded;
+    internal sealed record Requests(List<(int Index, AskArguments Ask)> Items);
 
     /// <param name="Items">
     /// Each a <see cref="ReplicaAnswer"/>, or the <see cref="AskArguments"/> with which a <see cref="ReplicaAsk"/> is
     /// to ask again.
     /// </param>
-    internal sealed record Answers(List<(int Index, object Answer)> Items) : INoSerializationVerificationNeeded;
+    internal sealed record Answers(List<(int Index, object Answer)> Items);
 
     /// <summary>The client requests at these positions wait for no more answers.</summary>
-    internal sealed record Abandoned(HashSet<int> Indexes) : INoSerializationVerificationNeeded;
+    internal sealed record Abandoned(HashSet<int> Indexes);
 
     /// <summary>The coordinator has counted the last <see cref="Answers"/>.</summary>
-    internal sealed class Ready : INoSerializationVerificationNeeded
-    {
-        public static readonly Ready Instance = new();
-    }
+    internal sealed record Ready;
 
     private readonly record struct Call(int Index, AskArguments Ask, PendingRequest Open, Activity? Span);
 
-    private sealed record Replied(int Number, object Message) : INoSerializationVerificationNeeded;
+    private sealed record Replied(int Number, object Message);
 
     /// <summary>A reply does not name its request, so each request has a sender of its own.</summary>
     private sealed class Asker(IActorRef owner, int number) : MinimalActorRef

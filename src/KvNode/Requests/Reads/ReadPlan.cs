@@ -80,5 +80,4 @@ internal sealed record DirectedRead(Key Key, int? First, bool Insists);
 
 /// <param name="Newest">The entry behind the reply, even if it is a tombstone or has expired.</param>
 /// <param name="Heard">The ordinals of the replicas that held nothing newer.</param>
-internal sealed record ReadOutcome(ClientReply Reply, Change? Newest, IReadOnlyList<int> Heard)
-    : INoSerializationVerificationNeeded;
+internal sealed record ReadOutcome(ClientReply Reply, Change? Newest, IReadOnlyList<int> Heard);

@@ -55,7 +55,7 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
         _span?.Dispose();
     }
 
-    void IReadHost.ScheduleHedge(TimeSpan due) => _coordinator.Schedule(due, HedgeDue.Instance);
+    void IReadHost.ScheduleHedge(TimeSpan due) => _coordinator.Schedule(due, new HedgeDue());
 
     void IReadHost.ScheduleDeadline() => _coordinator.Schedule(_coordinator.Until, Deadline.Passed);
 
@@ -84,8 +84,5 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
         reply, _read.Newest is { } newest ? Change.Of(newest) : null,
         [.. _plan.Replicas.Where((_, replica) => _read.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
 
-    private sealed class HedgeDue : INoSerializationVerificationNeeded
-    {
-        public static readonly HedgeDue Instance = new();
-    }
+    private sealed record HedgeDue;
 }

@@ -60,4 +60,4 @@ internal sealed class VersionProbe(WritePlan plan, TimeSpan until) : UntypedActo
 }
 
 /// <param name="Newest">Null = no quorum has answered.</param>
-internal sealed record ProbedVersion(Version? Newest) : INoSerializationVerificationNeeded;
+internal sealed record ProbedVersion(Version? Newest);

@@ -67,7 +67,7 @@ internal sealed class RowLoader : UntypedActor
         _keys.Add(request.Key);
         // Go queues up behind the requests already in the mailbox, so they join this batch.
         if (_batch.Count == 1)
-            Self.Tell(Go.Instance, Self);
+            Self.Tell(new Go(), Self);
         else if (_batch.Count == _rows.Length)
             LoadBatch();
     }
@@ -148,8 +148,5 @@ internal sealed class RowLoader : UntypedActor
         _reader = null;
     }
 
-    private sealed record Go : INoSerializationVerificationNeeded
-    {
-        public static Go Instance { get; } = new();
-    }
+    private sealed record Go;
 }

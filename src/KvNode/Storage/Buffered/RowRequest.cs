@@ -9,7 +9,7 @@ namespace KvNode.Storage.Buffered;
 /// it is disposed.
 /// </summary>
 internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRef asker, IActorRef replica)
-    : INoSerializationVerificationNeeded, IDisposable
+    : IDisposable
 {
     private readonly CachedRow _row = rows.Reserve(request.Key);
 

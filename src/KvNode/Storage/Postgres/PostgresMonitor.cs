@@ -65,5 +65,5 @@ internal sealed class PostgresMonitor(NodeContext node, PostgresLock schema) : U
         _unsafeSettings = found;
     }
 
-    private sealed record CheckDue : INoSerializationVerificationNeeded;
+    private sealed record CheckDue;
 }

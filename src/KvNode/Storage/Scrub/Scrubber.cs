@@ -67,7 +67,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
         _before = damage.Ranges;
         _reported = 0;
         _beganAt = _restingSince = time.GetTimestamp();
-        Self.Tell(Step.Instance, Self);
+        Self.Tell(new Step(), Self);
     }
 
     private void TakeStep()
@@ -84,9 +84,9 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
             if (_run.IsDone)
                 End();
             else if (rest < ShortestRest)
-                Self.Tell(Step.Instance, Self);
+                Self.Tell(new Step(), Self);
             else
-                Schedule(rest, Step.Instance);
+                Schedule(rest, new Step());
         }
         catch (EntryTableException e)
         {
@@ -123,7 +123,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
                 table.Place, _run.DamagedRows, _run.Ranges.Count, _run.Rows, _run.Bytes, took);
         }
 
-        Schedule(settings.ScrubInterval!.Value, BeginAgain.Instance);
+        Schedule(settings.ScrubInterval!.Value, new BeginAgain());
     }
 
     private void Retry(EntryTableException failure)
@@ -131,7 +131,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
         Close();
         var pause = _backoff.Next();
         _log.Warning(StorageEvents.ScrubFailed, pause.TotalMilliseconds, failure.Message);
-        Schedule(pause, Step.Instance);
+        Schedule(pause, new Step());
     }
 
     private void Close()
@@ -146,13 +146,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
         Timers.StartSingleTimer("next", message, delay);
     }
 
-    private sealed record Step : INoSerializationVerificationNeeded
-    {
-        public static Step Instance { get; } = new();
-    }
+    private sealed record Step;
 
-    private sealed record BeginAgain : INoSerializationVerificationNeeded
-    {
-        public static BeginAgain Instance { get; } = new();
-    }
+    private sealed record BeginAgain;
 }

@@ -52,7 +52,7 @@ internal sealed class SpaceGate
         if (isFirstDelete)
             _isDeleteWanted = true;
         if (isFirstDelete || Interlocked.Add(ref _admitted, size) % MeasureEvery < size)
-            Monitor.Tell(SpaceMonitor.Measure.Instance, ActorRefs.NoSender);
+            Monitor.Tell(new SpaceMonitor.Measure(), ActorRefs.NoSender);
         return null;
     }
 

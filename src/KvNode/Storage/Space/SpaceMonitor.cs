@@ -42,7 +42,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
     /// <summary>Akka.NET calls it after <see cref="PostStop"/>.</summary>
     public void Dispose() => _stopping.Dispose();
 
-    protected override void PreStart() => Timers.StartPeriodicTimer(Name, Measure.Instance, TimeSpan.Zero, Interval);
+    protected override void PreStart() => Timers.StartPeriodicTimer(Name, new Measure(), TimeSpan.Zero, Interval);
 
     protected override void PostStop() => _stopping.Cancel();
 
@@ -61,7 +61,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
                 break;
             case Compacted done:
                 _isCompacting = false;
-                Timers.StartSingleTimer(nameof(CompactionPause), Measure.Instance, CompactionPause);
+                Timers.StartSingleTimer(nameof(CompactionPause), new Measure(), CompactionPause);
                 if (done.Failure is not null)
                 {
                     _compacted = null;
@@ -158,10 +158,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
         _isFailing = true;
     }
 
-    internal sealed record Measure : INoSerializationVerificationNeeded
-    {
-        public static Measure Instance { get; } = new();
-    }
+    internal sealed record Measure;
 
-    private sealed record Compacted(string? Failure) : INoSerializationVerificationNeeded;
+    private sealed record Compacted(string? Failure);
 }

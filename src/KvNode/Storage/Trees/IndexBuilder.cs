@@ -20,7 +20,7 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
         Akka.Actor.Props.Create(() => new IndexBuilder(index, settings))
             .WithDispatcher(StorageDispatchers.Background);
 
-    protected override void PreStart() => Self.Tell(Step.Instance, Self);
+    protected override void PreStart() => Self.Tell(new Step(), Self);
 
     protected override void OnReceive(object message)
     {
@@ -37,19 +37,16 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
             if (index.Build(Page))
                 Context.Stop(Self);
             else
-                Self.Tell(Step.Instance, Self);
+                Self.Tell(new Step(), Self);
             _backoff.Reset();
         }
         catch (IOException e)
         {
             var pause = _backoff.Next();
             _log.Warning(StorageEvents.IndexFailed, pause.TotalMilliseconds, e.Message);
-            Timers.StartSingleTimer(Name, Step.Instance, pause);
+            Timers.StartSingleTimer(Name, new Step(), pause);
         }
     }
 
-    private sealed record Step : INoSerializationVerificationNeeded
-    {
-        public static Step Instance { get; } = new();
-    }
+    private sealed record Step;
 }

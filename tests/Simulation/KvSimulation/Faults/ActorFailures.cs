@@ -53,5 +53,5 @@ internal sealed class ActorFailures(SimulationWorld world, Cluster cluster)
         return new InvalidOperationException($"{victim.Self.Path.Name} has a bug {ExpectedErrors.Injected}");
     }
 
-    private sealed record Poke : INoSerializationVerificationNeeded;
+    private sealed record Poke;
 }

@@ -125,5 +125,5 @@ internal sealed class ClusterPalette(IActorRef joiner, PeerTable peers)
     }
 
     private Task<ClusterView> ViewAsync(CancellationToken end) =>
-        joiner.Ask<ClusterView>(ClusterView.Get.Instance, Timeout, end);
+        joiner.Ask<ClusterView>(new ClusterView.Get(), Timeout, end);
 }

@@ -46,8 +46,5 @@ internal sealed class RemoteConnections : ReceiveActor
     }
 
     /// <summary>Answered with a text.</summary>
-    internal sealed class Show : INoSerializationVerificationNeeded
-    {
-        public static readonly Show Instance = new();
-    }
+    internal sealed record Show;
 }

@@ -12,6 +12,6 @@ internal static class RemotePalette
     public static Command Create(IActorRef connections) => new("remote", "The node's connections to its peers")
     {
         new NodeCommand("show", "Lists the connections", async (_, end) => new Answer(
-            await connections.Ask<string>(RemoteConnections.Show.Instance, Timeout, end))).ForMonitors(),
+            await connections.Ask<string>(new RemoteConnections.Show(), Timeout, end))).ForMonitors(),
     };
 }
