@@ -75,7 +75,7 @@ internal static class TransactionMutants
         new(
             "listings-wait",
             "A range over the cluster shows the value under an intent",
-            new Edit("src/KvNode/Ranges/RangeCoordinator.cs", "Marked = _request.IsCluster", "Marked = false"))
+            new Edit("src/KvNode/Ranges/RangeCoordinator.cs", "_request.IsCluster && _plan.Quorum.IsMajority", "false"))
         {
             Test = "MarkedRangeTests.A_range_shows_the_outcome_of_an_intent_and_not_the_value_under_it",
         },
