@@ -9,23 +9,23 @@ namespace KvCoordination.Tests;
 public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 {
     private readonly ActorSystems _systems = new();
-    private readonly Relay _relay = new(ring.Urls);
+    private readonly RingLink _link = new(ring.Urls);
     private readonly Runs _runs = new();
 
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
     {
-        _relay.Mend();
+        _link.Mend();
         await _systems.DisposeAsync();
-        _relay.Dispose();
+        _link.Dispose();
     }
 
     [Fact, Needs(Need.Time)]
     public async Task A_singleton_never_runs_twice_though_a_node_is_killed_and_its_holder_is_cut_off()
     {
         await ring.Cluster.StartStopped();
-        StartSingleton("east", _systems.StartCluster(_relay.Urls, ActorSystems.Brief));
+        StartSingleton("east", _systems.StartCluster(_link.Urls, ActorSystems.Brief));
         await _runs.UntilRunningOn("east");
         var west = _systems.StartCluster(ring.Urls, ActorSystems.Brief);
         StartSingleton("west", west);
@@ -33,11 +33,11 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 
         await ring.KillNode();
         await Renewals.WaitFor(ring.Client, key, 3);
-        _relay.Cut();
+        _link.Cut();
         await _runs.UntilRunningOn("west");
 
         // A leaving manager releases a second before it stops its singleton, and east is asking all the while.
-        _relay.Mend();
+        _link.Mend();
         await CoordinatedShutdown.Get(west).Run(CoordinatedShutdown.ClrExitReason.Instance);
         await _runs.UntilRunningOn("east");
 
@@ -65,12 +65,12 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task An_entity_never_runs_twice_though_its_shard_is_cut_off()
     {
-        var east = await StartRegion("east", _relay.Urls);
+        var east = await StartRegion("east", _link.Urls);
         Assert.Equal("east", await east.Ask<string>("where?", Eventually.Patience));
         var west = await StartRegion("west", ring.Urls);
         var answer = west.Ask<string>("where?", Eventually.Patience);
 
-        _relay.Cut();
+        _link.Cut();
 
         Assert.Equal("west", await answer);
         _runs.AssertNeverTwice();

@@ -190,18 +190,18 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task Termination_finishes_the_releases_and_leaves_what_is_held_to_expire()
     {
-        using var relay = new Relay(ring.Urls);
-        var system = _systems.Start(relay.Urls);
+        using var link = new RingLink(ring.Urls);
+        var system = _systems.Start(link.Urls);
         var (released, kept) = (LeaseOf(system, name: "released"), LeaseOf(system, name: "kept"));
         Assert.True(await released.Acquire());
         Assert.True(await kept.Acquire(_losses.Enqueue));
         CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseClusterShutdown, "mend", () =>
         {
-            relay.Mend();
+            link.Mend();
             return Task.FromResult(Akka.Done.Instance);
         });
 
-        relay.Cut();
+        link.Cut();
         var release = released.Release();
         await system.Terminate();
 

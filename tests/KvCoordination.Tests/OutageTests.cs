@@ -8,27 +8,27 @@ namespace KvCoordination.Tests;
 public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
 {
     private readonly ActorSystems _systems = new();
-    private readonly Relay _relay = new(ring.Urls);
+    private readonly RingLink _link = new(ring.Urls);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
     {
-        _relay.Mend();
+        _link.Mend();
         await _systems.DisposeAsync();
-        _relay.Dispose();
+        _link.Dispose();
     }
 
     [Fact]
     public async Task A_release_overrules_an_acquisition_that_is_under_way()
     {
-        var lease = LeaseOf(_systems.Start(_relay.Urls));
-        _relay.Cut();
+        var lease = LeaseOf(_systems.Start(_link.Urls));
+        _link.Cut();
         var acquisition = lease.Acquire();
-        await Eventually.Holds(() => _relay.HasHeldBack, "the request is sent");
+        await Eventually.Holds(() => _link.HasHeldBack, "the request is sent");
 
         var release = lease.Release();
-        _relay.Mend();
+        _link.Mend();
 
         Assert.Equal((false, true, false), (await acquisition, await release, lease.CheckLease()));
         Assert.Null(await ring.Client.GetAsync(lease.Key));
@@ -37,11 +37,11 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task An_acquisition_that_succeeds_after_its_timeout_is_undone()
     {
-        var lease = LeaseOf(_systems.Start(_relay.Urls, "lease-operation-timeout = 2s"));
-        _relay.Cut();
+        var lease = LeaseOf(_systems.Start(_link.Urls, "lease-operation-timeout = 2s"));
+        _link.Cut();
 
         var timeout = await Assert.ThrowsAsync<LeaseTimeoutException>(lease.Acquire);
-        _relay.Mend();
+        _link.Mend();
 
         Assert.Contains("lease-operation-timeout of 00:00:02", timeout.Message);
         var replicas = new Uri(ring.Urls[^1], $"/v0/replicas?id={lease.Key}");
@@ -56,13 +56,13 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
     public async Task A_holder_that_is_cut_off_is_told_and_its_release_does_not_shorten_the_margin()
     {
         var (lease, lost) = (
-            LeaseOf(_systems.Start(_relay.Urls, "heartbeat-timeout = 120s, safety-margin = 115s")),
+            LeaseOf(_systems.Start(_link.Urls, "heartbeat-timeout = 120s, safety-margin = 115s")),
             new TaskCompletionSource<Exception>());
         Assert.True(await lease.Acquire(lost.SetResult));
 
-        _relay.Cut();
+        _link.Cut();
         await lost.Task.WaitAsync(Eventually.Patience);
-        _relay.Mend();
+        _link.Mend();
 
         Assert.False(lease.CheckLease());
         Assert.True(await lease.Release());

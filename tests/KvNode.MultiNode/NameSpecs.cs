@@ -3,6 +3,7 @@ using Akka.Cluster;
 using KvNode.Clustering;
 using KvNode.MultiNode.Support;
 using KvNode.Remoting;
+using KvTesting.Network;
 using KvTesting.Telemetry;
 
 namespace KvNode.MultiNode;
@@ -38,8 +39,8 @@ public sealed class NameSpecs
         using var log = new RecordingLog();
         TestNode[] nodes = [cluster.Add(), cluster.Add(), cluster.Add()];
         int[] clusterPorts = [.. nodes.Select(_ => FreePorts.Next())], routes = [0, 2, 1], clusterRoutes = [1, 2, 0];
-        var names = nodes.Select((_, i) => Forwarder.To(() => nodes[routes[i]].ListenPort)).ToList();
-        var clusterNames = nodes.Select((_, i) => Forwarder.To(() => clusterPorts[clusterRoutes[i]])).ToList();
+        var names = nodes.Select((_, i) => new TcpProxy(() => new(nodes[routes[i]].ListenPort))).ToList();
+        var clusterNames = nodes.Select((_, i) => new TcpProxy(() => new(clusterPorts[clusterRoutes[i]]))).ToList();
         Array.ForEach(nodes, node => node.Loggers = log);
 
         await Task.WhenAll(nodes.Select((node, i) => node.Start(
@@ -70,8 +71,8 @@ public sealed class NameSpecs
         await using var cluster = await TestCluster.Start(1);
         var (joiners, turn) = (new[] { cluster.Add(), cluster.Add() }, -1);
         int[] ports = [joiners[0].ListenPort, joiners[1].ListenPort, FreePorts.Next(), FreePorts.Next()];
-        using var balancer =
-            Forwarder.To(() => ports.Append(cluster[0].ListenPort).ElementAt(Interlocked.Increment(ref turn) % 5));
+        using var balancer = new TcpProxy(
+            () => new(ports.Append(cluster[0].ListenPort).ElementAt(Interlocked.Increment(ref turn) % 5)));
         var join = $"kv.ring.join=\"{balancer.Address}\"";
 
         foreach (var joiner in joiners)

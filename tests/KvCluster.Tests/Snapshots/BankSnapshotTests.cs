@@ -30,7 +30,7 @@ public sealed class BankSnapshotTests(SharedRing ring) : IDisposable
         await using var load = new BankLoad(bank, ring.Clients, clients: 3);
         await load.WaitForProgress(transfers: 10);
         var before = load.Ledger.Acknowledged;
-        await using var wire = new Tripwire([ring.Cluster[0]], InSecondPage);
+        using var wire = new Tripwire([ring.Cluster[0]], InSecondPage);
 
         var saving = _kv.Succeed($"snapshot save place --prefix {bank.Prefix} --url {wire.Urls} --timeout 3m");
         if (await Task.WhenAny(wire.Tripped, saving) == saving)
@@ -56,7 +56,7 @@ public sealed class BankSnapshotTests(SharedRing ring) : IDisposable
     {
         var bank = await Open("unsaved-bank/");
         using var shell = new Shell(ring.Cluster[0].Url);
-        await using var wire = new Tripwire([ring.Cluster[0]], InSecondPage);
+        using var wire = new Tripwire([ring.Cluster[0]], InSecondPage);
         using var save = shell.Start(
             $"exec akka-kv snapshot save place --prefix {bank.Prefix} --url {wire.Urls} --timeout 3m");
         await wire.Tripped.WaitAsync(Shell.Limit);

@@ -79,7 +79,7 @@ public sealed class DisasterTests(SixNodes source, SharedRing target) : IClassFi
     private async Task SaveWhileKilling(string prefix, string place)
     {
         // Past the first page of values, and before the last.
-        await using var wire = new Tripwire(source.Cluster.Nodes.Take(3), bytes: 180_000);
+        using var wire = new Tripwire(source.Cluster.Nodes.Take(3), bytes: 180_000);
         var saving = _shell.Run(
             $"{Seaweed.Credentials}; akka-kv snapshot save {place} --prefix {prefix} --url {wire.Urls} --timeout 1m");
         if (await Task.WhenAny(wire.Tripped, saving) == saving)

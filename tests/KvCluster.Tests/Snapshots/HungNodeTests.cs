@@ -12,7 +12,7 @@ public sealed class HungNodeTests(SharedRing ring)
         using var shell = new Shell(ring.Cluster[0].Url);
         var victim = ring.Cluster[2];
         // A node that hangs earlier is avoided, and gets no put.
-        await using var wire = new Tripwire([victim]) { BeforeFirstBatch = victim.Pause };
+        using var wire = new Tripwire([victim]) { BeforeFirstBatch = victim.Pause };
         var restore = $"akka-kv snapshot restore place --overwrite --url {ring.Cluster[0].Url},{wire.Urls}";
         await shell.Run(
             """

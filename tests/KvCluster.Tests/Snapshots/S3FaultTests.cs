@@ -21,7 +21,7 @@ public sealed class S3FaultTests(SharedRing ring) : IDisposable
     public async Task A_bucket_with_Object_Lock_is_saved_to_pruned_and_restored_from_through_faults()
     {
         await _s3.CreateBucket(_shell, "locked", withObjectLock: true);
-        await using var proxy = new FaultyProxy(_s3.Port);
+        using var proxy = new FaultyS3(_s3.Port);
         var place = $"s3://locked/kv {proxy.Options} --timeout 1m";
         var save = $"akka-kv snapshot save {place} --prefix locked/ --keep 1";
 

@@ -53,7 +53,7 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
             akka-kv delete cancelled/999
             """);
         // After the two listings and more batches than run at once, so the first one is recorded.
-        await using var wire = new Tripwire([ring.Cluster[0]], bytes: 400_000);
+        using var wire = new Tripwire([ring.Cluster[0]], bytes: 400_000);
         using var restore = _shell.Start(
             $"exec akka-kv snapshot restore place --overwrite --url {wire.Urls} --timeout 3m");
         await wire.Tripped.WaitAsync(Shell.Limit);

@@ -1,5 +1,4 @@
-using System.Net;
-using System.Net.Sockets;
+using KvTesting.Network;
 
 namespace KvCluster.Tests.Snapshots;
 
@@ -7,13 +6,11 @@ namespace KvCluster.Tests.Snapshots;
 /// Relays HTTP to some nodes, and holds up the connection that carries a given byte of their answers. So a test can
 /// act in the middle of a command without racing it.
 /// </summary>
-internal sealed class Tripwire : IAsyncDisposable
+internal sealed class Tripwire : IDisposable
 {
     private readonly TaskCompletionSource<Node> _tripped = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _cut = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly CancellationTokenSource _stop = new();
-    private readonly List<string> _urls = [];
-    private readonly Task _serving;
+    private readonly List<TcpProxy> _proxies;
     private long _bytesLeft;
     private bool _hasSeenBatch;
     private volatile bool _hasSeenViewClosed;
@@ -21,10 +18,10 @@ internal sealed class Tripwire : IAsyncDisposable
     public Tripwire(IEnumerable<Node> nodes, long bytes = long.MaxValue)
     {
         _bytesLeft = bytes;
-        _serving = Task.WhenAll(nodes.Select(Serve));
+        _proxies = [.. nodes.Select(ProxyOf)];
     }
 
-    public string Urls => string.Join(',', _urls);
+    public string Urls => string.Join(',', _proxies.Select(proxy => $"http://{proxy.Address}"));
 
     /// <summary>Runs just before the first batch is passed on to a node.</summary>
     public Action? BeforeFirstBatch { get; init; }
@@ -37,58 +34,28 @@ internal sealed class Tripwire : IAsyncDisposable
     /// <summary>Closes that connection.</summary>
     public void Cut() => _cut.TrySetResult();
 
-    public async ValueTask DisposeAsync()
+    public void Dispose() => _proxies.ForEach(proxy => proxy.Dispose());
+
+    private TcpProxy ProxyOf(Node node) => new(() => new Route(node.HttpPort)
     {
-        Cut();
-        await _stop.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => _serving);
+        ToServer = (bytes, _) => PassRequest(bytes),
+        ToCaller = (bytes, end) => PassAnswer(node, bytes, end),
+    });
+
+    private Task<byte[]> PassRequest(byte[] bytes)
+    {
+        if (bytes.AsSpan().StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
+            BeforeFirstBatch?.Invoke();
+        if (bytes.AsSpan().StartsWith("DELETE /v0/view"u8))
+            _hasSeenViewClosed = true;
+        return Task.FromResult(bytes);
     }
 
-    private async Task Serve(Node node)
+    private async Task<byte[]> PassAnswer(Node node, byte[] bytes, CancellationToken end)
     {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        _urls.Add($"http://{listener.LocalEndpoint}");
-        while (true)
-            _ = Relay(await listener.AcceptTcpClientAsync(_stop.Token), node);
-    }
-
-    /// <summary>Any failure reaches the command, as a closed connection.</summary>
-    private async Task Relay(TcpClient accepted, Node node)
-    {
-        using var client = accepted;
-        using var server = new TcpClient();
-        await server.ConnectAsync(IPAddress.Loopback, node.HttpPort, _stop.Token);
-        await Task.WhenAny(
-            PassRequests(client.GetStream(), server.GetStream()),
-            PassAnswers(server.GetStream(), client.GetStream(), node));
-    }
-
-    private async Task PassRequests(Stream from, Stream to)
-    {
-        var block = new byte[1 << 14];
-        while (await from.ReadAsync(block, _stop.Token) is var count and > 0)
-        {
-            if (block.AsSpan(0, count).StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
-                BeforeFirstBatch?.Invoke();
-            if (block.AsSpan(0, count).StartsWith("DELETE /v0/view"u8))
-                _hasSeenViewClosed = true;
-            await to.WriteAsync(block.AsMemory(0, count), _stop.Token);
-        }
-    }
-
-    private async Task PassAnswers(Stream from, Stream to, Node node)
-    {
-        var block = new byte[1 << 14];
-        while (await from.ReadAsync(block, _stop.Token) is var count and > 0)
-        {
-            if (Interlocked.Add(ref _bytesLeft, -count) <= 0 && _tripped.TrySetResult(node))
-            {
-                await _cut.Task;
-                return;
-            }
-
-            await to.WriteAsync(block.AsMemory(0, count), _stop.Token);
-        }
+        if (bytes.Length == 0 || Interlocked.Add(ref _bytesLeft, -bytes.Length) > 0 || !_tripped.TrySetResult(node))
+            return bytes;
+        await _cut.Task.WaitAsync(end);
+        throw new IOException("The test has cut the connection.");
     }
 }

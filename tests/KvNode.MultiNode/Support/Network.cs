@@ -1,3 +1,5 @@
+using KvTesting.Network;
+
 namespace KvNode.MultiNode.Support;
 
 /// <summary>What lies between nodes with <see cref="Relay"/>s: knows all links, and cuts them.</summary>

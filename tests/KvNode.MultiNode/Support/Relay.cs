@@ -1,4 +1,3 @@
-using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using KvTesting.Network;
@@ -11,50 +10,35 @@ namespace KvNode.MultiNode.Support;
 /// </summary>
 internal sealed class Relay : IDisposable
 {
-    private const int BufferSize = 64 * 1024;
+    private const int MaxHelloSize = 64 * 1024;
 
     private readonly TaskCompletionSource<Network> _network = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly Listener _listener;
+    private readonly TcpProxy _proxy;
 
-    public Relay() => _listener = new Listener(RelayAsync);
+    public Relay() => _proxy = new TcpProxy(Choose);
 
-    public int Port => _listener.Port;
+    public int Port => _proxy.Port;
 
     /// <summary>Where the node listens.</summary>
     public int Target { get; } = FreePorts.Next();
 
-    private string Address => _listener.Address;
+    private string Address => _proxy.Address;
 
     public void JoinTo(Network network) => _network.SetResult(network);
 
-    public void Dispose() => _listener.Dispose();
+    public void Dispose() => _proxy.Dispose();
 
-    private async Task RelayAsync(TcpClient dialler, CancellationToken end)
+    private async Task<Route> Choose(Socket dialler, CancellationToken end)
     {
-        using var node = new TcpClient();
         var network = await _network.Task.WaitAsync(end);
-        var first = new byte[BufferSize];
-        var length = await dialler.GetStream().ReadAsync(first, end);
+        var first = new byte[MaxHelloSize];
+        var length = await dialler.ReceiveAsync(first.AsMemory(), SocketFlags.Peek, end);
         var from = DiallerIn(network, first[..length]);
         var (there, back) = (network.Between(from, Address), network.Between(Address, from));
 
+        // The node must not even see a connection over a link that is cut.
         await there.Passable.WaitAsync(end);
-        await node.ConnectAsync(IPAddress.Loopback, Target, end);
-        await node.GetStream().WriteAsync(first.AsMemory(0, length), end);
-        await await Task.WhenAny(PassAsync(dialler, node, there, end), PassAsync(node, dialler, back, end));
-    }
-
-    private static async Task PassAsync(TcpClient from, TcpClient to, Link link, CancellationToken end)
-    {
-        var buffer = new byte[BufferSize];
-        int length;
-        do
-        {
-            length = await from.GetStream().ReadAsync(buffer, end);
-            await link.Passable.WaitAsync(end);
-            await to.GetStream().WriteAsync(buffer.AsMemory(0, length), end);
-        }
-        while (length > 0);
+        return new(Target) { ToServer = there.Pass, ToCaller = back.Pass };
     }
 
     private string? DiallerIn(Network network, byte[] hello) => network.Addresses.FirstOrDefault(address =>

@@ -7,13 +7,18 @@ namespace KvTesting.Postgres;
 public sealed class PostgresAddress : IDisposable
 {
     private readonly int _port = FreePorts.Next();
-    private readonly SlowRelay _relay;
+    private readonly TcpProxy _proxy;
+    private volatile int _target;
 
-    public PostgresAddress(PostgresServer server) => _relay = new SlowRelay(_port, server.Port);
+    public PostgresAddress(PostgresServer server)
+    {
+        LeadTo(server);
+        _proxy = new TcpProxy(() => new(_target), _port);
+    }
 
     public string ConnectionString => $"Host=127.0.0.1;Port={_port};Username=kv;Database=postgres";
 
-    public void LeadTo(PostgresServer server) => _relay.Target = server.Port;
+    public void LeadTo(PostgresServer server) => _target = server.Port;
 
-    public void Dispose() => _relay.Dispose();
+    public void Dispose() => _proxy.Dispose();
 }

@@ -10,8 +10,9 @@ public sealed class Cluster : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly RingOptions _options;
-    private readonly Dictionary<Node, SlowRelay>? _relays;
+    private readonly Dictionary<Node, (int BindPort, TcpProxy Proxy)>? _proxies;
     private readonly SlowSyncs? _syncs;
+    private long _linkDelayTicks;
 
     /// <summary>No node runs yet.</summary>
     public Cluster(RingOptions options)
@@ -21,7 +22,7 @@ public sealed class Cluster : IDisposable
         Secure = options.IsSecure ? new TestSecureFolder() : null;
         Nodes = [.. Enumerable.Range(1, options.Nodes).Select(NewNode)];
         if (options.CanSlowLinks)
-            _relays = Nodes.ToDictionary(node => node, node => new SlowRelay(node.RemotePort, FreePorts.Next()));
+            _proxies = Nodes.ToDictionary(node => node, NewProxy);
     }
 
     public IReadOnlyList<Node> Nodes { get; }
@@ -71,8 +72,9 @@ public sealed class Cluster : IDisposable
     /// <summary>From now on, a round trip between any two nodes takes this much longer. Zero ends that.</summary>
     public void SlowLinks(TimeSpan roundTrip)
     {
-        foreach (var relay in _relays?.Values ?? throw Lacks(nameof(RingOptions.CanSlowLinks)))
-            relay.Delay = roundTrip / 2;
+        if (_proxies is null)
+            throw Lacks(nameof(RingOptions.CanSlowLinks));
+        Volatile.Write(ref _linkDelayTicks, roundTrip.Ticks / 2);
     }
 
     /// <summary>From now on, every fsync of every node takes this much longer. Zero ends that.</summary>
@@ -98,7 +100,7 @@ public sealed class Cluster : IDisposable
         foreach (var node in Nodes)
         {
             node.Dispose();
-            _relays?[node].Dispose();
+            _proxies?[node].Proxy.Dispose();
         }
 
         Secure?.Dispose();
@@ -120,6 +122,12 @@ public sealed class Cluster : IDisposable
     }
 
     private static InvalidOperationException Lacks(string option) => new($"the ring was made without {option}");
+
+    private (int BindPort, TcpProxy Proxy) NewProxy(Node node)
+    {
+        var route = new Route(FreePorts.Next()) { Delay = () => new(Volatile.Read(ref _linkDelayTicks)) };
+        return (route.Port, new TcpProxy(() => route, node.RemotePort));
+    }
 
     private Node NewNode(int number)
     {
@@ -144,8 +152,8 @@ public sealed class Cluster : IDisposable
             arguments.AddRange("--set", setting);
         if (Secure is not null)
             arguments.AddRange("--secure", Secure.Path, "--https-port", $"{node.HttpsPort}");
-        if (_relays is not null)
-            arguments.AddRange("--bind-port", $"{_relays[node].Target}");
+        if (_proxies is not null)
+            arguments.AddRange("--bind-port", $"{_proxies[node].BindPort}");
         return arguments;
     }
 }

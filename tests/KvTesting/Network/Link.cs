@@ -1,10 +1,10 @@
-namespace KvNode.MultiNode.Support;
+namespace KvTesting.Network;
 
 /// <summary>
 /// One direction between two nodes. While it is cut, what is sent waits, as it does in a network that drops packets:
 /// nobody is told, and it arrives when the link is healed.
 /// </summary>
-internal sealed class Link
+public sealed class Link
 {
     private volatile TaskCompletionSource _passable = new();
 
@@ -20,4 +20,11 @@ internal sealed class Link
     }
 
     public void Heal() => _passable.TrySetResult();
+
+    /// <summary>The <see cref="Route.Hook"/> of a connection over this link.</summary>
+    public async Task<byte[]> Pass(byte[] bytes, CancellationToken end)
+    {
+        await Passable.WaitAsync(end);
+        return bytes;
+    }
 }
