@@ -3,7 +3,6 @@ using KvMessages;
 using KvNode.Health;
 using KvNode.Replica;
 using KvNode.Storage;
-using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Health;
 

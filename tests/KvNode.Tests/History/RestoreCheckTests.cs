@@ -10,7 +10,7 @@ public sealed class RestoreCheckTests
     private static readonly RingState Founded = RingState.Of("a:1", "b:1", "c:1").WithEach(node => node.Renew(1000))
         .With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(3)));
 
-    private readonly Ranges.MemoryTable _table = new();
+    private readonly MemoryTable _table = new();
 
     public RestoreCheckTests() => _table.Put(Samples.Put("old", 1));
 

@@ -1,6 +1,5 @@
 using KvNode.History;
 using KvNode.Storage;
-using KvNode.Tests.Storage;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.History;

@@ -109,7 +109,8 @@ public sealed class RangeFailureTests : RangeCoordinatorTest
         var range = Sys.ActorOf(RangeCoordinator.Props(request, Client.Ref, Stage.Replication, store));
         Watch(range);
 
-        Assert.Contains("a damaged row", Client.ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
+        Assert.Contains(
+            $"the row of {table.Damaged} is damaged", Client.ExpectMsg<Unavailable>().Detail, StringComparison.Ordinal);
         ExpectTerminated(range);
     }
 }

@@ -121,7 +121,7 @@ public sealed class RangeReaderTests : ActorTest
         var reader = Reader(keepsSnapshot: true);
 
         reader.Tell(Page(100), TestActor);
-        Assert.Equal("a damaged row", ExpectMsg<ReplicaFailed>().Reason);
+        Assert.Equal($"the row of {_table.Damaged} is damaged", ExpectMsg<ReplicaFailed>().Reason);
         Assert.Equal((0, 0), (_table.Cursors, _table.Readers));
 
         _table.Damaged = null;

@@ -24,7 +24,7 @@ internal sealed class MemoryState : IEntryState
     /// <summary>What the cache says of every key.</summary>
     public Version Cached { get; set; }
 
-    public IEntryTable Table { get; } = new KvNode.Tests.Storage.MemoryTable();
+    public IEntryTable Table { get; } = new MemoryTable();
 
     public IEntryIndex Index => throw new NotSupportedException("neither replicas nor the journal use the index");
 

@@ -10,7 +10,6 @@ using KvNode.Replica.Partitions;
 using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Tests.Ballots;
-using KvNode.Tests.Ranges;
 using KvNode.Tests.Requests;
 using KvNode.Transactions;
 

@@ -5,7 +5,6 @@ using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica.Restamping;
 using KvNode.Tests.Clock;
-using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Replica.Restamping;
 

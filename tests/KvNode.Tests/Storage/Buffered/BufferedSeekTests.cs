@@ -14,7 +14,7 @@ public sealed class BufferedSeekTests
     [InlineData("z", "")]
     public void A_seek_moves_on_in_the_buffer_and_in_a_table_that_cannot_seek(string key, string rest)
     {
-        var table = new KvNode.Tests.Ranges.MemoryTable();
+        var table = new MemoryTable();
         table.Put(RangeSamples.Of("c", 1), RangeSamples.Of("e", 1));
         using var reader = table.OpenReader();
         Entry[] buffered = [RangeSamples.Of("a", 1), RangeSamples.Of("b", 1), RangeSamples.Of("d", 1)];

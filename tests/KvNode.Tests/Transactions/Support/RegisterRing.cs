@@ -4,7 +4,6 @@ using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;
-using KvNode.Tests.Ranges;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;

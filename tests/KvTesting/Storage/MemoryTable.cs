@@ -3,14 +3,18 @@ using System.Collections.Concurrent;
 using KvMessages;
 using KvNode.Storage;
 
-namespace KvNode.Tests.Storage;
+namespace KvTesting;
 
-/// <summary>A table in memory that fails when it is told to.</summary>
+/// <summary>A table in memory that counts what is open, and fails when it is told to.</summary>
+/// <remarks>It needs the node, which KvTesting must not reference, so a project that uses it links this file.</remarks>
 internal sealed class MemoryTable : IEntryTable
 {
     private readonly Lock _gate = new();
     private readonly SortedDictionary<Key, Entry> _rows = [];
     private readonly Dictionary<int, FlushMark> _marks = [];
+    private int _readers;
+    private int _cursors;
+    private int _scans;
 
     public string Id { get; init; } = "memory";
 
@@ -42,6 +46,15 @@ internal sealed class MemoryTable : IEntryTable
     /// <summary>What writers have done: "mark", "merge" with the keys, "sync".</summary>
     public ConcurrentQueue<string> Writes { get; } = [];
 
+    /// <summary>Readers that are not disposed.</summary>
+    public int Readers => Volatile.Read(ref _readers);
+
+    /// <summary>Scans that have begun and are not disposed.</summary>
+    public int Cursors => Volatile.Read(ref _cursors);
+
+    /// <summary>All scans that have begun.</summary>
+    public int Scans => Volatile.Read(ref _scans);
+
     public IReadOnlyList<Entry> Rows
     {
         get
@@ -57,13 +70,29 @@ internal sealed class MemoryTable : IEntryTable
             return _rows.GetValueOrDefault(key);
     }
 
-    public IEntryReader OpenReader() => new Reader(this, null);
+    /// <summary>Replaces rows whatever their versions, and is not listed in <see cref="Writes"/>.</summary>
+    public void Put(params IEnumerable<Entry> entries)
+    {
+        lock (_gate)
+        {
+            foreach (var entry in entries)
+                _rows[entry.Key] = entry;
+        }
+    }
 
-    public IEntryReader OpenMainReader() => new Reader(this, MainReaderMayRead);
+    public IEntryReader OpenReader() => Open(mayRead: null);
+
+    public IEntryReader OpenMainReader() => Open(MainReaderMayRead);
 
     public IEntryWriter OpenWriter() => new Writer(this);
 
     public void Dispose() => MainReaderMayRead.Dispose();
+
+    private Reader Open(ManualResetEventSlim? mayRead)
+    {
+        Interlocked.Increment(ref _readers);
+        return new(this, mayRead);
+    }
 
     private sealed class Reader(MemoryTable table, ManualResetEventSlim? mayRead) : IEntryReader
     {
@@ -80,9 +109,14 @@ internal sealed class MemoryTable : IEntryTable
             }
         }
 
-        public IEntryCursor Scan(Key from, Key? to) => new Cursor(
-            table,
-            [.. table.Rows.Where(row => row.Key.CompareTo(from) >= 0 && (to is null || row.Key.CompareTo(to) < 0))]);
+        public IEntryCursor Scan(Key from, Key? to)
+        {
+            Interlocked.Increment(ref table._cursors);
+            var rows = table.Rows
+                .Where(row => row.Key.CompareTo(from) >= 0 && (to is null || row.Key.CompareTo(to) < 0));
+            Interlocked.Increment(ref table._scans);
+            return new Cursor(table, [.. rows]);
+        }
 
         public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit)
         {
@@ -94,9 +128,7 @@ internal sealed class MemoryTable : IEntryTable
                 .Take(limit)];
         }
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() => Interlocked.Decrement(ref table._readers);
 
         private static bool IsBehind(Entry row, Entry after) => row.ExpiresAt > after.ExpiresAt
             || (row.ExpiresAt == after.ExpiresAt && row.Key.CompareTo(after.Key) > 0);
@@ -116,9 +148,7 @@ internal sealed class MemoryTable : IEntryTable
                 : row;
         }
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() => Interlocked.Decrement(ref table._cursors);
     }
 
     private sealed class Writer(MemoryTable table) : IEntryWriter
