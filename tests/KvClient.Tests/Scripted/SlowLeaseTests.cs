@@ -1,5 +1,4 @@
 using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 
@@ -9,7 +8,9 @@ public sealed class SlowLeaseTests
     /// <summary>A node's share of a renewal is 55 s, and half of the validity 120 s.</summary>
     private static readonly KvLeaseOptions Options = new() { Duration = TimeSpan.FromSeconds(300) };
 
-    private readonly SkippingTime _time = new();
+    /// <summary>The short pauses between attempts pass at once. Limits and renewals wait for the test.</summary>
+    private readonly SkippingClock _time = new(timer => timer.DueTime.TotalSeconds is > 0 and < 10);
+
     private string _stored = "";
 
     [Fact]
@@ -55,17 +56,5 @@ public sealed class SlowLeaseTests
         (options.Timeout, options.AttemptTimeout) = (TimeSpan.FromSeconds(500), TimeSpan.FromSeconds(200));
         options.TimeProvider = _time;
         return new(options);
-    }
-
-    /// <summary>The short pauses between attempts pass at once. Limits and renewals wait for the test.</summary>
-    private sealed class SkippingTime : FakeTimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            if (dueTime <= TimeSpan.Zero || dueTime >= TimeSpan.FromSeconds(10))
-                return base.CreateTimer(callback, state, dueTime, period);
-            Advance(dueTime);
-            return TimeProvider.System.CreateTimer(callback, state, TimeSpan.Zero, period);
-        }
     }
 }

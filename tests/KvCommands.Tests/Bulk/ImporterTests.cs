@@ -12,6 +12,7 @@ public sealed class ImporterTests : IDisposable
 {
     private readonly FakeRing _ring = new();
     private readonly StringWriter _said = new();
+    private readonly SkippingClock _skipping = SkippingClock.ForPeriodicTimers();
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("kv-import-");
 
     public void Dispose() => TestFiles.DeleteFolder(_folder.FullName);
@@ -60,7 +61,7 @@ public sealed class ImporterTests : IDisposable
     public async Task After_an_unconfirmed_put_a_resume_waits_until_no_node_can_hang(SocketError then, bool vouched)
     {
         _ring.Fault = (key, _) => key == "a" ? 504 : null;
-        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Import(["a,early"], time: new HastyClock()));
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Import(["a,early"], time: _skipping));
         (_ring.Fault, _ring.Liveness, _ring.Urls) = ((_, _) => null, SocketError.TimedOut, $"{_ring.Urls},http://b");
 
         var error = await Assert.ThrowsAsync<CommandFailure>(() => Import(["a,late"], resume: true));
@@ -137,7 +138,7 @@ public sealed class ImporterTests : IDisposable
         _ring.Fault = (key, _) => key == "a" ? 504 : null;
 
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(
-            () => Import(["a,early", .. Rows(1500), "a,late"], time: new HastyClock()));
+            () => Import(["a,early", .. Rows(1500), "a,late"], time: _skipping));
 
         Assert.DoesNotContain(_ring.Puts, put => put.Value == "late");
     }
@@ -237,17 +238,8 @@ public sealed class ImporterTests : IDisposable
         using var progress = new Progress(_said, isTerminal: false, time);
         using var probe = _ring.Probe();
         using var checkpoints = new Checkpoints(
-            new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write, new HastyClock());
+            new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write, _skipping);
         return await new Importer(client, settings, checkpoints, progress, time)
             .RunAsync(Inputs.Read($"key,value,expiresAt\n{string.Join('\n', rows)}"), resume, () => null);
-    }
-
-    /// <summary>Takes a millisecond for a second.</summary>
-    private sealed class HastyClock : TimeProvider
-    {
-        public override long TimestampFrequency => base.TimestampFrequency / 1000;
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, dueTime / 1000, period / 1000);
     }
 }

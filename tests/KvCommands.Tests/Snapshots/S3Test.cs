@@ -7,14 +7,14 @@ namespace KvCommands.Tests.Snapshots;
 /// <summary>Adds a bucket, which the real SDK reaches over loopback.</summary>
 public abstract class S3Test : SnapshotTest, IAsyncLifetime
 {
-    private readonly SkippingClock _clock = new();
+    private readonly SkippingClock _clock = SkippingClock.ForPeriodicTimers();
 
     internal FakeBucket Bucket { get; } = new();
 
     internal S3Address Address => S3Address.Parse("s3://bucket/kv", Bucket.Url, region: null, addressing: null);
 
     /// <summary>The sum of the pauses between attempts, none of which takes real time.</summary>
-    internal TimeSpan Waited => _clock.GetElapsedTime(0);
+    internal TimeSpan Waited => _clock.GetUtcNow() - _clock.Start;
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -29,23 +29,5 @@ public abstract class S3Test : SnapshotTest, IAsyncLifetime
         return new(address, new(
             new(new BasicAWSCredentials("id", "key"), config),
             TimeSpan.FromMilliseconds(timeoutMs), S3Connection.DefaultRetryTimeout, Said.WriteLine, _clock));
-    }
-
-    /// <summary>Moves only by pauses, which are the periodic timers. Timeouts run in real time.</summary>
-    private sealed class SkippingClock : TimeProvider
-    {
-        private long _ticks;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => Interlocked.Read(ref _ticks);
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            if (period == Timeout.InfiniteTimeSpan)
-                return base.CreateTimer(callback, state, dueTime, period);
-            Interlocked.Add(ref _ticks, dueTime.Ticks);
-            return base.CreateTimer(callback, state, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
-        }
     }
 }

@@ -5,7 +5,6 @@ using KvCommands.Snapshots;
 using KvCommands.Snapshots.Stores;
 using KvCommands.Tests.Bulk;
 using KvTesting.Platform;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvCommands.Tests.Snapshots;
 
@@ -30,7 +29,8 @@ public abstract class SnapshotTest : IDisposable
     /// <summary>That of the latest save.</summary>
     internal SnapshotSaver? Saver { get; private set; }
 
-    internal FakeTimeProvider Time { get; } = new SkippingTime();
+    /// <summary>Jumps over the client's pauses, which are tasks. All other timers wait for the test.</summary>
+    internal SkippingClock Time { get; } = new(timer => timer.State is Task, Samples.Now);
 
     internal StringWriter Said { get; } = new();
 
@@ -86,17 +86,5 @@ public abstract class SnapshotTest : IDisposable
         var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
         var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
         return await restorer.RunAsync(new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine), state);
-    }
-
-    /// <summary>Jumps over the client's pauses, which are tasks. All other timers wait for the test.</summary>
-    private sealed class SkippingTime() : FakeTimeProvider(Samples.Now)
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            if (state is not Task)
-                return base.CreateTimer(callback, state, dueTime, period);
-            Advance(dueTime);
-            return TimeProvider.System.CreateTimer(callback, state, TimeSpan.Zero, period);
-        }
     }
 }
