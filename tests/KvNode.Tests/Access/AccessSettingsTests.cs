@@ -2,6 +2,8 @@ using KvNode.Commands;
 using KvNode.Hosting;
 using KvNode.Settings;
 using KvTesting.Secure;
+using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging.Testing;
 
 namespace KvNode.Tests.Access;
 
@@ -18,12 +20,12 @@ public sealed class AccessSettingsTests
     [InlineData("kv.access.folder=s kv.access.plain=on kv.access.peer-tls=off", 2, "kv.access.peer-tls = off")]
     public void An_open_or_weakened_node_warns(string assignments, int warnings, string text)
     {
-        var log = new EventLog();
+        var log = new FakeLogger();
 
         AccessWarnings.Log(NodeSettings.Read(ConfigLayers.Load([], assignments.Split(' '))), log);
 
-        Assert.Equal(warnings, log.Ids.Count);
-        Assert.Contains(text, log.Text);
+        Assert.Equal(warnings, log.Collector.Count);
+        Assert.Contains(text, log.Text());
     }
 
     [Fact]

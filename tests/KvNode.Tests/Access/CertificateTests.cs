@@ -4,6 +4,8 @@ using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
 using KvNode.Settings;
 using KvTesting.Secure;
+using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Access;
@@ -110,15 +112,15 @@ public sealed class CertificateTests : IDisposable
     [InlineData(100, 67.5)]
     public void Expiry_is_logged_daily_and_never_before_the_last_quarter(int ahead, double firstDay)
     {
-        var (log, certificate) = (new EventLog(), Load().Certificate);
+        var (log, certificate) = (new FakeLogger(), Load().Certificate);
         var reminder = new ExpiryReminder(TimeSpan.FromDays(ahead), log);
 
         reminder.Check(certificate, Start.AddDays(firstDay - 0.1));
-        Assert.Empty(log.Ids);
+        Assert.Empty(log.Ids());
         foreach (var day in new[] { firstDay + 0.1, firstDay + 0.2, 89.99, 90.01, 90.5, 91.5 })
             reminder.Check(certificate, Start.AddDays(day));
 
-        Assert.Equal([3005, 3005, 3006, 3006], log.Ids);
+        Assert.Equal([3005, 3005, 3006, 3006], log.Ids());
     }
 
     private static ECDsa NewKey() => ECDsa.Create(ECCurve.NamedCurves.nistP256);

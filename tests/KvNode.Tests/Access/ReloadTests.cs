@@ -1,6 +1,8 @@
 using KvMessages.Access;
 using KvNode.Access;
 using KvTesting.Secure;
+using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Access;
@@ -9,7 +11,7 @@ public sealed class ReloadTests : IDisposable
 {
     private readonly TestSecureFolder _folder = new();
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UtcNow);
-    private readonly EventLog _log = new();
+    private readonly FakeLogger _log = new();
     private NodeAccess _access;
 
     public ReloadTests() =>
@@ -32,7 +34,7 @@ public sealed class ReloadTests : IDisposable
         Poll(25);
 
         Assert.Equal((next.Certificate, false, 1), (InUse, _access.IsStale, changes));
-        Assert.Equal([3003, 3001], _log.Ids);
+        Assert.Equal([3003, 3001], _log.Ids());
     }
 
     [Fact]
@@ -57,7 +59,7 @@ public sealed class ReloadTests : IDisposable
         Poll(25);
 
         Assert.NotNull(_access.Keys.Find(_folder.AdminKey));
-        Assert.Equal([3004], _log.Ids);
+        Assert.Equal([3004], _log.Ids());
     }
 
     [Fact]
@@ -71,7 +73,7 @@ public sealed class ReloadTests : IDisposable
             Assert.NotNull(_access.Keys.Find(_folder.AdminKey));
         }
 
-        Assert.Empty(_log.Ids);
+        Assert.Empty(_log.Ids());
     }
 
     [Fact]
@@ -93,7 +95,7 @@ public sealed class ReloadTests : IDisposable
         var next = Issue(inDays: 1);
         _folder.Use(next);
         Poll();
-        Assert.Contains("is not valid before", _log.Text);
+        Assert.Contains("is not valid before", _log.Text());
 
         _time.Advance(TimeSpan.FromDays(1));
         Poll(10);

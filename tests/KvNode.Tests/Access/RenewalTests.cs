@@ -2,6 +2,8 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
 using KvTesting.Secure;
+using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Access;
@@ -14,7 +16,7 @@ public sealed class RenewalTests : IDisposable
 
     private readonly TestSecureFolder _folder = new();
     private readonly FakeTimeProvider _time = new(Draft.Today);
-    private readonly EventLog _log = new();
+    private readonly FakeLogger _log = new();
 
     public RenewalTests()
     {
@@ -64,7 +66,7 @@ public sealed class RenewalTests : IDisposable
         var flawed = Good with { Names = [] };
         Write(flawed);
         var access = Start();
-        Assert.Contains(3024, _log.Ids);
+        Assert.Contains(3024, _log.Ids());
 
         foreach (var next in new[] { flawed with { LastDay = 100 }, flawed with { IsSha1 = true } })
         {
@@ -184,22 +186,22 @@ public sealed class RenewalTests : IDisposable
     public void A_reload_on_demand_logs_its_outcome_each_time()
     {
         var access = Start();
-        _log.Ids.Clear();
+        _log.Collector.Clear();
 
         access.ReloadNow();
         _folder.Write("node.pem", "");
         access.ReloadNow();
         access.ReloadNow();
 
-        Assert.Equal([3002, 3001, 3002, 3003, 3002, 3003], _log.Ids);
+        Assert.Equal([3002, 3001, 3002, 3003, 3002, 3003], _log.Ids());
     }
 
     private static string Poll(NodeAccess access, int times = 2)
     {
-        var log = new EventLog();
+        var log = new FakeLogger();
         for (var i = 0; i < times; i++)
             access.Reload(log);
-        return log.Text;
+        return log.Text();
     }
 
     private void AssertNoneReplaces((Draft, string)[] cases, bool isHttps)

@@ -1,7 +1,8 @@
 using System.Net;
 using KvNode.Settings;
 using KvNode.Telemetry;
-using Microsoft.Extensions.Logging;
+using KvTesting.Telemetry;
+using Microsoft.Extensions.Logging.Testing;
 
 namespace KvNode.Tests.Telemetry;
 
@@ -36,16 +37,16 @@ public sealed class OtlpTests
     public async Task A_refusal_is_logged_once_until_an_export_succeeds()
     {
         var statuses = new Queue<int>([200, 401, 401, 401, 200, 200, 401]);
-        var log = new Log();
+        var log = new FakeLogger();
         var target = TargetOf("http://me:hush@localhost?key=hush", "key=hush");
         using var client = new HttpClient(new OtlpHandler(target, new HttpClient(new Collector(statuses)), log));
 
         while (statuses.Count > 0)
             (await client.PostAsync(target.Url, content: null)).Dispose();
 
-        Assert.Equal([2811, 2812, 2811], log.Lines.Select(line => line.Id));
-        Assert.Contains("401", log.Lines[0].Text);
-        Assert.All(log.Lines, line => Assert.DoesNotContain("hush", line.Text));
+        Assert.Equal([2811, 2812, 2811], log.Ids());
+        Assert.Contains("401", log.Collector.GetSnapshot()[0].Message);
+        Assert.DoesNotContain("hush", log.Text());
     }
 
     private static OtlpTarget TargetOf(string url, string? all, string? own = null) =>
@@ -64,17 +65,5 @@ public sealed class OtlpTests
             Assert.Equal("Basic", request.Headers.Authorization?.Scheme);
             return new((HttpStatusCode)statuses.Dequeue()) { ReasonPhrase = "hush" };
         }
-    }
-
-    private sealed class Log : ILogger
-    {
-        public List<(int Id, string Text)> Lines { get; } = [];
-
-        IDisposable? ILogger.BeginScope<T>(T state) => null;
-
-        bool ILogger.IsEnabled(LogLevel level) => true;
-
-        void ILogger.Log<T>(LogLevel level, EventId id, T state, Exception? e, Func<T, Exception?, string> format) =>
-            Lines.Add((id.Id, format(state, e)));
     }
 }
