@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using CliWrap.Buffered;
 
 namespace KvPlatform.Tests;
 
@@ -13,8 +14,8 @@ public sealed class FileOwnerTests : IDisposable
     [Fact]
     public async Task The_owner_of_a_file_is_the_one_that_ls_shows()
     {
-        using var ls = Process.Start(new ProcessStartInfo("ls", ["-ln", _file]) { RedirectStandardOutput = true })!;
-        var columns = (await ls.StandardOutput.ReadToEndAsync()).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var ls = await Cli.Wrap("ls").WithArguments(["-ln", _file]).ExecuteBufferedAsync();
+        var columns = ls.StandardOutput.Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
         var (user, group) = FileOwner.Of(_file);
 

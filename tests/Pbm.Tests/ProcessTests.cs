@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using KvTesting.Processes;
 using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
@@ -32,18 +33,9 @@ public sealed class ProcessTests
     private static async Task<(int ExitCode, string Output, string Errors)> Run(string input, params string[] arguments)
     {
         var program = Path.Combine(AppContext.BaseDirectory, "Pbm.dll");
-        using var process = Process.Start(new ProcessStartInfo("dotnet", [program, .. arguments])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        })!;
-        var (output, errors) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
-        await process.StandardInput.WriteAsync(input);
-        process.StandardInput.Close();
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        await process.WaitForExitAsync(deadline.Token);
-        return (process.ExitCode, Lines(await output), Lines(await errors));
+        var result = await (input | Cli.Wrap("dotnet").WithArguments([program, .. arguments]))
+            .TryAsync(TimeSpan.FromSeconds(30));
+        return (result.ExitCode, Lines(result.StandardOutput), Lines(result.StandardError));
     }
 
     private static string Lines(string text) => text.Replace(Environment.NewLine, "\n", StringComparison.Ordinal);

@@ -1,5 +1,5 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
+using CliWrap;
 using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests.Data;
@@ -73,14 +73,12 @@ public sealed class EntryValueTests(SharedRing ring) : IDisposable
     /// <summary>A <see cref="ChildProcess"/> keeps only lines of text.</summary>
     private async Task<byte[]> BytesOf(string key)
     {
-        var start = new ProcessStartInfo("dotnet", [KvNodeBinary.Path, "get", key]) { RedirectStandardOutput = true };
-        foreach (var (name, value) in _kv.Variables)
-            start.Environment[name] = value;
-        using var get = Process.Start(start)!;
         using var printed = new MemoryStream();
-        await get.StandardOutput.BaseStream.CopyToAsync(printed).WaitAsync(Shell.Limit);
-        await get.WaitForExitAsync().WaitAsync(Shell.Limit);
-        Assert.Equal(0, get.ExitCode);
+        using var limit = new CancellationTokenSource(Shell.Limit);
+        await Cli.Wrap("dotnet").WithArguments([KvNodeBinary.Path, "get", key])
+            .WithEnvironmentVariables(_kv.Variables.ToDictionary(pair => pair.Key, string? (pair) => pair.Value))
+            .WithStandardOutputPipe(PipeTarget.ToStream(printed))
+            .ExecuteAsync(limit.Token);
         return printed.ToArray();
     }
 }

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using CliWrap;
 
 namespace KvCluster.Tests.Faults;
 
@@ -55,14 +55,8 @@ internal sealed class SmallDisk : IDisposable
     }
 
     /// <summary>Runs a program that must succeed.</summary>
-    public static void Run(string program, params string[] arguments)
-    {
-        using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardError = true })!;
-        var error = process.StandardError.ReadToEnd();
-        process.WaitForExit();
-        if (process.ExitCode != 0)
-            throw new InvalidOperationException($"{program} {string.Join(' ', arguments)}: {error}");
-    }
+    public static void Run(string program, params string[] arguments) =>
+        Cli.Wrap(program).WithArguments(arguments).Succeed();
 
     private void Mount() => Run("mount", "-t", "tmpfs", "-o", $"size={_megabytes}m", "tmpfs", Path);
 }

@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using KvTesting.Processes;
 
 namespace KvTesting.Disks;
 
@@ -36,11 +37,6 @@ internal sealed class SlowSyncs
     private void Compile()
     {
         var source = Repository.PathOf("tests/KvTesting/Disks/slow-syncs.c");
-        using var compiler = Process.Start(
-            new ProcessStartInfo("cc", ["-shared", "-fPIC", "-o", _library, source]) { RedirectStandardError = true })!;
-        var errors = compiler.StandardError.ReadToEnd();
-        compiler.WaitForExit();
-        if (compiler.ExitCode != 0)
-            throw new InvalidOperationException($"cc could not compile {source}:\n{errors}");
+        Cli.Wrap("cc").WithArguments(["-shared", "-fPIC", "-o", _library, source]).Succeed();
     }
 }

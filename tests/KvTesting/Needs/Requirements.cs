@@ -1,6 +1,7 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.NetworkInformation;
+using CliWrap;
+using KvTesting.Processes;
 
 namespace KvTesting.Needs;
 
@@ -112,15 +113,8 @@ internal static class Requirements
 
     private static Func<bool> Has(string program) => () => Programs.Find(program) is not null;
 
-    private static Func<bool> Succeeds(string script) => () =>
-    {
-        using var bash = Process.Start(new ProcessStartInfo("bash", ["-ec", $"exec &> /dev/null; {script}"])
-        {
-            WorkingDirectory = Repository.Root,
-        })!;
-        bash.WaitForExit();
-        return bash.ExitCode == 0;
-    };
+    private static Func<bool> Succeeds(string script) => () => Cli.Wrap("bash")
+        .WithArguments(["-ec", $"exec &> /dev/null; {script}"]).WithWorkingDirectory(Repository.Root).Try().IsSuccess;
 
     private static bool HasIpv6Loopback() => IPGlobalProperties.GetIPGlobalProperties().GetUnicastAddresses()
         .Any(own => own.Address.Equals(IPAddress.IPv6Loopback));

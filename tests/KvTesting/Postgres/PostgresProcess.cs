@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Text;
+using CliWrap;
 using KvTesting.Platform;
+using KvTesting.Processes;
 
 namespace KvTesting.Postgres;
 
@@ -54,7 +56,17 @@ public sealed class PostgresProcess : IDisposable
     {
         _folder = folder;
         var program = Path.Combine(PostgresBinaries.Folder, "postgres");
-        _shell = new Process { StartInfo = Shell(Serve, [program, .. arguments]) };
+        string[] words = [.. PostgresBinaries.AsUser, "sh", "-c", Serve, program, .. arguments];
+        _shell = new Process
+        {
+            StartInfo = new(words[0], words[1..])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+                WorkingDirectory = "/",
+            },
+        };
         _shell.ErrorDataReceived += (_, line) => Log(line.Data);
         _shell.Start();
         _shell.BeginErrorReadLine();
@@ -63,19 +75,15 @@ public sealed class PostgresProcess : IDisposable
     private int ServerId => int.Parse(File.ReadLines(Path.Combine(_folder, "postmaster.pid")).First());
 
     /// <returns>The new folder; it belongs to the server's user.</returns>
-    public static string InitializeData() => Run("initdb", Initialize);
+    public static string InitializeData() => Run(Initialize);
 
     /// <returns>The folder of a standby, with what the server at this port has now.</returns>
-    public static string CopyData(int port) => Run("pg_basebackup", Copy, $"{port}");
+    public static string CopyData(int port) => Run(Copy, $"{port}");
 
     /// <returns>What the server at this port answers.</returns>
-    public static string Sql(int port, string statement) => Run("psql", Query, $"{port}", statement);
+    public static string Sql(int port, string statement) => Run(Query, $"{port}", statement);
 
-    public static void DeleteData(string folder)
-    {
-        using var shell = Process.Start(Shell("rm -rf \"$0\"", [folder]))!;
-        shell.WaitForExit();
-    }
+    public static void DeleteData(string folder) => Shell("rm -rf \"$0\"", [folder]).Try();
 
     /// <returns>When the server takes connections.</returns>
     public static PostgresProcess Start(string folder, int port, IEnumerable<string> options)
@@ -121,34 +129,18 @@ public sealed class PostgresProcess : IDisposable
         _shell.Dispose();
     }
 
-    private static string Run(string program, string script, params string[] arguments)
+    private static string Run(string script, params string[] arguments) =>
+        Shell(script, [PostgresBinaries.Folder, .. arguments]).Succeed().Trim();
+
+    private static Command Shell(string script, IEnumerable<string> arguments)
     {
-        using var shell = Process.Start(Shell(script, [PostgresBinaries.Folder, .. arguments]))!;
-        var errors = shell.StandardError.ReadToEndAsync();
-        var output = shell.StandardOutput.ReadToEnd().Trim();
-        shell.WaitForExit();
-        return shell.ExitCode == 0
-            ? output
-            : throw new InvalidOperationException($"{program} failed:\n{errors.Result}");
+        string[] words = [.. PostgresBinaries.AsUser, "sh", "-c", script, .. arguments];
+        return Cli.Wrap(words[0]).WithArguments(words[1..]).WithWorkingDirectory("/");
     }
 
-    private static ProcessStartInfo Shell(string script, IEnumerable<string> arguments)
-    {
-        string[] command = [.. PostgresBinaries.AsUser, "sh", "-c", script, .. arguments];
-        return new ProcessStartInfo(command[0], command[1..])
-        {
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            WorkingDirectory = "/",
-        };
-    }
-
-    private static void Signal(int signal, params int[] processes)
-    {
-        using var kill = Process.Start(Shell("kill $0 $@", [$"-{signal}", .. processes.Select(id => $"{id}")]))!;
-        kill.WaitForExit();
-    }
+    /// <summary>A process that has ended meanwhile is no failure.</summary>
+    private static void Signal(int signal, params int[] processes) =>
+        Shell("kill $0 $@", [$"-{signal}", .. processes.Select(id => $"{id}")]).Try();
 
     private static int[] ChildrenOf(int parent) => LinuxProcess.Of(parent).Children;
 

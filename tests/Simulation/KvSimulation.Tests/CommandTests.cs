@@ -1,5 +1,6 @@
-using System.Diagnostics;
 using System.Text.RegularExpressions;
+using CliWrap;
+using KvTesting.Processes;
 
 namespace KvSimulation.Tests;
 
@@ -43,15 +44,8 @@ public sealed partial class CommandTests
 
     private static async Task<(int Status, string LastLine)> Run(params string[] arguments)
     {
-        var start = new ProcessStartInfo("dotnet") { RedirectStandardOutput = true };
-        start.ArgumentList.Add("exec");
-        start.ArgumentList.Add(Path.Combine(AppContext.BaseDirectory, "KvSimulation.dll"));
-        foreach (var argument in arguments)
-            start.ArgumentList.Add(argument);
-        using var process = Process.Start(start)!;
-        using var patience = new CancellationTokenSource(Patience);
-        var output = await process.StandardOutput.ReadToEndAsync(patience.Token);
-        await process.WaitForExitAsync(patience.Token);
-        return (process.ExitCode, output.TrimEnd().Split('\n')[^1]);
+        var program = Path.Combine(AppContext.BaseDirectory, "KvSimulation.dll");
+        var result = await Cli.Wrap("dotnet").WithArguments(["exec", program, .. arguments]).TryAsync(Patience);
+        return (result.ExitCode, result.StandardOutput.TrimEnd().Split('\n')[^1]);
     }
 }

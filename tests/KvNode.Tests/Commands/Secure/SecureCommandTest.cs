@@ -1,9 +1,10 @@
 using System.CommandLine;
-using System.Diagnostics;
+using CliWrap;
 using KvNode.Access;
 using KvNode.Commands;
 using KvPlatform;
 using KvTesting.Platform;
+using KvTesting.Processes;
 
 namespace KvNode.Tests.Commands.Secure;
 
@@ -54,12 +55,9 @@ public abstract class SecureCommandTest : IDisposable
 
     protected async Task<string> Tool(string program, string arguments)
     {
-        using var process = Process.Start(
-            new ProcessStartInfo(program, arguments) { WorkingDirectory = Root, RedirectStandardOutput = true })!;
-        var output = await process.StandardOutput.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        Assert.True(process.ExitCode == 0, $"{program} {arguments}: {output}");
-        return output.Trim();
+        var result = await Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(Root).TryAsync();
+        Assert.True(result.IsSuccess, $"{program} {arguments}: {result.StandardOutput}{result.StandardError}");
+        return result.StandardOutput.Trim();
     }
 
     /// <summary>Each path, with the content of a file.</summary>

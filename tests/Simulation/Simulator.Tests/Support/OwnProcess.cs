@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using KvTesting.Processes;
 
 namespace Simulator.Tests.Support;
 
@@ -7,16 +8,8 @@ internal static class OwnProcess
 {
     public static async Task<(int ExitCode, string Output, string Errors)> Run(string scenario, ulong seed)
     {
-        var start = new ProcessStartInfo("dotnet")
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-            ArgumentList = { "exec", typeof(OwnProcess).Assembly.Location, scenario, seed.ToString() },
-        };
-        using var process = Process.Start(start)!;
-        var errors = process.StandardError.ReadToEndAsync();
-        var output = await process.StandardOutput.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, output, await errors);
+        var result = await Cli.Wrap("dotnet")
+            .WithArguments(["exec", typeof(OwnProcess).Assembly.Location, scenario, seed.ToString()]).TryAsync();
+        return (result.ExitCode, result.StandardOutput, result.StandardError);
     }
 }

@@ -1,4 +1,5 @@
-using System.Diagnostics;
+using CliWrap;
+using KvTesting.Processes;
 using Simulator.Hooks;
 
 namespace Simulator.Tests.Weaving;
@@ -37,13 +38,8 @@ public sealed class WeaverTests : IDisposable
     {
         var weaver = Path.Combine(
             AppContext.BaseDirectory.Replace("Simulator.Tests", "Simulator.Weaver"), "Simulator.Weaver.dll");
-        using var process = Process.Start(new ProcessStartInfo(
-            "dotnet", ["exec", weaver, typeof(VirtualRuntime).Assembly.Location, _output, assembly])
-        {
-            RedirectStandardError = true,
-        })!;
-        var errors = await process.StandardError.ReadToEndAsync();
-        await process.WaitForExitAsync();
-        return (process.ExitCode, errors);
+        var result = await Cli.Wrap("dotnet")
+            .WithArguments(["exec", weaver, typeof(VirtualRuntime).Assembly.Location, _output, assembly]).TryAsync();
+        return (result.ExitCode, result.StandardError);
     }
 }
