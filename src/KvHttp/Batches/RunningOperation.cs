@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Akka.Actor;
 using KvHttp.Load;
 using KvHttp.Store;
+using KvMessages;
 using KvMessages.Client;
 
 namespace KvHttp.Batches;
@@ -9,7 +10,7 @@ namespace KvHttp.Batches;
 /// <summary>One attempt at an operation of a batch, and the actor reference that receives its reply.</summary>
 internal sealed class RunningOperation(
     int index, BatchOperation operation, long beganAt, IActorRef front, ChannelWriter<RunningOperation> woken)
-    : MinimalActorRef
+    : ReplyRef
 {
     private static readonly object Taken = new();
 
@@ -37,9 +38,7 @@ internal sealed class RunningOperation(
 
     public EntityGate.Ticket Ticket { get; set; }
 
-    public override ActorPath Path => front.Path;
-
-    public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
+    protected override IActorRef Owner => front;
 
     /// <summary>Another reference, since this attempt's timer is still to fire.</summary>
     public RunningOperation Again(TimeSpan spent) =>
@@ -48,7 +47,7 @@ internal sealed class RunningOperation(
     /// <summary>The first message. It is forgotten, since a value that the results drop is not charged.</summary>
     public object TakeOutcome() => Interlocked.Exchange(ref _outcome, Taken)!;
 
-    protected override void TellInternal(object message, IActorRef? sender)
+    protected override void OnMessage(object message, IActorRef? sender)
     {
         if (Interlocked.CompareExchange(ref _outcome, message, null) is null)
             woken.TryWrite(this);

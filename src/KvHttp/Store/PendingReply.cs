@@ -1,5 +1,6 @@
 using System.Threading.Tasks.Sources;
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Client;
 
 namespace KvHttp.Store;
@@ -11,7 +12,7 @@ namespace KvHttp.Store;
 /// </summary>
 /// <param name="queue">See <see cref="NodeParts.QueueResponse"/>.</param>
 internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IThreadPoolWorkItem> queue)
-    : MinimalActorRef, IValueTaskSource<object>, IThreadPoolWorkItem
+    : ReplyRef, IValueTaskSource<object>, IThreadPoolWorkItem
 {
     private ManualResetValueTaskSourceCore<object> _reply;
     private ITimer? _timer;
@@ -19,9 +20,7 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
     /// <summary>The first message or the timeout, whichever came first.</summary>
     private object? _outcome;
 
-    public override ActorPath Path => front.Path;
-
-    public override IActorRefProvider Provider => ((IInternalActorRef)front).Provider;
+    protected override IActorRef Owner => front;
 
     /// <returns>The first message; <see cref="ReceiveTimeout"/> if none comes in time.</returns>
     public ValueTask<object> AskAsync(ClientRequest request, TimeSpan timeout)
@@ -47,7 +46,7 @@ internal sealed class PendingReply(IActorRef front, TimeProvider time, Action<IT
         _reply.SetResult(_outcome!);
     }
 
-    protected override void TellInternal(object message, IActorRef? sender) => End(message);
+    protected override void OnMessage(object message, IActorRef? sender) => End(message);
 
     private void End(object outcome)
     {

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Ring;
@@ -9,7 +10,7 @@ namespace KvNode.Peers;
 /// Passes a replica's answer on, unless the key's replicas have changed since the <see cref="RingFence"/> admitted the
 /// request. So whoever reads this node with the new ring sees every write that it acknowledged with the old one.
 /// </summary>
-internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : MinimalActorRef
+internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing admitted) : ReplyRef
 {
     /// <summary>Replaces the answer. A write may have been stored.</summary>
     public static readonly ReplicaFailed Overtaken = new(FailureFormat.RingChanged) { Kind = FailureKind.RingChanged };
@@ -22,8 +23,9 @@ internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing adm
 
     public override ActorPath Path { get; } = asker.Path;
 
-    public override IActorRefProvider Provider { get; } = ((IInternalActorRef)asker).Provider;
+    /// <summary>The fence, since the asker must not be kept.</summary>
+    protected override IActorRef Owner => peers.Self.Replicas;
 
-    protected override void TellInternal(object message, IActorRef? sender) =>
+    protected override void OnMessage(object message, IActorRef? sender) =>
         Interlocked.Exchange(ref _asker, null)?.Tell(peers.Ring.HasPlacesOf(admitted) ? message : Overtaken, sender);
 }

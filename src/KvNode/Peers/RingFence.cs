@@ -15,7 +15,7 @@ namespace KvNode.Peers;
 /// <param name="serverOf">Finds the actor that answers a request.</param>
 internal sealed class RingFence(
     PeerTable peers, IActorRef gossiper, Func<Address, bool> mustWait, Func<ReplicaRequest, IActorRef> serverOf)
-    : MinimalActorRef
+    : ReplyRef
 {
     private static readonly ReplicaFailed TooEarly = new("still starting, not serving peers yet");
     private static readonly ReplicaFailed BelowLevel = new("the node's ring does not allow transactions yet");
@@ -25,9 +25,9 @@ internal sealed class RingFence(
 
     public override ActorPath Path { get; } = gossiper.Path / "guard";
 
-    public override IActorRefProvider Provider => ((IInternalActorRef)gossiper).Provider;
+    protected override IActorRef Owner => gossiper;
 
-    protected override void TellInternal(object message, IActorRef? sender)
+    protected override void OnMessage(object message, IActorRef? sender)
     {
         var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
         if (asker.Path.Address is { HasGlobalScope: true } other && mustWait(other))

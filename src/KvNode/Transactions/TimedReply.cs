@@ -1,12 +1,13 @@
 using Akka.Actor;
+using KvMessages;
 using KvNode.Requests;
 
 namespace KvNode.Transactions;
 
 /// <summary>Passes on one message, or <see cref="Deadline"/> if none comes in time. Thread-safe.</summary>
-internal sealed class TimedReply : MinimalActorRef
+internal sealed class TimedReply : ReplyRef
 {
-    private readonly IInternalActorRef _guardian;
+    private readonly IActorRef _guardian;
     private readonly RequestTimer _timer;
     private Action<object>? _then;
 
@@ -16,9 +17,7 @@ internal sealed class TimedReply : MinimalActorRef
         _timer = new RequestTimer(system.Scheduler, timeout, this, Deadline.Passed);
     }
 
-    public override ActorPath Path => _guardian.Path;
-
-    public override IActorRefProvider Provider => _guardian.Provider;
+    protected override IActorRef Owner => _guardian;
 
     /// <returns>False if it has had its message.</returns>
     public bool TryAnswer(object message)
@@ -31,5 +30,5 @@ internal sealed class TimedReply : MinimalActorRef
         return true;
     }
 
-    protected override void TellInternal(object message, IActorRef? sender) => TryAnswer(message);
+    protected override void OnMessage(object message, IActorRef? sender) => TryAnswer(message);
 }

@@ -52,7 +52,7 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication replication, M
     {
         foreach (var (actor, _) in _open.Where(call => call.Value.Until <= Now).ToList())
         {
-            ((IInternalActorRef)actor).Stop();
+            hub.Stop(actor);
             Complete(actor, answer: null);
         }
     }

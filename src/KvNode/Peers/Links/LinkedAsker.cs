@@ -1,18 +1,19 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Client;
 
 namespace KvNode.Peers.Links;
 
 /// <summary>Stands in for a remote asker, and passes the replica's reply to the <see cref="PeerLink"/>.</summary>
 internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, uint run, MemoryBudget memory)
-    : MinimalActorRef
+    : ReplyRef
 {
     /// <summary>A path on the peer, so that the <see cref="RingFence"/> can tell which node asks.</summary>
     public override ActorPath Path => other.Path;
 
-    public override IActorRefProvider Provider => ((IInternalActorRef)link).Provider;
+    protected override IActorRef Owner => link;
 
-    protected override void TellInternal(object message, IActorRef? sender)
+    protected override void OnMessage(object message, IActorRef? sender)
     {
         var bytes = LinkMemory.ChargeOf(message);
         var lease = bytes > 0 ? memory.Lease() : null;

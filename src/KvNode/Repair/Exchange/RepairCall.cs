@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Ring;
@@ -6,7 +7,7 @@ using KvNode.Ring;
 namespace KvNode.Repair.Exchange;
 
 /// <summary>One request of a repair to a node. It receives its own answer.</summary>
-internal sealed class RepairCall(RingMember node, ReplicaRequest request) : MinimalActorRef
+internal sealed class RepairCall(RingMember node, ReplicaRequest request) : ReplyRef
 {
     private readonly TaskCompletionSource<ReplicaReply> _reply = new();
     private Peer _peer = null!;
@@ -29,9 +30,7 @@ internal sealed class RepairCall(RingMember node, ReplicaRequest request) : Mini
     /// <summary>The request or its answer may have been lost on the way.</summary>
     public bool IsCutOff => _peer.Breaks != _breaks;
 
-    public override ActorPath Path => _peer.Replicas.Path;
-
-    public override IActorRefProvider Provider => ((IInternalActorRef)_peer.Replicas).Provider;
+    protected override IActorRef Owner => _peer.Replicas;
 
     public void Send(Peer peer, ulong ring, TimeSpan deadline)
     {
@@ -45,6 +44,6 @@ internal sealed class RepairCall(RingMember node, ReplicaRequest request) : Mini
     public T Answer<T>()
         where T : ReplicaReply => Fault is { } fault ? throw new RepairException(fault) : (T)Reply.Result;
 
-    protected override void TellInternal(object message, IActorRef? sender) =>
+    protected override void OnMessage(object message, IActorRef? sender) =>
         _reply.TrySetResult((ReplicaReply)message);
 }

@@ -9,7 +9,7 @@ namespace KvNode.Replica.Partitions;
 /// Wraps the sender of a traced request, and ends the replica's span when the answer is sent. A request that is dropped
 /// as late leaves no span.
 /// </summary>
-internal sealed class TracedAsker : MinimalActorRef
+internal sealed class TracedAsker : ReplyRef
 {
     private readonly IActorRef _asker;
     private readonly Activity? _span;
@@ -21,11 +21,9 @@ internal sealed class TracedAsker : MinimalActorRef
         _span?.SetTag("kv.partition", request.Key.Partition);
     }
 
-    public override ActorPath Path => _asker.Path;
+    protected override IActorRef Owner => _asker;
 
-    public override IActorRefProvider Provider => ((IInternalActorRef)_asker).Provider;
-
-    protected override void TellInternal(object message, IActorRef? sender)
+    protected override void OnMessage(object message, IActorRef? sender)
     {
         _span?.SetTag("kv.answer", message.GetType().Name);
         _span?.Dispose();

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Dispatch.SysMsg;
+using KvMessages;
 
 namespace KvNode.Requests;
 
@@ -9,7 +10,7 @@ namespace KvNode.Requests;
 /// same bookkeeping on the child's thread. Selections do not find its children.
 /// </summary>
 /// <param name="owner">Gets what the children tell their parent. It must call <see cref="Stop"/> when it stops.</param>
-internal sealed class RequestParent(RequestActors actors, IActorRef owner) : MinimalActorRef
+internal sealed class RequestParent(RequestActors actors, IActorRef owner) : ReplyRef
 {
     /// <summary>By the number in their path. Also the lock.</summary>
     private readonly Dictionary<long, (IInternalActorRef Actor, IDisposable? Held)> _children = [];
@@ -21,10 +22,6 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
         : this(RequestActors.Of(context.System), context.Self)
     {
     }
-
-    public override ActorPath Path => owner.Path;
-
-    public override IActorRefProvider Provider => ((IInternalActorRef)owner).Provider;
 
     /// <summary>The children that have not terminated.</summary>
     public int Count
@@ -49,6 +46,8 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
             }
         }
     }
+
+    protected override IActorRef Owner => owner;
 
     /// <param name="held">Disposed when the actor has ended, however it ends.</param>
     public IActorRef Spawn(Props props, IDisposable? held = null)
@@ -84,7 +83,7 @@ internal sealed class RequestParent(RequestActors actors, IActorRef owner) : Min
         }
     }
 
-    protected override void TellInternal(object message, IActorRef? sender) => owner.Tell(message, sender);
+    protected override void OnMessage(object message, IActorRef? sender) => owner.Tell(message, sender);
 
     private void Remove(IActorRef child)
     {

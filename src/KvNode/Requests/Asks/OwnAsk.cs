@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
@@ -10,7 +11,7 @@ namespace KvNode.Requests;
 /// One request to this node's own replica: the local counterpart of <see cref="ReplicaAsk"/>. It is not an actor,
 /// because starting and stopping one costs more than the answer.
 /// </summary>
-internal sealed class OwnAsk : MinimalActorRef
+internal sealed class OwnAsk : ReplyRef
 {
     private readonly AskArguments _arguments;
     private readonly IActorRef _coordinator;
@@ -25,9 +26,7 @@ internal sealed class OwnAsk : MinimalActorRef
         _span = arguments.BeginSpan();
     }
 
-    public override ActorPath Path => _coordinator.Path;
-
-    public override IActorRefProvider Provider => ((IInternalActorRef)_coordinator).Provider;
+    protected override IActorRef Owner => _coordinator;
 
     public void Begin()
     {
@@ -42,7 +41,7 @@ internal sealed class OwnAsk : MinimalActorRef
         _span?.Dispose();
     }
 
-    protected override void TellInternal(object message, IActorRef? sender)
+    protected override void OnMessage(object message, IActorRef? sender)
     {
         if (message is PeerLost lost)
         {

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using KvMessages;
 using KvNode.Peers;
 
 namespace KvNode.Requests;
@@ -183,7 +184,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     /// The coordinator as one request sees it. It is also the parent of the actors that the request starts on a rare
     /// path, such as a <see cref="VersionProbe"/> or a <see cref="KeyTransfer"/>.
     /// </summary>
-    private sealed class Slot : MinimalActorRef, ICoordinator
+    private sealed class Slot : ReplyRef, ICoordinator
     {
         private readonly BatchCoordinator _batch;
         private readonly int _index;
@@ -211,9 +212,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 
         public TimeSpan Now => _batch.Now;
 
-        public override ActorPath Path => _batch._self.Path;
-
-        public override IActorRefProvider Provider => ((IInternalActorRef)_batch._self).Provider;
+        protected override IActorRef Owner => _batch._self;
 
         public void Schedule(TimeSpan due, object message)
         {
@@ -221,7 +220,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
             _batch.WakeAt(due);
         }
 
-        protected override void TellInternal(object message, IActorRef? sender) =>
+        protected override void OnMessage(object message, IActorRef? sender) =>
             _batch._self.Tell(new ToRequest(_index, message), sender);
 
         private void Ask(AskArguments ask)

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Actor;
+using KvMessages;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
@@ -129,13 +130,11 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     private sealed record Replied(int Number, object Message);
 
     /// <summary>A reply does not name its request, so each request has a sender of its own.</summary>
-    private sealed class Asker(IActorRef owner, int number) : MinimalActorRef
+    private sealed class Asker(IActorRef owner, int number) : ReplyRef
     {
-        public override ActorPath Path => owner.Path;
+        protected override IActorRef Owner => owner;
 
-        public override IActorRefProvider Provider => ((IInternalActorRef)owner).Provider;
-
-        protected override void TellInternal(object message, IActorRef? sender) =>
+        protected override void OnMessage(object message, IActorRef? sender) =>
             owner.Tell(new Replied(number, message), sender);
     }
 
