@@ -24,7 +24,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     private readonly TimeSpan _clientUntil;
     private TimeSpan _until;
     private TimeSpan _timerDue;
-    private RequestTimer? _deadline;
+    private ICancelable? _deadline;
     private Turn? _turn;
     private ReplyGuard _reply;
 
@@ -157,5 +157,5 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
     }
 
     private void StartTimer() =>
-        (_timerDue, _deadline) = (_until, new RequestTimer(Context.System.Scheduler, TimeLeft, Self, Deadline.Passed));
+        (_timerDue, _deadline) = (_until, Context.System.Scheduler.TellAt(_until, Self, Deadline.Passed));
 }

@@ -53,12 +53,12 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
 
     protected override void InternalScheduleTellOnce(
         TimeSpan delay, ICanTell receiver, object message, IActorRef? sender, ICancelable? cancelable) =>
-        Add(delay, new(new Telling(receiver, message, sender), TimeSpan.Zero, cancelable));
+        Add(delay, new(new Telling(receiver, message, sender, cancelable), TimeSpan.Zero, cancelable));
 
     protected override void InternalScheduleTellRepeatedly(
         TimeSpan initialDelay, TimeSpan interval, ICanTell receiver, object message, IActorRef? sender,
         ICancelable? cancelable) =>
-        Add(initialDelay, new(new Telling(receiver, message, sender), interval, cancelable));
+        Add(initialDelay, new(new ActionRunnable(() => receiver.Tell(message, sender)), interval, cancelable));
 
     protected override void InternalScheduleOnce(TimeSpan delay, Action action, ICancelable? cancelable) =>
         Add(delay, new(new ActionRunnable(action), TimeSpan.Zero, cancelable));
@@ -159,9 +159,29 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
         public bool IsCancelled => Cancelable is { IsCancellationRequested: true };
     }
 
-    private sealed class Telling(ICanTell receiver, object message, IActorRef? sender) : IRunnable
+    /// <summary>
+    /// Sends one message. When cancelled, it lets go of the receiver at once: until the next sweep, up to a thousand
+    /// finished requests would keep what they last referred to, outside any memory budget.
+    /// </summary>
+    private sealed class Telling : IRunnable
     {
-        public void Run() => receiver.Tell(message, sender);
+        private readonly object _message;
+        private readonly IActorRef? _sender;
+        private readonly CancellationTokenRegistration _onCancel;
+        private volatile ICanTell? _receiver;
+
+        public Telling(ICanTell receiver, object message, IActorRef? sender, ICancelable? cancelable)
+        {
+            (_receiver, _message, _sender) = (receiver, message, sender);
+            if (cancelable is not null)
+                _onCancel = cancelable.Token.UnsafeRegister(static self => ((Telling)self!)._receiver = null, this);
+        }
+
+        public void Run()
+        {
+            _onCancel.Unregister();
+            _receiver?.Tell(_message, _sender);
+        }
 
         public void Execute() => Run();
     }

@@ -38,7 +38,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private int _outstanding;
     private int _round;
     private TimeSpan _pagesUntil;
-    private RequestTimer? _timer;
+    private ICancelable? _timer;
 
     /// <summary>The actor that waits for a chunk; null = the client is still reading the previous one.</summary>
     private IActorRef? _asker;
@@ -159,7 +159,8 @@ internal sealed class RangeCoordinator : UntypedActor
                 Ask(source);
         }
 
-        _timer = new RequestTimer(Context.System.Scheduler, timeout, Self, new PageLate(_round));
+        _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
+            timeout, Self, new PageLate(_round), ActorRefs.NoSender);
     }
 
     private void Ask(int source)

@@ -7,7 +7,7 @@ namespace KvNode.Requests;
 internal abstract class SingleCoordinator : UntypedActor, ICoordinator
 {
     private readonly IScheduler _scheduler = Context.System.Scheduler;
-    private RequestTimer? _timer;
+    private ICancelable? _timer;
 
     protected SingleCoordinator(ClientRequest request, Replication replication) =>
         (Asks, Until) = (new ReplicaAsks(Context, replication, request), Now + request.Timeout);
@@ -22,7 +22,7 @@ internal abstract class SingleCoordinator : UntypedActor, ICoordinator
 
     protected abstract IRunningRequest Request { get; }
 
-    public void Schedule(TimeSpan due, object message) => _timer = RequestTimer.At(_scheduler, due, Self, message);
+    public void Schedule(TimeSpan due, object message) => _timer = _scheduler.TellAt(due, Self, message);
 
     protected override void PreStart()
     {

@@ -8,13 +8,13 @@ namespace KvNode.Transactions;
 internal sealed class TimedReply : ReplyRef
 {
     private readonly IActorRef _guardian;
-    private readonly RequestTimer _timer;
+    private readonly ICancelable _timer;
     private Action<object>? _then;
 
     public TimedReply(ActorSystem system, TimeSpan timeout, Action<object> then)
     {
         (_guardian, _then) = (((ExtendedActorSystem)system).Guardian, then);
-        _timer = new RequestTimer(system.Scheduler, timeout, this, Deadline.Passed);
+        _timer = system.Scheduler.ScheduleTellOnceCancelable(timeout, this, Deadline.Passed, ActorRefs.NoSender);
     }
 
     protected override IActorRef Owner => _guardian;

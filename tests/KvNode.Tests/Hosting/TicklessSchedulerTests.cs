@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
 using KvNode.Hosting;
+using KvNode.Requests;
 
 namespace KvNode.Tests.Hosting;
 
@@ -71,6 +72,27 @@ public sealed class TicklessSchedulerTests()
     }
 
     [Fact]
+    public void A_cancelled_message_lets_go_of_its_receiver_at_once()
+    {
+        var (timer, receiver) = ScheduleForNewReceiver();
+        GC.Collect();
+        Assert.True(receiver.IsAlive);
+
+        timer.Cancel();
+
+        GC.Collect();
+        Assert.False(receiver.IsAlive);
+    }
+
+    [Fact]
+    public void A_message_whose_time_has_passed_is_sent()
+    {
+        Scheduler.TellAt(Scheduler.MonotonicClock - Late, TestActor, "overdue");
+
+        ExpectMsg("overdue");
+    }
+
+    [Fact]
     public void Disposal_runs_the_waiting_jobs_once_and_refuses_new_ones()
     {
         var (scheduler, ran) = (new TicklessScheduler(Sys.Settings.Config, Log), new ConcurrentQueue<string>());
@@ -91,5 +113,12 @@ public sealed class TicklessSchedulerTests()
         var message = new object();
         Scheduler.ScheduleTellOnceCancelable(Late, TestActor, message, ActorRefs.NoSender).Cancel();
         return new(message);
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private (ICancelable Timer, WeakReference Receiver) ScheduleForNewReceiver()
+    {
+        var receiver = new ActorSelection(TestActor, "child");
+        return (Scheduler.ScheduleTellOnceCancelable(Late, receiver, "late", ActorRefs.NoSender), new(receiver));
     }
 }

@@ -61,6 +61,7 @@ internal sealed class OwnAsk : ReplyRef
     {
         _span?.SetTag("kv.answer", reply.GetType().Name);
         _span?.Dispose();
-        _coordinator.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), this);
+        // Even a stopped actor keeps its last sender, and this one holds the value of a write.
+        _coordinator.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), ActorRefs.NoSender);
     }
 }

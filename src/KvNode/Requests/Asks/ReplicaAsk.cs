@@ -21,7 +21,7 @@ internal sealed class ReplicaAsk : UntypedActor
     private readonly PendingRequest _open;
     private readonly Activity? _span;
     private int _retries;
-    private RequestTimer? _again;
+    private ICancelable? _again;
 
     internal ReplicaAsk(AskArguments arguments)
     {
@@ -109,7 +109,7 @@ internal sealed class ReplicaAsk : UntypedActor
         }
 
         var pause = replication.Settings.AskAgainAfter * (1 << Math.Min(_retries++, MaxDoublings));
-        _again = new RequestTimer(Context.System.Scheduler, pause, Self, new AskAgain());
+        _again = Context.System.Scheduler.ScheduleTellOnceCancelable(pause, Self, new AskAgain(), ActorRefs.NoSender);
     }
 
     /// <summary>A node without an identity may just not have heard it yet.</summary>

@@ -26,7 +26,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     /// <summary>The requests that have ended in this turn without all of their answers.</summary>
     private HashSet<int>? _abandoned;
 
-    private RequestTimer? _timer;
+    private ICancelable? _timer;
     private TimeSpan _timerDue = Never;
 
     /// <summary>No request has a message scheduled before this.</summary>
@@ -165,7 +165,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         {
             _timer?.Cancel();
             _timerDue = _nextDue;
-            _timer = RequestTimer.At(_system.Scheduler, _timerDue, _self, new TimerDue(_timerDue));
+            _timer = _system.Scheduler.TellAt(_timerDue, _self, new TimerDue(_timerDue));
         }
     }
 
