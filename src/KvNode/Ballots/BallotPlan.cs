@@ -4,6 +4,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvNode.Requests;
 using KvNode.Ring;
+using KvNode.Runtime;
 using KvNode.Settings;
 
 namespace KvNode.Ballots;

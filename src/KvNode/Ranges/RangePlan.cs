@@ -4,6 +4,7 @@ using KvMessages.Client;
 using KvNode.Peers;
 using KvNode.Requests;
 using KvNode.Ring;
+using KvNode.Runtime;
 
 namespace KvNode.Ranges;
 

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvMessages.Replica;
-using KvNode.Requests;
+using KvNode.Runtime;
 using KvNode.Storage;
 
 namespace KvNode.Ranges;

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Remote;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Sockets;
+using KvNode.Runtime;
 
 namespace KvNode.Remoting;
 

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvNode.Requests;
+using KvNode.Runtime;
 
 namespace KvNode.Transactions;
 

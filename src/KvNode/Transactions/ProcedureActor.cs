@@ -1,5 +1,5 @@
 using Akka.Actor;
-using KvNode.Requests;
+using KvNode.Runtime;
 
 namespace KvNode.Transactions;
 

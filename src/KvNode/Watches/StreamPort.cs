@@ -1,6 +1,6 @@
 using Akka.Actor;
 using KvMessages.Client;
-using KvNode.Requests;
+using KvNode.Runtime;
 
 namespace KvNode.Watches;
 

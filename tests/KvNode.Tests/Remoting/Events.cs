@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Akka.Remote.Transport;
-using KvNode.Remoting.Sockets;
+using KvNode.Runtime;
 
 namespace KvNode.Tests.Remoting;
 

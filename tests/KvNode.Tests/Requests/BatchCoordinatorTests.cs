@@ -5,6 +5,7 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers.Health;
 using KvNode.Requests;
+using KvNode.Runtime;
 
 namespace KvNode.Tests.Requests;
 

@@ -43,6 +43,7 @@ public sealed class FloorTests
         (0, "Access", []),
         (0, "Files", []),
 
+        (Basement, "Runtime", ["Lifecycle"]),
         (Basement, "Lifecycle", ["Logging"]),
         (Basement, "Logging", ["Settings"]),
         (Basement, "Settings", []),

@@ -1,4 +1,5 @@
 using System.IO.Pipelines;
+using KvNode.Runtime;
 
 namespace KvNode.Remoting.Sockets;
 

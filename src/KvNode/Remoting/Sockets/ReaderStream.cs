@@ -1,4 +1,5 @@
 using System.Net.Sockets;
+using KvNode.Runtime;
 
 namespace KvNode.Remoting.Sockets;
 

@@ -7,6 +7,7 @@ using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Tls;
+using KvNode.Runtime;
 
 namespace KvNode.Remoting.Sockets;
 

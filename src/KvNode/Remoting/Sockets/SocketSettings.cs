@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Configuration;
+using KvNode.Runtime;
 using KvPlatform;
 
 namespace KvNode.Remoting.Sockets;

@@ -5,6 +5,7 @@ using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Ring;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

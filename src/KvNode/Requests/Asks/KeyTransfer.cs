@@ -3,6 +3,7 @@ using KvMessages;
 using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Ring;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

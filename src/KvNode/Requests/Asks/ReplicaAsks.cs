@@ -4,6 +4,7 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Ring;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvMessages;
 using KvNode.Peers;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

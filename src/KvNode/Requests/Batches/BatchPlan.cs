@@ -1,5 +1,6 @@
 using Akka.Actor;
 using KvMessages.Client;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

@@ -4,6 +4,7 @@ using KvMessages;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

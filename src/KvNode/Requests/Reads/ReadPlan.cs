@@ -5,6 +5,7 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Ring;
+using KvNode.Runtime;
 using KvNode.Settings;
 
 namespace KvNode.Requests;

@@ -6,6 +6,7 @@ using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Peers.Health;
 using KvNode.Ring;
+using KvNode.Runtime;
 
 namespace KvNode.Requests;
 

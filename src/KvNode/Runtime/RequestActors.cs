@@ -2,8 +2,9 @@ using Akka.Actor;
 using Akka.Actor.Internal;
 using Akka.Dispatch;
 using Akka.Event;
+using KvNode.Requests;
 
-namespace KvNode.Requests;
+namespace KvNode.Runtime;
 
 /// <summary>
 /// Creates the actors of a request without <c>ActorOf</c>, which looks up the child's path in the configuration several

@@ -4,6 +4,7 @@ using Akka.Dispatch;
 using Akka.Event;
 using KvNode.Lifecycle;
 
+// Configuration files name this class, so it keeps its namespace.
 namespace KvNode.Hosting;
 
 /// <summary>

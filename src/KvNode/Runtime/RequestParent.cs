@@ -1,7 +1,9 @@
 using Akka.Actor;
 using Akka.Dispatch.SysMsg;
 using KvMessages;
+using KvNode.Runtime;
 
+// Its full name is a category in the log, so it keeps its namespace.
 namespace KvNode.Requests;
 
 /// <summary>

@@ -2,6 +2,7 @@ using Akka.Configuration;
 using Akka.Dispatch;
 using KvPlatform;
 
+// Configuration files name this class, so it keeps its namespace.
 namespace KvNode.Hosting;
 
 /// <summary>Runs actors on a fixed number of <see cref="BackgroundThread"/>s.</summary>

@@ -4,7 +4,7 @@ using Akka.Actor;
 using KvNode.Hosting;
 using KvNode.Requests;
 
-namespace KvNode.Tests.Hosting;
+namespace KvNode.Tests.Runtime;
 
 public sealed class TicklessSchedulerTests()
     : ActorTest($"akka.scheduler.implementation = \"{typeof(TicklessScheduler).AssemblyQualifiedName}\"")

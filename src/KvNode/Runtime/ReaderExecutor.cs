@@ -1,6 +1,8 @@
 using Akka.Configuration;
 using Akka.Dispatch;
+using KvNode.Runtime;
 
+// Configuration files name this class, so it keeps its namespace.
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>

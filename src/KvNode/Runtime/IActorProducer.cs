@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace KvNode.Requests;
+namespace KvNode.Runtime;
 
 /// <summary>
 /// Makes an actor that lives for one request. <c>Props.Create</c> would build and read an expression for each.

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
 
-namespace KvNode.Requests;
+namespace KvNode.Runtime;
 
 /// <summary>A mailbox for actors that get few messages: the default one takes a kilobyte even when empty.</summary>
 internal sealed class SmallMailbox() : MailboxType(null, null)

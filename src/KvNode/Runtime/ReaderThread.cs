@@ -1,4 +1,4 @@
-namespace KvNode.Remoting.Sockets;
+namespace KvNode.Runtime;
 
 /// <summary>
 /// A thread that reads one peer's connection, and runs the work that follows from a few messages itself: waking a pool

@@ -1,6 +1,6 @@
-using KvNode.Remoting.Sockets;
+using KvNode.Runtime;
 
-namespace KvNode.Tests.Remoting;
+namespace KvNode.Tests.Runtime;
 
 public sealed class ReaderThreadTests
 {

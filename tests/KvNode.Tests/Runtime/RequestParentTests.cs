@@ -2,8 +2,9 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.TestKit;
 using KvNode.Requests;
+using KvNode.Runtime;
 
-namespace KvNode.Tests.Requests;
+namespace KvNode.Tests.Runtime;
 
 /// <summary>These tests fail if Akka changes how it creates an actor, or what a child tells its parent.</summary>
 public sealed class RequestParentTests : ActorTest
