@@ -63,7 +63,7 @@ public sealed class SourceTests
         from file in Code
         where !file.IsUnder("tests/Style.Tests")
         from line in file.Lines.Index()
-        where Regex.IsMatch(line.Item, @"RS0030|#pragma warning disable\s*(//|$)")
+        where Regex.IsMatch(line.Item, @"RS0030|MA0240|#pragma warning disable\s*(//|$)")
         select file.At(line.Index, "an exception belongs into .editorconfig, with its reason"));
 
     [Fact]
