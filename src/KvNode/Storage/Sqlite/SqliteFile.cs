@@ -3,8 +3,8 @@ using SQLitePCL;
 namespace KvNode.Storage.Sqlite;
 
 /// <summary>
-/// One connection to a database file, for one thread at a time. It calls SQLite's C API directly, because a lookup
-/// through ADO.NET costs several times as much.
+/// One connection to a database file, for one thread at a time. It serves the start, backups and migrations, and no
+/// request. It calls SQLite's C API, and turns each error into an exception that says what to do.
 /// </summary>
 internal sealed class SqliteFile : IDisposable
 {
