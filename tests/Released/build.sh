@@ -5,6 +5,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 commit=${1:?which commit?}
 built=artifacts/released/$commit
 [ ! -d "$built" ] || exit 0
+source tests/Released/cache.sh
+! from_cache "$commit" "$built" || exit 0
 
 mkdir -p artifacts/released
 work=$(mktemp -d "$PWD/$built.XXXXXX")
@@ -16,3 +18,4 @@ for program in KvNode Pbm; do
     -nodeReuse:false -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
 done
 mv "$work/built" "$built"
+to_cache "$commit" "$built"

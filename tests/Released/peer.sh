@@ -7,6 +7,10 @@ commit=${1:?which commit?}
 built=artifacts/released/$commit-peer
 sum=$(cat tests/Released/Peer/*.cs | cksum)
 [ ! -f "$built/source.sum" ] || [ "$(cat "$built/source.sum")" != "$sum" ] || exit 0
+rm -rf "$built"
+source tests/Released/cache.sh
+name=$commit-peer-${sum// /-}
+! from_cache "$name" "$built" || exit 0
 
 mkdir -p artifacts/released
 work=$(mktemp -d "$PWD/$built.XXXXXX")
@@ -30,5 +34,5 @@ PROJECT
 dotnet build "$work/Peer" --configuration Release --output "$work/built" --nologo --verbosity quiet \
   -nodeReuse:false -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
 echo "$sum" > "$work/built/source.sum"
-rm -rf "$built"
 mv "$work/built" "$built"
+to_cache "$name" "$built"
