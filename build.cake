@@ -1,7 +1,10 @@
 #load "build/usage.cake"
-#load "build/dotnet.cake"
+#load "build/programs.cake"
+#load "build/phases.cake"
 #load "build/pack.cake"
 #load "build/archive.cake"
+#load "build/release.cake"
+#load "build/upload.cake"
 #load "build/suite.cake"
 #load "build/results.cake"
 
@@ -12,6 +15,7 @@ const string Solution = "Akka.Kv.sln";
 const string Configuration = "Release";
 
 var target = Argument("target", "build");
+var phases = new Phases();
 var results = new TestResults();
 var runsOtherTests = target == "test" && (HasArgument("all") || HasArgument("rest"));
 
@@ -21,28 +25,28 @@ Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
 Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
 Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "400");
 
-Task("_install-tools").WithCriteria(runsOtherTests).Does(() =>
-{
-    if (!OperatingSystem.IsLinux())
-        Refuse("The tests that --all and --rest add need Linux: leave that option out, or run them there.");
-    var exit = StartProcess("tests/install.sh");
-    if (exit != 0)
-        throw new CakeException($"tests/install.sh ended with status {exit}");
-});
+if (runsOtherTests && !OperatingSystem.IsLinux())
+    Refuse("The tests that --all and --rest add need Linux: leave that option out, or run them there.");
 
-Task("_restore").Does(() => DotNetRestore(Solution, new() { Verbosity = DotNetVerbosity.Quiet }));
+Task("_restore").Does(() =>
+{
+    phases.Time("restore", () => DotNetRestore(Solution, new() { Verbosity = DotNetVerbosity.Quiet }));
+});
 
 // The analyzers take half of a build's time. Only the tests that need nothing but the SDK do without them.
 var lints = target != "test" || runsOtherTests;
 
-Task("_compile").IsDependentOn("_restore").Does(() => DotNetBuild(Solution, new()
+Task("_compile").IsDependentOn("_restore").Does(() =>
 {
-    Configuration = Configuration,
-    NoRestore = true,
-    MSBuildSettings = new DotNetMSBuildSettings().WithProperty("RunAnalyzers", lints ? "true" : "false"),
-    NoLogo = true,
-    Verbosity = DotNetVerbosity.Quiet,
-}));
+    phases.Time("build", () => DotNetBuild(Solution, new()
+    {
+        Configuration = Configuration,
+        NoRestore = true,
+        MSBuildSettings = new DotNetMSBuildSettings().WithProperty("RunAnalyzers", lints ? "true" : "false"),
+        NoLogo = true,
+        Verbosity = DotNetVerbosity.Quiet,
+    }));
+});
 
 Task("_node").Does(() => DotNetBuild("src/KvNode", new()
 {
@@ -51,7 +55,7 @@ Task("_node").Does(() => DotNetBuild("src/KvNode", new()
     Verbosity = DotNetVerbosity.Quiet,
 }));
 
-Task("_run-tests").IsDependentOn("_install-tools").IsDependentOn("_compile").Does(() =>
+Task("_run-tests").IsDependentOn("_compile").Does(() =>
 {
     if (!HasArgument("rest"))
         RunBasicTests(Argument("only", ""), HasArgument("quick"));
@@ -64,16 +68,21 @@ Task("_publish").WithCriteria(!HasArgument("runtime")).Does(() => Publish("KvNod
 Task("_pack").IsDependentOn("_publish").Does(() =>
 {
     if (HasArgument("runtime"))
-        PlatformsOf(Context.Arguments.GetArguments("runtime")).ForEach(PackArchive);
+        PlatformsOf(Context.Arguments.GetArguments("runtime")).ForEach(platform => PackArchive(platform));
     else
         Pack();
 });
+
+Task("_release").Does(PackRelease);
+Task("_upload").Does(UploadRelease);
 
 Task("build").IsDependentOn("_compile");
 Task("run").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
 Task("pack").IsDependentOn("_pack");
+Task("release").IsDependentOn("_release");
+Task("upload").IsDependentOn("_upload");
 
 if (target.StartsWith('_') || !Tasks.Any(task => task.Name == target))
     Refuse(Usage);
@@ -82,6 +91,12 @@ RunTarget(target);
 
 if (target == "test")
 {
+    if (runsOtherTests)
+    {
+        phases.Print();
+        results.PrintSlowest(20);
+    }
+
     results.Print();
     // Not an exception: Cake would print it below the line that has to be the last.
     Environment.Exit(results.IsSuccess ? 0 : 1);

@@ -31,7 +31,8 @@ List<string> PlatformsOf(IEnumerable<string> arguments)
     return platforms;
 }
 
-void PackArchive(string platform)
+// Returns the archive's path.
+string PackArchive(string platform)
 {
     var folder = $"artifacts/standalone-{platform}";
     PublishStandalone(platform, folder);
@@ -50,6 +51,7 @@ void PackArchive(string platform)
     else
         WriteTar(archive, files);
     Console.WriteLine(archive);
+    return archive;
 }
 
 // NuGet passes over a platform that a package has no library for, and this machine may be unable to try the result.

@@ -1,6 +1,7 @@
 // Makes the programs and packages as users install them.
 
 const string PublishedNode = "artifacts/KvNode";
+const string Packages = "artifacts/packages";
 
 // What is compiled ahead runs only on this platform, so each package with a node has a portable one too.
 string HostPlatform() => DotNet(["msbuild", "src/Pbm", "-getProperty:NETCoreSdkPortableRuntimeIdentifier"]).Output
@@ -9,7 +10,6 @@ string HostPlatform() => DotNet(["msbuild", "src/Pbm", "-getProperty:NETCoreSdkP
 // The node must have been published.
 void Pack()
 {
-    const string Packages = "artifacts/packages";
     CleanDirectory(Packages);
     var platform = HostPlatform();
     Make("pack", "KvNode", Packages, [$"--property:CompiledFor={platform}"]);

@@ -10,12 +10,13 @@ sealed class TestResults
 
     private readonly List<string> _failures = [];
     private readonly List<string> _skipReasons = [];
+    private readonly List<(TimeSpan Length, string Name)> _times = [];
     private int _passed;
 
     public bool IsSuccess => _failures.Count == 0 && _passed + _skipReasons.Count > 0;
 
     // Returns the counts of this run.
-    public string Add(string run, string trxFile, int exit, IEnumerable<string> output)
+    public string Add(string run, string trxFile, int exit, IEnumerable<string> output, bool inBackground)
     {
         var trx = System.IO.File.Exists(trxFile) ? XDocument.Load(trxFile) : new XDocument();
         var tests = trx.Descendants(Trx + "UnitTestResult").ToLookup(test => (string)test.Attribute("outcome"));
@@ -33,9 +34,20 @@ sealed class TestResults
             _passed += tests["Passed"].Count();
             _failures.AddRange(failures);
             _skipReasons.AddRange(tests["NotExecuted"].Select(TextOf));
+            // A test at the lowest priority spends most of its time waiting for a core.
+            if (!inBackground)
+                _times.AddRange(tests["Passed"].Concat(tests["Failed"]).Select(TimeOf));
         }
 
         return Counts(tests["Passed"].Count(), failures.Count, tests["NotExecuted"].Count());
+    }
+
+    public void PrintSlowest(int count)
+    {
+        Console.WriteLine("\n  took  slowest tests, but for those in the background");
+        foreach (var (length, name) in _times.OrderByDescending(test => test.Length).Take(count))
+            Console.WriteLine($"{Phases.Clock(length)}  {name[..Math.Min(name.Length, 200)]}");
+        Console.WriteLine();
     }
 
     public void Print()
@@ -57,6 +69,9 @@ sealed class TestResults
 
     private static string Counts(int passed, int failed, int skipped) =>
         $"{passed} passed, {failed} failed, {skipped} skipped";
+
+    private static (TimeSpan Length, string Name) TimeOf(XElement test) =>
+        (TimeSpan.Parse((string)test.Attribute("duration") ?? "0"), (string)test.Attribute("testName"));
 
     private static string TextOf(XElement test) => string.Join(
         "\n", test.Descendants(Trx + "Message").Concat(test.Descendants(Trx + "StackTrace")).Select(part => part.Value));

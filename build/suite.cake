@@ -25,6 +25,8 @@ string[] onlyCompute =
 string[] withRings =
     ["KvCluster.Tests", "KvNode.MultiNode", BrowserTests, "KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests"];
 
+var isPublished = false;
+
 // The tests that need only the SDK.
 void RunBasicTests(string only, bool isQuick)
 {
@@ -34,11 +36,10 @@ void RunBasicTests(string only, bool isQuick)
     var (rings, others) = (withRings.Intersect(projects), projects.Except(withRings).Except(onlyCompute));
     var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
     var background = Threads.Task.Run(Compute);
-    // Compiling the node ahead takes less time than its processes would spend on compiling.
     var published = Threads.Task.Run(() =>
     {
         if (rings.Any())
-            Publish("KvNode", PublishedNode);
+            PublishForTests();
     });
     var withoutRings = Threads.Task.Run(() => others.ToList().ForEach(project => Test(project, project, filter)));
     InTwoLanes(
@@ -62,29 +63,36 @@ void RunOtherTests(string only)
 {
     var projects = TestProjects(only).Where(HasNeeds).ToList();
     var needsBuilds = projects.Contains("KvCluster.Tests");
-    Publish("KvNode", PublishedNode);
+    var installed = Threads.Task.Run(() => phases.Time("install tools", InstallTools));
+    PublishForTests();
     var built = Threads.Task.Run(() =>
     {
         if (!needsBuilds)
             return;
-        Pack();
-        Array.ForEach(releasedCommits, BuildReleased);
+        phases.Time("pack", Pack);
+        installed.Wait();
+        phases.Time("build released commits", () => Array.ForEach(releasedCommits, BuildReleased));
         Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
     });
-    var background = Threads.Task.Run(() =>
-    {
-        foreach (var project in onlyCompute.Intersect(projects))
-            Test(project, $"{project}.More", FilterOf(project), inBackground: true);
-    });
+    var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
+    var background = Threads.Task.Run(Compute);
     InTwoLanes(
-        [], [built],
+        [installed], [installed, built],
         withRings.Intersect(projects).Union(projects).Except(onlyCompute)
             .Select(project => (Action)(() => Test(project, $"{project}.More", FilterOf(project)))));
-    background.Wait();
 
-    // Last and alone: a table of faults runs up to five rings at once, and would starve the tests of the other lane.
+    // Beside no other ring: a table of faults runs up to five at once, and would starve the tests of the other lane.
     if (needsBuilds)
         Test("KvCluster.Tests", "KvCluster.Tests.Health", $"FullyQualifiedName~{ManyRings}");
+    Compute();
+    background.Wait();
+
+    void Compute()
+    {
+        installed.Wait();
+        while (computing.TryDequeue(out var project))
+            Test(project, $"{project}.More", FilterOf(project), inBackground: true);
+    }
 
     string FilterOf(string project) => project switch
     {
@@ -92,6 +100,21 @@ void RunOtherTests(string only)
         "KvCluster.Tests" => $"{NeedsMore}&Needs!=Packages&Needs!=Releases&FullyQualifiedName!~{ManyRings}",
         _ => NeedsMore,
     };
+}
+
+// Compiling the node ahead takes less time than its processes would spend on compiling.
+void PublishForTests()
+{
+    if (!isPublished)
+        phases.Time("compile the node ahead", () => Publish("KvNode", PublishedNode));
+    isPublished = true;
+}
+
+void InstallTools()
+{
+    var exit = StartProcess("tests/install.sh");
+    if (exit != 0)
+        throw new CakeException($"tests/install.sh ended with status {exit}");
 }
 
 // Each lane begins when what it waits for has ended, and takes the next job that is left.
@@ -135,17 +158,19 @@ void Test(string project, string name, string filter, bool inBackground = false)
     var trx = $"{ResultsFolder}/{name}.trx";
     if (FileExists(trx))
         DeleteFile(trx);
-    var watch = System.Diagnostics.Stopwatch.StartNew();
-    var (exit, output) = DotNet(
-        [
-            "test", assembly.FullPath, "--filter", filter == "" ? onThisSystem : $"({filter})&{onThisSystem}",
-            // On a slow machine, a background test hardly runs until the others have ended.
-            $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
-            "--logger", $"trx;LogFileName={name}.trx",
-            "--results-directory", MakeAbsolute(Directory(ResultsFolder)).FullPath,
-        ],
-        inBackground);
-    Console.WriteLine($"{name} ({watch.Elapsed.TotalSeconds:0} s): {results.Add(name, trx, exit, output)}");
+    string[] arguments =
+    [
+        "test", assembly.FullPath, "--filter", filter == "" ? onThisSystem : $"({filter})&{onThisSystem}",
+        // On a slow machine, a background test hardly runs until the others have ended.
+        $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
+        "--logger", $"trx;LogFileName={name}.trx",
+        "--results-directory", MakeAbsolute(Directory(ResultsFolder)).FullPath,
+    ];
+    (int Exit, List<string> Output) run = default;
+    var time = phases.Time(
+        inBackground ? $"{name}, in the background" : name, () => run = DotNet(arguments, inBackground));
+    var counts = results.Add(name, trx, run.Exit, run.Output, inBackground);
+    Console.WriteLine($"{name} ({time.TotalSeconds:0} s): {counts}");
 }
 
 // Only to save the tests' time. If it fails, those that need the build try again, and report or skip.

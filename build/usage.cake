@@ -1,19 +1,25 @@
 // What the build says to a command that it cannot follow.
 
 const string Usage = """
-    ./build.sh [build | run | test | bench | pack] [arguments]      needs the .NET 10 SDK; on Windows, use build.cmd
+    ./build.sh [build | run | test | bench | pack | release | upload] [arguments]
+
+    Needs the .NET 10 SDK; on Windows, use build.cmd.
 
       build   builds everything (Release)
       run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
       test    builds and runs the tests that need only the SDK; the last line is `N passed, N failed, N skipped`.
-              On Linux, --all adds those that need root, tools, older releases or much time, and installs the tools
-              (tests/install.sh); --rest runs only what --all adds. --quick leaves out those that start rings of nodes;
-              --only=NAME takes the projects with NAME in their name
+              On Linux, --all adds those that need root, tools, older releases or much time, installs the tools
+              (tests/install.sh), and prints where the time went; --rest runs only what --all adds. --quick leaves out
+              those that start rings of nodes; --only=NAME takes the projects with NAME in their name
       bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
       pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
               artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm.
               --runtime=RID makes only artifacts/standalone-RID, and an archive of it in artifacts/archives. RID is
               linux-x64, linux-arm64, linux-musl-x64, win-x64, osx-arm64, several of them with commas, or all
+      release gathers the packages, archives, chart and checksums of the commit's version tag in artifacts/release.
+              It needs git and helm, and publishes nothing
+      upload  attaches those files to the tag's release on GitHub, with gh. It pushes the packages if KV_NUGET_SOURCE and
+              KV_NUGET_KEY are set, and an image if KV_IMAGE is
     """;
 
 // Not an exception: Cake would add lines of its own, and end with 1.

@@ -1,0 +1,55 @@
+# CONTRIBUTING.md, "Releases", has the variables and secrets. Without them, only the GitHub release is made.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]*']
+
+permissions:
+  contents: read
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  release:
+    needs: test
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      - uses: azure/setup-helm@v4
+
+      - run: ./build.sh release
+
+      # The image for Arm installs a package, and so runs a program of that processor.
+      - uses: docker/setup-qemu-action@v3
+        if: vars.KV_IMAGE != ''
+
+      - uses: docker/setup-buildx-action@v3
+        if: vars.KV_IMAGE != ''
+
+      - uses: docker/login-action@v3
+        if: vars.KV_IMAGE != ''
+        with:
+          registry: ${{ vars.KV_REGISTRY }}
+          username: ${{ vars.KV_REGISTRY_USER }}
+          password: ${{ secrets.KV_REGISTRY_PASSWORD }}
+
+      - run: ./build.sh upload
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+          KV_NUGET_SOURCE: ${{ vars.KV_NUGET_SOURCE }}
+          KV_NUGET_KEY: ${{ secrets.KV_NUGET_KEY }}
+          KV_IMAGE: ${{ vars.KV_IMAGE }}
