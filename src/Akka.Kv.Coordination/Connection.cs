@@ -14,7 +14,7 @@ internal sealed record Connection(string Nodes, string ApiKey, string AuthorityF
         CertificateAuthorityFile = AuthorityFile,
         // A node that hangs leaves an operation the time to ask another.
         AttemptTimeout = OperationTimeout / 2,
-        // A call outlasts its caller's patience: cut short, it could leave a key behind that nobody holds.
+        // A call outlasts its caller's timeout: cut short, it could leave a key behind that nobody holds.
         Timeout = OperationTimeout * 3,
         LoggerFactory = logs,
     }.WithNodes(Nodes));

@@ -97,7 +97,7 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public async Task A_request_holds_neither_places_nor_memory_while_it_lacks_the_other()
+    public async Task A_request_holds_neither_permits_nor_memory_while_it_lacks_the_other()
     {
         var running = await Enter(Memory(8) with { Lane = _lane, Permits = 3 });
         _ = Enter(Memory(2) with { Lane = _lane, Permits = 1 });

@@ -116,7 +116,7 @@ public sealed class BurstTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_stalled_range_takes_no_place_and_loses_its_memory_once_others_wait()
+    public async Task A_stalled_range_takes_no_permit_and_loses_its_memory_once_others_wait()
     {
         Entry[] chunk = [Entry.Put(Key.Of("k"), new(1), new byte[Mebibyte])];
         var endless = new ScriptedRange(Enumerable.Repeat(chunk, int.MaxValue));

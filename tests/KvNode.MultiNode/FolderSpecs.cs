@@ -48,16 +48,16 @@ public sealed class FolderSpecs : IAsyncLifetime
     }
 
     [Fact, Needs(Need.Time)]
-    public async Task A_copy_that_runs_without_its_witness_learns_of_the_loss_later_however_much_it_has_written()
+    public async Task A_copy_that_runs_without_the_informed_peer_learns_of_the_loss_later_however_much_it_has_written()
     {
         NodeErrors.Expect(2801);
-        var (witness, other) = (_cluster[1], _cluster[2]);
+        var (informed, other) = (_cluster[1], _cluster[2]);
         await Stop(other, Node);
         var snapshot = Node.Snapshot();
         await Start(Node);
         Assert.True((await Node.Client.Put("lost", "value")).IsSuccess);
-        await witness.Witnesses(Node);
-        await Stop(Node, witness);
+        await informed.SavesRunOf(Node);
+        await Stop(Node, informed);
         Node.PutBack(snapshot);
         await Start(Node, other);
         await Node.Fill(Keys);
@@ -65,14 +65,14 @@ public sealed class FolderSpecs : IAsyncLifetime
         await Start(Node);
         Assert.False(Node.HasLostData());
 
-        await Start(witness);
+        await Start(informed);
 
         await _cluster.Nodes.Agree("the loss is declared", ring => ring.Find(Node.Address)!.HasLostData);
         await _cluster.Nodes.Take(1).Hold(Keys + 1);
     }
 
     [Fact]
-    public async Task Journal_and_state_that_are_older_are_a_loss_without_any_witness()
+    public async Task Journal_and_state_that_are_older_are_a_loss_without_a_peers_report()
     {
         NodeErrors.Expect(2801);
         await Stop(Node);
@@ -112,13 +112,13 @@ public sealed class FolderSpecs : IAsyncLifetime
     public async Task Restarts_and_the_loss_of_the_files_that_may_be_deleted_raise_no_alarm()
     {
         await Node.Fill(Keys, All);
-        await _cluster[1].Witnesses(Node);
+        await _cluster[1].SavesRunOf(Node);
         await Stop([.. _cluster.Nodes]);
         Node.PutBack(null, "clock", "lone", "address", "hints", "reserve");
 
         await Start([.. _cluster.Nodes]);
 
-        await Task.WhenAll(_cluster.Nodes.Select((node, i) => node.Witnesses(_cluster[(i + 1) % 3])));
+        await Task.WhenAll(_cluster.Nodes.Select((node, i) => node.SavesRunOf(_cluster[(i + 1) % 3])));
         Assert.DoesNotContain(_cluster.Nodes, node => node.HasLostData());
         await Node.AssertFilled(Keys, All);
     }

@@ -5,27 +5,27 @@ using KvTesting.Network;
 
 namespace KvNode.MultiNode;
 
-/// <summary>A node among others of the former release, which speak another protocol.</summary>
+/// <summary>A node among others of release 1.0.0, which speak another protocol.</summary>
 public sealed class ReleaseSpecs
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     [Fact]
-    public async Task A_node_that_meets_a_former_release_is_not_ready_until_that_has_gone()
+    public async Task A_node_that_meets_a_legacy_node_is_not_ready_until_that_has_gone()
     {
         NodeErrors.Expect(2106);
         using var folder = new TestFolder();
         await using var node = new TestNode(folder.Path, TimeSpan.Zero, relay: null);
         using var client = new HttpClient();
-        using (var former = new LegacyNode())
+        using (var legacy = new LegacyNode())
         {
-            await node.Start([node.Address, former.Address]);
+            await node.Start([node.Address, legacy.Address]);
 
             var answer = await client.GetAsync(HealthOf(node));
 
             Assert.Equal(503, (int)answer.StatusCode);
             Assert.Contains(
-                $"{former.Address} runs an older, incompatible release", await answer.Content.ReadAsStringAsync(),
+                $"{legacy.Address} runs an older, incompatible release", await answer.Content.ReadAsStringAsync(),
                 StringComparison.Ordinal);
         }
 
@@ -35,14 +35,14 @@ public sealed class ReleaseSpecs
     }
 
     [Fact]
-    public async Task A_node_that_meets_a_former_release_can_be_backed_up()
+    public async Task A_node_that_meets_a_legacy_node_can_be_backed_up()
     {
         NodeErrors.Expect(2106);
         using var folder = new TestFolder();
-        using var former = new LegacyNode();
+        using var legacy = new LegacyNode();
         await using var node = new TestNode(Path.Combine(folder.Path, "data"), TimeSpan.Zero, relay: null);
         var port = FreePorts.Next();
-        await node.Start([node.Address, former.Address], "kv.pbm.enabled=on", $"petabridge.cmd.port={port}");
+        await node.Start([node.Address, legacy.Address], "kv.pbm.enabled=on", $"petabridge.cmd.port={port}");
         using var client = new HttpClient();
 
         string[] command = ["kv", "backup", "--to", Path.Combine(folder.Path, "copy")];

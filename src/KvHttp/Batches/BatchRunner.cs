@@ -56,7 +56,9 @@ internal sealed class BatchRunner : IBatchRunner
         }
     }
 
-    /// <summary>The permits to wait for. Plain writes wait for more, so that they share their commits.</summary>
+    /// <summary>
+    /// How many permits a batch waits for. A batch of small plain writes may wait for more, so that they share commits.
+    /// </summary>
     private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
     {
         var (batch, lanes) = (_settings.Batch, _admission.Lanes);

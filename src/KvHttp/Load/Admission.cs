@@ -135,7 +135,7 @@ internal sealed class Admission
         public TimeSpan LeftOf(TimeSpan timeout) =>
             TimeSpan.FromMilliseconds(Math.Max(1, (timeout - Waited).Ticks / TimeSpan.TicksPerMillisecond));
 
-        /// <summary>Returns the permits beyond so many. Dispose the result instead of this pass.</summary>
+        /// <summary>Returns all permits but <paramref name="most"/>. Dispose the result instead of this pass.</summary>
         public Pass Keep(long most)
         {
             if (permits <= most)

@@ -31,8 +31,8 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     public Lane StoredValues { get; } = OnlyMemory();
 
     /// <summary>
-    /// The same for operations of batches, so that single requests do not queue behind hundreds of them. They alone
-    /// wait with a permit, of <see cref="Batches"/>, but no longer than their batch may start operations.
+    /// The same for the operations of batches, so that single requests do not queue behind hundreds of them. Only these
+    /// wait while they hold a permit (of <see cref="Batches"/>), and no longer than their batch may start operations.
     /// </summary>
     public Lane BatchValues { get; } = OnlyMemory();
 
@@ -41,7 +41,7 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     public Lane Listings { get; } = new(
         (long)FullScan * settings.MaxScans, "listings arrive faster than the node can read them (kv.range.max-open)");
 
-    /// <summary>A range has its permits only while it reads a chunk, not while its client does.</summary>
+    /// <summary>A range holds its permits only while it reads a chunk, not while its client receives it.</summary>
     public Lane Ranges { get; } = new(
         (long)FullScan * settings.MaxScans, "ranges arrive faster than the node can read them (kv.range.max-open)");
 

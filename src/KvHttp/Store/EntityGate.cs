@@ -59,8 +59,8 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
     }
 
     /// <summary>
-    /// For a request that has its permits in a lane of its own. Its duration says nothing about the load, so the limits
-    /// learn nothing from it. The caller continues in the pool, where it may encode megabytes.
+    /// For a request that holds permits of its own lane. Its duration says nothing about the load, so the limits learn
+    /// nothing from it. The caller continues in the pool, where it may encode megabytes.
     /// </summary>
     public async Task<ClientReply> AskAdmittedAsync(ClientRequest request)
     {
@@ -138,7 +138,7 @@ internal sealed class EntityGate(HttpSettings settings, Admission admission, IAc
             request.Quorum.Ack, 0, request.Quorum.From, isUnknown, "the request was not answered in time");
     }
 
-    /// <summary>A request's permit, and what its lane learns from when it leaves.</summary>
+    /// <summary>A request's permit, and what the adaptive limit needs to measure the request when it leaves.</summary>
     /// <param name="Limit">Null for a ballot behind another of its key.</param>
     internal readonly record struct Ticket(Admission.Pass Pass, AdaptiveLimit? Limit, TimeSpan Began, bool WasUnloaded);
 }

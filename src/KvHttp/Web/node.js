@@ -23,14 +23,14 @@ export const clusterReport = () => report('v0/cluster');
 /** Which replicas hold a key, and what. */
 export const keyReport = key => report(`v0/replicas?id=${encodeURIComponent(key)}`);
 
-const report = path => ask(path, { patience: 5000 }, response => response.json());
+const report = path => ask(path, { timeoutMs: 5000 }, response => response.json());
 
 /** Passes a successful or `expected` response to `take`. Throws NoAnswer otherwise, also when `signal` aborts. */
-export async function ask(path, { patience, signal, expected = [], ...request }, take) {
+export async function ask(path, { timeoutMs, signal, expected = [], ...request }, take) {
     if (needsApiKey())
         throw new NoAnswer('an API key is required', { status: 401 });
     const isWrite = request.method !== undefined;
-    const timeout = AbortSignal.timeout(patience);
+    const timeout = AbortSignal.timeout(timeoutMs);
     let response;
     try {
         response = await fetchWithKey(
@@ -41,7 +41,7 @@ export async function ask(path, { patience, signal, expected = [], ...request },
             return taken;
         }
     } catch {
-        const reason = timeout.aborted ? `no response within ${patience / 1000} s` : 'the node is unreachable';
+        const reason = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : 'the node is unreachable';
         throw new NoAnswer(reason, { mayHaveWritten: isWrite });
     }
     const { status } = response;

@@ -3,7 +3,7 @@
 import { ask, keyReport, NoAnswer } from './node.js';
 
 /** Longer than a listing waits for a silent member. */
-const patience = 15_000;
+const timeoutMs = 15_000;
 
 /** Short, because the node notices an abandoned long poll only when it ends. */
 const wait = 10_000;
@@ -15,14 +15,14 @@ export const url = (route, parameters) => `v0/${route}?${new URLSearchParams(par
 export const fitsKey = text => new TextEncoder().encode(text).length <= maxKeyBytes;
 
 /** One of the node's pages, which may be empty although it has a `next`. */
-export const list = (query, signal) => ask(url('keys', query), { signal, patience }, answer => answer.json());
+export const list = (query, signal) => ask(url('keys', query), { signal, timeoutMs }, answer => answer.json());
 
-export const read = (id, signal) => ask(url('entity', { id }), { signal, patience, expected: [404] }, valueOf);
+export const read = (id, signal) => ask(url('entity', { id }), { signal, timeoutMs, expected: [404] }, valueOf);
 
 /** The key's value as soon as it differs from the one seen; that one after a while without a change. */
 export const changed = (id, seen, signal) => ask(
     url('watch', { id, seen: seen.tag ?? 'none', wait }),
-    { signal, patience: wait + patience, expected: [304, 404] },
+    { signal, timeoutMs: wait + timeoutMs, expected: [304, 404] },
     answer => answer.status === 304 ? seen : valueOf(answer));
 
 /** Replaces the value with this tag and keeps its expiry. Returns the new tag, or null if the key has changed. */
@@ -40,7 +40,7 @@ export const writtenAt = tag => Number(BigInt(`0x${tag}`) >> 20n);
 
 function write(target, tag, request) {
     const headers = tag === null ? { 'If-None-Match': '*' } : { 'If-Match': `"${tag}"` };
-    return ask(target, { ...request, headers, patience, expected: [412] }, answer => answer.ok ? tagOf(answer) : null);
+    return ask(target, { ...request, headers, timeoutMs, expected: [412] }, answer => answer.ok ? tagOf(answer) : null);
 }
 
 /** Milliseconds left by the node's clock, since the browser's may be wrong; 0 = no expiry, null = another value. */

@@ -164,7 +164,7 @@ internal sealed class HintLog : IDisposable
     public void Dispose() => _segments.ForEach(segment => segment.Dispose());
 
     /// <summary>The prefix of a peer's file names, unique to that peer.</summary>
-    /// <remarks>A former release wrote addresses as they were typed; existing files keep that prefix.</remarks>
+    /// <remarks>An earlier release wrote addresses as they were typed; existing files keep that prefix.</remarks>
     private static string PrefixOf(string peer, IHintFolder folder) =>
         folder.Names().FirstOrDefault(name => PeerOf(name) == peer) is { } file
             ? file[..(file.IndexOf(PrefixEnd) + 1)]

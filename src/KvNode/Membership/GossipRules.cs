@@ -8,7 +8,7 @@ namespace KvNode.Membership;
 /// shares only what is <see cref="Saved"/>, so a crash takes back nothing that a peer has heard.
 /// </summary>
 /// <param name="address">This node's, which the initial ring must have.</param>
-internal sealed class GossipRules(string address, RingState initial, RingConsent gate)
+internal sealed class GossipRules(string address, RingState initial, RingConsent consent)
 {
     /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
     private long _incarnation = initial.Find(address)!.Incarnation;
@@ -33,7 +33,7 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     {
         if (Known.WhyForeign(other) is not null)
             return NewsVerdict.Foreign;
-        if (other.Level > gate.Supported)
+        if (other.Level > consent.Supported)
             return NewsVerdict.LevelUnsupported;
         if (news.Level < (int)Known.Level)
             return NewsVerdict.SenderOutdated;
@@ -53,7 +53,7 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
 
     /// <summary>Adds the changes that all nodes have consented to.</summary>
     /// <inheritdoc cref="RingConsent.Apply"/>
-    public void AddAgreed(int defaultFrom, ulong identity) => Known = gate.Apply(Known, defaultFrom, identity);
+    public void AddAgreed(int defaultFrom, ulong identity) => Known = consent.Apply(Known, defaultFrom, identity);
 
     /// <summary>Keeps this node's zone in the ring in step with its configuration, for as long as it joins.</summary>
     public void NameZone(string? configured) => Known = RingZones.Name(Known, address, configured);
@@ -61,7 +61,7 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     /// <returns>Null if the level is now known. It still has to be saved: see <see cref="WhyUnusable"/>.</returns>
     public LevelRefused? Raise(RingLevel level)
     {
-        var refusal = gate.WhyNot(Known, level);
+        var refusal = consent.WhyNot(Known, level);
         if (refusal is null)
             Known = Known.AtLeast(level);
         return refusal;
@@ -78,7 +78,7 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     {
         if (Known.Find(address) is not { IsDead: false } self)
             throw new InvalidOperationException($"{address} has left the ring");
-        return gate.WhyNot(Known, change.Level) is { } refusal
+        return consent.WhyNot(Known, change.Level) is { } refusal
             ? throw new InvalidOperationException(refusal.Reason)
             : change.ApplyTo(Known, self, now);
     }

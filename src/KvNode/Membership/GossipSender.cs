@@ -85,11 +85,11 @@ internal sealed class GossipSender(
         where T : RingMessage =>
         message with
         {
-            Level = (int)start.Gate.Supported,
-            CommonLevel = (int)start.Gate.CommonLevel(ring),
+            Level = (int)start.Consent.Supported,
+            CommonLevel = (int)start.Consent.CommonLevel(ring),
             DefaultFrom = DefaultFrom,
-            Zone = start.Gate.Zone,
-            LacksIntents = start.Gate.KeepsOnlyTags,
+            Zone = start.Consent.Zone,
+            LacksIntents = start.Consent.KeepsOnlyTags,
             Grace = grace.Own,
             IsRestoring = start.Restore.IsMerging(ring),
         };

@@ -7,22 +7,22 @@ internal static class JoinRules
 {
     /// <param name="own">The node's ring.</param>
     /// <param name="other">The ring of the <paramref name="caller"/>, which is foreign to it.</param>
-    public static EntryVerdict Judge(RingState own, RingState other, string self, string caller, bool hasData)
+    public static JoinVerdict Judge(RingState own, RingState other, string self, string caller, bool hasData)
     {
         var isAlone = own.Nodes.Length == 1;
         if (isAlone && other.Find(self) is { Status: RingStatus.Joining, IsWanted: true })
-            return hasData ? EntryVerdict.Stay : EntryVerdict.Join;
+            return hasData ? JoinVerdict.Stay : JoinVerdict.Join;
         if (RingLineage.KnownMember(other, self) is null)
-            return EntryVerdict.Stay;
+            return JoinVerdict.Stay;
         if (isAlone)
-            return hasData && RingLineage.IsSuperseded(own, other, self) ? EntryVerdict.Stay : EntryVerdict.Rejoin;
+            return hasData && RingLineage.IsSuperseded(own, other, self) ? JoinVerdict.Stay : JoinVerdict.Rejoin;
         // All founders were emptied, and have founded the ring anew before a later member could call.
         var isFoundedAnew = !own.HasChanged && own.Find(caller) is null && !RingLineage.IsSuperseded(own, other, self);
-        return isFoundedAnew && !hasData ? EntryVerdict.Rejoin : EntryVerdict.Stay;
+        return isFoundedAnew && !hasData ? JoinVerdict.Rejoin : JoinVerdict.Stay;
     }
 }
 
-internal enum EntryVerdict
+internal enum JoinVerdict
 {
     Stay,
 

@@ -61,7 +61,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     /// <returns>False if it cannot.</returns>
     public bool TryYield(RingState other, string caller, OwnData data)
     {
-        var verdict = RingLineage.KnownMember(other, _self.Address) is null ? EntryVerdict.Join : EntryVerdict.Rejoin;
+        var verdict = RingLineage.KnownMember(other, _self.Address) is null ? JoinVerdict.Join : JoinVerdict.Rejoin;
         // Its only entries are restored ones, and the next start checks those against the ring.
         return TryEnter(verdict, other, caller, data, hasData: false);
     }
@@ -80,16 +80,16 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         _hasRefusedLevel = true;
     }
 
-    private bool TryEnter(EntryVerdict verdict, RingState other, string caller, OwnData? data, bool hasData)
+    private bool TryEnter(JoinVerdict verdict, RingState other, string caller, OwnData? data, bool hasData)
     {
-        if (verdict != EntryVerdict.Stay && data is not null && other.Level > data.Supported)
+        if (verdict != JoinVerdict.Stay && data is not null && other.Level > data.Supported)
         {
-            RefuseLevel(other, caller, data, isMember: verdict == EntryVerdict.Rejoin);
-            verdict = EntryVerdict.Stay;
+            RefuseLevel(other, caller, data, isMember: verdict == JoinVerdict.Rejoin);
+            verdict = JoinVerdict.Stay;
         }
 
-        SetRejoining(verdict == EntryVerdict.Rejoin ? caller : null);
-        if (verdict == EntryVerdict.Stay)
+        SetRejoining(verdict == JoinVerdict.Rejoin ? caller : null);
+        if (verdict == JoinVerdict.Stay)
         {
             node.Status.Set(Unsaved, refusal: null);
             return false;
@@ -103,7 +103,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             return false;
         if (!TrySave(entered, caller))
             return true;
-        if (verdict == EntryVerdict.Rejoin)
+        if (verdict == JoinVerdict.Rejoin)
             log.Warning(MembershipEvents.Rejoins, caller);
         Restart();
         return true;

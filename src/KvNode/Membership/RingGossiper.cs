@@ -24,7 +24,7 @@ internal sealed class RingGossiper(
 
     private readonly GossipRules _rules = start.Rules;
     private readonly OwnMembership _membership = new(node, start, settings.Zone, Context.GetLogger());
-    private readonly GossipSender _gossip = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
+    private readonly GossipSender _gossipSender = new(node, peers, start, grace, requests.AskAgainAfter, Context.Self);
     private readonly RingWarnings _warnings =
         new(node, settings.RemindInterval, requests.Copies, Context.GetLogger());
 
@@ -39,7 +39,7 @@ internal sealed class RingGossiper(
     {
         Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
         Judge();
-        _gossip.TellAll(_gossip.Digest(_rules.Saved));
+        _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
         founding.Search(Self);
         Timers.StartPeriodicTimer(nameof(Tick), new Tick(), settings.GossipInterval);
     }
@@ -81,7 +81,7 @@ internal sealed class RingGossiper(
                 Open(data);
                 break;
             case MetOtherRing met:
-                _gossip.TellAtOnce(met.Address, _rules.Saved);
+                _gossipSender.TellAtOnce(met.Address, _rules.Saved);
                 break;
             case Founding.Searched searched:
                 Hear(searched.Result);
@@ -101,12 +101,12 @@ internal sealed class RingGossiper(
 
     private void Open(OwnData data)
     {
-        (_data, _gossip.DefaultFrom) = (data, requests.Copies);
-        start.Gate.Open(data.Supported, settings.Zone);
+        (_data, _gossipSender.DefaultFrom) = (data, requests.Copies);
+        start.Consent.Open(data.Supported, settings.Zone);
         founding.Open(data);
         founding.Follow(_rules.Saved);
         Save();
-        _gossip.TellAll(_gossip.Digest(_rules.Saved));
+        _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
     }
 
     private void OnTick()
@@ -117,9 +117,9 @@ internal sealed class RingGossiper(
             return;
         }
 
-        _gossip.TellNext(1, _gossip.Digest(_rules.Saved));
+        _gossipSender.TellNext(1, _gossipSender.Digest(_rules.Saved));
         Judge();
-        start.Store.OnCommonLevel(start.Gate.CommonLevel(_rules.Saved));
+        start.Store.OnCommonLevel(start.Consent.CommonLevel(_rules.Saved));
         founding.Search(Self);
         _warnings.ReportFounding(founding.WhyWaiting);
     }
@@ -139,8 +139,8 @@ internal sealed class RingGossiper(
     {
         if (founding.TryDefer(other, _rules.Saved))
             return;
-        start.Gate.Record(other, other.Ring);
-        _gossip.Answer(other, _rules.Saved, Sender);
+        start.Consent.Record(other, other.Ring);
+        _gossipSender.Answer(other, _rules.Saved, Sender);
     }
 
     private void Hear(SearchResult found)
@@ -155,7 +155,7 @@ internal sealed class RingGossiper(
         RecordSameRing(same, same.Ring);
         Save();
         Judge();
-        _gossip.Greet(same, _rules.Saved, Sender);
+        _gossipSender.Greet(same, _rules.Saved, Sender);
     }
 
     private void Hear(RingNews news)
@@ -176,7 +176,7 @@ internal sealed class RingGossiper(
                 RecordSameRing(news, other.Version);
                 Save();
                 if (!other.Includes(_rules.Saved))
-                    _gossip.Answer(news, _rules.Saved, Sender);
+                    _gossipSender.Answer(news, _rules.Saved, Sender);
                 break;
             case NewsVerdict.Foreign:
                 HearForeign(news, other);
@@ -193,7 +193,7 @@ internal sealed class RingGossiper(
     private void RecordSameRing(RingMessage message, ulong version)
     {
         agreement.RecordSameRing(message.Node);
-        start.Gate.Record(message, version);
+        start.Consent.Record(message, version);
         start.Restore.Hear(message, _rules.Known);
         _warnings.CheckCopiesOf(message, _rules.Known);
     }
@@ -209,7 +209,7 @@ internal sealed class RingGossiper(
         if (isNews)
             _warnings.ReportForeign(news.Node, _rules.Known, other);
         // Answer, or a node whose ring lacks this one would never hear of the difference.
-        _gossip.Answer(news, _rules.Saved, Sender);
+        _gossipSender.Answer(news, _rules.Saved, Sender);
     }
 
     private void Change(RingChange change)
@@ -239,7 +239,7 @@ internal sealed class RingGossiper(
     /// <summary>Saves what is known, together with the changes that all nodes have consented to.</summary>
     private void Save()
     {
-        _saver.AddDueChanges(_gossip.DefaultFrom);
+        _saver.AddDueChanges(_gossipSender.DefaultFrom);
         if (_data is { HasTransactions: true } && !_rules.Saved.Allows(RingLevel.Transactions))
             _membership.AwaitTransactions(_rules.Raise(RingLevel.Transactions));
         if (_rules.Stage != SaveStage.Due)
@@ -259,7 +259,7 @@ internal sealed class RingGossiper(
         if (ring.Find(start.Self.Address) is not { } own || own.Ordinal == start.Self.Ordinal)
             peers.Follow(HashRing.Of(ring, peers.Ring));
         Judge();
-        _gossip.TellNext(settings.FanOut, _gossip.News(ring));
+        _gossipSender.TellNext(settings.FanOut, _gossipSender.News(ring));
         Context.System.EventStream.Publish(new RingChanged(ring.Version));
     }
 

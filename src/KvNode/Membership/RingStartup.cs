@@ -28,10 +28,10 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     public RingMember Self { get; } = state.Find(address)!.Member;
 
     /// <summary>Only the gossiper may use it.</summary>
-    public RingConsent Gate { get; } = new(state.Find(address)!.Address, state.Level);
+    public RingConsent Consent { get; } = new(state.Find(address)!.Address, state.Level);
 
     /// <summary>Likewise. They outlive its restarts, which would otherwise undo the changes since the start.</summary>
-    public GossipRules Rules => field ??= new(Self.Address, State, Gate);
+    public GossipRules Rules => field ??= new(Self.Address, State, Consent);
 
     /// <summary>Null until the data is open.</summary>
     public OwnData? Data { get; private set; }

@@ -35,13 +35,13 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
         try
         {
             using var writer = table.OpenWriter();
-            var former = new Format2Journals(journals, table.Id, table.Place, table.Marks);
-            var checkpoints = await former.MoveAsync(writer, settings, trims: true);
-            if (former.Entries == 0 && table.Marks.Count == 0)
+            var format2 = new Format2Journals(journals, table.Id, table.Place, table.Marks);
+            var checkpoints = await format2.MoveAsync(writer, settings, trims: true);
+            if (format2.Entries == 0 && table.Marks.Count == 0)
                 return table;
             writer.Mark(checkpoints);
             writer.Sync();
-            system.Log.Info(MigrationEvents.JournalsMigrated, table.Place, former.Entries);
+            system.Log.Info(MigrationEvents.JournalsMigrated, table.Place, format2.Entries);
             return new CheckpointedTable(table, checkpoints);
         }
         finally

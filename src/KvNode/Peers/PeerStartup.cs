@@ -21,14 +21,14 @@ internal sealed class PeerStartup
     private readonly HybridClock _clock;
     private readonly PeerLinks _links;
 
-    /// <param name="formerFrame">A node of an earlier release drops its connection at a larger message.</param>
+    /// <param name="legacyFrame">A node of an earlier release drops its connection at a larger message.</param>
     public PeerStartup(
-        NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock, int formerFrame)
+        NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock, int legacyFrame)
     {
         (_node, _clock) = (node, clock);
         _links = new PeerLinks(
             node, settings.MaxBytesInFlight,
-            () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : formerFrame);
+            () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : legacyFrame);
         var answers = Durations.Histogram(
             node.Meter, "kv.replica.request.duration", "Duration of a request to a replica, by peer.");
         Table = new PeerTable(ring, self, member => new Peer(
@@ -67,7 +67,7 @@ internal sealed class PeerStartup
     }
 
     /// <summary>
-    /// Done when the reachable peers know that this node is up, and it knows whether any runs a former release.
+    /// Done when the reachable peers know that this node is up, and it knows whether any runs release 1.0.0.
     /// </summary>
     /// <param name="common">The settings that should be the same on all nodes.</param>
     public async Task GreetAsync(

@@ -25,7 +25,7 @@ internal sealed class ReleaseMonitor(
     private readonly Func<string, Task<bool>> _isLegacy =
         RemotingStartup.ProbeForLegacyProtocol(node.System, interval, node.Time);
 
-    private readonly HashSet<Peer> _former = [];
+    private readonly HashSet<Peer> _legacy = [];
 
     /// <summary>Peers that closed or refused a connection since the last check; silence does not count.</summary>
     private readonly HashSet<Peer> _suspects = [];
@@ -50,7 +50,7 @@ internal sealed class ReleaseMonitor(
             case AssociationEvent:
                 break;
             case Poll:
-                SeeAsync([.. _suspects.Where(suspect => suspect.State != HealthState.Closed).Union(_former)])
+                SeeAsync([.. _suspects.Where(suspect => suspect.State != HealthState.Closed).Union(_legacy)])
                     .PipeTo(Self);
                 _suspects.Clear();
                 break;
@@ -74,13 +74,13 @@ internal sealed class ReleaseMonitor(
         foreach (var (peer, isLegacy) in seen.Peers)
         {
             if (!isLegacy)
-                _former.Remove(peer);
-            else if (_former.Add(peer))
+                _legacy.Remove(peer);
+            else if (_legacy.Add(peer))
                 _log.Error(PeerEvents.PeerOfFormerRelease, peer.Member.Address);
         }
 
-        node.Status.Set("release", _former.FirstOrDefault() is { } former
-            ? new Refusal($"{former.Member.Address} runs an older, incompatible release")
+        node.Status.Set("release", _legacy.FirstOrDefault() is { } legacy
+            ? new Refusal($"{legacy.Member.Address} runs an older, incompatible release")
             : null);
         firstPoll.TrySetResult();
         Timers.StartSingleTimer(Name, new Poll(), interval);

@@ -7,7 +7,7 @@ using KvNode.Remoting.Tls;
 namespace KvNode.Remoting;
 
 /// <summary>
-/// Detects a peer that runs a release with the former protocol. Sends a hello with an unknown version, which such a
+/// Detects a peer that runs release 1.0.0, by its legacy protocol. Sends a hello with an unknown version, which such a
 /// peer answers with a specific refusal. Any other peer stays silent or sends something else.
 /// </summary>
 /// <param name="tls">Null when the nodes do not encrypt.</param>
@@ -45,7 +45,7 @@ internal sealed class LegacyProtocolProbe(PeerTls? tls, TimeSpan timeout, TimePr
         }
         catch (Exception e) when (Dialer.IsFailure(e))
         {
-            // The peer is down, slow or not a node: in any case, it did not answer in the former protocol.
+            // The peer is down, slow or not a node: in any case, it did not answer in the legacy protocol.
             return false;
         }
     }

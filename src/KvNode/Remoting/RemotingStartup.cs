@@ -56,10 +56,10 @@ internal static class RemotingStartup
     }
 
     /// <summary>
-    /// Call before migrating the former release's data, which cannot be undone. Peers that are down delay the check
+    /// Call before migrating the data of release 1.0.0, which cannot be undone. Peers that are down delay the check
     /// by a few seconds at most.
     /// </summary>
-    /// <exception cref="IOException">A peer runs the former release.</exception>
+    /// <exception cref="IOException">A peer runs release 1.0.0.</exception>
     public static async Task RefuseLegacyPeersAsync(ActorSystem system, IEnumerable<string> peers, TimeProvider time)
     {
         var isLegacy = ProbeForLegacyProtocol(system, MigrationTimeout, time);
@@ -74,7 +74,7 @@ internal static class RemotingStartup
         }));
     }
 
-    /// <summary>Returns a probe for the former release, which ran over real sockets only.</summary>
+    /// <summary>Returns a probe for release 1.0.0, which ran over real sockets only.</summary>
     public static Func<string, Task<bool>> ProbeForLegacyProtocol(
         ActorSystem system, TimeSpan timeout, TimeProvider time)
     {

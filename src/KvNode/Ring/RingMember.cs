@@ -6,7 +6,7 @@ namespace KvNode.Ring;
 public sealed record RingMember(string Address, int Ordinal)
 {
     /// <summary>
-    /// The text whose hashes place its keys: the address, or how it was typed when a former release made the ring.
+    /// The text whose hashes place its keys: the address, or how it was typed when an earlier release made the ring.
     /// </summary>
     public string PlacedAs { get; init; } = Address;
 

@@ -88,7 +88,7 @@ internal static class RingText
                 CountIn(configured), NumberIn(turn, 0, int.MaxValue))
             : throw new FormatException($"invalid number of copies: '{line}'");
 
-    /// <summary>Converts the id of a former release, which hashed the addresses as they were typed.</summary>
+    /// <summary>Converts the id of an earlier release, which hashed the addresses as they were typed.</summary>
     private static ulong IdOf(ulong written, IReadOnlyCollection<RingNode> founders) =>
         written == RingState.IdOf(founders.Select(node => node.PlacedAs))
             ? RingState.IdOf(founders.Select(node => node.Address))

@@ -3,7 +3,7 @@ using Akka.Configuration;
 namespace KvNode.Settings;
 
 /// <summary>
-/// Keys of former releases that no longer have an effect. They are accepted; one warning names them all.
+/// Keys of earlier releases that no longer have an effect. They are accepted; one warning names them all.
 /// </summary>
 internal static class RetiredKeys
 {

@@ -72,7 +72,7 @@ internal sealed class DirtyKey(Key key)
         return hasSucceeded && !_reports.Exists(report => Binds(report, sources));
     }
 
-    /// <summary>A read cannot ask a former owner; it hands the key over from a majority of them instead.</summary>
+    /// <summary>A read cannot ask a former owner; it transfers the key from a majority of them instead.</summary>
     private bool Binds((int Node, Change Change) report, WatchSources sources) =>
         sources.OwnerOf(key, report.Node)?.Needs(report.Change) == true;
 }

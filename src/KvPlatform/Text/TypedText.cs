@@ -15,7 +15,7 @@ internal static class TypedText
         return text;
     }
 
-    /// <summary>Keeps the raw path if that folder exists: a former release stored its data there.</summary>
+    /// <summary>Keeps the raw path if that folder exists: an earlier release stored its data there.</summary>
     public static string Folder(string value) =>
         Meant(value) is var text && text != value && Directory.Exists(value) ? value : text;
 }

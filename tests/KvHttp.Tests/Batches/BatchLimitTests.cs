@@ -30,7 +30,7 @@ public sealed class BatchLimitTests
     }
 
     [Fact]
-    public async Task Only_running_batches_take_places_each_by_its_size_and_one_more_waits()
+    public async Task Only_running_batches_take_permits_each_by_its_size_and_one_more_waits()
     {
         await using var listener = await StartAsync(new() { MaxOpen = 2, Concurrency = 2 });
         using var slow = await listener.ConnectAsync();
@@ -69,7 +69,7 @@ public sealed class BatchLimitTests
     }
 
     [Fact]
-    public async Task A_silent_key_keeps_only_its_own_place_and_ends_with_an_unknown_outcome()
+    public async Task A_silent_key_keeps_only_its_own_permit_and_ends_with_an_unknown_outcome()
     {
         await using var listener = await StartAsync(new() { MaxOpen = 1, Concurrency = 2 });
         var store = listener.Front.Answer;

@@ -78,7 +78,7 @@ public sealed class SlowBatchTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_crowd_of_batches_stays_within_its_places_and_a_single_request_passes_it()
+    public async Task A_crowd_of_batches_stays_within_its_permits_and_a_single_request_passes_it()
     {
         List<Task<RawResponse>> batches = [];
         for (var i = 1; i <= 4; i++)

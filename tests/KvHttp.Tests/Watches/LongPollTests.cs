@@ -49,7 +49,7 @@ public sealed class LongPollTests
     }
 
     [Fact]
-    public async Task Waiting_takes_no_place_from_reads_and_is_not_measured_as_latency()
+    public async Task Waiting_takes_no_permit_from_reads_and_is_not_measured_as_latency()
     {
         await using var listener = await Listener.StartAsync(Listener.Settings with { MaxInFlight = 1 });
         using var client = await WaitAsync(listener);

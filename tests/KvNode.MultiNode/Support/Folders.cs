@@ -40,7 +40,7 @@ internal static class Folders
         node.Host.Replication.Ring.State!.Find(node.Address)!.HasLostData;
 
     /// <summary>Returns when the node has saved the present run of its peer.</summary>
-    public static Task Witnesses(this TestNode node, TestNode peer) => Eventually.Holds(
+    public static Task SavesRunOf(this TestNode node, TestNode peer) => Eventually.Holds(
         () => Task.FromResult((Seen: HistoryOf(node).Peers.GetValueOrDefault(peer.Address), HistoryOf(peer).Runs)),
         saved => saved.Seen?.Run == saved.Runs[^1].Began,
         $"{node.Address} has saved the run of {peer.Address}",

@@ -70,10 +70,10 @@ public sealed class StopRulesTests
     [Fact]
     public void A_node_that_has_left_may_stop_and_a_mistyped_one_is_refused()
     {
-        var survey = Reports.RingOf(4).Started().Moved(new TakeOut("d:1")).Survey();
+        var roots = Reports.RingOf(4).Started().Moved(new TakeOut("d:1")).Survey();
 
-        Assert.Null(Judge(survey, "d:1").Refusal);
-        Assert.Equal(new("it is not in the ring (a:1, b:1, c:1)", IsFinal: true), Judge(survey, "y:1"));
+        Assert.Null(Judge(roots, "d:1").Refusal);
+        Assert.Equal(new("it is not in the ring (a:1, b:1, c:1)", IsFinal: true), Judge(roots, "y:1"));
     }
 
     [Fact]
@@ -130,6 +130,6 @@ public sealed class StopRulesTests
         Assert.Null(StopRules.Judge(Three.Survey(), ["c:1"], cluster).Refusal);
     }
 
-    private static StopRules.Verdict Judge(TreeRoots survey, string node = "a:1") =>
-        StopRules.Judge(survey, [node], survey.Ring.State!.Report());
+    private static StopRules.Verdict Judge(TreeRoots roots, string node = "a:1") =>
+        StopRules.Judge(roots, [node], roots.Ring.State!.Report());
 }

@@ -74,12 +74,12 @@ public sealed class ZoneReportTests
     [Fact]
     public void A_zone_is_judged_as_a_whole()
     {
-        var (survey, cluster) = (Unzoned(6).Survey(), Unzoned(6).Report());
+        var (roots, cluster) = (Unzoned(6).Survey(), Unzoned(6).Report());
         string[] zone = ["a:1", "b:1"];
 
-        var verdict = StopRules.Judge(survey, zone, cluster);
+        var verdict = StopRules.Judge(roots, zone, cluster);
 
-        Assert.All(zone, node => Assert.Null(StopRules.Judge(survey, [node], cluster).Refusal));
+        Assert.All(zone, node => Assert.Null(StopRules.Judge(roots, [node], cluster).Refusal));
         Assert.Contains("hold 2 of the 3 copies", verdict.Refusal);
         Assert.True(verdict.IsFinal);
     }

@@ -41,11 +41,11 @@ public sealed class OwnStorageTests : IDisposable
     public async Task What_commit_14a8683_has_left_in_its_table_and_journal_is_served()
     {
         ReleasedFolder.Extract(_data);
-        using (var former = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0))
+        using (var format2 = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0))
         {
-            var table = OwnStorage.Tables[_data] = new OwnTable(former.Id);
-            table.Mark(former.Marks);
-            table.Merge([.. former.Read(0).Select(row => row.Item2)]);
+            var table = OwnStorage.Tables[_data] = new OwnTable(format2.Id);
+            table.Mark(format2.Marks);
+            table.Merge([.. format2.Read(0).Select(row => row.Item2)]);
         }
 
         for (var start = 1; start <= 2; start++)

@@ -143,13 +143,13 @@ public sealed class GossipRulesTests
     [Fact]
     public void A_level_is_usable_once_all_nodes_support_it_and_it_is_saved()
     {
-        var gate = new RingConsent(Self);
-        var rules = new GossipRules(Self, Pair, gate);
-        gate.Open(RingHeader.Supported);
+        var consent = new RingConsent(Self);
+        var rules = new GossipRules(Self, Pair, consent);
+        consent.Open(RingHeader.Supported);
         Assert.NotNull(rules.Raise(RingLevel.Conditions));
         Assert.Equal(SaveStage.Saved, rules.Stage);
 
-        gate.Record(NewsOf(Pair), Pair.Version);
+        consent.Record(NewsOf(Pair), Pair.Version);
         Assert.Null(rules.Raise(RingLevel.Conditions));
         Assert.NotNull(rules.WhyUnusable(RingLevel.Conditions));
 

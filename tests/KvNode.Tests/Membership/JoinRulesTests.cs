@@ -16,7 +16,7 @@ public sealed class JoinRulesTests
     [InlineData(50, true, false)]
     public void A_ring_of_one_rejoins_unless_its_data_predates_its_membership(long began, bool hasData, bool goes) =>
         Assert.Equal(
-            goes ? EntryVerdict.Rejoin : EntryVerdict.Stay, Judge(RingState.Of("a:1").Started(began), Theirs, hasData));
+            goes ? JoinVerdict.Rejoin : JoinVerdict.Stay, Judge(RingState.Of("a:1").Started(began), Theirs, hasData));
 
     [Fact]
     public void A_ring_that_only_names_the_node_or_has_declared_it_dead_does_not_get_it()
@@ -24,15 +24,15 @@ public sealed class JoinRulesTests
         var alone = RingState.Of("a:1").Started(at: 200);
         var dead = new DeclareDead("a:1").ApplyTo(Theirs, Theirs.Nodes[1], now: 5);
 
-        Assert.Equal(EntryVerdict.Stay, Judge(alone, RingState.Of("a:1", "b:1"), hasData: false));
-        Assert.Equal(EntryVerdict.Stay, Judge(alone, dead, hasData: false));
+        Assert.Equal(JoinVerdict.Stay, Judge(alone, RingState.Of("a:1", "b:1"), hasData: false));
+        Assert.Equal(JoinVerdict.Stay, Judge(alone, dead, hasData: false));
     }
 
     [Theory]
     [InlineData(false, true)]
     [InlineData(true, false)]
     public void A_ring_of_one_follows_an_operators_join_only_without_data(bool hasData, bool goes) => Assert.Equal(
-        goes ? EntryVerdict.Join : EntryVerdict.Stay,
+        goes ? JoinVerdict.Join : JoinVerdict.Stay,
         Judge(RingState.Of("a:1").Started(), RingState.Of("b:1").Copying(new TakeIn("a:1")), hasData));
 
     [Fact]
@@ -41,11 +41,11 @@ public sealed class JoinRulesTests
         var founders = RingState.Of("a:1", "x:1");
         var grown = founders.Moved(new TakeIn("b:1")).Started(at: 100);
 
-        Assert.Equal(EntryVerdict.Rejoin, Judge(founders.Started(at: 200), grown, hasData: false));
-        Assert.Equal(EntryVerdict.Stay, Judge(founders.Started(at: 200), grown, hasData: true));
-        Assert.Equal(EntryVerdict.Stay, Judge(RingState.Of("a:1", "b:1").Started(at: 200), Theirs, hasData: false));
+        Assert.Equal(JoinVerdict.Rejoin, Judge(founders.Started(at: 200), grown, hasData: false));
+        Assert.Equal(JoinVerdict.Stay, Judge(founders.Started(at: 200), grown, hasData: true));
+        Assert.Equal(JoinVerdict.Stay, Judge(RingState.Of("a:1", "b:1").Started(at: 200), Theirs, hasData: false));
     }
 
-    private static EntryVerdict Judge(RingState own, RingState other, bool hasData) =>
+    private static JoinVerdict Judge(RingState own, RingState other, bool hasData) =>
         JoinRules.Judge(own, other, "a:1", "b:1", hasData);
 }

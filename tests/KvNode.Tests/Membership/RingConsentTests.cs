@@ -5,24 +5,24 @@ using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
-/// <summary>The gate of <c>a:1</c>, which has the lowest ordinal of three.</summary>
+/// <summary>The <see cref="RingConsent"/> of <c>a:1</c>, which has the lowest ordinal of three.</summary>
 public sealed class RingConsentTests
 {
     private const ulong Drawn = 99;
 
     private static readonly RingState Three = RingState.Of("a:1", "b:1", "c:1").Started();
 
-    private readonly RingConsent _gate = new("a:1");
+    private readonly RingConsent _consent = new("a:1");
 
     [Fact]
     public void The_level_rises_with_the_word_of_the_last_node()
     {
         Hear("b:1", Three);
-        Assert.Same(Three, _gate.Apply(Three, 3, Drawn));
+        Assert.Same(Three, _consent.Apply(Three, 3, Drawn));
         Hear("c:1", Three);
 
         Assert.Equal(
-            new RingHeader(RingLevel.Identified, Drawn, RingCopies.Of(3)), _gate.Apply(Three, 3, Drawn).Header);
+            new RingHeader(RingLevel.Identified, Drawn, RingCopies.Of(3)), _consent.Apply(Three, 3, Drawn).Header);
     }
 
     [Theory]
@@ -34,7 +34,7 @@ public sealed class RingConsentTests
         Hear("c:1", Three);
         Hear("c:1", Three, from, level);
 
-        Assert.Same(Three, _gate.Apply(Three, 3, Drawn));
+        Assert.Same(Three, _consent.Apply(Three, 3, Drawn));
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class RingConsentTests
         Hear("b:1", Three);
         Hear("c:1", Three.Identified());
 
-        Assert.Same(Three, _gate.Apply(Three, 3, Drawn));
+        Assert.Same(Three, _consent.Apply(Three, 3, Drawn));
     }
 
     [Fact]
@@ -63,9 +63,9 @@ public sealed class RingConsentTests
         var cancelled = joining.Copying(new CancelMove());
 
         Hear("b:1", joining);
-        Assert.False(_gate.Apply(joining, 3, Drawn).Allows(RingLevel.Identified));
+        Assert.False(_consent.Apply(joining, 3, Drawn).Allows(RingLevel.Identified));
         Hear("b:1", cancelled);
-        Assert.True(_gate.Apply(cancelled, 3, Drawn).Allows(RingLevel.Identified));
+        Assert.True(_consent.Apply(cancelled, 3, Drawn).Allows(RingLevel.Identified));
     }
 
     [Theory]
@@ -77,7 +77,7 @@ public sealed class RingConsentTests
         Hear("b:1", Three, b);
         Hear("c:1", Three, c);
 
-        Assert.Equal(RingCopies.Of(held), _gate.Apply(Three, a, Drawn).Header.Copies);
+        Assert.Equal(RingCopies.Of(held), _consent.Apply(Three, a, Drawn).Header.Copies);
     }
 
     [Fact]
@@ -86,10 +86,10 @@ public sealed class RingConsentTests
         var ring = Three.Identified(copies: 3);
         Hear("b:1", ring, 2);
         Hear("c:1", ring, 3);
-        Assert.Same(ring, _gate.Apply(ring, 2, Drawn));
+        Assert.Same(ring, _consent.Apply(ring, 2, Drawn));
 
         Hear("c:1", ring, 2);
-        var changed = _gate.Apply(ring, 2, Drawn);
+        var changed = _consent.Apply(ring, 2, Drawn);
 
         Assert.Equal((3, 2), (HashRing.Of(changed).Copies, HashRing.Of(changed).Next!.Copies));
         Assert.Equal(ring.Identity, changed.Identity);
@@ -102,9 +102,9 @@ public sealed class RingConsentTests
         Hear("b:1", ring, 3);
         Hear("c:1", ring, 3);
 
-        Assert.Same(ring, _gate.Apply(ring, 3, Drawn));
+        Assert.Same(ring, _consent.Apply(ring, 3, Drawn));
     }
 
     private void Hear(string node, RingState its, int from = 3, int level = 1) =>
-        _gate.Record(new RingDigest(node, its.Version) { Level = level, DefaultFrom = from }, its.Version);
+        _consent.Record(new RingDigest(node, its.Version) { Level = level, DefaultFrom = from }, its.Version);
 }

@@ -15,17 +15,17 @@ public sealed class RingLevelTests
     private static readonly RingState Founded = RingState.Of("a:1", "b:1", "c:1").Started();
     private static readonly RingState Three = Founded.Identified();
 
-    private readonly RingConsent _gate = new("b:1");
+    private readonly RingConsent _consent = new("b:1");
 
-    public RingLevelTests() => _gate.Open(RingHeader.Supported);
+    public RingLevelTests() => _consent.Open(RingHeader.Supported);
 
     [Fact]
     public void A_ring_does_not_rise_to_conditions_by_itself()
     {
-        var alone = _gate.Apply(RingState.Of("b:1").Started(), 3, identity: 9);
+        var alone = _consent.Apply(RingState.Of("b:1").Started(), 3, identity: 9);
 
         Assert.Equal(RingLevel.Identified, alone.Level);
-        Assert.Same(alone, _gate.Apply(alone, 3, identity: 9));
+        Assert.Same(alone, _consent.Apply(alone, 3, identity: 9));
         Assert.Null(WhyNot(alone));
     }
 
@@ -57,7 +57,7 @@ public sealed class RingLevelTests
     {
         Hear("a:1", WithTags);
         Hear("c:1", WithTags);
-        _gate.Open(RingLevel.Identified);
+        _consent.Open(RingLevel.Identified);
 
         AssertRefused(LevelRefusal.Storage, "the storage class of b:1", Three);
     }
@@ -113,7 +113,7 @@ public sealed class RingLevelTests
     {
         Hear("a:1", WithTags);
         Hear("c:1", WithTags);
-        var left = _gate.Apply(Three.Moved(new TakeOut("c:1")), 3, identity: 9);
+        var left = _consent.Apply(Three.Moved(new TakeOut("c:1")), 3, identity: 9);
 
         AssertRefused(LevelRefusal.Unsettled, "c:1", left.Copying(new TakeIn("c:1")));
     }
@@ -122,12 +122,12 @@ public sealed class RingLevelTests
     public void A_peer_with_the_same_ring_vouches_for_a_node_that_this_one_has_not_heard()
     {
         var grown = Three.Copying(new TakeIn("d:1"));
-        _gate.Record(new RingDigest("a:1", 0) { Level = 2, CommonLevel = 2, DefaultFrom = 3 }, Three.Version);
+        _consent.Record(new RingDigest("a:1", 0) { Level = 2, CommonLevel = 2, DefaultFrom = 3 }, Three.Version);
         AssertRefused(LevelRefusal.Unsettled, "c:1, d:1", grown);
-        Assert.Equal(RingLevel.Initial, _gate.CommonLevel(Three));
+        Assert.Equal(RingLevel.Initial, _consent.CommonLevel(Three));
 
         Assert.Null(WhyNot(Three));
-        Assert.Equal(RingLevel.Conditions, _gate.CommonLevel(Three));
+        Assert.Equal(RingLevel.Conditions, _consent.CommonLevel(Three));
         Hear("c:1", WithoutTags);
         AssertRefused(LevelRefusal.Storage, "c:1", Three);
     }
@@ -140,9 +140,9 @@ public sealed class RingLevelTests
     }
 
     private void Hear(string node, int level, int from = 3) =>
-        _gate.Record(new RingDigest(node, 5) { Level = level, DefaultFrom = level == Former ? 0 : from }, 5);
+        _consent.Record(new RingDigest(node, 5) { Level = level, DefaultFrom = level == Former ? 0 : from }, 5);
 
-    private LevelRefused? WhyNot(RingState ring) => _gate.WhyNot(ring, RingLevel.Conditions);
+    private LevelRefused? WhyNot(RingState ring) => _consent.WhyNot(ring, RingLevel.Conditions);
 
     private void AssertRefused(LevelRefusal cause, string reason, RingState ring)
     {

@@ -36,13 +36,13 @@ public sealed class MigrationTests : IDisposable
     [Fact]
     public async Task A_folder_stays_as_it_was_while_a_peer_runs_the_release_that_wrote_it()
     {
-        using var former = new LegacyNode();
+        using var legacy = new LegacyNode();
         var port = FreePorts.Next();
 
         var refusal = await Assert.ThrowsAsync<IOException>(() => Start(
-            _data, $"kv.node.remote-port={port}", $"kv.ring.nodes=\"127.0.0.1:{port}, {former.Address}\""));
+            _data, $"kv.node.remote-port={port}", $"kv.ring.nodes=\"127.0.0.1:{port}, {legacy.Address}\""));
 
-        Assert.Contains($"{former.Address} still runs an older, incompatible release", refusal.Message);
+        Assert.Contains($"{legacy.Address} still runs an older, incompatible release", refusal.Message);
         Assert.Equal("2", Format);
     }
 

@@ -53,13 +53,13 @@ public sealed class PostgresMigrationTests : IDisposable
 
     private void CopyTable()
     {
-        using var former = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0);
+        using var format2 = new Format2Table(Path.Combine(_data, "entries.db"), checkBelow: 0);
         using var table = PostgresEntryTable.Open(_database);
         using var writer = table.OpenWriter();
-        writer.Mark(former.Marks);
-        writer.Merge([.. former.Read(0).Select(row => row.Item2).OrderBy(entry => entry.Key)]);
+        writer.Mark(format2.Marks);
+        writer.Merge([.. format2.Read(0).Select(row => row.Item2).OrderBy(entry => entry.Key)]);
         using var session = new PostgresSession(_database);
-        session.Execute($"UPDATE meta SET value = '{former.Id}' WHERE name = 'id'");
+        session.Execute($"UPDATE meta SET value = '{format2.Id}' WHERE name = 'id'");
         session.Execute("DROP TABLE entry_stamp, entry_branch");
     }
 

@@ -20,10 +20,10 @@ public sealed class RingFenceTests : ActorTest
     public void Only_a_request_for_another_ring_is_refused_and_reported_to_the_gossiper(ulong ring, bool isTurnedAway)
     {
         var (asker, gossiper) = (CreateTestProbe(), CreateTestProbe());
-        var guard = Guard(gossiper.Ref, _ => false);
+        var fence = Fence(gossiper.Ref, _ => false);
 
-        guard.Tell(Read with { Ring = ring }, asker.Ref);
-        guard.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
+        fence.Tell(Read with { Ring = ring }, asker.Ref);
+        fence.Tell(Read with { Ring = Stage.First.Version }, asker.Ref);
 
         if (!isTurnedAway)
             ExpectMsgFrom(asker.Ref, Read);
@@ -40,12 +40,12 @@ public sealed class RingFenceTests : ActorTest
     [Fact]
     public void A_hint_is_taken_from_any_version_of_the_own_ring_and_from_no_other_ring()
     {
-        var guard = Guard(CreateTestProbe().Ref, _ => false);
+        var fence = Fence(CreateTestProbe().Ref, _ => false);
         var asker = CreateTestProbe();
         var hint = new WriteReplica(Entry.Tombstone(Read.Key, new Version(1)), IsWriteBack: true);
 
-        guard.Tell(hint with { RingId = Stage.First.Id + 1 }, asker.Ref);
-        guard.Tell(hint with { RingId = Stage.First.Id }, asker.Ref);
+        fence.Tell(hint with { RingId = Stage.First.Id + 1 }, asker.Ref);
+        fence.Tell(hint with { RingId = Stage.First.Id }, asker.Ref);
 
         Assert.Equal(Stage.First.Id, asker.ExpectMsg<OtherRing>().Id);
         Assert.Equal(Stage.First.Id, ExpectMsg<WriteReplica>().RingId);
@@ -55,7 +55,7 @@ public sealed class RingFenceTests : ActorTest
     public void No_intent_or_hidden_key_gets_to_a_replica_until_the_ring_allows_transactions()
     {
         var (asker, gossiper, peers) = (CreateTestProbe(), CreateTestProbe(), new Stage(this).Peers);
-        var guard = new RingFence(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
+        var fence = new RingFence(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
         var (version, slot) = (new Version(1), HiddenKeys.Slot(0));
         var marked = Entry.Tombstone(Read.Key, version).WithIntent(new Intent(0, version, version));
         ReplicaRequest[] requests =
@@ -66,7 +66,7 @@ public sealed class RingFenceTests : ActorTest
 
         foreach (var request in requests.SelectMany(one => new[] { one, one with { Ring = peers.Ring.Version } }))
         {
-            guard.Tell(request, asker.Ref);
+            fence.Tell(request, asker.Ref);
             Assert.Contains("does not allow transactions", asker.ExpectMsg<ReplicaFailed>().Reason);
             gossiper.ExpectMsg<MetIntent>();
         }
@@ -74,7 +74,7 @@ public sealed class RingFenceTests : ActorTest
         peers.Follow(HashRing.Of(peers.Ring.State!.Identified().AtLeast(RingLevel.Transactions)));
         foreach (var request in requests)
         {
-            guard.Tell(request, asker.Ref);
+            fence.Tell(request, asker.Ref);
             Assert.Equal(request, ExpectMsg<ReplicaRequest>());
         }
     }
@@ -84,22 +84,22 @@ public sealed class RingFenceTests : ActorTest
     {
         var (gossiper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
         var isApart = true;
-        var guard = Guard(gossiper.Ref, _ => isApart);
+        var fence = Fence(gossiper.Ref, _ => isApart);
         var read = Read with { Ring = Stage.First.Version };
 
-        guard.Tell(read, other);
+        fence.Tell(read, other);
         Assert.Equal(new OtherRing(Stage.First.Version, Stage.First.Id), other.Probe.ExpectMsg<OtherRing>());
-        guard.Tell(Read, other);
+        fence.Tell(Read, other);
         Assert.Contains("still starting", other.Probe.ExpectMsg<ReplicaFailed>().Reason);
-        guard.Tell(read, TestActor);
+        fence.Tell(read, TestActor);
         ExpectMsgFrom(TestActor, read);
         isApart = false;
-        guard.Tell(read, other);
+        fence.Tell(read, other);
         ExpectMsgFrom(other, read);
         gossiper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
     }
 
-    private RingFence Guard(IActorRef gossiper, Func<Address, bool> mustWait) =>
+    private RingFence Fence(IActorRef gossiper, Func<Address, bool> mustWait) =>
         new(new Stage(this).Peers, gossiper, mustWait, _ => TestActor) { Refusal = (_, _) => null };
 
     /// <summary>On another node.</summary>

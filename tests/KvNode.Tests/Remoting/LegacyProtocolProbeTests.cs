@@ -13,7 +13,7 @@ public sealed class LegacyProtocolProbeTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public async Task A_node_of_the_former_release_is_recognised()
+    public async Task A_node_of_the_legacy_release_is_recognised()
     {
         using var node = new LegacyNode();
 
@@ -21,7 +21,7 @@ public sealed class LegacyProtocolProbeTests
     }
 
     [Fact]
-    public async Task A_node_that_is_down_is_not_of_the_former_release()
+    public async Task A_node_that_is_down_is_not_of_the_legacy_release()
     {
         string address;
         using (var node = new LegacyNode())
@@ -31,18 +31,18 @@ public sealed class LegacyProtocolProbeTests
     }
 
     [Fact]
-    public async Task A_silent_node_is_not_of_the_former_release() =>
+    public async Task A_silent_node_is_not_of_the_legacy_release() =>
         Assert.False(await AskOneThat(_ => _time.Advance(Patience)));
 
     [Fact]
-    public async Task A_node_that_closes_the_connection_is_not_of_the_former_release() =>
+    public async Task A_node_that_closes_the_connection_is_not_of_the_legacy_release() =>
         Assert.False(await AskOneThat(client => client.Dispose()));
 
     [Theory]
     [InlineData("a TLS alert", new byte[] { 0x15, 3, 3, 0, 2, 2, 10 })]
     [InlineData("a frame of another kind", new byte[] { 4, 0, 0, 0, 2, 6, 0, 0 })]
     [InlineData("a refusal of a length that cannot be", new byte[] { 0, 0, 0, 0x7f, 3, 6, 0 })]
-    public async Task A_node_with_another_answer_is_not_of_the_former_release(string what, byte[] answer) =>
+    public async Task A_node_with_another_answer_is_not_of_the_legacy_release(string what, byte[] answer) =>
         Assert.False(await AskOneThat(client => client.GetStream().Write(answer)), what);
 
     private async Task<bool> AskOneThat(Action<TcpClient> answers)

@@ -121,7 +121,7 @@ public sealed class SocketTransportTests : ActorTest
     }
 
     [Fact]
-    public async Task The_request_for_the_former_release_does_not_reach_remoting()
+    public async Task The_request_for_the_legacy_release_does_not_reach_remoting()
     {
         var (address, incoming) = await _far.Listen();
         var connections = new Events<InboundAssociation>();

@@ -25,22 +25,22 @@ public sealed class LossRulesTests
     [InlineData(5, "abc", true)]
     public void A_refill_needs_consent_once_a_majority_of_the_owners_is_emptied(int nodes, string emptied, bool needs)
     {
-        var survey = Reports.RingOf(nodes).Started().Emptied(emptied).Survey(copies: nodes);
+        var roots = Reports.RingOf(nodes).Started().Emptied(emptied).Survey(copies: nodes);
 
-        Assert.Equal(needs ? Key.Partitions : 0, Waiting(survey, "a:1"));
-        Assert.Equal(needs, LossRules.Unaccepted(survey) is not null);
+        Assert.Equal(needs ? Key.Partitions : 0, Waiting(roots, "a:1"));
+        Assert.Equal(needs, LossRules.Unaccepted(roots) is not null);
     }
 
     [Fact]
     public void With_one_copy_only_the_partitions_of_the_emptied_node_are_lost()
     {
-        var survey = Reports.RingOf(3).Started().Emptied("a").Survey(copies: 1);
-        var owned = Enumerable.Range(0, Key.Partitions).Count(one => survey.Ring.Owners(one, 1)[0].Address == "a:1");
+        var roots = Reports.RingOf(3).Started().Emptied("a").Survey(copies: 1);
+        var owned = Enumerable.Range(0, Key.Partitions).Count(one => roots.Ring.Owners(one, 1)[0].Address == "a:1");
 
-        var loss = LossRules.Unaccepted(survey)!;
+        var loss = LossRules.Unaccepted(roots)!;
 
         Assert.InRange(owned, 80, 90);
-        Assert.Equal((owned, owned, owned), (Waiting(survey, "a:1"), loss.Partitions, loss.WithoutIntactCopy));
+        Assert.Equal((owned, owned, owned), (Waiting(roots, "a:1"), loss.Partitions, loss.WithoutIntactCopy));
     }
 
     [Fact]
@@ -73,18 +73,18 @@ public sealed class LossRulesTests
     {
         var ring = Three.Switched(new TakeIn("x:1"), new DeclareDead("c:1"));
 
-        var survey = ring.With(ring.Find("x:1")!.Renew(1).Renew(2)).Survey();
+        var roots = ring.With(ring.Find("x:1")!.Renew(1).Renew(2)).Survey();
 
-        Assert.Null(LossRules.Unaccepted(survey));
+        Assert.Null(LossRules.Unaccepted(roots));
     }
 
     [Fact]
     public void Owners_that_were_removed_by_force_hold_up_nothing_but_are_noticed()
     {
-        var survey = Three.Switched(new DeclareDead("b:1"), new DeclareDead("c:1")).Survey();
+        var roots = Three.Switched(new DeclareDead("b:1"), new DeclareDead("c:1")).Survey();
 
-        Assert.Null(LossRules.Unaccepted(survey));
-        Assert.True(LossRules.HasDeadMajority(survey, 0));
+        Assert.Null(LossRules.Unaccepted(roots));
+        Assert.True(LossRules.HasDeadMajority(roots, 0));
         Assert.False(LossRules.HasDeadMajority(Three.Switched(new DeclareDead("c:1")).Survey(), 0));
     }
 
@@ -117,6 +117,6 @@ public sealed class LossRulesTests
     private static RingState Identified(RingState ring, int copies) =>
         ring.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(copies)));
 
-    private static int Waiting(TreeRoots survey, string node) => Enumerable.Range(0, Key.Partitions)
-        .Count(partition => LossRules.NeedsConsent(survey, survey.Ring.State!.Find(node)!.Member, partition));
+    private static int Waiting(TreeRoots roots, string node) => Enumerable.Range(0, Key.Partitions)
+        .Count(partition => LossRules.NeedsConsent(roots, roots.Ring.State!.Find(node)!.Member, partition));
 }

@@ -27,11 +27,11 @@ public sealed class TransferRulesTests
         var nodes = ring.PreferenceList(0);
         var answers = list.Index().Where(node => node.Item != '-').Select(node => (nodes[node.Index], new Roots(
             [new PartitionSummary(default, default, node.Item == 'w')], list.Length, Version.None, HasMoved: false)));
-        var (survey, self) = (new TreeRoots(ring, [0], [.. answers], null), nodes[list.IndexOf('S')]);
+        var (roots, self) = (new TreeRoots(ring, [0], [.. answers], null), nodes[list.IndexOf('S')]);
 
-        var participants = TransferRules.Participants(TransferStage.Refilling, survey, self, 0);
+        var participants = TransferRules.Participants(TransferStage.Refilling, roots, self, 0);
 
-        Assert.Equal(isEnough, RefillRules.CanRefill(survey, self, 0, participants));
+        Assert.Equal(isEnough, RefillRules.CanRefill(roots, self, 0, participants));
     }
 
     /// <param name="self">Who catches up on a partition that moves from a, b and c to a, b and d.</param>
@@ -48,9 +48,9 @@ public sealed class TransferRulesTests
         var ring = HashRing.Of(RingState.Of("a:1", "b:1", "c:1").Switched(new TakeIn("d:1"), new TakeOut("c:1")));
         var answers = ring.Nodes.Where(node => node.Address[..1] != dead).Select(node => (node, new Roots(
             [new PartitionSummary(default, default, node.Address[..1] != emptied)], 3, Version.None, false)));
-        var (survey, own) = (new TreeRoots(ring, [0], [.. answers], null), ring.Find($"{self}:1")!);
+        var (roots, own) = (new TreeRoots(ring, [0], [.. answers], null), ring.Find($"{self}:1")!);
 
-        var participants = TransferRules.Participants(TransferStage.CatchingUp, survey, own, 0);
+        var participants = TransferRules.Participants(TransferStage.CatchingUp, roots, own, 0);
 
         Assert.Equal(compared, string.Concat(participants.Select(participant => participant.Node.Address[0]).Order()));
     }
@@ -64,12 +64,12 @@ public sealed class TransferRulesTests
     public void A_joiner_copies_without_some_members_if_the_owners_are_certain(string down, bool hasCopies, bool waits)
     {
         var ring = RingState.Of("a:1", "b:1", "c:1").Copying(new TakeIn("d:1"));
-        var survey = ring.With(ring.Header with { Copies = hasCopies ? RingCopies.Of(3) : null }).Survey(down: down);
+        var roots = ring.With(ring.Header with { Copies = hasCopies ? RingCopies.Of(3) : null }).Survey(down: down);
         var self = ring.Find("d:1")!.Member;
 
-        Assert.Equal(waits ? survey.Absence : null, TransferRules.WaitsFor(TransferStage.Copying, survey, self));
-        Assert.Equal(survey.Absence, TransferRules.WaitsFor(TransferStage.CatchingUp, survey, self));
-        Assert.Equal(survey.Absence, TransferRules.WaitsFor(TransferStage.CleaningUp, survey, self));
+        Assert.Equal(waits ? roots.Absence : null, TransferRules.WaitsFor(TransferStage.Copying, roots, self));
+        Assert.Equal(roots.Absence, TransferRules.WaitsFor(TransferStage.CatchingUp, roots, self));
+        Assert.Equal(roots.Absence, TransferRules.WaitsFor(TransferStage.CleaningUp, roots, self));
     }
 
     [Theory]
@@ -79,13 +79,13 @@ public sealed class TransferRulesTests
     public void A_partial_copy_needs_an_intact_owner_and_completes_nothing(string down, string emptied, string sources)
     {
         var ring = RingState.Of("a:1", "b:1", "c:1").Started().Emptied(emptied).Copying(new TakeIn("d:1"));
-        var (survey, self) = (ring.Survey(down: down), ring.Find("d:1")!.Member);
+        var (roots, self) = (ring.Survey(down: down), ring.Find("d:1")!.Member);
 
-        var participants = TransferRules.Participants(TransferStage.Copying, survey, self, 0);
+        var participants = TransferRules.Participants(TransferStage.Copying, roots, self, 0);
 
         var found = TransferRules.SalvageSources(TransferStage.Copying, participants);
         Assert.Equal(sources, string.Concat(found.Select(node => node.Address[0])));
-        Assert.False(TransferRules.Completes(TransferStage.Copying, survey, self, 0, participants));
+        Assert.False(TransferRules.Completes(TransferStage.Copying, roots, self, 0, participants));
     }
 
     [Fact]

@@ -55,7 +55,7 @@ public class KeyTransferTests : ActorTest
     }
 
     [Fact]
-    public void A_request_that_ends_during_the_handover_leaves_no_request_open()
+    public void A_request_that_ends_during_the_transfer_leaves_no_request_open()
     {
         var coordinator = _stage.Get(new Quorum(2, 3));
         _stage.ProbeOf("c:1").ExpectMsg<ReadReplica>();

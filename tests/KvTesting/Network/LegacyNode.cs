@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace KvTesting.Network;
 
 /// <summary>
-/// Answers connections as the remoting of the former release does: what does not begin with its hello is cut off, and a
+/// Answers connections as the remoting of release 1.0.0 does: what does not begin with its hello is cut off, and a
 /// hello of another version is refused with a reason.
 /// </summary>
 public sealed class LegacyNode : IDisposable

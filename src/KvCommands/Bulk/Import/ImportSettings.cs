@@ -10,7 +10,7 @@ internal sealed record ImportSettings(
 
     /// <summary>
     /// How long a running node may work on a batch: twice its <c>kv.replication.deadline</c>, so 4 s by default.
-    /// Nodes with a longer deadline need more patience too.
+    /// Nodes with a longer deadline need a longer timeout too.
     /// </summary>
     public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Timeout.TotalSeconds / 3, 5, 60));
 

@@ -12,12 +12,12 @@ namespace KvNode.Admin.Moves;
 /// </summary>
 internal static class StopRules
 {
-    /// <param name="survey">Of all partitions.</param>
+    /// <param name="roots">Of all partitions.</param>
     /// <param name="addresses">Canonical. These nodes stop together.</param>
     /// <param name="cluster">A node that has a fault in its <see cref="RingVerdict"/> counts in no majority.</param>
-    public static Verdict Judge(TreeRoots survey, IReadOnlyCollection<string> addresses, ClusterReport cluster)
+    public static Verdict Judge(TreeRoots roots, IReadOnlyCollection<string> addresses, ClusterReport cluster)
     {
-        var ring = survey.Ring;
+        var ring = roots.Ring;
         foreach (var address in addresses)
         {
             var name = addresses.Count == 1 ? "it" : address;
@@ -27,21 +27,21 @@ internal static class StopRules
                 return new($"this node has never heard from {name}, so it may hold the only copy of some writes");
         }
 
-        if (survey.Restoring is [var merging, ..])
+        if (roots.Restoring is [var merging, ..])
             return new Verdict($"the ring is being restored, and {merging} has yet to merge the backups");
 
         var health = RingVerdict.Of(cluster, stopping: addresses);
-        var answers = survey.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
+        var answers = roots.Answers.ToDictionary(answer => answer.Node, answer => answer.Roots.Partitions);
         var endangered = (
             from placement in new[] { ring, ring.Next, ring.Former }.OfType<HashRing>()
             from partition in Enumerable.Range(0, Key.Partitions)
-            let owners = survey.Owners(placement, partition).AsSpan().ToArray()
+            let owners = roots.Owners(placement, partition).AsSpan().ToArray()
             let others = Array.FindAll(owners, node => !addresses.Contains(node.Address))
             let faults = others.Select(node => FaultOf(node, partition)).OfType<string>().ToArray()
             let majority = Quorum.Majority(owners.Length).Ack
             where others.Length - faults.Length < majority
             select new Shortage(partition, owners.Length, owners.Length - others.Length, faults)).ToList();
-        return endangered.Count == 0 ? new Verdict(Refusal: null) : Refuse(survey, endangered);
+        return endangered.Count == 0 ? new Verdict(Refusal: null) : Refuse(roots, endangered);
 
         string? FaultOf(RingMember node, int partition) =>
             ring.IsDead(node) ? $"{node} is dead, and its partitions have not been moved yet"
@@ -51,7 +51,7 @@ internal static class StopRules
             : health.WhyUnreliable(node.Address);
     }
 
-    private static Verdict Refuse(TreeRoots survey, List<Shortage> endangered)
+    private static Verdict Refuse(TreeRoots roots, List<Shortage> endangered)
     {
         var reasons = endangered.SelectMany(one => one.Faults).Distinct().Order(StringComparer.Ordinal).ToList();
         var tooFew = endangered.Find(one => one.HasTooFewCopies);
@@ -65,8 +65,8 @@ internal static class StopRules
         var partitions = endangered.DistinctBy(one => one.Partition).Count();
         return new Verdict(
             $"{partitions} of {Key.Partitions} partitions would have no intact majority: {string.Join("; ", reasons)}"
-            + (survey.Absence is { } absence ? $"; {absence}" : ""),
-            IsFinal: tooFew is not null && !survey.Ring.IsMoving && survey.Answers.Count > 0);
+            + (roots.Absence is { } absence ? $"; {absence}" : ""),
+            IsFinal: tooFew is not null && !roots.Ring.IsMoving && roots.Answers.Count > 0);
     }
 
     /// <param name="Refusal">Why the nodes must not stop; null = they may.</param>

@@ -8,14 +8,14 @@ internal sealed record ZoneOverview(
     IReadOnlyList<ZoneOverview.NodeRow> Nodes, IReadOnlyList<ZoneOverview.ZoneRow> Zones,
     IReadOnlyList<string> Warnings)
 {
-    /// <param name="survey">Of all partitions.</param>
-    public static ZoneOverview Of(ClusterReport cluster, TreeRoots survey)
+    /// <param name="roots">Of all partitions.</param>
+    public static ZoneOverview Of(ClusterReport cluster, TreeRoots roots)
     {
         var nodes = cluster.Members.Select((member, index) => new NodeRow(
             member.Address, member.IsReachable, member.Report?.Zone, member.Zone, member.NextZone,
             cluster.Ring.Owners.Count(owners => owners.Contains(index))));
         var zones = cluster.NodesByZone()
-            .Select(zone => new ZoneRow(zone.Key, [.. zone], StopRules.Judge(survey, [.. zone], cluster).Refusal));
+            .Select(zone => new ZoneRow(zone.Key, [.. zone], StopRules.Judge(roots, [.. zone], cluster).Refusal));
         return new ZoneOverview(
             [.. nodes.OrderBy(node => node.Applied ?? node.Configured, StringComparer.Ordinal)], [.. zones],
             cluster.Warnings ?? []);

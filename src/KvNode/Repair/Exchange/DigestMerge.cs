@@ -24,7 +24,9 @@ internal sealed class DigestMerge(int participants)
         _positions[participant] = page.IsLast ? null : page.Entries[^1].Key;
     }
 
-    /// <summary>Each participant's entry of the next key, until a participant is dry or all have ended.</summary>
+    /// <summary>
+    /// Each participant's entry of the next key, until one participant needs its next page, or all listings have ended.
+    /// </summary>
     public IEnumerable<EntryStamp?[]> Take()
     {
         while (Lowest() is { } key)

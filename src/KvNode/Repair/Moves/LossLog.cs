@@ -12,10 +12,10 @@ internal sealed class LossLog(ILoggingAdapter log, RingMember self)
     private int _removed;
 
     /// <returns>How many of the partitions wait for an operator.</returns>
-    public int ReviewRefill(TreeRoots survey, IReadOnlyCollection<int> partitions)
+    public int ReviewRefill(TreeRoots roots, IReadOnlyCollection<int> partitions)
     {
-        var lost = partitions.Where(one => LossRules.LostMajority(survey, one).Contains(self)).ToList();
-        var waiting = lost.Count(one => LossRules.NeedsConsent(survey, self, one));
+        var lost = partitions.Where(one => LossRules.LostMajority(roots, one).Contains(self)).ToList();
+        var waiting = lost.Count(one => LossRules.NeedsConsent(roots, self, one));
         if (Grows(ref _waiting, waiting))
             log.Error(RepairEvents.MajorityLost, waiting);
         if (Grows(ref _accepted, lost.Count - waiting))
@@ -23,9 +23,9 @@ internal sealed class LossLog(ILoggingAdapter log, RingMember self)
         return waiting;
     }
 
-    public void ReviewCatchUp(TreeRoots survey, IReadOnlyCollection<int> partitions)
+    public void ReviewCatchUp(TreeRoots roots, IReadOnlyCollection<int> partitions)
     {
-        if (Grows(ref _removed, partitions.Count(one => LossRules.HasDeadMajority(survey, one))))
+        if (Grows(ref _removed, partitions.Count(one => LossRules.HasDeadMajority(roots, one))))
             log.Error(RepairEvents.MajorityDead, _removed);
     }
 

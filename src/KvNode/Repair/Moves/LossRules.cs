@@ -14,47 +14,47 @@ internal static class LossRules
     /// The owners that are dead or wait for the partition's refill, if they are a majority; else none. An owner that
     /// has not answered may be intact, and is not among them.
     /// </summary>
-    public static RingMember[] LostMajority(TreeRoots survey, int partition)
+    public static RingMember[] LostMajority(TreeRoots roots, int partition)
     {
-        var participants = survey.Participants(partition, _ => Role.Source);
+        var participants = roots.Participants(partition, _ => Role.Source);
         return
         [
-            .. OwnersOf(survey, partition).SelectMany(owners => Array.FindAll(owners, HasLostCopy) is var lost
+            .. OwnersOf(roots, partition).SelectMany(owners => Array.FindAll(owners, HasLostCopy) is var lost
                 && lost.Length >= Quorum.Majority(owners.Length).Ack ? lost : []).Distinct(),
         ];
 
         bool HasLostCopy(RingMember node) =>
-            survey.Ring.IsDead(node) || Array.Exists(participants, each => each.Node == node && !each.Summary.IsWhole);
+            roots.Ring.IsDead(node) || Array.Exists(participants, each => each.Node == node && !each.Summary.IsWhole);
     }
 
     /// <summary>
     /// Whether the node's refill of the partition needs an operator's consent. A consent covers only the losses that
     /// were known when it was given: one more emptied owner needs a new one.
     /// </summary>
-    public static bool NeedsConsent(TreeRoots survey, RingMember self, int partition) =>
-        LostMajority(survey, partition) is var lost && lost.Contains(self) && !IsAccepted(survey.Ring, lost);
+    public static bool NeedsConsent(TreeRoots roots, RingMember self, int partition) =>
+        LostMajority(roots, partition) is var lost && lost.Contains(self) && !IsAccepted(roots.Ring, lost);
 
     /// <summary>
     /// Whether a majority of the owners was declared dead, which an operator can only do by force. No refill waits
     /// then, and the move goes on with the remaining copies.
     /// </summary>
-    public static bool HasDeadMajority(TreeRoots survey, int partition) => OwnersOf(survey, partition)
-        .Any(owners => owners.Count(survey.Ring.IsDead) >= Quorum.Majority(owners.Length).Ack);
+    public static bool HasDeadMajority(TreeRoots roots, int partition) => OwnersOf(roots, partition)
+        .Any(owners => owners.Count(roots.Ring.IsDead) >= Quorum.Majority(owners.Length).Ack);
 
-    /// <param name="survey">Of all partitions.</param>
+    /// <param name="roots">Of all partitions.</param>
     /// <returns>The loss for which refills wait; null = there is none.</returns>
-    public static Loss? Unaccepted(TreeRoots survey)
+    public static Loss? Unaccepted(TreeRoots roots)
     {
-        var ring = survey.Ring;
+        var ring = roots.Ring;
         int[] partitions =
-            [.. Enumerable.Range(0, Key.Partitions).Where(one => !IsAccepted(ring, LostMajority(survey, one)))];
+            [.. Enumerable.Range(0, Key.Partitions).Where(one => !IsAccepted(ring, LostMajority(roots, one)))];
         if (partitions.Length == 0)
             return null;
-        RingMember[] lost = [.. partitions.SelectMany(one => LostMajority(survey, one)).Distinct()];
-        var owners = partitions.SelectMany(one => OwnersOf(survey, one)).SelectMany(nodes => nodes);
-        var absent = owners.Except(survey.Answers.Select(answer => answer.Node)).Where(node => !ring.IsDead(node));
+        RingMember[] lost = [.. partitions.SelectMany(one => LostMajority(roots, one)).Distinct()];
+        var owners = partitions.SelectMany(one => OwnersOf(roots, one)).SelectMany(nodes => nodes);
+        var absent = owners.Except(roots.Answers.Select(answer => answer.Node)).Where(node => !ring.IsDead(node));
         return new Loss(
-            partitions.Length, partitions.Count(one => !HasIntactOwner(survey, one)), lost, [.. absent],
+            partitions.Length, partitions.Count(one => !HasIntactOwner(roots, one)), lost, [.. absent],
             new AcceptLoss(lost.Where(node => !ring.IsDead(node)).ToDictionary(node => node.Ordinal, ring.LossOf)));
     }
 
@@ -62,13 +62,13 @@ internal static class LossRules
         ring.IsDead(node) || ring.State!.Nodes.Any(
             known => known.Ordinal == node.Ordinal && known.AcceptedLoss == known.Incarnation));
 
-    private static bool HasIntactOwner(TreeRoots survey, int partition) => Array.Exists(
-        survey.Participants(partition, _ => Role.Source), each => each is { IsOwner: true, Summary.IsWhole: true });
+    private static bool HasIntactOwner(TreeRoots roots, int partition) => Array.Exists(
+        roots.Participants(partition, _ => Role.Source), each => each is { IsOwner: true, Summary.IsWhole: true });
 
     /// <summary>One list for each placement under which writes may have been acknowledged.</summary>
-    private static IEnumerable<RingMember[]> OwnersOf(TreeRoots survey, int partition) =>
-        new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>()
-            .Select(placement => survey.Owners(placement, partition).AsSpan().ToArray());
+    private static IEnumerable<RingMember[]> OwnersOf(TreeRoots roots, int partition) =>
+        new[] { roots.Ring, roots.Ring.Former }.OfType<HashRing>()
+            .Select(placement => roots.Owners(placement, partition).AsSpan().ToArray());
 }
 
 /// <summary>The partitions that have lost a majority of their copies, and whose refills wait for an operator.</summary>

@@ -136,10 +136,10 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         else
         {
             repair.Status.MovedFor = ring.Version;
-            var survey = await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
-            if (survey.Absence is { } absence)
+            var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
+            if (roots.Absence is { } absence)
                 throw new RepairException(absence);
-            var busy = survey.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
+            var busy = roots.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
             if (busy.Count > 0)
                 transfer.Meter.Wait($"{string.Join(", ", busy)} to finish this stage");
             // As the last member, this node would acknowledge quorum writes whose tags are still to change.

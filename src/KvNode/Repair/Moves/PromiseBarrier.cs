@@ -16,24 +16,24 @@ internal static class PromiseBarrier
     {
         if (stage == TransferStage.CatchingUp)
             return await TreeRoots.TakeAsync(caller, nodes, partitions, awaitsPromises: true);
-        var survey = await TreeRoots.TakeAsync(caller, nodes, partitions);
+        var roots = await TreeRoots.TakeAsync(caller, nodes, partitions);
         if (stage != TransferStage.Refilling || !caller.Ring.Allows(RingLevel.Conditions))
-            return survey;
-        var closable = Array.FindAll(partitions, partition => HasIntactMajority(survey, partition));
+            return roots;
+        var closable = Array.FindAll(partitions, partition => HasIntactMajority(roots, partition));
         if (closable.Length == 0)
-            return survey;
-        RingMember[] present = [.. survey.Answers.Select(answer => answer.Node)];
+            return roots;
+        RingMember[] present = [.. roots.Answers.Select(answer => answer.Node)];
         if ((await TreeRoots.TakeAsync(caller, present, closable, awaitsPromises: true)).Absence is { } absence)
             throw new RepairException(absence);
-        return (await TreeRoots.TakeAsync(caller, present, partitions)).AlsoWithout(survey.Absence);
+        return (await TreeRoots.TakeAsync(caller, present, partitions)).AlsoWithout(roots.Absence);
     }
 
     /// <summary>Without one no ballot can close a promise until the refill has ended.</summary>
-    private static bool HasIntactMajority(TreeRoots survey, int partition)
+    private static bool HasIntactMajority(TreeRoots roots, int partition)
     {
-        var intact = survey.Participants(partition, _ => Role.Source).Where(each => each.Summary.IsWhole).ToList();
-        return new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>()
-            .Select(placement => survey.Owners(placement, partition))
+        var intact = roots.Participants(partition, _ => Role.Source).Where(each => each.Summary.IsWhole).ToList();
+        return new[] { roots.Ring, roots.Ring.Former }.OfType<HashRing>()
+            .Select(placement => roots.Owners(placement, partition))
             .All(owners => intact.Count(each => owners.Contains(each.Node)) >= Quorum.Majority(owners.Count).Ack);
     }
 }

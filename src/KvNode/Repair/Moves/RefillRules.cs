@@ -16,24 +16,24 @@ internal static class RefillRules
     /// Whether a member shares this node's ring. An emptied node may have got an old one from an outsider, and would
     /// take the partitions that it did not own there for refilled.
     /// </summary>
-    public static bool IsConfirmed(TreeRoots survey, RingMember self) =>
-        survey.Answers.Any(answer => answer.Node == self)
-        && survey.Answers.Any(answer => answer.Node != self && survey.Ring.Members.Contains(answer.Node));
+    public static bool IsConfirmed(TreeRoots roots, RingMember self) =>
+        roots.Answers.Any(answer => answer.Node == self)
+        && roots.Answers.Any(answer => answer.Node != self && roots.Ring.Members.Contains(answer.Node));
 
     /// <summary>
     /// Whether these nodes hold every write that a quorum with this node has acknowledged, whatever its <c>from</c>.
     /// If all other replicas are there, nothing better can be had.
     /// </summary>
-    public static bool CanRefill(TreeRoots survey, RingMember self, int partition, Participant[] participants) =>
-        new[] { survey.Ring, survey.Ring.Former }.OfType<HashRing>().All(placement =>
+    public static bool CanRefill(TreeRoots roots, RingMember self, int partition, Participant[] participants) =>
+        new[] { roots.Ring, roots.Ring.Former }.OfType<HashRing>().All(placement =>
         {
             var (from, whole, isAnyAbsent, isReplica) = (0, 0, false, false);
-            foreach (var node in survey.Owners(placement, partition).AsSpan())
+            foreach (var node in roots.Owners(placement, partition).AsSpan())
             {
                 var participant = Array.Find(participants, one => one.Node == node);
                 from++;
                 isReplica |= node == self;
-                isAnyAbsent |= participant is null && !survey.Ring.IsDead(node);
+                isAnyAbsent |= participant is null && !roots.Ring.IsDead(node);
                 whole += participant is { Summary.IsWhole: true } ? 1 : 0;
                 if (isReplica && isAnyAbsent && whole <= from - Quorum.Majority(from).Ack)
                     return false;

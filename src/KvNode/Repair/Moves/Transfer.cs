@@ -50,11 +50,11 @@ internal sealed class Transfer(
         if (_left.Count == 0)
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
-        var survey = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
-        if (TransferRules.WaitsFor(stage, survey, self) is { } reason)
+        var roots = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
+        if (TransferRules.WaitsFor(stage, roots, self) is { } reason)
             throw new RepairException(reason);
 
-        var work = Plan(survey);
+        var work = Plan(roots);
         if (work.Count > 0)
             repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
         if (work.Exists(HasCutoffRisen))
@@ -67,29 +67,29 @@ internal sealed class Transfer(
         var fault = await ExchangeAsync(caller, work);
         Save();
         if (_left.Count > 0)
-            throw new RepairException(fault ?? survey.Absence ?? "an operator to run 'pbm kv accept-loss'");
+            throw new RepairException(fault ?? roots.Absence ?? "an operator to run 'pbm kv accept-loss'");
     }
 
     /// <summary>The exchanges to run now. Those that complete their partition come first.</summary>
-    private List<Job> Plan(TreeRoots survey)
+    private List<Job> Plan(TreeRoots roots)
     {
         var self = repair.Self;
-        _left.RemoveWhere(partition => !TransferRules.Concerns(stage, survey, self, partition));
+        _left.RemoveWhere(partition => !TransferRules.Concerns(stage, roots, self, partition));
         List<Job> all = [.. _left.Select(JobOf)];
         Meter.Expect(all.Count, all.Sum(job => TransferRules.Bytes(job.Participants, self)));
         if (IsRefill)
-            Meter.CountLost(losses.ReviewRefill(survey, _left));
+            Meter.CountLost(losses.ReviewRefill(roots, _left));
         else if (stage == TransferStage.CatchingUp)
-            losses.ReviewCatchUp(survey, _left);
+            losses.ReviewCatchUp(roots, _left);
         all.RemoveAll(job => job.IsSalvage && SourcesOf(job).All(_salvaged.Contains));
         return [.. all.OrderBy(job => job.IsSalvage)];
 
         Job JobOf(int partition)
         {
-            var participants = TransferRules.Participants(stage, survey, self, partition);
+            var participants = TransferRules.Participants(stage, roots, self, partition);
             return new Job(
                 partition, participants,
-                IsSalvage: !TransferRules.Completes(stage, survey, self, partition, participants));
+                IsSalvage: !TransferRules.Completes(stage, roots, self, partition, participants));
         }
     }
 

@@ -7,54 +7,54 @@ namespace KvNode.Repair.Moves;
 internal static class TransferRules
 {
     /// <summary>What the node has to wait for before it works on the stage; null = nothing.</summary>
-    public static string? WaitsFor(TransferStage stage, TreeRoots survey, RingMember self) => stage switch
+    public static string? WaitsFor(TransferStage stage, TreeRoots roots, RingMember self) => stage switch
     {
         // A refill can do with some of the owners, unless they may still lack what an absent node's backup holds.
-        TransferStage.Refilling when RefillRules.IsConfirmed(survey, self) && survey.Restoring.Length == 0 => null,
-        TransferStage.Copying when CanCopyAhead(survey, self) => null,
-        _ when survey.Absence is { } absence => absence,
-        TransferStage.Copying when Misconfigured(survey) is { } joiner =>
+        TransferStage.Refilling when RefillRules.IsConfirmed(roots, self) && roots.Restoring.Length == 0 => null,
+        TransferStage.Copying when CanCopyAhead(roots, self) => null,
+        _ when roots.Absence is { } absence => absence,
+        TransferStage.Copying when Misconfigured(roots) is { } joiner =>
             $"{joiner} to restart with the members' kv.replication.default-from",
         // The cleanup would send them the entries that they are fetching.
-        TransferStage.CleaningUp when survey.Restoring.Length > 0 =>
-            $"{string.Join(", ", survey.Restoring.AsEnumerable())} to merge the backups",
+        TransferStage.CleaningUp when roots.Restoring.Length > 0 =>
+            $"{string.Join(", ", roots.Restoring.AsEnumerable())} to merge the backups",
         _ => null,
     };
 
     /// <summary>Whether the stage has work for the node in this partition.</summary>
-    public static bool Concerns(TransferStage stage, TreeRoots survey, RingMember self, int partition) => stage switch
+    public static bool Concerns(TransferStage stage, TreeRoots roots, RingMember self, int partition) => stage switch
     {
         TransferStage.Copying =>
-            !survey.IsOwner(self, partition) && survey.Owners(survey.Ring.Next!, partition).Contains(self),
-        TransferStage.CatchingUp => survey.Owners(survey.Ring, partition).Contains(self),
-        TransferStage.Restoring => survey.IsOwner(self, partition),
-        TransferStage.CleaningUp => !survey.IsOwner(self, partition),
+            !roots.IsOwner(self, partition) && roots.Owners(roots.Ring.Next!, partition).Contains(self),
+        TransferStage.CatchingUp => roots.Owners(roots.Ring, partition).Contains(self),
+        TransferStage.Restoring => roots.IsOwner(self, partition),
+        TransferStage.CleaningUp => !roots.IsOwner(self, partition),
         _ => true,
     };
 
-    public static Participant[] Participants(TransferStage stage, TreeRoots survey, RingMember self, int partition)
+    public static Participant[] Participants(TransferStage stage, TreeRoots roots, RingMember self, int partition)
     {
         if (stage == TransferStage.CleaningUp)
         {
             return Array.FindAll(
-                survey.Participants(partition, node => node == self ? Role.Cleanup : Role.Target),
+                roots.Participants(partition, node => node == self ? Role.Cleanup : Role.Target),
                 participant => participant.IsOwner || participant.Node == self);
         }
 
-        var own = stage == TransferStage.Copying || survey.IsOwner(self, partition) ? Role.Target : Role.Stray;
-        var participants = survey.Participants(partition, node => node == self ? own : Role.Source);
+        var own = stage == TransferStage.Copying || roots.IsOwner(self, partition) ? Role.Target : Role.Stray;
+        var participants = roots.Participants(partition, node => node == self ? own : Role.Source);
         return stage == TransferStage.CatchingUp
-            ? WithoutNewOwners(participants, survey, self, partition)
+            ? WithoutNewOwners(participants, roots, self, partition)
             : participants;
     }
 
     /// <summary>Whether an exchange with these nodes ends the partition's stage. Any other is a salvage.</summary>
     public static bool Completes(
-        TransferStage stage, TreeRoots survey, RingMember self, int partition, Participant[] participants) =>
+        TransferStage stage, TreeRoots roots, RingMember self, int partition, Participant[] participants) =>
         stage == TransferStage.Refilling
-            ? RefillRules.CanRefill(survey, self, partition, participants)
-                && !LossRules.NeedsConsent(survey, self, partition)
-            : survey.Absence is null;
+            ? RefillRules.CanRefill(roots, self, partition, participants)
+                && !LossRules.NeedsConsent(roots, self, partition)
+            : roots.Absence is null;
 
     /// <summary>Whether a cleanup must follow the exchange, even if the ring counts no further change.</summary>
     public static bool CallsForCleanup(TransferStage stage, HashRing ring, Participant[] participants) => stage switch
@@ -85,13 +85,13 @@ internal static class TransferRules
         ring.Members.Contains(self) || ring.Members.All(ring.IsDead);
 
     /// <summary>A joining node whose number of copies would become that of a ring that does not hold one.</summary>
-    public static RingMember? Misconfigured(TreeRoots survey)
+    public static RingMember? Misconfigured(TreeRoots roots)
     {
-        if (survey.Ring.Copies is not null)
+        if (roots.Ring.Copies is not null)
             return null;
-        var known = survey.Answers.Where(answer => survey.Ring.Members.Contains(answer.Node))
+        var known = roots.Answers.Where(answer => roots.Ring.Members.Contains(answer.Node))
             .Select(answer => answer.Roots.Copies).ToList();
-        return survey.Answers.FirstOrDefault(answer => known.Count > 0 && !known.Contains(answer.Roots.Copies)).Node;
+        return roots.Answers.FirstOrDefault(answer => known.Count > 0 && !known.Contains(answer.Roots.Copies)).Node;
     }
 
     /// <summary>Estimates the bytes to fetch or to clean up.</summary>
@@ -104,17 +104,17 @@ internal static class TransferRules
         };
 
     /// <summary>Until the ring holds the number of copies, an absent node's setting may change the owners.</summary>
-    private static bool CanCopyAhead(TreeRoots survey, RingMember self) =>
-        survey.Ring.Copies is not null && RefillRules.IsConfirmed(survey, self);
+    private static bool CanCopyAhead(TreeRoots roots, RingMember self) =>
+        roots.Ring.Copies is not null && RefillRules.IsConfirmed(roots, self);
 
     /// <summary>
     /// Other new owners have only what they got from the former ones, less the hints still on their way, so their trees
     /// would differ for nothing. They are asked all the same if a former owner is dead or has lost its data.
     /// </summary>
     private static Participant[] WithoutNewOwners(
-        Participant[] participants, TreeRoots survey, RingMember self, int partition)
+        Participant[] participants, TreeRoots roots, RingMember self, int partition)
     {
-        var former = survey.Owners(survey.Ring.Former!, partition);
+        var former = roots.Owners(roots.Ring.Former!, partition);
         return participants.Count(each => former.Contains(each.Node) && each.Summary.IsWhole) < former.Count
             ? participants
             : Array.FindAll(participants, each => each.Node == self || !each.IsOwner || former.Contains(each.Node));

@@ -22,7 +22,9 @@ internal static class Horizon
         return Version.Of(Math.Min(old - (old % step), highest.Milliseconds + 1), 0, 0);
     }
 
-    /// <summary>The version that a repair with all nodes settles on this one; none = its old one stays.</summary>
+    /// <summary>
+    /// The version that a repair with all nodes settles for this participant; none = its old one stays.
+    /// </summary>
     /// <param name="all">Every node of the ring, as it was before the repair.</param>
     public static Version Settled(Participant[] all, Participant participant)
     {

@@ -22,29 +22,29 @@ internal sealed class RepairRound(RepairContext repair)
         var ring = _caller.Ring;
         if (ring.Former is not null)
             return new RepairOutcome(partitions.Length, 0, 0, Moving);
-        var survey = await TreeRoots.TakeAsync(_caller, ring.Members, partitions);
+        var roots = await TreeRoots.TakeAsync(_caller, ring.Members, partitions);
         var exchange = new PartitionExchange(
             repair, _caller, new Throttle(repair.Settings.Rate, repair.Settings.TimeShare, repair.Node));
         var repaired = new SortedDictionary<int, Participant[]>();
         string? fault = null;
         foreach (var partition in partitions)
         {
-            var participants = survey.Participants(partition, node => RoleOf(survey, node, partition));
+            var participants = roots.Participants(partition, node => RoleOf(roots, node, partition));
             if (await ExchangeAsync(exchange, partition, participants) is { } reason)
                 fault ??= reason;
             else
                 repaired[partition] = participants;
         }
 
-        var notRaised = survey.Absence ?? (ring.IsMoving ? Moving : await RaiseWatermarksAsync(survey, repaired));
+        var notRaised = roots.Absence ?? (ring.IsMoving ? Moving : await RaiseWatermarksAsync(roots, repaired));
         return new RepairOutcome(
             partitions.Length, notRaised is null ? repaired.Count : 0, exchange.Copier.Copied, notRaised ?? fault);
     }
 
     /// <summary>A node in a cleanup gets nothing: the entry could arrive after its purge, and would stay.</summary>
-    private static Role RoleOf(TreeRoots survey, RingMember node, int partition) =>
-        survey.IsOwner(node, partition) ? Role.Target
-        : survey.Answers.Any(answer => answer.Node == node && answer.Roots.HasMoved) ? Role.Stray
+    private static Role RoleOf(TreeRoots roots, RingMember node, int partition) =>
+        roots.IsOwner(node, partition) ? Role.Target
+        : roots.Answers.Any(answer => answer.Node == node && answer.Roots.HasMoved) ? Role.Stray
         : Role.Source;
 
     /// <returns>Why a participant may still lack entries; null = none does.</returns>
@@ -66,12 +66,12 @@ internal sealed class RepairRound(RepairContext repair)
     }
 
     /// <returns>Why a node may have kept its old watermarks; null = none has.</returns>
-    private async Task<string?> RaiseWatermarksAsync(TreeRoots survey, SortedDictionary<int, Participant[]> repaired)
+    private async Task<string?> RaiseWatermarksAsync(TreeRoots roots, SortedDictionary<int, Participant[]> repaired)
     {
-        var highest = survey.Answers.Max(answer => answer.Roots.Highest);
+        var highest = roots.Answers.Max(answer => answer.Roots.Highest);
         var grace = repair.Replication.Clock.Refusal is null ? repair.Settings.Grace : null;
         var cutoff = Horizon.Cutoff(_began, grace, highest);
-        var calls = await _caller.CallAsync(survey.Answers.Select((answer, participant) => new RepairCall(
+        var calls = await _caller.CallAsync(roots.Answers.Select((answer, participant) => new RepairCall(
             answer.Node,
             new RaiseMarks(
                 [.. repaired.Keys],

@@ -14,7 +14,7 @@ internal sealed class ReplicaAsks(
 {
     private RequestParent? _actors;
     private List<OwnAsk>? _own;
-    private (HashRing Ring, IActorRef Actor)? _handover;
+    private (HashRing Ring, IActorRef Actor)? _transfer;
 
     /// <param name="context">The coordinator's context.</param>
     public ReplicaAsks(IActorContext context, Replication replication, ClientRequest request)
@@ -78,8 +78,8 @@ internal sealed class ReplicaAsks(
 
     private IActorRef TransferIn(HashRing ring, TimeSpan deadline)
     {
-        if (_handover?.Ring != ring)
-            _handover = (ring, Actors.Spawn(KeyTransfer.Props(replication, request, ring, deadline)));
-        return _handover.Value.Actor;
+        if (_transfer?.Ring != ring)
+            _transfer = (ring, Actors.Spawn(KeyTransfer.Props(replication, request, ring, deadline)));
+        return _transfer.Value.Actor;
     }
 }

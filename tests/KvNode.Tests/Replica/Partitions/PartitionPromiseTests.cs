@@ -90,7 +90,7 @@ public sealed class PartitionPromiseTests : PartitionTest
     }
 
     [Fact]
-    public void Only_the_read_of_a_handover_waits_for_a_promise()
+    public void Only_the_read_of_a_key_transfer_waits_for_a_promise()
     {
         Prepare(10);
         var asker = Send(new ReadReplica(Key) { AwaitsPromise = true });

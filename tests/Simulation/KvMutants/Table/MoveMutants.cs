@@ -10,7 +10,7 @@ internal static class MoveMutants
     [
         new(
             "new-owner-answers-too-early",
-            "While the new owners catch up, requests use them without handing their key over",
+            "While the new owners catch up, requests use them without transferring their key",
             new Edit(
                 "src/KvNode/Requests/Asks/ReplicaAsks.cs",
                 "ring.Former is not null",
@@ -25,7 +25,7 @@ internal static class MoveMutants
             "The new owners do not fetch what was written after their copy",
             new Edit(
                 "src/KvNode/Repair/Moves/TransferRules.cs",
-                "CatchingUp => survey.Owners(survey.Ring, partition).Contains(self)",
+                "CatchingUp => roots.Owners(roots.Ring, partition).Contains(self)",
                 "CatchingUp => false"))
         {
             ChangesMembers = true,

@@ -80,8 +80,8 @@ internal static class PromiseMutants
             Test = "PartitionPromiseTests.An_attempt_below_the_cutoff_cannot_be_traced",
         },
         new(
-            "handover-waits",
-            "A key is handed over while its former owners have open promises",
+            "key-transfer-waits",
+            "A key is transferred while its former owners have open promises",
             new Edit("src/KvNode/Requests/Asks/KeyTransfer.cs", "AwaitsPromise = true", "AwaitsPromise = false"))
         {
             Test = "KeyTransferTests.The_former_replicas_are_read_only_when_their_promises_are_closed",

@@ -40,7 +40,7 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
     public IEnumerable<string>? Begin(MemberChange change)
     {
         var machines = fleet.AllKnowTheRing ? losses.Candidates().Intersect(fleet.Settled).ToList() : [];
-        var snapshots = _snapshots.Where(one => machines.Contains(one.Machine) && IsWitnessed(one));
+        var snapshots = _snapshots.Where(one => machines.Contains(one.Machine) && IsKnownAsOld(one));
         return Fleet.Pick(snapshots, change.Whom) is { } snapshot
             ? Run(snapshot, onlyDatabase: cluster.HasBufferedTables && change.Through % 2 == 0)
             : null;
@@ -74,7 +74,7 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
     private long? IncarnationOf(Machine machine) => cluster.Rings.Merged.Find(machine.Address)?.Incarnation;
 
     /// <summary>Whether every other node has saved that the member has had a later folder, or a later event.</summary>
-    private bool IsWitnessed(Snapshot snapshot) => cluster.InUse.Where(other => other != snapshot.Machine).All(other =>
+    private bool IsKnownAsOld(Snapshot snapshot) => cluster.InUse.Where(other => other != snapshot.Machine).All(other =>
     {
         var (address, incarnation) = (snapshot.Node.Address, snapshot.Node.Incarnation);
         if (incarnation != IncarnationOf(snapshot.Machine))

@@ -25,23 +25,23 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
         var isForced = given.GetValue(_force);
         if (store.Damage.Lost > 0)
             return AcceptSalvage(isForced);
-        var survey = await sources.SurveyAsync(end);
-        if (LossRules.Unaccepted(survey) is { } ofCopies)
-            return await AcceptAsync(ofCopies, survey, isForced, end);
+        var roots = await sources.SurveyAsync(end);
+        if (LossRules.Unaccepted(roots) is { } ofCopies)
+            return await AcceptAsync(ofCopies, roots, isForced, end);
         if (sources.Context.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
-            return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", survey, isForced, end);
+            return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", roots, isForced, end);
         if (sources.Context.Restore.Check.Foreign is not null)
             throw new CommandFailedException(sources.Context.Restore.Check.Objection!);
-        if (survey.Restoring.Length > 0)
+        if (roots.Restoring.Length > 0)
         {
             throw new CommandFailedException(
                 "the ring is still being restored, so it is too early to tell what is lost. See 'pbm kv moves'");
         }
 
         if (RestoreNotes.LossIn(await sources.DescribeAsync(end)) is { } ofBackups)
-            return await AcceptAsync($"{ofBackups}", survey, isForced, end);
+            return await AcceptAsync($"{ofBackups}", roots, isForced, end);
         throw new CommandFailedException(
-            "there is no loss to accept" + (survey.Absence is { } absence ? $" without an answer from {absence}" : ""));
+            "there is no loss to accept" + (roots.Absence is { } absence ? $" without an answer from {absence}" : ""));
     }
 
     /// <summary>Where keys have other copies, the node has been refilled instead, and has forgotten the loss.</summary>
@@ -68,7 +68,7 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
         return new Answer($"{loss}.\nThe loss is accepted");
     }
 
-    private async Task<Answer> AcceptAsync(string loss, TreeRoots survey, bool isForced, CancellationToken end)
+    private async Task<Answer> AcceptAsync(string loss, TreeRoots roots, bool isForced, CancellationToken end)
     {
         if (!isForced)
         {
@@ -77,20 +77,20 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
                 + "whole ring again. To accept this permanently, add --force");
         }
 
-        await sources.ChangeAsync(AcceptLoss.OfRestore(survey.Ring.State!), end);
+        await sources.ChangeAsync(AcceptLoss.OfRestore(roots.Ring.State!), end);
         return new Answer($"{loss}.\nThe loss is accepted. Other nodes may answer 504 for a few more seconds");
     }
 
-    private async Task<Answer> AcceptAsync(Loss loss, TreeRoots survey, bool isForced, CancellationToken end)
+    private async Task<Answer> AcceptAsync(Loss loss, TreeRoots roots, bool isForced, CancellationToken end)
     {
         if (loss.Absent.Length > 0)
         {
             throw new CommandFailedException(
-                $"{Describe(loss)}\nNothing was accepted: no answer from {survey.Absence}. Such a node may "
+                $"{Describe(loss)}\nNothing was accepted: no answer from {roots.Absence}. Such a node may "
                 + "still hold these writes: bring it back, or remove it with 'pbm kv remove'");
         }
 
-        sources.Preview(survey.Ring.State!, loss.Acceptance);
+        sources.Preview(roots.Ring.State!, loss.Acceptance);
         if (!isForced)
         {
             throw new CommandFailedException(

@@ -27,25 +27,25 @@ internal sealed class PlanCommand(MoveSources sources)
 
     private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
     {
-        var (survey, cluster) = (await sources.SurveyAsync(end), await sources.DescribeAsync(end));
-        var (context, ring, copies) = (sources.Context, survey.Ring, survey.CopiesIn(survey.Ring));
+        var (roots, cluster) = (await sources.SurveyAsync(end), await sources.DescribeAsync(end));
+        var (context, ring, copies) = (sources.Context, roots.Ring, roots.CopiesIn(roots.Ring));
         if (given.GetValue(_zones) && sources.GuardsOf(ring, cluster, copies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var zones = ZonesIn(given, ring.State!, cluster);
         var (before, state) = ChangesIn(given, zones) is { Count: > 0 } changes
             ? (ring, ZoneNotes.Named(sources.Preview(ring.State!, new Together(changes)), zones))
             : (ring.Former ?? ring, ring.State!);
-        if (!survey.Answers.Any(answer => ring.Members.Contains(answer.Node)))
-            throw new CommandFailedException($"no member reported its partition sizes: {survey.Absence}");
+        if (!roots.Answers.Any(answer => ring.Members.Contains(answer.Node)))
+            throw new CommandFailedException($"no member reported its partition sizes: {roots.Absence}");
 
         var warnings = new MoveNotes(ring.State!, state, cluster, context.Replication.Settings.DefaultFrom)
             .Warnings(new Dictionary<string, NodeReport?>()).Concat(ZoneNotes.OfChange(state, zones));
-        if (survey.Absence is { } absence && ring.Members.Except(survey.Answers.Select(one => one.Node)).Any())
+        if (roots.Absence is { } absence && ring.Members.Except(roots.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, with no answer from {absence}");
         if (!given.GetValue(_zones) && RingZones.Waiting(state).Length > 0)
             warnings = warnings.Append("to include joining nodes whose zone is new to the ring, add --zones");
         var after = HashRing.Of(RingMove.EndOf(state), ring);
-        var plan = MovePlan.Between(before, after, copies, SizesIn(survey), context.Settings.MoveRate);
+        var plan = MovePlan.Between(before, after, copies, SizesIn(roots), context.Settings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };
         return new Answer(MoveTables.Plan(plan), JsonSerializer.Serialize(plan, JsonSerializerOptions.Web));
     }
@@ -87,9 +87,9 @@ internal sealed class PlanCommand(MoveSources sources)
         return zones;
     }
 
-    private static long[] SizesIn(TreeRoots survey) =>
+    private static long[] SizesIn(TreeRoots roots) =>
     [
         .. Enumerable.Range(0, Key.Partitions)
-            .Select(partition => survey.Answers.Max(answer => answer.Roots.Partitions[partition].Root.Bytes)),
+            .Select(partition => roots.Answers.Max(answer => answer.Roots.Partitions[partition].Root.Bytes)),
     ];
 }

@@ -6,14 +6,14 @@ using static KvNode.Tests.Ring.ZonedRings;
 namespace KvNode.Tests.Membership;
 
 /// <summary>When <c>a:1</c>, in zone x, lets its ring have zones.</summary>
-public sealed class ZoneGateTests
+public sealed class ZoneConsentTests
 {
     private static readonly RingState Three = Unzoned(3);
     private static readonly RingState New = Three.AtInitialLevel();
 
-    private readonly RingConsent _gate = new("a:1");
+    private readonly RingConsent _consent = new("a:1");
 
-    public ZoneGateTests() => _gate.Open(RingHeader.Supported, "x");
+    public ZoneConsentTests() => _consent.Open(RingHeader.Supported, "x");
 
     [Theory]
     [InlineData(3, "z", "/---/xyz", 3)]
@@ -27,7 +27,7 @@ public sealed class ZoneGateTests
         Hear("b:1", New, 3, "y");
         Hear("c:1", New, supported, zone);
 
-        var founded = _gate.Apply(New, 3, identity: 9);
+        var founded = _consent.Apply(New, 3, identity: 9);
 
         Assert.Equal((9UL, zones, level), (founded.Identity, ZonesIn(founded), (int)founded.Level));
     }
@@ -41,7 +41,7 @@ public sealed class ZoneGateTests
         foreach (var (index, zone) in zones.Index().Skip(1))
             Hear(NodeAt(index), ring, 3, $"{zone}");
 
-        var founded = _gate.Apply(ring, 3, identity: 9);
+        var founded = _consent.Apply(ring, 3, identity: 9);
 
         Assert.Equal((9UL, areApplied), (founded.Identity, RingZones.AreWanted(founded)));
     }
@@ -52,7 +52,7 @@ public sealed class ZoneGateTests
         Hear("b:1", Three, 3, "y");
         Hear("c:1", Three, 3, "z");
 
-        Assert.Same(Three, _gate.Apply(Three, 3, identity: 9));
+        Assert.Same(Three, _consent.Apply(Three, 3, identity: 9));
         Assert.Equal("/---/xyz", ZonesIn(Apply()));
     }
 
@@ -71,11 +71,11 @@ public sealed class ZoneGateTests
     [Fact]
     public void A_node_that_was_only_vouched_for_is_not_blamed_for_its_release()
     {
-        _gate.Record(new RingDigest("b:1", 0) { Level = 3, CommonLevel = 2, DefaultFrom = 3 }, Three.Version);
+        _consent.Record(new RingDigest("b:1", 0) { Level = 3, CommonLevel = 2, DefaultFrom = 3 }, Three.Version);
 
         Assert.Contains(
             "support zones: it has not heard from c:1.", Assert.Throws<InvalidOperationException>(Apply).Message);
-        Assert.Null(_gate.WhyNot(Three, RingLevel.Conditions));
+        Assert.Null(_consent.WhyNot(Three, RingLevel.Conditions));
     }
 
     [Theory]
@@ -92,9 +92,9 @@ public sealed class ZoneGateTests
         Assert.Equal(serves, ZoneFounding.WhyTooEarly(ring) is null);
     }
 
-    private RingState Apply() => new GossipRules("a:1", Three, _gate).Propose(Applying("xyz"), now: 5);
+    private RingState Apply() => new GossipRules("a:1", Three, _consent).Propose(Applying("xyz"), now: 5);
 
-    private void Hear(string node, RingState ring, int level, string? zone) => _gate.Record(
+    private void Hear(string node, RingState ring, int level, string? zone) => _consent.Record(
         new RingDigest(node, ring.Version) { Level = level, DefaultFrom = level == 0 ? 0 : 3, Zone = zone },
         ring.Version);
 }

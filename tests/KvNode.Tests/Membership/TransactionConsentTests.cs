@@ -6,15 +6,15 @@ using KvNode.Tests.Ring;
 namespace KvNode.Tests.Membership;
 
 /// <summary>When <c>b:1</c> may raise its ring to transactions.</summary>
-public sealed class TransactionGateTests
+public sealed class TransactionConsentTests
 {
     private static readonly RingState Three = RingState.Of("a:1", "b:1", "c:1").Started().Identified();
 
-    private readonly RingConsent _gate = new("b:1");
+    private readonly RingConsent _consent = new("b:1");
 
-    public TransactionGateTests()
+    public TransactionConsentTests()
     {
-        _gate.Open(RingHeader.Supported);
+        _consent.Open(RingHeader.Supported);
         Hear(Word("a:1", level: 4));
     }
 
@@ -40,10 +40,10 @@ public sealed class TransactionGateTests
     {
         Hear(Word("c:1", level: 4));
 
-        _gate.Open(RingLevel.Zones);
+        _consent.Open(RingLevel.Zones);
 
         Assert.Contains("Storage: the storage class of b:1 cannot keep the intents", WhyNot());
-        Assert.Null(_gate.WhyNot(Three, RingLevel.Zones));
+        Assert.Null(_consent.WhyNot(Three, RingLevel.Zones));
     }
 
     [Fact]
@@ -62,8 +62,8 @@ public sealed class TransactionGateTests
     private static RingDigest Word(string node, int level) =>
         new(node, Three.Version) { Level = level, DefaultFrom = 3 };
 
-    private void Hear(RingDigest word) => _gate.Record(word, word.Ring);
+    private void Hear(RingDigest word) => _consent.Record(word, word.Ring);
 
     private string? WhyNot() =>
-        _gate.WhyNot(Three, RingLevel.Transactions) is { } refused ? $"{refused.Refusal}: {refused.Reason}" : null;
+        _consent.WhyNot(Three, RingLevel.Transactions) is { } refused ? $"{refused.Refusal}: {refused.Reason}" : null;
 }
