@@ -36,7 +36,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         var (emptied, third) = (_founders[..2], _founders[2]);
         Array.ForEach(emptied, node => node.Empty());
         await StartAll(emptied);
-        await Reach(emptied, "they have met", ring => FoundingRules.Unheard(ring).Count() == 1);
+        await Reach(emptied, "they have met", ring => FoundingRules.NeverStarted(ring).Count() == 1);
         await emptied[0].Stop();
         emptied[0].Loggers = log;
         await Start(emptied[0], "kv.log.level=info", "kv.node.zone=z0");
@@ -63,7 +63,7 @@ public sealed class FoundingSpecs : IAsyncLifetime
         await Stop([.. _founders, later]);
         Array.ForEach(_founders, node => node.Empty());
         await StartAll(_founders);
-        await Reach(_founders, "they have met", ring => !FoundingRules.Unheard(ring).Any());
+        await Reach(_founders, "they have met", ring => !FoundingRules.NeverStarted(ring).Any());
         await Task.WhenAll(_founders.Select(node => Refuses(node, $"to answer ({later.Address}")));
 
         await Start(later);

@@ -28,7 +28,7 @@ internal sealed class AnnouncedData
     public static async Task<AnnouncedData> AnnounceAsync(RecoveredData data, RingStartup ring, IActorRef gossiper)
     {
         // A database with a past, under a new folder and in a new ring, is a restored backup.
-        if (data.Found is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
+        if (data.Facts is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
             && ring.State.Identity == 0)
         {
             ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null)
@@ -54,7 +54,7 @@ internal sealed class AnnouncedData
 
         var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var detector =
-            new RollbackDetector(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, Accuse);
+            new RollbackDetector(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, OnRollback);
         var live = new LiveHistory(
             repair, _data.Folder.Stores, detector, _data.NewRestoreCheck(), _data.Folder.HasTransactions);
         live.CheckRestore();
@@ -86,7 +86,7 @@ internal sealed class AnnouncedData
         await StartGuard.DeclareLossAsync(_gossiper);
     }
 
-    private void Accuse(string reason)
+    private void OnRollback(string reason)
     {
         _node.System.Log.Error(HistoryEvents.RolledBack, reason);
         _node.Status.Set(HistoryRecorder.Name, new Refusal($"this node has lost data: {reason}"));
@@ -103,5 +103,5 @@ internal sealed record RunningHistory(
 {
     /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
     public Task PollAsync() =>
-        Recorder.Ask<Akka.Done>(new HistoryRecorder.Poll(IsAsked: true), Timeout.InfiniteTimeSpan);
+        Recorder.Ask<Akka.Done>(new HistoryRecorder.Poll(WantsReply: true), Timeout.InfiniteTimeSpan);
 }

@@ -45,7 +45,7 @@ internal sealed record FolderHistory
         ImmutableSortedDictionary.Create<string, FolderProgress>(StringComparer.Ordinal);
 
     /// <summary>What a database keeps of it.</summary>
-    public FolderHistory ForTable => this with { Runs = [Runs[^1]], Peers = None.Peers };
+    public FolderHistory ForDatabase => this with { Runs = [Runs[^1]], Peers = None.Peers };
 
     /// <summary>The history of a folder that a backup has just filled.</summary>
     public static FolderHistory Restored(Lineage backup) => new() { Origin = backup };

@@ -17,7 +17,7 @@ internal sealed class HistoryFile(string path) : CheckedFile(
     /// </summary>
     /// <exception cref="IOException">The file cannot be read or saved.</exception>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
-    public void Demand(string table, JournalPosition end)
+    public void RequireJournalUpTo(string table, JournalPosition end)
     {
         if (HistoryText.Read(Load()) is { Runs.IsEmpty: false } found && found.Table == table)
             Save(found.Reach(end).ToString());

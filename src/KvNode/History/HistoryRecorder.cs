@@ -33,7 +33,7 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         if (_hasStopped)
             return;
         if (message is Poll or RingChanged)
-            RunTask(() => PollAsync(message is Poll { IsAsked: true } ? Sender : ActorRefs.Nobody));
+            RunTask(() => PollAsync(message is Poll { WantsReply: true } ? Sender : ActorRefs.Nobody));
         else
             Unhandled(message);
     }
@@ -42,9 +42,9 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
 
     private async Task PollAsync(IActorRef asker)
     {
-        if (history.IsDoubted)
+        if (history.HasUndeclaredLoss)
             await TryDeclareLossAsync();
-        if (!history.IsDoubted)
+        if (!history.HasUndeclaredLoss)
             node.Status.Set(Name, null);
         try
         {
@@ -113,6 +113,6 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         _isFailing = true;
     }
 
-    /// <param name="IsAsked">The sender gets an answer after one attempt at what is due.</param>
-    internal sealed record Poll(bool IsAsked = false);
+    /// <param name="WantsReply">The sender gets an answer after one attempt at what is due.</param>
+    internal sealed record Poll(bool WantsReply = false);
 }

@@ -14,7 +14,7 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
     private long _serial;
 
     /// <summary>The copy that <see cref="IsTableRolledBack"/> has checked last.</summary>
-    private string? _checked;
+    private string? _checkedCopy;
 
     public bool KeepsHistory => folder is not null;
 
@@ -35,8 +35,8 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
     /// <exception cref="IOException">It cannot be read.</exception>
     public bool IsTableRolledBack()
     {
-        _checked = table?.Load();
-        var serial = HistoryText.Read(_checked).Serial;
+        _checkedCopy = table?.Load();
+        var serial = HistoryText.Read(_checkedCopy).Serial;
         // A save that was reported as failed may have been committed.
         _serial = Math.Max(_serial, serial);
         return serial < _serial;
@@ -53,7 +53,7 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
     {
         if (table is null)
             return true;
-        if (!table.TryReplace(_checked, (history.ForTable with { Serial = _serial + 1 }).ToString()))
+        if (!table.TryReplace(_checkedCopy, (history.ForDatabase with { Serial = _serial + 1 }).ToString()))
             return false;
         _serial++;
         return true;

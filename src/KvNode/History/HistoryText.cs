@@ -13,26 +13,26 @@ internal static class HistoryText
 {
     private const string Transactions = "transactions";
 
-    private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
+    private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
     public static string Write(FolderHistory history)
     {
         var text = new StringBuilder();
         if (!history.Runs.IsEmpty)
         {
-            text.Append(Plain, $"node {history.Address} {history.Incarnation}\n")
-                .Append(Plain, $"table {history.Table} {history.Serial}\n")
-                .Append(Plain, $"floor {history.Cutoff.Value}\n");
+            text.Append(Invariant, $"node {history.Address} {history.Incarnation}\n")
+                .Append(Invariant, $"table {history.Table} {history.Serial}\n")
+                .Append(Invariant, $"floor {history.Cutoff.Value}\n");
         }
 
         if (history.Lineage is { } lineage)
-            text.Append(Plain, $"ring {WordsOf(lineage)}\n");
+            text.Append(Invariant, $"ring {WordsOf(lineage)}\n");
         if (history.Origin is { } origin)
-            text.Append(Plain, $"origin {WordsOf(origin)}\n");
+            text.Append(Invariant, $"origin {WordsOf(origin)}\n");
         foreach (var (began, reached) in history.Runs)
-            text.Append(Plain, $"run {began} {reached.Journal} {reached.Event}\n");
+            text.Append(Invariant, $"run {began} {reached.Journal} {reached.Event}\n");
         foreach (var (address, seen) in history.Peers)
-            text.Append(Plain, $"peer {address} {seen.Incarnation} {seen.Run} {seen.Journal} {seen.Event}\n");
+            text.Append(Invariant, $"peer {address} {seen.Incarnation} {seen.Run} {seen.Journal} {seen.Event}\n");
         return text.ToString();
     }
 
@@ -58,7 +58,7 @@ internal static class HistoryText
         ["node", var address, var incarnation, ..] =>
             history with { Address = address, Incarnation = Number(incarnation) },
         ["table", var id, var serial, ..] => history with { Table = id, Serial = Number(serial) },
-        ["floor", var cutoff, ..] => history with { Cutoff = new Version(ulong.Parse(cutoff, Plain)) },
+        ["floor", var cutoff, ..] => history with { Cutoff = new Version(ulong.Parse(cutoff, Invariant)) },
         ["ring", var ring, var time, var dead, .. var flags] =>
             history with { Lineage = LineageIn(ring, time, dead, flags) },
         ["origin", var ring, var time, var dead, .. var flags] =>
@@ -76,14 +76,14 @@ internal static class HistoryText
     };
 
     private static string WordsOf(Lineage lineage) =>
-        string.Create(Plain, $"{lineage.Ring:x16} {lineage.Time} {lineage.Dead}")
+        string.Create(Invariant, $"{lineage.Ring:x16} {lineage.Time} {lineage.Dead}")
         + (lineage.HasTransactions ? $" {Transactions}" : "");
 
     private static Lineage LineageIn(string ring, string time, string dead, string[] flags) =>
-        new(ulong.Parse(ring, NumberStyles.HexNumber, Plain), Number(time), int.Parse(dead, Plain))
+        new(ulong.Parse(ring, NumberStyles.HexNumber, Invariant), Number(time), int.Parse(dead, Invariant))
         {
             HasTransactions = flags.Contains(Transactions),
         };
 
-    private static long Number(string word) => long.Parse(word, Plain);
+    private static long Number(string word) => long.Parse(word, Invariant);
 }

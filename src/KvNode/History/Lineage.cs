@@ -32,12 +32,12 @@ internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
         if (ring.Nodes.FirstOrDefault(node => node.AcceptedLoss > Time) is { } lost)
             return $"the data is from {Date(Time)}, and this ring has since accepted data loss on {lost.Address}";
         var removed = ring.Nodes.Count(node => node.IsDead) - Dead;
-        return Ring != 0 && MayBeMostOwners(ring, removed)
+        return Ring != 0 && MayBeMajorityOfOwners(ring, removed)
             ? $"the data is from {Date(Time)}, and this ring has since removed {removed} nodes without their data"
             : null;
     }
 
-    private static bool MayBeMostOwners(RingState ring, int removed)
+    private static bool MayBeMajorityOfOwners(RingState ring, int removed)
     {
         var live = ring.Present.Count(node => node is { IsDead: false, Status: not RingStatus.Joining });
         return 2 * removed > Math.Min(ring.Header.Copies!.Current, live + removed);

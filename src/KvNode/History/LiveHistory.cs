@@ -20,8 +20,8 @@ internal sealed class LiveHistory(
     /// <summary>What was saved last, with the time that it had then.</summary>
     private (string Text, long Time) _saved = ("", 0);
 
-    /// <inheritdoc cref="RollbackDetector.IsDoubtedIn"/>
-    public bool IsDoubted => detector.IsDoubtedIn(repair.Ring.State!);
+    /// <inheritdoc cref="RollbackDetector.HasUndeclaredLossIn"/>
+    public bool HasUndeclaredLoss => detector.HasUndeclaredLossIn(repair.Ring.State!);
 
     /// <inheritdoc cref="FolderHistory.Cutoff"/>
     public static Version CutoffOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Cutoff);
@@ -31,7 +31,7 @@ internal sealed class LiveHistory(
     /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
     {
-        if (detector.IsDoubtedIn(ring.State!))
+        if (detector.HasUndeclaredLossIn(ring.State!))
             return RolledBack;
         // The asker may be unable to read an intent. Roots hold none, and tell who is up and what was restored.
         if (hasTransactions && !ring.Allows(RingLevel.Transactions) && request is not ReadRoots)
@@ -55,12 +55,12 @@ internal sealed class LiveHistory(
     {
         if (stores.IsTableRolledBack())
             return false;
-        if (!stores.KeepsHistory || At(_saved.Time).ToString() == _saved.Text)
+        if (!stores.KeepsHistory || HistoryAt(_saved.Time).ToString() == _saved.Text)
             return true;
         var now = Math.Max(_saved.Time, repair.Node.Time.GetUtcNow().ToUnixTimeMilliseconds());
-        var history = At(now);
+        var history = HistoryAt(now);
         stores.Save(history);
-        detector.RunIsSaved();
+        detector.OnRunSaved();
         // Besides a rollback, the late commit of a save that was reported as failed can have changed the copy.
         if (!stores.TrySaveCopy(history))
             return !stores.IsTableRolledBack();
@@ -68,7 +68,7 @@ internal sealed class LiveHistory(
         return true;
     }
 
-    private FolderHistory At(long time)
+    private FolderHistory HistoryAt(long time)
     {
         var ring = repair.Ring.State!;
         var self = SelfIn(ring);

@@ -15,7 +15,7 @@ internal sealed class RecoveredData
 {
     private RecoveredData(
         CheckedFolder folder, LocalReplica store, JournalProgress journal, RecoveryFacts found, Verdict.Refill? loss) =>
-        (Folder, Store, Journal, Found, Loss) = (folder, store, journal, found, loss);
+        (Folder, Store, Journal, Facts, Loss) = (folder, store, journal, found, loss);
 
     public CheckedFolder Folder { get; }
 
@@ -23,7 +23,7 @@ internal sealed class RecoveredData
 
     public JournalProgress Journal { get; }
 
-    public RecoveryFacts Found { get; }
+    public RecoveryFacts Facts { get; }
 
     /// <summary>Null if the data has all that the last run had made durable.</summary>
     public Verdict.Refill? Loss { get; }
@@ -35,7 +35,7 @@ internal sealed class RecoveredData
         if (folder.Stores.LoadCopy() is { } database)
             StartGuard.Require(new DatabaseFacts(folder.Address, ring, database));
         var table = await opener.OpenTableAsync(ring);
-        var (id, copy) = Examine(table, ring, folder.Stores);
+        var (id, copy) = CheckTable(table, ring, folder.Stores);
 
         var hasPeers = ring.Members.Any(member => member.Address != folder.Address);
         RecoveryFacts? found = null;
@@ -60,7 +60,7 @@ internal sealed class RecoveredData
 
     public RestoreCheck NewRestoreCheck()
     {
-        var (past, state) = (Found.Past, Store.State);
+        var (past, state) = (Facts.Past, Store.State);
         // Data without a history is as old as its newest entry.
         var lineage = Folder.Stores.KeepsHistory && state.Highest > Version.None
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
@@ -77,13 +77,13 @@ internal sealed class RecoveredData
     public FolderHistory BeginRun(long now)
     {
         var history = Folder.History;
-        var runs = history.Runs.IsEmpty ? Found.Past.Runs : history.Runs;
-        return (history with { Address = Folder.Address, Table = Found.Table, Runs = runs })
-            .Begin(now, Found.End, isIntact: Loss is null && !history.Runs.IsEmpty);
+        var runs = history.Runs.IsEmpty ? Facts.Past.Runs : history.Runs;
+        return (history with { Address = Folder.Address, Table = Facts.Table, Runs = runs })
+            .Begin(now, Facts.End, isIntact: Loss is null && !history.Runs.IsEmpty);
     }
 
     /// <returns>The table's id, and its copy of the history now that no other node can change that.</returns>
-    private static (string Id, FolderHistory? Copy) Examine(IEntryTable table, RingState ring, HistoryStores stores)
+    private static (string Id, FolderHistory? Copy) CheckTable(IEntryTable table, RingState ring, HistoryStores stores)
     {
         try
         {

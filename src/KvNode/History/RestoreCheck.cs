@@ -32,14 +32,15 @@ internal sealed class RestoreCheck(
     {
         if (PendingFor(self) is not { } origin || !ring.Nodes.Any(node => node != self && node.First > 0))
             return;
-        var isFilled = needsRefill || self.Status == RingStatus.Joining;
+        var isToBeFilled = needsRefill || self.Status == RingStatus.Joining;
         // A node that has not started yet may still tell of this node's earlier folder.
-        if (!isFilled && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
+        if (!isToBeFilled
+            && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
             return;
-        if (!isFilled && AwaitsIdentity && ring.Identity == 0)
+        if (!isToBeFilled && AwaitsIdentity && ring.Identity == 0)
             return;
         var oldValue = new Lazy<Entry?>(() => OldValues.Find(table, grace.Shortest, time.GetUtcNow()));
-        StartGuard.Require(new RestoreFacts(origin, ring, isFilled, oldValue));
+        StartGuard.Require(new RestoreFacts(origin, ring, isToBeFilled, oldValue));
         // The data belongs to this ring from now on.
         if (origin.WhyBroken(ring) is not null)
             _lineage = null;

@@ -12,15 +12,15 @@ namespace KvNode.History;
 /// <param name="history">With the present run.</param>
 /// <param name="ring">The node's current ring.</param>
 /// <param name="self">The node's ordinal.</param>
-/// <param name="accused">Is told why this node has lost data, on the thread that has heard it.</param>
+/// <param name="onRollback">Is told why this node has lost data, on the thread that has heard it.</param>
 internal sealed class RollbackDetector(
-    FolderHistory history, JournalProgress journal, Func<RingState> ring, int self, Action<string> accused)
+    FolderHistory history, JournalProgress journal, Func<RingState> ring, int self, Action<string> onRollback)
         : IRollbackDetector
 {
     private readonly Lock _lock = new();
     private readonly HashSet<string> _heard = new(StringComparer.OrdinalIgnoreCase);
     private FolderHistory _history = history;
-    private long _doubted;
+    private long _lostIncarnation;
     private bool _isRunSaved;
 
     public event Action? Advanced
@@ -51,11 +51,11 @@ internal sealed class RollbackDetector(
     }
 
     /// <summary>Whether a peer has seen later data of this node, and this ring does not show the loss yet.</summary>
-    public bool IsDoubtedIn(RingState state) =>
-        Volatile.Read(ref _doubted) is var doubted and not 0 && doubted == IncarnationOf(state, self);
+    public bool HasUndeclaredLossIn(RingState state) =>
+        Volatile.Read(ref _lostIncarnation) is var lost and not 0 && lost == IncarnationOf(state, self);
 
     /// <summary>The next start will know the present run, so peers may hear of it.</summary>
-    public void RunIsSaved()
+    public void OnRunSaved()
     {
         lock (_lock)
             _isRunSaved = true;
@@ -67,7 +67,7 @@ internal sealed class RollbackDetector(
         var state = ring();
         lock (_lock)
         {
-            if (!_isRunSaved || !_heard.Contains(node) || IsDoubtedIn(state))
+            if (!_isRunSaved || !_heard.Contains(node) || HasUndeclaredLossIn(state))
                 return null;
             var (began, reached) = History.Runs[^1];
             return new FolderProgress(IncarnationOf(state, self), began, reached.Journal, reached.Event);
@@ -85,7 +85,7 @@ internal sealed class RollbackDetector(
         var state = ring();
         lock (_lock)
         {
-            if (seen is not null && seen.Incarnation == IncarnationOf(state, self) && !IsDoubtedIn(state))
+            if (seen is not null && seen.Incarnation == IncarnationOf(state, self) && !HasUndeclaredLossIn(state))
                 Check(node, seen);
             _heard.Add(node);
             // Another incarnation is of a lost folder, of another ring, or not known here yet.
@@ -109,8 +109,8 @@ internal sealed class RollbackDetector(
     {
         if (StartGuard.FindLoss(new RollbackFacts(History, node, seen.Run, PositionOf(seen))) is not { } loss)
             return;
-        Volatile.Write(ref _doubted, seen.Incarnation);
-        accused(loss.Reason);
+        Volatile.Write(ref _lostIncarnation, seen.Incarnation);
+        onRollback(loss.Reason);
     }
 
     private void Remember(string node, FolderProgress progress)

@@ -13,7 +13,7 @@ internal static class TableOrigin
     private const string FileName = "postgres";
 
     /// <exception cref="EntryTableException">The folder's node keeps its entries in a database.</exception>
-    public static void OfFiles(string folder)
+    public static void CheckFiles(string folder)
     {
         var recorded = Read(folder) is [.., var place] lines ? new TableName(lines[0], place) : null;
         StartGuard.Require(new ProviderFacts(folder, Configured: null, recorded, SqliteFile: null));
@@ -21,7 +21,7 @@ internal static class TableOrigin
 
     /// <summary>Checks the table against the folder's record, or records it on first use.</summary>
     /// <exception cref="EntryTableException">The folder's node keeps its entries in files or another table.</exception>
-    public static void OfPostgres(string folder, IEntryTable table)
+    public static void CheckPostgres(string folder, IEntryTable table)
     {
         var file = Path.GetFileName(Directory.EnumerateFiles(folder, "*.db").FirstOrDefault());
         var recorded = Read(folder) is [var id, .., var place] ? new TableName(id, place) : null;

@@ -77,7 +77,7 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
             return;
         var (history, id) = (folder is null ? null : new HistoryFile(folder.Files.History), table.Id);
         node.System.ActorOf(
-            FolderMonitor.Props(node, held, progress, end => history?.Demand(id, end)), FolderMonitor.Name);
+            FolderMonitor.Props(node, held, progress, end => history?.RequireJournalUpTo(id, end)), FolderMonitor.Name);
     }
 
     /// <summary>Akka answers for an actor once it has started, or has failed to.</summary>

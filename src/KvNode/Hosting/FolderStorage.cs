@@ -85,12 +85,12 @@ internal sealed class FolderStorage : INodeStorage
     {
         if (SchemaLock is null)
         {
-            TableOrigin.OfFiles(_folder.Path);
+            TableOrigin.CheckFiles(_folder.Path);
             return OpenCheckedState();
         }
 
         var table = PostgresEntryTable.Open(SchemaLock.Settings with { Lock = SchemaLock });
-        TableOrigin.OfPostgres(_folder.Path, table);
+        TableOrigin.CheckPostgres(_folder.Path, table);
         // Claim last, so that a node that is refused does not fence the rightful one off.
         SchemaLock.Claim();
         // The schema may be new, or come from an older dump.

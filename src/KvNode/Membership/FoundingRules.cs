@@ -47,7 +47,7 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
     /// <summary>Whom a node with this tentative ring waits for, and what to do.</summary>
     public string WhyWaiting(RingState ring)
     {
-        var unheard = Names(Unheard(ring));
+        var unheard = Names(NeverStarted(ring));
         var founders = Names(ring.Present.Where(node => !node.IsDead).Select(node => node.Address));
         var awaited = unheard.Length > 0
             ? $"{unheard}. Start all founders: if the ring existed before, they may hold its only data. Run "
@@ -57,7 +57,7 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
     }
 
     /// <summary>The members that have never started, as far as this ring knows.</summary>
-    public static IEnumerable<string> Unheard(RingState ring) =>
+    public static IEnumerable<string> NeverStarted(RingState ring) =>
         ring.Nodes.Where(node => node is { IsMember: true, IsDead: false, Incarnation: 0 })
             .Select(node => node.Address);
 

@@ -12,16 +12,16 @@ internal sealed class GossipSender(
     NodeContext node, PeerTable peers, RingStartup start, RingGrace grace, TimeSpan askAgainAfter, IActorRef gossiper)
 {
     /// <summary>When <see cref="TellAtOnce"/> last sent the ring to each peer.</summary>
-    private readonly Dictionary<string, long> _told = [];
+    private readonly Dictionary<string, long> _sentAt = [];
 
     private int _turn;
 
     /// <inheritdoc cref="RingMessage.DefaultFrom"/>
     public int DefaultFrom { get; set; }
 
-    public RingDigest Digest(RingState ring) => Signed(new RingDigest(start.Self.Address, ring.Version), ring);
+    public RingDigest Digest(RingState ring) => WithSenderInfo(new RingDigest(start.Self.Address, ring.Version), ring);
 
-    public RingNews News(RingState ring) => Signed(new RingNews(start.Self.Address, ring.ToString()), ring);
+    public RingNews News(RingState ring) => WithSenderInfo(new RingNews(start.Self.Address, ring.ToString()), ring);
 
     /// <summary>
     /// Sends the message to the next peers, round-robin, and to the joiners that wait for a zone. Those are not peers
@@ -47,9 +47,9 @@ internal sealed class GossipSender(
         if (!asker.HasGlobalScope)
             return;
         var peer = $"{asker.Host}:{asker.Port}";
-        if (_told.TryGetValue(peer, out var told) && node.Time.GetElapsedTime(told) < askAgainAfter)
+        if (_sentAt.TryGetValue(peer, out var sentAt) && node.Time.GetElapsedTime(sentAt) < askAgainAfter)
             return;
-        _told[peer] = node.Time.GetTimestamp();
+        _sentAt[peer] = node.Time.GetTimestamp();
         GossiperOf(peer).Tell(News(ring), gossiper);
     }
 
@@ -74,14 +74,14 @@ internal sealed class GossipSender(
     }
 
     /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
-    public void Greet(RingDigest digest, RingState ring, IActorRef sender)
+    public void AnswerStartingNode(RingDigest digest, RingState ring, IActorRef sender)
     {
         // Two starting nodes would greet each other for ever.
         if (RingConsent.IsStarting(digest) && DefaultFrom > 0 && !ring.Allows(RingHeader.Supported))
             sender.Tell(Digest(ring), gossiper);
     }
 
-    private T Signed<T>(T message, RingState ring)
+    private T WithSenderInfo<T>(T message, RingState ring)
         where T : RingMessage =>
         message with
         {

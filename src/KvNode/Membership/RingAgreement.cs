@@ -8,30 +8,30 @@ namespace KvNode.Membership;
 /// </summary>
 /// <param name="self">The node's address.</param>
 /// <param name="configured">The first members that its configuration names; none = this node alone.</param>
-/// <param name="memory">How long a report counts as recent.</param>
+/// <param name="recentFor">How long a report counts as recent.</param>
 internal sealed class RingAgreement(
-    string self, IReadOnlyList<string> configured, TimeSpan memory, TimeProvider time)
+    string self, IReadOnlyList<string> configured, TimeSpan recentFor, TimeProvider time)
 {
-    private const string WayOut = "start this node with --join and the address of one of those nodes";
+    private const string Remedy = "start this node with --join and the address of one of those nodes";
 
-    private readonly Dictionary<string, Stranger> _strangers = [];
-    private readonly HashSet<string> _sharers = [self];
+    private readonly Dictionary<string, ForeignReport> _foreign = [];
+    private readonly HashSet<string> _agreeing = [self];
 
-    /// <returns>True when this is worth logging: the first time, then at most once per <c>memory</c>.</returns>
+    /// <returns>True when this is worth logging: the first time, then at most once per <c>recentFor</c>.</returns>
     public bool RecordOtherRing(string node, RingState its)
     {
         var now = time.GetTimestamp();
-        var isNews = !_strangers.TryGetValue(node, out var former)
-            || time.GetElapsedTime(former.ToldAt, now) >= memory;
-        _strangers[node] = new Stranger(its, now, isNews ? now : former!.ToldAt);
-        _sharers.Remove(node);
-        return isNews;
+        var shouldLog = !_foreign.TryGetValue(node, out var previous)
+            || time.GetElapsedTime(previous.LoggedAt, now) >= recentFor;
+        _foreign[node] = new ForeignReport(its, now, shouldLog ? now : previous!.LoggedAt);
+        _agreeing.Remove(node);
+        return shouldLog;
     }
 
     public void RecordSameRing(string node)
     {
-        _strangers.Remove(node);
-        _sharers.Add(node);
+        _foreign.Remove(node);
+        _agreeing.Add(node);
     }
 
     /// <summary>Why a node with this ring must not serve; null when it may.</summary>
@@ -39,7 +39,7 @@ internal sealed class RingAgreement(
     {
         string[] members = [.. ring.Members.Select(member => member.Address)];
         return WhyMisconfigured(ring, members) ?? WhySuperseded(ring, members) ?? WhyOutvoted(members)
-            ?? WhyClaimed(members);
+            ?? WhyMemberElsewhere(members);
     }
 
     private string? WhyMisconfigured(RingState ring, string[] members)
@@ -50,7 +50,7 @@ internal sealed class RingAgreement(
         return !ring.HasChanged && missing.Length * 2 > peers.Length
             ? $"the ring stored in the data folder has {Names(members)}, but kv.ring.nodes also names "
                 + $"{Names(missing)}: this node was first started alone or with other members. If kv.ring.nodes is "
-                + $"right, {WayOut}"
+                + $"right, {Remedy}"
             : null;
     }
 
@@ -59,10 +59,10 @@ internal sealed class RingAgreement(
     {
         string[] later =
         [
-            .. _strangers.Where(one => members.Contains(one.Key) || IsRecent(one.Value))
+            .. _foreign.Where(one => members.Contains(one.Key) || IsRecent(one.Value))
                 .Where(one => RingLineage.IsSuperseded(ring, one.Value.Ring, self)).Select(one => one.Key),
         ];
-        var isShared = members.Length > 1 && members.Count(_sharers.Contains) * 2 > members.Length;
+        var isShared = members.Length > 1 && members.Count(_agreeing.Contains) * 2 > members.Length;
         return later.Length > 0 && !isShared
             ? $"this node's data folder belongs to an earlier ring: {self} has since been a member of the ring of "
                 + $"{Names(later)}, with another folder. Start the node with that folder, or with an empty one and "
@@ -72,18 +72,18 @@ internal sealed class RingAgreement(
 
     private string? WhyOutvoted(string[] members)
     {
-        string[] apart = [.. members.Where(_strangers.ContainsKey)];
+        string[] apart = [.. members.Where(_foreign.ContainsKey)];
         return apart.Length * 2 > members.Length
-            ? $"most members of this node's ring ({Names(apart)}) have a different ring. If theirs is right, {WayOut}"
+            ? $"most members of this node's ring ({Names(apart)}) have a different ring. If theirs is right, {Remedy}"
             : null;
     }
 
-    private string? WhyClaimed(string[] members)
+    private string? WhyMemberElsewhere(string[] members)
     {
-        var callers = _strangers.Where(one => IsRecent(one.Value) && one.Value.Ring.Find(self) is not null).ToList();
+        var callers = _foreign.Where(one => IsRecent(one.Value) && one.Value.Ring.Find(self) is not null).ToList();
         var names = Names(callers.Select(one => one.Key));
         if (members is [var only] && only == self && callers.Count > 1)
-            return $"this node has a ring of its own, but is a member of the ring of {names}. To join them, {WayOut}";
+            return $"this node has a ring of its own, but is a member of the ring of {names}. To join them, {Remedy}";
         var claimants = callers.ConvertAll(one => one.Value.Ring)
             .FindAll(ring => RingLineage.KnownMember(ring, self) is not null);
         return claimants.Exists(ring => claimants.Count * 2 > ring.Members.Length)
@@ -93,11 +93,11 @@ internal sealed class RingAgreement(
     }
 
     /// <summary>Callers expire, as they may have dropped this node. Members do not: they may just be down.</summary>
-    private bool IsRecent(Stranger stranger) => time.GetElapsedTime(stranger.HeardAt) < memory;
+    private bool IsRecent(ForeignReport report) => time.GetElapsedTime(report.HeardAt) < recentFor;
 
     private static string Names(IEnumerable<string> nodes) =>
         string.Join(", ", nodes.Order(StringComparer.Ordinal));
 
-    /// <param name="HeardAt">When the node last reported; <paramref name="ToldAt"/>: when that was news.</param>
-    private sealed record Stranger(RingState Ring, long HeardAt, long ToldAt);
+    /// <param name="HeardAt">When the node last reported; <paramref name="LoggedAt"/>: when that was news.</param>
+    private sealed record ForeignReport(RingState Ring, long HeardAt, long LoggedAt);
 }

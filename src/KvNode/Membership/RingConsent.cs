@@ -34,21 +34,21 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     private const string NoIntents = "cannot keep the intents of transactions. Use a table with "
         + "IEntryTable.KeepsTags and IEntryTable.KeepsIntents, such as a built-in one";
 
-    private readonly Dictionary<string, Word> _words = [];
+    private readonly Dictionary<string, Report> _reports = [];
 
     /// <summary>What each node is known to support at least. The word of a starting node does not tell.</summary>
     private readonly Dictionary<string, RingLevel> _levels = [];
 
-    private RingLevel? _own;
+    private RingLevel? _tableLevel;
 
     /// <summary>The level that this node announces, and the highest that it adopts. It may rise once.</summary>
-    public RingLevel Supported => _own ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
+    public RingLevel Supported => _tableLevel ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
 
     /// <summary>The configured zone that this node announces once its table is open.</summary>
     public string? Zone { get; private set; }
 
     /// <inheritdoc cref="RingMessage.LacksIntents"/>
-    public bool KeepsOnlyTags => _own == RingLevel.Zones;
+    public bool KeepsOnlyTags => _tableLevel == RingLevel.Zones;
 
     /// <summary>Whether the sender has levels, and does not know yet what its table can do.</summary>
     public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
@@ -60,13 +60,13 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         : LacksTags;
 
     /// <summary>Notes the highest level that this node's table supports, once it is open.</summary>
-    public void Open(RingLevel table, string? zone = null) => (_own, Zone) = (table, zone);
+    public void Open(RingLevel table, string? zone = null) => (_tableLevel, Zone) = (table, zone);
 
     /// <param name="version">Of the sender's ring.</param>
     public void Record(RingMessage message, ulong version)
     {
         var level = (RingLevel)message.Level;
-        _words[message.Node] = new Word(
+        _reports[message.Node] = new Report(
             version, level, message.DefaultFrom, (RingLevel)message.CommonLevel, ZoneName.Parse(message.Zone),
             message.LacksIntents);
         if (!IsStarting(message))
@@ -85,18 +85,18 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
     public RingState Apply(RingState ring, int defaultFrom, ulong identity)
     {
-        _words[self] = new Word(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone, KeepsOnlyTags);
+        _reports[self] = new Report(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone, KeepsOnlyTags);
         var nodes = CountedIn(ring);
-        Review(ring, nodes);
+        UpdateLevels(ring, nodes);
         if (Array.Find(nodes, node => node.Status == RingStatus.Up)?.Address != self
             || !Array.TrueForAll(nodes, node => HasAgreed(node, ring))
-            || nodes.Min(node => _words[node.Address].Level) < RingLevel.Identified)
+            || nodes.Min(node => _reports[node.Address].Level) < RingLevel.Identified)
             return ring;
 
         var members = nodes.Where(node => node.Status != RingStatus.Joining);
-        int[] configured = [.. members.Select(node => _words[node.Address].DefaultFrom)];
+        int[] configured = [.. members.Select(node => _reports[node.Address].DefaultFrom)];
         if (ring.Header.Copies is not { } copies)
-            return Found(ring, nodes, identity, MostCommon(configured));
+            return WithIdentity(ring, nodes, identity, MostCommon(configured));
         copies = configured.Distinct().Count() == 1 ? copies.Configure(configured[0]) : copies;
         return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
     }
@@ -107,7 +107,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         if (ring.Allows(level))
             return null;
         var nodes = CountedIn(ring);
-        Review(ring, nodes);
+        UpdateLevels(ring, nodes);
         if (!Array.Exists(nodes, node => node.Address == self))
             return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
         if (Names(nodes, node => HasUnfitTable(node, level)) is { } unfit)
@@ -130,11 +130,11 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     }
 
     /// <summary>Identity and zones are one change, so no node sees a ring at rest between the two.</summary>
-    private RingState Found(RingState ring, RingNode[] nodes, ulong identity, int copies)
+    private RingState WithIdentity(RingState ring, RingNode[] nodes, ulong identity, int copies)
     {
         var founded = ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(copies)));
-        return Array.TrueForAll(nodes, node => _words[node.Address].Level >= RingLevel.Zones)
-            ? ZoneFounding.Apply(founded, nodes, node => _words[node.Address].Zone)
+        return Array.TrueForAll(nodes, node => _reports[node.Address].Level >= RingLevel.Zones)
+            ? ZoneFounding.Apply(founded, nodes, node => _reports[node.Address].Zone)
             : founded;
     }
 
@@ -159,46 +159,46 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     /// Forgets the nodes that are gone, since others may take their addresses. Takes a peer's word for the nodes that
     /// this one has not heard itself.
     /// </summary>
-    private void Review(RingState ring, RingNode[] nodes)
+    private void UpdateLevels(RingState ring, RingNode[] nodes)
     {
         foreach (var gone in _levels.Keys.Except(nodes.Select(node => node.Address)).ToList())
             _levels.Remove(gone);
-        var vouched = _words.Values.Where(word => word.Version == ring.Version)
-            .Select(word => word.CommonLevel).DefaultIfEmpty().Max();
-        if (vouched <= RingLevel.Identified)
+        var relayed = _reports.Values.Where(report => report.Version == ring.Version)
+            .Select(report => report.CommonLevel).DefaultIfEmpty().Max();
+        if (relayed <= RingLevel.Identified)
             return;
         foreach (var address in nodes.Select(node => node.Address))
         {
             // An earlier voucher may date from before the last upgrade.
-            if (!_levels.TryGetValue(address, out var known) || (known < vouched && !_words.ContainsKey(address)))
-                _levels[address] = vouched;
+            if (!_levels.TryGetValue(address, out var known) || (known < relayed && !_reports.ContainsKey(address)))
+                _levels[address] = relayed;
         }
     }
 
     private RingLevel? LevelOf(RingNode node) =>
-        node.Address == self ? _own : _levels.TryGetValue(node.Address, out var level) ? level : null;
+        node.Address == self ? _tableLevel : _levels.TryGetValue(node.Address, out var level) ? level : null;
 
     private bool HasUnfitTable(RingNode node, RingLevel level) => LevelOf(node) switch
     {
         RingLevel.Identified => level > RingLevel.Identified,
         RingLevel.Zones => level > RingLevel.Zones
-            && (node.Address == self || _words.GetValueOrDefault(node.Address).LacksIntents),
+            && (node.Address == self || _reports.GetValueOrDefault(node.Address).LacksIntents),
         _ => false,
     };
 
     /// <summary>A level that a peer has vouched for, or that dates from before a restart, may be too low.</summary>
     private bool IsOutdated(RingNode node, RingLevel level) => LevelOf(node) == RingLevel.Initial
-        || (LevelOf(node) < level && _words.GetValueOrDefault(node.Address).DefaultFrom > 0);
+        || (LevelOf(node) < level && _reports.GetValueOrDefault(node.Address).DefaultFrom > 0);
 
     /// <returns>Null if no node is such.</returns>
-    private static string? Names(RingNode[] nodes, Predicate<RingNode> isSuch) =>
-        Array.FindAll(nodes, isSuch) is { Length: > 0 } found
+    private static string? Names(RingNode[] nodes, Predicate<RingNode> matches) =>
+        Array.FindAll(nodes, matches) is { Length: > 0 } found
             ? string.Join(", ", found.Select(node => node.Address))
             : null;
 
     private bool HasAgreed(RingNode node, RingState ring) =>
-        _words.TryGetValue(node.Address, out var word) && word.Version == ring.Version && word.DefaultFrom > 0;
+        _reports.TryGetValue(node.Address, out var report) && report.Version == ring.Version && report.DefaultFrom > 0;
 
-    private readonly record struct Word(
+    private readonly record struct Report(
         ulong Version, RingLevel Level, int DefaultFrom, RingLevel CommonLevel, string? Zone, bool LacksIntents);
 }

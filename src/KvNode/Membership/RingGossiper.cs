@@ -38,7 +38,7 @@ internal sealed class RingGossiper(
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
-        Judge();
+        UpdateStatus();
         _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
         founding.Search(Self);
         Timers.StartPeriodicTimer(nameof(Tick), new Tick(), settings.GossipInterval);
@@ -118,7 +118,7 @@ internal sealed class RingGossiper(
         }
 
         _gossipSender.TellNext(1, _gossipSender.Digest(_rules.Saved));
-        Judge();
+        UpdateStatus();
         start.Store.OnCommonLevel(start.Consent.CommonLevel(_rules.Saved));
         founding.Search(Self);
         _warnings.ReportFounding(founding.WhyWaiting);
@@ -154,8 +154,8 @@ internal sealed class RingGossiper(
         founding.HearSame(same);
         RecordSameRing(same, same.Ring);
         Save();
-        Judge();
-        _gossipSender.Greet(same, _rules.Saved, Sender);
+        UpdateStatus();
+        _gossipSender.AnswerStartingNode(same, _rules.Saved, Sender);
     }
 
     private void Hear(RingNews news)
@@ -204,9 +204,9 @@ internal sealed class RingGossiper(
         if (_rules.Offer is not null)
             return;
         founding.HearForeign(news, other);
-        var isNews = agreement.RecordOtherRing(news.Node, other);
-        Judge();
-        if (isNews)
+        var shouldLog = agreement.RecordOtherRing(news.Node, other);
+        UpdateStatus();
+        if (shouldLog)
             _warnings.ReportForeign(news.Node, _rules.Known, other);
         // Answer, or a node whose ring lacks this one would never hear of the difference.
         _gossipSender.Answer(news, _rules.Saved, Sender);
@@ -258,13 +258,13 @@ internal sealed class RingGossiper(
         // Until its restart the node would look up its losses under the wrong ordinal, and answer as if it had none.
         if (ring.Find(start.Self.Address) is not { } own || own.Ordinal == start.Self.Ordinal)
             peers.Follow(HashRing.Of(ring, peers.Ring));
-        Judge();
+        UpdateStatus();
         _gossipSender.TellNext(settings.FanOut, _gossipSender.News(ring));
         Context.System.EventStream.Publish(new RingChanged(ring.Version));
     }
 
     /// <summary>Updates whether the node may serve.</summary>
-    private void Judge()
+    private void UpdateStatus()
     {
         _membership.Follow(_rules.Saved);
         founding.Follow(_rules.Saved);

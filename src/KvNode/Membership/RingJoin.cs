@@ -51,8 +51,8 @@ internal static class RingJoin
 
     /// <summary>Whether a member of the stored ring answers as a ring of one. It rejoins when it is called.</summary>
     private static bool IsEmptied(RingState answered, RingState stored) =>
-        answered.Nodes is [var provisional] && stored.Nodes.Length > 1
-        && RingLineage.KnownMember(stored, provisional.Address) is not null;
+        answered.Nodes is [var only] && stored.Nodes.Length > 1
+        && RingLineage.KnownMember(stored, only.Address) is not null;
 
     /// <returns>Null when the node is to start without their ring.</returns>
     private static async Task<RingNews?> FetchAsync(NodeContext node, RingSettings settings, RingState? stored)

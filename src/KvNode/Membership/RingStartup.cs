@@ -48,7 +48,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     {
         var first = RingState.Of(configured.Count > 0 ? configured : [address]);
         var stored = Read(store);
-        if (stored is null || IsAlone(stored, first))
+        if (stored is null || IsRingOfOneAtNewAddress(stored, first))
         {
             check(first, true);
             return stored is null
@@ -127,7 +127,7 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     }
 
     /// <summary>A ring of one may change its address, for example by picking a free port at each start.</summary>
-    private static bool IsAlone(RingState stored, RingState first) =>
+    private static bool IsRingOfOneAtNewAddress(RingState stored, RingState first) =>
         stored.Nodes.Length == 1 && first.Nodes.Length == 1 && stored.Id != first.Id;
 
     private static RingState Readdressed(RingState stored, RingState first) =>

@@ -13,7 +13,7 @@ namespace KvNode.Membership;
 /// <param name="defaultFrom">This node's <c>kv.replication.default-from</c>.</param>
 internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, int defaultFrom, ILoggingAdapter log)
 {
-    private readonly Dictionary<(string Event, string Node), (string Finding, long At)> _told = [];
+    private readonly Dictionary<(string Event, string Node), (string Finding, long At)> _logged = [];
 
     /// <summary>Why this node must not serve; null = it may.</summary>
     public string? WhyApart { get; private set; }
@@ -25,13 +25,13 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     /// <summary>Updates whether the node may serve.</summary>
     public void ReportApart(string? reason)
     {
-        var former = WhyApart;
+        var previous = WhyApart;
         WhyApart = reason;
-        if (reason != former)
+        if (reason != previous)
             SetApart(node.Status, reason);
         if (IsDue(MembershipEvents.RingApart, "", reason))
             log.Error(MembershipEvents.RingApart, reason);
-        else if (reason is null && former is not null)
+        else if (reason is null && previous is not null)
             log.Info(MembershipEvents.RingShared);
     }
 
@@ -119,14 +119,14 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
     {
         if (finding is null)
         {
-            _told.Remove((logEvent, peer));
+            _logged.Remove((logEvent, peer));
             return false;
         }
 
-        if (_told.TryGetValue((logEvent, peer), out var told) && told.Finding == finding
-            && node.Time.GetElapsedTime(told.At) < remindInterval)
+        if (_logged.TryGetValue((logEvent, peer), out var logged) && logged.Finding == finding
+            && node.Time.GetElapsedTime(logged.At) < remindInterval)
             return false;
-        _told[(logEvent, peer)] = (finding, node.Time.GetTimestamp());
+        _logged[(logEvent, peer)] = (finding, node.Time.GetTimestamp());
         return true;
     }
 }

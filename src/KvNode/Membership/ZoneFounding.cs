@@ -31,7 +31,7 @@ internal static class ZoneFounding
     {
         if (ring.Identity != 0)
             return null;
-        var unheard = FoundingRules.Unheard(ring).Count();
+        var unheard = FoundingRules.NeverStarted(ring).Count();
         return 2 * unheard < ring.Founders
             ? null
             : $"this node has a new data folder, and has not heard from {unheard} of the ring's {ring.Founders} first "

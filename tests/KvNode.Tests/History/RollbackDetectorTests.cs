@@ -31,7 +31,7 @@ public sealed class RollbackDetectorTests
         _detector.Hear("b:1", own: null, seen: null);
         Assert.Null(_detector.OwnFor("b:1"));
 
-        _detector.RunIsSaved();
+        _detector.OnRunSaved();
 
         Assert.Equal(new FolderProgress(5, 200, 1, 13), _detector.OwnFor("b:1"));
         Assert.Null(_detector.OwnFor("c:1"));
@@ -47,23 +47,23 @@ public sealed class RollbackDetectorTests
         _detector.Hear("c:1", null, new FolderProgress(4, 150, 1, 99));
 
         Assert.Empty(_accusations);
-        Assert.False(_detector.IsDoubtedIn(_ring));
+        Assert.False(_detector.HasUndeclaredLossIn(_ring));
     }
 
     [Fact]
     public void A_copy_that_has_caught_up_is_noticed_and_says_nothing_until_its_loss_is_in_the_ring()
     {
-        _detector.RunIsSaved();
+        _detector.OnRunSaved();
         _journal.Committed(Journal, 1000, isSynced: true);
 
         _detector.Hear("b:1", null, new FolderProgress(5, 100, 1, 13));
         _detector.Hear("c:1", null, new FolderProgress(5, 100, 1, 14));
 
         Assert.Contains("b:1 has seen it reach event 13", Assert.Single(_accusations));
-        Assert.True(_detector.IsDoubtedIn(_ring));
+        Assert.True(_detector.HasUndeclaredLossIn(_ring));
         Assert.Null(_detector.OwnFor("b:1"));
         _ring = _ring.With(_ring.Nodes[0].Renew(6));
-        Assert.False(_detector.IsDoubtedIn(_ring));
+        Assert.False(_detector.HasUndeclaredLossIn(_ring));
         Assert.Equal(6, _detector.OwnFor("b:1")!.Incarnation);
     }
 

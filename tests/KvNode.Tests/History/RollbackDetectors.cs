@@ -12,7 +12,7 @@ internal static class RollbackDetectors
         var detector = new RollbackDetector(
             FolderHistory.None.Begin(100, default, isIntact: true), new JournalProgress("t", _ => { }), () => ring, 0,
             reason => Assert.Fail(reason));
-        detector.RunIsSaved();
+        detector.OnRunSaved();
         return detector;
     }
 }

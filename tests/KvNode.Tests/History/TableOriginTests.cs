@@ -13,11 +13,11 @@ public sealed class TableOriginTests : IDisposable
     [Fact]
     public void A_folder_goes_with_its_database_only()
     {
-        TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "one" });
-        TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "one" });
+        TableOrigin.CheckPostgres(_folder, new MemoryTable { Id = "one" });
+        TableOrigin.CheckPostgres(_folder, new MemoryTable { Id = "one" });
 
         var failure = Assert.Throws<EntryTableException>(
-            () => TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "two" }));
+            () => TableOrigin.CheckPostgres(_folder, new MemoryTable { Id = "two" }));
         Assert.Contains("belongs to table one of memory", failure.Message);
     }
 
@@ -26,19 +26,19 @@ public sealed class TableOriginTests : IDisposable
     {
         File.WriteAllText(Path.Combine(_folder, "postgres"), "");
 
-        TableOrigin.OfFiles(_folder);
-        TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "one" });
+        TableOrigin.CheckFiles(_folder);
+        TableOrigin.CheckPostgres(_folder, new MemoryTable { Id = "one" });
 
-        Assert.Throws<EntryTableException>(() => TableOrigin.OfPostgres(_folder, new MemoryTable { Id = "two" }));
+        Assert.Throws<EntryTableException>(() => TableOrigin.CheckPostgres(_folder, new MemoryTable { Id = "two" }));
     }
 
     [Fact]
     public void Files_do_not_take_the_place_of_a_database_unnoticed()
     {
-        TableOrigin.OfFiles(_folder);
-        TableOrigin.OfPostgres(_folder, new MemoryTable());
+        TableOrigin.CheckFiles(_folder);
+        TableOrigin.CheckPostgres(_folder, new MemoryTable());
 
-        var failure = Assert.Throws<EntryTableException>(() => TableOrigin.OfFiles(_folder));
+        var failure = Assert.Throws<EntryTableException>(() => TableOrigin.CheckFiles(_folder));
         Assert.Contains("set kv.storage.provider = postgres", failure.Message);
     }
 
@@ -48,7 +48,7 @@ public sealed class TableOriginTests : IDisposable
         File.WriteAllText(Path.Combine(_folder, "journal.db"), "");
 
         var failure = Assert.Throws<EntryTableException>(
-            () => TableOrigin.OfPostgres(_folder, new MemoryTable()));
+            () => TableOrigin.CheckPostgres(_folder, new MemoryTable()));
         Assert.Contains("set kv.storage.provider = sqlite", failure.Message);
     }
 }

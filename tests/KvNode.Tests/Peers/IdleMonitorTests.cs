@@ -44,7 +44,7 @@ public sealed class IdleMonitorTests : ActorTest
         _clock = new HybridClock(_time, new MemoryCeiling(), 0, new ClockSettings(Ms(60_000), Ms(3000)));
         var detector = new RollbackDetector(
             FolderHistory.None.Begin(100, default, isIntact: true), _journal, () => Stage.First, 0, Assert.Fail);
-        detector.RunIsSaved();
+        detector.OnRunSaved();
         var node = TestNode.In(Sys, new FakeRemoting(peer => new Recorder(this, peer))) with { Time = _time };
         var clocks = new ClockMonitor(_clock, _time, _peers, Ms(1000), _ => { }, Sys.Log);
         _monitor = ActorOfAsTestActorRef<PeerMonitor>(Props.Create<PeerMonitor>(
