@@ -12,8 +12,9 @@ using KvNode.Storage;
 namespace KvNode.History;
 
 /// <summary>
-/// The last stage of a start: the gossiper knows that the data is open, and losses can be declared. Read
-/// <see cref="FolderHistory"/> next, then <see cref="RollbackDetector"/> and <see cref="RestoreCheck"/>.
+/// The last stage of a start. The gossiper has been told that the data is open, so the node can now declare in the ring
+/// that it has lost data. Read <see cref="FolderHistory"/> next, then <see cref="RollbackDetector"/> and
+/// <see cref="RestoreCheck"/>.
 /// </summary>
 internal sealed class AnnouncedData
 {
@@ -24,10 +25,12 @@ internal sealed class AnnouncedData
     private AnnouncedData(RecoveredData data, IActorRef gossiper) =>
         (_node, _data, _gossiper) = (data.Folder.Node, data, gossiper);
 
-    /// <exception cref="IOException">The data is a restored dump, and that cannot be recorded.</exception>
+    /// <exception cref="IOException">
+    /// The database was restored from a dump, and the record of that restore cannot be saved.
+    /// </exception>
     public static async Task<AnnouncedData> AnnounceAsync(RecoveredData data, RingStartup ring, IActorRef gossiper)
     {
-        // A database with a past, under a new folder and in a new ring, is a restored backup.
+        // If the database has a history, but the data folder and the ring are new, it was restored from a dump.
         if (data.Facts is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
             && ring.State.Identity == 0)
         {
@@ -44,7 +47,10 @@ internal sealed class AnnouncedData
         return new AnnouncedData(data, gossiper);
     }
 
-    /// <summary>Declares a loss that the data shows, and only then records the new run, which would hide it.</summary>
+    /// <summary>
+    /// Declares any data loss that the start has found, and then begins to record the history. The order matters: once
+    /// the new run is saved, the next start would no longer find the loss.
+    /// </summary>
     /// <param name="interval">Between two saves of the history.</param>
     /// <exception cref="IOException">A loss cannot be saved, or the ring would purge restored values.</exception>
     public async Task<RunningHistory> StartHistoryAsync(RepairContext repair, TimeSpan interval)
@@ -67,7 +73,7 @@ internal sealed class AnnouncedData
 
     private static int CopiesIn(RepairContext repair) => repair.Replication.Settings.ReplicasIn(repair.Ring);
 
-    /// <summary>The damage was logged when the state was opened.</summary>
+    /// <summary>Logs nothing, because the damage was logged when the state was opened.</summary>
     private async Task CheckDamageAsync(RepairContext repair)
     {
         if (StartGuard.FindLoss(new DamageFacts(_data.Store.Damage.Lost, CopiesIn(repair))) is null)
@@ -101,7 +107,9 @@ internal sealed class AnnouncedData
 internal sealed record RunningHistory(
     IRollbackDetector RollbackDetector, Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal, IActorRef Recorder)
 {
-    /// <summary>Completes when the ring shows a loss that the peers have reported so far, if it can be saved.</summary>
+    /// <summary>
+    /// Completes when the recorder has made one attempt to declare any data loss that the peers have revealed so far.
+    /// </summary>
     public Task PollAsync() =>
         Recorder.Ask<Akka.Done>(new HistoryRecorder.Poll(WantsReply: true), Timeout.InfiniteTimeSpan);
 }

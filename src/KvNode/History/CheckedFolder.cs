@@ -9,9 +9,9 @@ using KvNode.Storage;
 namespace KvNode.History;
 
 /// <summary>
-/// A data folder that is no other member's: the first stage of a start. <see cref="RecoveredData"/> and
-/// <see cref="AnnouncedData"/> follow, and then the <see cref="RunningHistory"/> that a node needs to serve. Each stage
-/// is made from the one before, and only by passing its <see cref="StartChecks"/>.
+/// The first stage of a start: a data folder that is known not to belong to another member. <see cref="RecoveredData"/>
+/// and <see cref="AnnouncedData"/> follow, and then the <see cref="RunningHistory"/> that a node needs to serve. Each
+/// stage can only be made from the one before, by passing its <see cref="StartChecks"/>.
 /// </summary>
 internal sealed class CheckedFolder
 {
@@ -63,7 +63,8 @@ internal sealed class CheckedFolder
     public async Task<RingStartup> EnterRingAsync(RingSettings settings, IReadOnlyList<string> configured)
     {
         FoundsTogether = settings.FoundTogether;
-        // Such a founder searches while it runs, unless its folder shows that it has only lost the ring's file.
+        // With kv.ring.found-together, a node searches for an existing ring later, while it runs. It searches now only
+        // if its history shows that it has had peers, and the file 'ring' is missing.
         if (!FoundsTogether || (!History.Peers.IsEmpty && _ringStore.Load() is null))
             await JoinAsync(settings);
         var address = Node.Remoting.Address;
@@ -77,11 +78,14 @@ internal sealed class CheckedFolder
         return ring;
     }
 
-    /// <summary>Opens the node's data, unless a join has had to do so already.</summary>
+    /// <summary>Opens the node's data, or returns the data that a join has already opened.</summary>
     /// <exception cref="IOException">The data is refused or unusable.</exception>
     public Task<RecoveredData> OpenDataAsync(RingStartup ring) => OpenOnceAsync(ring.State);
 
-    /// <summary>Saves the other ring last, so that a node that is refused keeps its own.</summary>
+    /// <summary>
+    /// Enters the ring that <c>kv.ring.join</c> leads to, unless the node is in it already. That ring is saved last, so
+    /// a node that fails a check here keeps its own ring.
+    /// </summary>
     private async Task JoinAsync(RingSettings settings)
     {
         var (address, stored) = (Node.Remoting.Address, RingStartup.Read(_ringStore));
@@ -94,7 +98,7 @@ internal sealed class CheckedFolder
         }
 
         var entered = RingJoin.Enter(other, address, Node.Time, hasData: stored is not null);
-        // Only an open table can tell whether it keeps the tags or intents that such a ring needs.
+        // Such a ring needs a table that keeps tags, and perhaps intents. Opening the table checks that.
         if (entered.Allows(RingLevel.Conditions))
             await OpenOnceAsync(entered);
         _restore.Hear(news, entered);

@@ -5,12 +5,13 @@ using KvNode.Replica.Journaling;
 namespace KvNode.History;
 
 /// <summary>
-/// What a data folder records of its own past, so that the node notices when its data is not what it left behind. The
-/// journal and a database must match it, and it must include whatever a peer has seen of the node.
+/// What a data folder records of its own past, so that the node notices when its data was replaced or rolled back. The
+/// journal and the database must match this history, and the history must include all progress that a peer has seen the
+/// node make.
 /// </summary>
 internal sealed record FolderHistory
 {
-    /// <summary>Older runs are forgotten, and what a peer has seen of them is taken on trust.</summary>
+    /// <summary>Older runs are forgotten. A peer's report about a forgotten run is not checked.</summary>
     public const int MaxRuns = 64;
 
     public static FolderHistory None { get; } = new();
@@ -25,7 +26,8 @@ internal sealed record FolderHistory
     public string Table { get; init; } = "";
 
     /// <summary>
-    /// One more than that of the database's copy, which is saved next. So that copy is equal, or one behind.
+    /// Counts the saves if the entries are in a database; otherwise 0. The folder's history is saved before the
+    /// database's copy, so the copy's serial is the same or one lower.
     /// </summary>
     public long Serial { get; init; }
 
@@ -34,7 +36,10 @@ internal sealed record FolderHistory
 
     public Lineage? Lineage { get; init; }
 
-    /// <summary>The lineage of restored data, until the ring is known not to purge that data wrongly.</summary>
+    /// <summary>
+    /// The lineage of data that still waits for its <see cref="RestoreCheck"/>, such as a restored backup; otherwise
+    /// null.
+    /// </summary>
     public Lineage? Origin { get; init; }
 
     /// <summary>Oldest first.</summary>
@@ -44,7 +49,7 @@ internal sealed record FolderHistory
     public ImmutableSortedDictionary<string, FolderProgress> Peers { get; init; } =
         ImmutableSortedDictionary.Create<string, FolderProgress>(StringComparer.Ordinal);
 
-    /// <summary>What a database keeps of it.</summary>
+    /// <summary>The part that a database keeps as its copy: only the last run, and no peers.</summary>
     public FolderHistory ForDatabase => this with { Runs = [Runs[^1]], Peers = None.Peers };
 
     /// <summary>The history of a folder that a backup has just filled.</summary>
@@ -57,9 +62,11 @@ internal sealed record FolderHistory
     {
         if (Runs is not [.., var last])
             return this with { Runs = [new NodeRun(now, default)] };
-        // The journal's end may not be synced yet, so the new run does not vouch for it.
+        // The journal's end may not be synced yet, so the new run begins at the last position known to be durable.
         var next = new NodeRun(Math.Max(now, last.Began + 1), isIntact ? last.Reached : default);
-        // A short run has vouched for little, and must not hide that the journal lacks what earlier ones had reached.
+        // The start has compared the journal only with the last run, which may have recorded little. If the journal
+        // ends before an earlier run's position, lower that position, so that a peer that has seen more still reveals
+        // the loss.
         var earlier = Runs.SkipLast(1).TakeLast(MaxRuns - 2)
             .Select(run => isIntact && found.IsBefore(run.Reached) ? run with { Reached = found } : run);
         return this with { Runs = [.. earlier, last with { Reached = found }, next] };
@@ -71,8 +78,8 @@ internal sealed record FolderHistory
         : this;
 
     /// <summary>
-    /// Whether the data has passed through this point. Each run is compared by itself, so a copy that was put back
-    /// cannot hide by writing until it has caught up.
+    /// Whether the data has reached this position in this run. Positions are compared only within one run, so an older
+    /// copy of the folder cannot hide its rollback by writing until its journal is as long as the original's.
     /// </summary>
     public bool Includes(long run, JournalPosition position) => Runs.FindLast(one => one.Began == run) is { } known
         ? !known.Reached.IsBefore(position)
@@ -82,6 +89,6 @@ internal sealed record FolderHistory
 }
 
 /// <summary>The time from one start of a node to its end.</summary>
-/// <param name="Began">Milliseconds since the Unix epoch, and above that of the run before.</param>
+/// <param name="Began">Milliseconds since the Unix epoch. It rises with every run, and so identifies the run.</param>
 /// <param name="Reached">Where the journal ended; in the last run, how far it is known to be durable.</param>
 internal sealed record NodeRun(long Began, JournalPosition Reached);

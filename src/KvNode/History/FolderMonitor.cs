@@ -31,7 +31,9 @@ internal sealed class FolderMonitor(
 
     protected override void PreStart() => Self.Tell(new CheckDue(), Self);
 
-    /// <summary>A signal, or a failure that the loss has caused, may end the node before the next check.</summary>
+    /// <summary>
+    /// Checks once more, because a signal or an error caused by the lost file may stop the node before the next check.
+    /// </summary>
     protected override void PostStop() => Check();
 
     protected override void OnReceive(object message)

@@ -11,9 +11,9 @@ internal sealed class HistoryFile(string path) : CheckedFile(
     IHistoryStore
 {
     /// <summary>
-    /// Makes the next start demand a journal that reaches this far, if the file describes that table. A copy of a data
-    /// folder agrees with its own history, and would otherwise pass for complete. The rest of the history stays as
-    /// it is, since it describes the files beside it.
+    /// Makes the next start require a journal that reaches this position, if the file describes this table. This is for
+    /// a copy that has replaced the data folder of a running node: the copy agrees with its own history, and would
+    /// otherwise pass for complete. The rest of the history stays, since it describes the copy's files.
     /// </summary>
     /// <exception cref="IOException">The file cannot be read or saved.</exception>
     /// <exception cref="InvalidDataException">It is damaged.</exception>

@@ -7,8 +7,9 @@ using KvNode.Storage;
 namespace KvNode.History;
 
 /// <summary>
-/// Saves the node's history as it changes, and acts on what it shows: it declares the loss that a peer has noticed, and
-/// stops a node whose data must not be refilled. It blocks on the disk, so it has its own thread.
+/// Saves the node's history when it has changed, and declares a data loss that a peer has revealed. It stops the node
+/// if the data fails the <see cref="RestoreCheck"/>, or if the database was rolled back. It blocks on the disk, so it
+/// has its own thread.
 /// </summary>
 /// <param name="interval">Between two saves.</param>
 internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IActorRef gossiper, TimeSpan interval)
@@ -113,6 +114,8 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         _isFailing = true;
     }
 
-    /// <param name="WantsReply">The sender gets an answer after one attempt at what is due.</param>
+    /// <param name="WantsReply">
+    /// Whether the sender gets an answer after this poll, even if saving has failed. It gets none if the node stops.
+    /// </param>
     internal sealed record Poll(bool WantsReply = false);
 }

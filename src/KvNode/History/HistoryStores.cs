@@ -3,8 +3,8 @@ using KvNode.Storage.Stores;
 namespace KvNode.History;
 
 /// <summary>
-/// Keeps the history in the data folder and, if the entries are in a database, a copy there. Each half can then tell
-/// when the other one was rolled back. For one thread at a time.
+/// Keeps the history in the data folder and, if the entries are in a database, a copy there. Comparing the two shows
+/// when either the folder or the database was rolled back. Not thread-safe.
 /// </summary>
 /// <param name="folder">Null = the storage keeps no history.</param>
 /// <param name="table">Null = the entries are in the data folder.</param>
@@ -31,7 +31,9 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
         return copy;
     }
 
-    /// <summary>Whether the database has lost a copy that was saved, as after a failover to a lagging server.</summary>
+    /// <summary>
+    /// Whether the database has gone back to an older copy of the history, as after a failover to a lagging server.
+    /// </summary>
     /// <exception cref="IOException">It cannot be read.</exception>
     public bool IsTableRolledBack()
     {
@@ -42,13 +44,13 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
         return serial < _serial;
     }
 
-    /// <exception cref="IOException">The folder may still have the former history.</exception>
+    /// <exception cref="IOException">The folder may still have the previous history.</exception>
     public void Save(FolderHistory history) =>
         folder?.Save((history with { Serial = table is null ? 0 : _serial + 1 }).ToString());
 
-    /// <summary>Follows a <see cref="Save"/> of the same history.</summary>
+    /// <summary>Saves the database's copy. Call it after <see cref="Save"/>, with the same history.</summary>
     /// <returns>False if the copy has changed since <see cref="IsTableRolledBack"/>.</returns>
-    /// <exception cref="IOException">The database may still have the former copy.</exception>
+    /// <exception cref="IOException">The database may still have the previous copy.</exception>
     public bool TrySaveCopy(FolderHistory history)
     {
         if (table is null)

@@ -6,8 +6,8 @@ using KvNode.Replica.Journaling;
 namespace KvNode.History;
 
 /// <summary>
-/// A <see cref="FolderHistory"/> as text: one line for each fact, which its first word names. A reader skips lines and
-/// further words that it does not know.
+/// A <see cref="FolderHistory"/> as text. Each line holds one fact, and begins with a keyword. A reader skips unknown
+/// lines, and extra words at the end of a line.
 /// </summary>
 internal static class HistoryText
 {

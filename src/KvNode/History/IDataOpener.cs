@@ -8,7 +8,7 @@ namespace KvNode.History;
 /// <summary>Opens a node's entries in two steps, so that <see cref="RecoveredData"/> can check each.</summary>
 internal interface IDataOpener
 {
-    /// <summary>Migrates the data of a former release, and opens the entry table.</summary>
+    /// <summary>Migrates the data if release 1.0.0 wrote it (format 2), and opens the entry table.</summary>
     /// <exception cref="IOException">The data is unusable, or a peer still runs that release.</exception>
     Task<IEntryTable> OpenTableAsync(RingState ring);
 

@@ -21,7 +21,10 @@ internal static class JournalOwner
         return Names(file);
     }
 
-    /// <summary>Also deletes the events of the state's earlier journals, which the state already holds.</summary>
+    /// <summary>
+    /// Checks that the journal file belongs to the state. Then deletes the events of the state's earlier journals,
+    /// which the state already holds.
+    /// </summary>
     /// <param name="path">The journal file.</param>
     /// <param name="isNew">Whether the file has just been created.</param>
     /// <exception cref="EntryTableException">The journal and the state do not belong together.</exception>

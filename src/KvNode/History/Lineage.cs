@@ -2,7 +2,9 @@ using KvNode.Ring;
 
 namespace KvNode.History;
 
-/// <summary>The ring that some data belongs to, and until when the data has followed that ring.</summary>
+/// <summary>
+/// The ring that a node's data belongs to, and the last time at which the data was part of that ring.
+/// </summary>
 /// <param name="Ring">The ring's identity; 0 = not known.</param>
 /// <param name="Time">Milliseconds since the Unix epoch.</param>
 /// <param name="Dead">How many nodes the ring had declared dead by then.</param>
@@ -11,7 +13,10 @@ internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
     /// <summary>Whether the ring allowed transactions by then.</summary>
     public bool HasTransactions { get; init; }
 
-    /// <summary>Of a member's data. Other nodes' clocks may be ahead, so all that it knows counts as past.</summary>
+    /// <summary>
+    /// The lineage of a current member's data. Other nodes' clocks may be ahead, so the time is at least that of the
+    /// ring's founding and of its last accepted loss. Otherwise these could seem to be later than the data.
+    /// </summary>
     public static Lineage Of(RingState ring, long now) => new(
         ring.Identity,
         Math.Max(now, Math.Max(FoundedAt(ring), ring.Nodes.Max(node => node.AcceptedLoss))),
@@ -23,7 +28,8 @@ internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
     public bool IsForeignTo(RingState ring) => Ring != 0 ? Ring != ring.Identity : FoundedAt(ring) > Time;
 
     /// <summary>
-    /// Why the ring may lack a value of this data that nobody has deleted; null if it continues the data's history.
+    /// Why the ring may lack one of this data's values although nobody has deleted it. Null if the data is from this
+    /// ring, and the ring shows no loss since then.
     /// </summary>
     public string? WhyBroken(RingState ring)
     {

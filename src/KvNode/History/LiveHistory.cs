@@ -17,7 +17,9 @@ internal sealed class LiveHistory(
     private static readonly ReplicaFailed Unchecked = new("the node has not checked its restored data yet");
     private static readonly ReplicaFailed BelowLevel = new("the node's data needs a ring that allows transactions");
 
-    /// <summary>What was saved last, with the time that it had then.</summary>
+    /// <summary>
+    /// The text that was saved last, and the time of that save. A later time alone is no reason to save again.
+    /// </summary>
     private (string Text, long Time) _saved = ("", 0);
 
     /// <inheritdoc cref="RollbackDetector.HasUndeclaredLossIn"/>
@@ -27,13 +29,15 @@ internal sealed class LiveHistory(
     public static Version CutoffOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Cutoff);
 
     /// <summary>
-    /// The <see cref="Peers.RingFence.Refusal"/>: the history's reasons, then those of the watermarks and a restore.
+    /// Serves as the <see cref="Peers.RingFence.Refusal"/>. It checks the history first, then the GC watermarks, and
+    /// then whether the ring is being restored.
     /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
     {
         if (detector.HasUndeclaredLossIn(ring.State!))
             return RolledBack;
-        // The asker may be unable to read an intent. Roots hold none, and tell who is up and what was restored.
+        // The asking node may be unable to read intents. ReadRoots is still answered: its reply holds no intent, and
+        // tells the asker that this node is up and what it has restored.
         if (hasTransactions && !ring.Allows(RingLevel.Transactions) && request is not ReadRoots)
             return BelowLevel;
         var isUnchecked = request is PurgeReplica && !repair.Marks.IsWhole(ring, request.Key.Partition)
@@ -49,7 +53,10 @@ internal sealed class LiveHistory(
     }
 
     /// <summary>Saves the history if it has changed.</summary>
-    /// <returns>False if the database was rolled back. Its copy stays as it is, for the next start to find.</returns>
+    /// <returns>
+    /// False if the database was rolled back. Its copy of the history is then left alone, so that the next start
+    /// notices the rollback too.
+    /// </returns>
     /// <exception cref="IOException">It cannot be saved now.</exception>
     public bool TrySave()
     {
@@ -61,7 +68,8 @@ internal sealed class LiveHistory(
         var history = HistoryAt(now);
         stores.Save(history);
         detector.OnRunSaved();
-        // Besides a rollback, the late commit of a save that was reported as failed can have changed the copy.
+        // If the copy has changed since it was checked, either the database was rolled back, or an earlier save that
+        // was reported as failed has been committed after all.
         if (!stores.TrySaveCopy(history))
             return !stores.IsTableRolledBack();
         _saved = (history.ToString(), now);
@@ -78,7 +86,8 @@ internal sealed class LiveHistory(
             Incarnation = self.Incarnation,
             Cutoff = CutoffOf(repair),
             Origin = origin,
-            // A ring of one has all of the data. It keeps the origin in case it rejoins the ring that it came from.
+            // Data keeps its old lineage until it is checked, except in a ring of one, which has all the data. Such a
+            // node still keeps Origin, in case it rejoins the ring that the data came from.
             Lineage = origin is not null && ring.Nodes.Length > 1 ? origin : Lineage.Of(ring, time),
         };
     }

@@ -9,11 +9,11 @@ namespace KvNode.History;
 internal static class OldValues
 {
     /// <summary>
-    /// Finds a value that another ring may purge. Below its settled version, a ring treats a value that no owner has as
-    /// deleted. That version is at least the grace behind. One step of the cutoff is left for the node's values to
-    /// reach their owners.
+    /// Finds a live value that is old enough for another ring to purge it. A ring treats a value as deleted if no owner
+    /// has it and it is below the GC watermark, which is at least the grace old. A value counts as old from nine tenths
+    /// of the grace on (one <see cref="Horizon.Step"/> earlier), because it needs time to reach its owners.
     /// </summary>
-    /// <param name="grace">Null = tombstones stay.</param>
+    /// <param name="grace"><c>kv.tombstones.gc-grace</c>; null if tombstones are never collected.</param>
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
     public static Entry? Find(IEntryTable table, TimeSpan? grace, DateTimeOffset now)
     {

@@ -31,7 +31,7 @@ internal sealed class RecoveredData
     /// <exception cref="IOException">The data is refused or unusable.</exception>
     public static async Task<RecoveredData> OpenAsync(CheckedFolder folder, IDataOpener opener, RingState ring)
     {
-        // Opening the table writes to the database, and would fence off its rightful owner.
+        // This check comes first, because opening the table would lock the schema's rightful owner out.
         if (folder.Stores.LoadCopy() is { } database)
             StartGuard.Require(new DatabaseFacts(folder.Address, ring, database));
         var table = await opener.OpenTableAsync(ring);
@@ -40,7 +40,8 @@ internal sealed class RecoveredData
         var hasPeers = ring.Members.Any(member => member.Address != folder.Address);
         RecoveryFacts? found = null;
         Verdict.Refill? loss = null;
-        // The journal asks before its first write. Otherwise each refused start would lengthen it, until one passed.
+        // This check runs before the journal's first write. Otherwise each refused start would lengthen the journal,
+        // until it was long enough to pass.
         var journal = new JournalProgress(id, end =>
         {
             found = new RecoveryFacts(folder.History, copy, id, end, hasPeers);
@@ -53,7 +54,9 @@ internal sealed class RecoveredData
     }
 
     /// <param name="own">The ring that the node is about to give up.</param>
-    /// <exception cref="IOException">The entries must stay in it, or the table cannot be read.</exception>
+    /// <exception cref="IOException">
+    /// The entries must not be taken into another ring, or the table cannot be read.
+    /// </exception>
     public void CheckForOtherRing(RingState own) => StartGuard.Require(new ForeignDataFacts(
         OldValues.Find(Store.State.Table, Folder.Grace.Shortest, Folder.Node.Time.GetUtcNow()),
         Folder.HasTransactions || own.Allows(RingLevel.Transactions)));
@@ -72,7 +75,9 @@ internal sealed class RecoveredData
         };
     }
 
-    /// <summary>The history with this run. A new folder continues that of its database.</summary>
+    /// <summary>
+    /// The history with the present run added. A new folder takes over the runs in its database's copy.
+    /// </summary>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
     public FolderHistory BeginRun(long now)
     {
@@ -82,7 +87,10 @@ internal sealed class RecoveredData
             .Begin(now, Facts.End, isIntact: Loss is null && !history.Runs.IsEmpty);
     }
 
-    /// <returns>The table's id, and its copy of the history now that no other node can change that.</returns>
+    /// <returns>
+    /// The table's id, and the database's copy of the history. The copy is read again here, because another node could
+    /// still change it until the table was open.
+    /// </returns>
     private static (string Id, FolderHistory? Copy) CheckTable(IEntryTable table, RingState ring, HistoryStores stores)
     {
         try

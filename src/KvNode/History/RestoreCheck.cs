@@ -6,9 +6,9 @@ using KvNode.Storage;
 namespace KvNode.History;
 
 /// <summary>
-/// Keeps a refill from purging what was just restored. A refill takes an old value that the other replicas lack for a
-/// deleted one. That is right only if their ring has continued the history of this node's data. So each new incarnation
-/// of a node with data is checked once, before the refill may purge anything.
+/// Keeps a refill from purging data that was just restored. If the other replicas lack an old value, a refill assumes
+/// that it was deleted, and purges it. That is right only if the data is from their ring, and the ring has lost nothing
+/// since. So a node with data makes this check once for each incarnation, before its refill may purge anything.
 /// </summary>
 /// <param name="lineage">Of the data that the node has started with; null if it had none.</param>
 /// <param name="checkedFor">The incarnation for which the data was checked in an earlier run; 0 = none.</param>
@@ -18,7 +18,10 @@ internal sealed class RestoreCheck(
     private volatile Lineage? _lineage = lineage;
     private long _checkedFor = checkedFor;
 
-    /// <summary>Whether a ring without an identity may yet be given up, so that the data keeps its lineage.</summary>
+    /// <summary>
+    /// Whether the node may still give up a ring that has no identity, as with <c>kv.ring.found-together</c>. The check
+    /// then waits for the identity, unless the node is joining or needs a refill.
+    /// </summary>
     public bool AwaitsIdentity { get; init; }
 
     /// <summary>The data's lineage while it waits for the check; null afterwards. Thread-safe.</summary>
@@ -33,7 +36,7 @@ internal sealed class RestoreCheck(
         if (PendingFor(self) is not { } origin || !ring.Nodes.Any(node => node != self && node.First > 0))
             return;
         var isToBeFilled = needsRefill || self.Status == RingStatus.Joining;
-        // A node that has not started yet may still tell of this node's earlier folder.
+        // A member that has not been heard from may know of an earlier folder of this node, which would mean a refill.
         if (!isToBeFilled
             && ring.Present.Any(node => node is { First: 0, IsDead: false, Status: not RingStatus.Joining }))
             return;

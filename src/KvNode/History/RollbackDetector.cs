@@ -6,13 +6,16 @@ using KvNode.Ring;
 namespace KvNode.History;
 
 /// <summary>
-/// The <see cref="FolderHistory"/> of a running node, and its exchange with the peers. A peer replaces what it has
-/// seen of this node with whatever this node reports. So this node reports only after it has checked that.
+/// Holds the <see cref="FolderHistory"/> of a running node, and exchanges progress with the peers. Each report
+/// overwrites what the peer remembers of this node, and with it any evidence of a rollback. So this node reports to a
+/// peer only after it has checked what that peer remembers.
 /// </summary>
-/// <param name="history">With the present run.</param>
+/// <param name="history">The history, to which the present run has been added.</param>
 /// <param name="ring">The node's current ring.</param>
 /// <param name="self">The node's ordinal.</param>
-/// <param name="onRollback">Is told why this node has lost data, on the thread that has heard it.</param>
+/// <param name="onRollback">
+/// Is called with the reason when a peer reveals a rollback, on the thread that calls <see cref="Hear"/>.
+/// </param>
 internal sealed class RollbackDetector(
     FolderHistory history, JournalProgress journal, Func<RingState> ring, int self, Action<string> onRollback)
         : IRollbackDetector
@@ -54,7 +57,10 @@ internal sealed class RollbackDetector(
     public bool HasUndeclaredLossIn(RingState state) =>
         Volatile.Read(ref _lostIncarnation) is var lost and not 0 && lost == IncarnationOf(state, self);
 
-    /// <summary>The next start will know the present run, so peers may hear of it.</summary>
+    /// <summary>
+    /// Call it when the history with the present run is on disk. Peers must not hear of the run earlier: after a crash,
+    /// the next start would not know that run, and would take their report for a rollback.
+    /// </summary>
     public void OnRunSaved()
     {
         lock (_lock)
@@ -88,7 +94,8 @@ internal sealed class RollbackDetector(
             if (seen is not null && seen.Incarnation == IncarnationOf(state, self) && !HasUndeclaredLossIn(state))
                 Check(node, seen);
             _heard.Add(node);
-            // Another incarnation is of a lost folder, of another ring, or not known here yet.
+            // Ignore the progress of an incarnation that the ring does not list. It belongs to a lost folder or to
+            // another ring, or this node has not heard of it yet.
             if (own is not null && state.Nodes.Any(one => one.Address == node && one.Incarnation == own.Incarnation))
                 Remember(node, own);
         }

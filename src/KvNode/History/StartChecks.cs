@@ -20,14 +20,20 @@ namespace KvNode.History;
 /// </remarks>
 internal static class StartChecks
 {
-    /// <summary>Slots are named by ordinals, which every ring has, and intents would find the wrong outcomes.</summary>
+    /// <summary>
+    /// A transaction's slot is named after a node's ordinal, and every ring uses the same ordinals. In another ring, an
+    /// intent would look up the outcome of an unrelated transaction.
+    /// </summary>
     private const string ForeignTransactions =
         "this node's data belongs to another ring, and includes transactions, whose records would collide with this "
         + "ring's. Give the node an empty data folder (and database schema). To keep the values, run the data as a "
         + "ring of its own, and copy them with a snapshot. A backup of this ring may be restored again, and must then "
         + "be started with --join";
 
-    /// <summary>In the order of a start. Only a join departs from it, by opening the data (4 to 6) early.</summary>
+    /// <summary>
+    /// In the order in which a start makes them. Only a join departs from this order: it may open the data (steps 4 to
+    /// 6) early.
+    /// </summary>
     private static readonly Check[] Checks =
     [
         // 1. Is the folder this node's?
@@ -37,7 +43,8 @@ internal static class StartChecks
             f => $"the data folder belongs to the member {f.Owner}, but this node is {f.Address}. Start this node "
                 + "with its own folder, or with an empty one and --join"),
 
-        // 2. May it go along into another ring? A permanent --join must not mix in a folder mounted by mistake.
+        // 2. May the data be taken into another ring? If --join stays on the command line, it must not merge a folder
+        // that was mounted by mistake into the ring.
         RefuseIf<JoinFacts>(
             f => f.Stored.Nodes.Length > 1 && f.Other.Find(f.Address) is null,
             f => "kv.ring.join: this node's data folder belongs to another ring. To join with its data, "
@@ -121,19 +128,21 @@ internal static class StartChecks
             f => "its journal (journal.db, or the database) is an older copy, or was truncated: it ends with "
                 + $"{f.End}, but had reached {f.History.Runs[^1].Reached}"),
 
-        // 7. Must the ring hear of a loss? One that step 6 has found waits until here, where the ring can be changed.
+        // 7. Must the node declare a data loss? A loss found in step 6 is declared only here, where the ring can be
+        // changed.
         RefillIf<DamageFacts>(
             f => f.LostRanges != 0 && f.Copies != 1,
             f => $"its state has lost {f.LostRanges} ranges of keys to damage"),
         RefillIf<ReplicaFacts>(
             f => f.CountsAsIntact && f.Loss is not null,
             f => f.Loss!.Reason),
-        // A replica without its watermarks would let deleted values back in. A refill brings those of the others.
+        // Without its GC watermarks, a replica would accept deleted values again. A refill copies the watermarks of the
+        // other replicas.
         RefillIf<ReplicaFacts>(
             f => f.CountsAsIntact && f.Cutoff < f.History.Cutoff && f.Copies > 1,
             _ => "its file 'repairs' was deleted, or is an older copy"),
 
-        // 8. May restored data mix with the ring's? A joining node asks this before the ring hears of it.
+        // 8. May restored data mix with the ring's? A joining node checks this before the members hear of its join.
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.HasTransactions && f.Origin.IsForeignTo(f.Ring),
             _ => $"{ForeignTransactions}. To restore the whole cluster instead, see docs/operate/backup.md"),

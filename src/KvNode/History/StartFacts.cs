@@ -21,7 +21,7 @@ internal sealed record JoinFacts(string Address, RingState Stored, RingState Oth
 
 /// <summary>The node is about to take its entries into another ring.</summary>
 /// <param name="OldValue">See <see cref="OldValues.Find"/>.</param>
-/// <param name="HasTransactions">Whether they may include intents and hidden keys.</param>
+/// <param name="HasTransactions">Whether the entries may include intents and hidden keys.</param>
 internal sealed record ForeignDataFacts(Entry? OldValue, bool HasTransactions) : StartFacts;
 
 /// <param name="IsNew">Whether the ring comes from the configuration, and has yet to be saved.</param>
@@ -35,7 +35,9 @@ internal sealed record DatabaseFacts(string Address, RingState Ring, FolderHisto
 
 /// <param name="Configured">The table in PostgreSQL; null if the node is to keep its entries in files.</param>
 /// <param name="Recorded">The table in PostgreSQL that the folder was used with, if any.</param>
-/// <param name="SqliteFile">The name of one in the folder, if the configuration expects none.</param>
+/// <param name="SqliteFile">
+/// The name of an SQLite file in the folder, if there is one although PostgreSQL is configured.
+/// </param>
 internal sealed record ProviderFacts(string Folder, TableName? Configured, TableName? Recorded, string? SqliteFile)
     : StartFacts;
 
@@ -56,7 +58,10 @@ internal sealed record TableFacts(RingState Ring, RingLevel Supported) : StartFa
 internal sealed record RecoveryFacts(
     FolderHistory History, FolderHistory? Copy, string Table, JournalPosition End, bool HasPeers) : StartFacts
 {
-    /// <summary>The history that describes the entries. The folder's does not if they were replaced.</summary>
+    /// <summary>
+    /// The history that describes the entries: the database's copy if there is a database, else the folder's history.
+    /// It is empty if the folder's history is about another table.
+    /// </summary>
     public FolderHistory Past =>
         Copy ?? (History.Runs.IsEmpty || History.Table == Table ? History : FolderHistory.None);
 }
@@ -71,7 +76,10 @@ internal sealed record DamageFacts(int LostRanges, int Copies) : StartFacts;
 internal sealed record ReplicaFacts(
     FolderHistory History, RingNode? Self, Verdict.Refill? Loss, Version Cutoff, int Copies) : StartFacts
 {
-    /// <summary>Whether the ring still relies on the last run's data. Another incarnation is a loss already.</summary>
+    /// <summary>
+    /// Whether the ring still assumes that the node has the data of its last run. If the node's incarnation has changed
+    /// since, the ring already knows of a loss.
+    /// </summary>
     public bool CountsAsIntact => Self is { IsDead: false } && Self.Incarnation == History.Incarnation;
 }
 

@@ -11,7 +11,7 @@ namespace KvNode.History;
 /// </summary>
 internal static class StartGuard
 {
-    /// <summary>For a step that cannot declare a loss.</summary>
+    /// <summary>Checks facts whose verdict can only be to serve or to refuse, never to refill.</summary>
     /// <exception cref="IOException">The node is refused.</exception>
     public static void Require(StartFacts facts)
     {
@@ -38,7 +38,10 @@ internal static class StartGuard
     public static Task DeclareLossAsync(IActorRef gossiper) =>
         gossiper.Ask<RingChanged>(new Renew(), Timeout.InfiniteTimeSpan);
 
-    /// <summary>Those who open a table or replay a journal expect an <see cref="EntryTableException"/>.</summary>
+    /// <summary>
+    /// These facts are checked while a table is opened or a journal is replayed, where the callers expect an
+    /// <see cref="EntryTableException"/>.
+    /// </summary>
     private static bool IsAskedByStorage(StartFacts facts) =>
         facts is ProviderFacts or JournalFileFacts or JournalNameFacts or RecoveryFacts;
 }

@@ -10,7 +10,7 @@ namespace KvNode.Membership;
 
 /// <summary>
 /// The part of the <see cref="RingGossiper"/> that carries out the <see cref="FoundingRules"/>. While the ring is
-/// tentative, it refuses all requests and keeps searching for an existing ring.
+/// tentative, the node refuses all requests, and keeps searching for an existing ring.
 /// </summary>
 internal sealed class Founding(NodeContext node, RingSettings settings, RingStartup start)
 {
@@ -25,7 +25,7 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
     /// <summary>Null unless the ring is tentative.</summary>
     public string? WhyWaiting { get; private set; }
 
-    /// <summary>Whether the node's ring is tentative; for other threads.</summary>
+    /// <summary>Whether the node's ring is tentative. Any thread may call this.</summary>
     public static bool IsUnderWay(NodeStatus status) => status.HasRefusal(Subject);
 
     /// <param name="hasOffer">Whether the node is about to enter another ring.</param>
@@ -44,20 +44,28 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
         node.Status.Set(Subject, WhyWaiting is null ? null : new Refusal(WhyWaiting));
     }
 
-    /// <summary>A tentative ring takes no writes, so entries that no backup has brought show that it exists.</summary>
+    /// <summary>
+    /// A tentative ring accepts no writes. So if the node has entries that did not come from a backup, its ring has
+    /// existed before, and is not tentative.
+    /// </summary>
     public void Open(OwnData data) => IsTentative &= start.Restore.Record is not null || !data.HasEntries();
 
     /// <param name="peer">Has exactly the ring that this node has saved.</param>
     public void HearSame(RingDigest peer) => IsTentative &= !FoundingRules.PredatesIdentities(peer);
 
-    /// <summary>Notes a node that was configured with other founders, and waits for them.</summary>
+    /// <summary>
+    /// Notes a node that was configured with other founders and is still waiting for them, so it has no existing ring.
+    /// </summary>
     public void HearForeign(RingNews peer, RingState its)
     {
         if (IsTentative && its is { Identity: 0, HasChanged: false } && !FoundingRules.PredatesIdentities(peer))
             _rules.RecordRingless(peer.Node);
     }
 
-    /// <summary>Leaves a joiner's inquiry unanswered, since it would serve with the tentative ring.</summary>
+    /// <summary>
+    /// Leaves a joining node's request for the ring unanswered while the ring is tentative, because that node would
+    /// start to serve with it.
+    /// </summary>
     /// <returns>False if the digest is to be answered.</returns>
     public bool TryDefer(RingDigest digest, RingState ring)
     {
@@ -82,7 +90,10 @@ internal sealed class Founding(NodeContext node, RingSettings settings, RingStar
         _search = FindAsync(_finder).PipeTo(gossiper, failure: e => new Searched(new SearchResult([], [e.Message])));
     }
 
-    /// <summary>Asks the nodes that gossip does not reach for their ring.</summary>
+    /// <summary>
+    /// Records the result of a search, and asks each node that it has found outside the ring for that node's ring.
+    /// Gossip reaches only the nodes inside.
+    /// </summary>
     public void Ask(SearchResult found, RingState ring, IActorRef gossiper)
     {
         _rules.Record(found);

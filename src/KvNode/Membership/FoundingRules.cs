@@ -4,22 +4,28 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// The rules of <c>kv.ring.found-together</c>. An empty folder does not tell a founder whether its ring is new, so the
-/// configured ring is tentative until it has an identity. That takes all founders, and a search of
-/// <c>kv.ring.join</c> that meets no existing ring.
+/// The rules of <c>kv.ring.found-together</c>. A founder with an empty data folder cannot tell whether its ring is new
+/// or exists already. So the configured ring is <em>tentative</em> until it has an identity. The identity is drawn only
+/// when all founders are up, and a search of <c>kv.ring.join</c> has found no existing ring.
 /// </summary>
-/// <param name="contacts">Those of <c>kv.ring.join</c>.</param>
+/// <param name="contacts">The addresses in <c>kv.ring.join</c>.</param>
 internal sealed class FoundingRules(IReadOnlyList<string> contacts)
 {
     private readonly HashSet<string> _ringless = [];
     private SearchResult _search = new([], []);
 
-    /// <summary>Whether a tentative ring has to be given up for a peer's, because merging would not do.</summary>
+    /// <summary>
+    /// Whether this node must give up its tentative ring for a peer's. It must if the peer's ring exists already, and
+    /// either cannot be merged with this one, or has no live record of this node.
+    /// </summary>
     public static bool Yields(RingState own, string self, RingMessage peer, RingState its) =>
         (its.Identity != 0 || PredatesIdentities(peer))
         && (own.WhyForeign(its) is not null || its.Find(self) is null or { IsDead: true });
 
-    /// <summary>The ring of such a node exists, although it gets no identity until the node is upgraded.</summary>
+    /// <summary>
+    /// Whether the peer runs a release without ring identities. Its ring exists already, although it gets no identity
+    /// until the peer is upgraded.
+    /// </summary>
     public static bool PredatesIdentities(RingMessage peer) => peer.Level == (int)RingLevel.Initial;
 
     public void Record(SearchResult search) => _search = search;
@@ -27,7 +33,10 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
     /// <summary>Notes a node that is itself waiting to join a ring, or to found one.</summary>
     public void RecordRingless(string node) => _ringless.Add(node);
 
-    /// <summary>Why a ring may exist that no founder knows of; null when the identity may be drawn.</summary>
+    /// <summary>
+    /// What the node must wait for before it can rule out an existing ring, worded to follow "waiting for". Null when
+    /// the identity may be drawn.
+    /// </summary>
     public string? WhyUnsure(RingState ring)
     {
         var missed = string.Concat(_search.Missed.Select(finding => $" ({finding})"));
@@ -64,7 +73,7 @@ internal sealed class FoundingRules(IReadOnlyList<string> contacts)
     private static string Names(IEnumerable<string> nodes) => string.Join(", ", nodes);
 }
 
-/// <summary>What one call of every address behind <c>kv.ring.join</c> has met.</summary>
-/// <param name="Nodes">Their names, which may include this node's.</param>
+/// <summary>The result of connecting once to every address that <c>kv.ring.join</c> resolves to.</summary>
+/// <param name="Nodes">The names of the nodes that answered, which may include this node.</param>
 /// <param name="Missed">Each address without a node, and why.</param>
 internal sealed record SearchResult(string[] Nodes, string[] Missed);

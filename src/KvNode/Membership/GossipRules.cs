@@ -7,7 +7,7 @@ namespace KvNode.Membership;
 /// Decides for the <see cref="RingGossiper"/> which rings are merged, and when the result is saved. The node uses and
 /// shares only what is <see cref="Saved"/>, so a crash takes back nothing that a peer has heard.
 /// </summary>
-/// <param name="address">This node's, which the initial ring must have.</param>
+/// <param name="address">This node's address, which must be in the initial ring.</param>
 internal sealed class GossipRules(string address, RingState initial, RingConsent consent)
 {
     /// <summary>The incarnation of this node's data folder; peers may still know of earlier folders.</summary>
@@ -43,7 +43,10 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
         return NewsVerdict.Merged;
     }
 
-    /// <summary>Weighs a foreign ring. While one peer's offer stands, no other peer's is considered.</summary>
+    /// <summary>
+    /// Decides whether a foreign ring becomes the <see cref="Offer"/>. While there is an offer, only news from the same
+    /// peer can replace or withdraw it.
+    /// </summary>
     /// <param name="tryEnter">Says whether the node gives up its ring for this one.</param>
     public void Consider(RingNews foreign, Func<bool> tryEnter)
     {
@@ -58,7 +61,9 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     /// <summary>Keeps this node's zone in the ring in step with its configuration, for as long as it joins.</summary>
     public void NameZone(string? configured) => Known = RingZones.Name(Known, address, configured);
 
-    /// <returns>Null if the level is now known. It still has to be saved: see <see cref="WhyUnusable"/>.</returns>
+    /// <returns>
+    /// Null if <see cref="Known"/> now has the level. That ring still has to be saved: see <see cref="WhyUnusable"/>.
+    /// </returns>
     public LevelRefused? Raise(RingLevel level)
     {
         var refusal = consent.WhyNot(Known, level);
@@ -72,7 +77,10 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
         ? null
         : new LevelRefused(LevelRefusal.Unsettled, $"{address} cannot save the ring. Check its disk and its log");
 
-    /// <summary>The ring after a change. Unlike news, it is forgotten unless it can be saved at once.</summary>
+    /// <summary>
+    /// Returns the ring with the change applied, and leaves <see cref="Known"/> alone. So unlike a peer's news, a
+    /// change is dropped if it cannot be saved at once.
+    /// </summary>
     /// <inheritdoc cref="RingChange.ApplyTo"/>
     public RingState Propose(RingChange change, long now)
     {
@@ -95,8 +103,9 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     public void OnBackoffOver() => _isBackingOff = false;
 
     /// <summary>
-    /// Gives this node another ordinal if the merge has given its own to a node that joined at the same time. No other
-    /// node remembers the join then. <see cref="OwnMembership"/> restarts the node once the new ordinal is saved.
+    /// Two nodes that join at the same time may pick the same ordinal, and a merge keeps only one of them. If it has
+    /// dropped this node, this adds the node again with a free ordinal, since no other node remembers the join.
+    /// <see cref="OwnMembership"/> restarts the node once the new ordinal is saved.
     /// </summary>
     private RingState WithOwnJoin(RingState merged)
     {
@@ -128,7 +137,7 @@ internal enum SaveStage
     /// <summary>The node knows more, and must save it now.</summary>
     Due,
 
-    /// <summary>A save has failed. News is still merged, but the disk gets a pause.</summary>
+    /// <summary>A save has failed. News is still merged, but is saved only after a pause.</summary>
     BackingOff,
 }
 

@@ -7,7 +7,9 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>The part of the <see cref="RingGossiper"/> that sends the ring, or its version, to the peers.</summary>
-/// <param name="askAgainAfter">The pause before a request with another ring version is repeated.</param>
+/// <param name="askAgainAfter">
+/// How long a coordinator waits before it repeats a request that was refused for its ring version.
+/// </param>
 internal sealed class GossipSender(
     NodeContext node, PeerTable peers, RingStartup start, RingGrace grace, TimeSpan askAgainAfter, IActorRef gossiper)
 {
@@ -57,11 +59,13 @@ internal sealed class GossipSender(
     public void Answer(RingDigest digest, RingState ring, IActorRef sender)
     {
         var canRead = digest.Level >= (int)ring.Level;
-        // The level may have risen just because this node has left, and it still has to learn that it has.
+        // The level may have risen only because the sender has left the ring. The sender must still learn that it has
+        // left, so it gets the ring in a form that it can read.
         var hasLeft = ring.Find(digest.Node) is null or { IsDead: true }
             && ring.Nodes.Any(known => known.Address == digest.Node);
         sender.Tell(News(!canRead && hasLeft ? ring.AtInitialLevel() : ring), gossiper);
-        // It will not answer what it cannot read, but its ring may be the one that this node belongs to.
+        // The sender will not answer news that it cannot read. But its ring may be the one that this node belongs to,
+        // so a digest asks for that ring.
         if (!canRead && digest.Ring != 0)
             sender.Tell(Digest(ring), gossiper);
     }
@@ -73,10 +77,13 @@ internal sealed class GossipSender(
             sender.Tell(News(ring) with { IsAnswer = true }, gossiper);
     }
 
-    /// <summary>Answers a starting node that has the same ring, so that it can raise the level at once.</summary>
+    /// <summary>
+    /// Sends a digest back to a starting node that has the same ring. That node then knows what this one supports, and
+    /// can raise the level without waiting for the next round of gossip.
+    /// </summary>
     public void AnswerStartingNode(RingDigest digest, RingState ring, IActorRef sender)
     {
-        // Two starting nodes would greet each other for ever.
+        // DefaultFrom is 0 while this node is starting too. Two such nodes would answer each other for ever.
         if (RingConsent.IsStarting(digest) && DefaultFrom > 0 && !ring.Allows(RingHeader.Supported))
             sender.Tell(Digest(ring), gossiper);
     }

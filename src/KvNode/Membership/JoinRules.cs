@@ -2,11 +2,13 @@ using KvNode.Ring;
 
 namespace KvNode.Membership;
 
-/// <summary>Decides whether a node gives up its ring for another one that counts on it.</summary>
+/// <summary>Decides whether a node gives up its ring for another ring that lists it as a member or a joiner.</summary>
 internal static class JoinRules
 {
     /// <param name="own">The node's ring.</param>
-    /// <param name="other">The ring of the <paramref name="caller"/>, which is foreign to it.</param>
+    /// <param name="other">
+    /// The ring of the <paramref name="caller"/>, a node that has contacted this one. The two rings cannot be merged.
+    /// </param>
     public static JoinVerdict Judge(RingState own, RingState other, string self, string caller, bool hasData)
     {
         var isAlone = own.Nodes.Length == 1;
@@ -16,7 +18,7 @@ internal static class JoinRules
             return JoinVerdict.Stay;
         if (isAlone)
             return hasData && RingLineage.IsSuperseded(own, other, self) ? JoinVerdict.Stay : JoinVerdict.Rejoin;
-        // All founders were emptied, and have founded the ring anew before a later member could call.
+        // All founders have lost their data, and have founded a new ring before a later member could contact them.
         var isFoundedAnew = !own.HasChanged && own.Find(caller) is null && !RingLineage.IsSuperseded(own, other, self);
         return isFoundedAnew && !hasData ? JoinVerdict.Rejoin : JoinVerdict.Stay;
     }

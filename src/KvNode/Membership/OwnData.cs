@@ -5,16 +5,21 @@ using KvNode.Storage;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Tells the <see cref="RingGossiper"/> that the node's data is open. Before that the ring stays readable for the
-/// release that wrote the folder, in case the start fails.
+/// Tells the <see cref="RingGossiper"/> that the node's data is open. Until then the node does not raise the ring's
+/// level, so that the release that wrote the folder can still read the ring if this start fails.
 /// </summary>
 /// <param name="HasEntries">Whether the node has ever stored an entry.</param>
-/// <param name="CheckForOtherRing">Gets the node's present ring. Throws an <see cref="IOException"/> if the entries
-/// must not go along into another one.</param>
+/// <param name="CheckForOtherRing">
+/// Is called with the node's present ring. Throws an <see cref="IOException"/> if the entries must not be taken into
+/// another ring.
+/// </param>
 /// <param name="Supported">See <see cref="LevelOf"/>.</param>
 internal sealed record OwnData(Func<bool> HasEntries, Action<RingState> CheckForOtherRing, RingLevel Supported)
 {
-    /// <summary>The data may hold intents. A ring that was founded anew on it has to rise to their level.</summary>
+    /// <summary>
+    /// Whether the data may hold intents. If its ring does not allow transactions, as after a restore, the node must
+    /// raise the ring's level before it serves.
+    /// </summary>
     public bool HasTransactions { get; init; }
 
     /// <summary>The highest level of a ring in which the table can be used.</summary>

@@ -13,12 +13,16 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
 
     private readonly RingMember _self = start.Self;
 
-    /// <summary>Why the node's entries cannot go along to another ring. Finding that out reads them all.</summary>
+    /// <summary>
+    /// Why the node's entries cannot be taken into another ring. It is kept, because the check may read every entry.
+    /// </summary>
     private string? _whyDataStays;
 
     private bool _hasRefusedLevel;
 
-    /// <summary>The saved ring is for the node's next run, and must stay as it is.</summary>
+    /// <summary>
+    /// Whether the node is about to restart. The saved ring is then meant for its next run, and must not be changed.
+    /// </summary>
     public bool IsRestarting => node.Stop.IsRestart;
 
     /// <summary>Keeps a node that is no member from serving clients.</summary>
@@ -42,14 +46,17 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     }
 
     /// <summary>Keeps the node from serving clients until it follows a ring that allows transactions.</summary>
-    /// <param name="obstacle">Null if that ring only has to be saved.</param>
+    /// <param name="obstacle">Why the level cannot be raised yet; null if the raised ring only has to be saved.</param>
     public void AwaitTransactions(LevelRefused? obstacle) => node.Status.Set(Transactions, new Refusal(
         "this node's data includes transactions, which its ring does not allow yet"
         + (obstacle is null ? "" : $": {obstacle.Reason}")));
 
     /// <summary>Gives up the node's ring for that of a caller, if <see cref="JoinRules"/> says so.</summary>
     /// <param name="data">Null while the node starts.</param>
-    /// <returns>False if the node stays in its ring. If it still starts or cannot save, call again.</returns>
+    /// <returns>
+    /// False if the node stays in its ring, and true if it is to enter the other one. That may have to wait, as while
+    /// the node is starting or cannot save the ring, so call again until the node restarts.
+    /// </returns>
     public bool TryEnter(RingState own, RingState other, string caller, OwnData? data)
     {
         var hasData = data?.HasEntries() == true;
@@ -62,13 +69,19 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     public bool TryYield(RingState other, string caller, OwnData data)
     {
         var verdict = RingLineage.KnownMember(other, _self.Address) is null ? JoinVerdict.Join : JoinVerdict.Rejoin;
-        // Its only entries are restored ones, and the next start checks those against the ring.
+        // A node with a tentative ring has only restored entries, and its next start checks those against the ring.
         return TryEnter(verdict, other, caller, data, hasData: false);
     }
 
     /// <summary>Reports that the caller's ring has a level that this node does not support.</summary>
-    /// <param name="data">Null while the node starts. It then asks again once it knows what its table can do.</param>
-    /// <param name="isMember">That ring is this node's, so nobody would see what this node wrote on its own.</param>
+    /// <param name="data">
+    /// Null while the node starts. Nothing is reported then, because the node does not know yet what its table
+    /// supports.
+    /// </param>
+    /// <param name="isMember">
+    /// Whether this node is a member of that ring. It then refuses clients, because no other member would see its
+    /// writes.
+    /// </param>
     public void RefuseLevel(RingState other, string caller, OwnData? data, bool isMember)
     {
         if (data is null || RingConsent.WhyUnfit(other, data.Supported) is not { } reason)
@@ -123,7 +136,9 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         }
     }
 
-    /// <summary>After a failure the node refuses clients: a single write would keep it from joining.</summary>
+    /// <summary>
+    /// If the save fails, the node refuses clients, because even one stored entry could keep it from joining.
+    /// </summary>
     private bool TrySave(RingState entered, string caller)
     {
         try
@@ -163,7 +178,9 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         : new Refusal($"this node has a new data folder, but is a member of the ring of {caller}: "
             + (_whyDataStays ?? "about to rejoin that ring")));
 
-    /// <summary>The clock stamps the ordinal with which the node started, so a new one needs a new run.</summary>
+    /// <summary>
+    /// Every version contains the ordinal with which the node started, so a new ordinal needs a restart.
+    /// </summary>
     private void Restart()
     {
         log.Info(MembershipEvents.RestartsToJoin);

@@ -16,7 +16,7 @@ internal sealed record LevelRefused(LevelRefusal Refusal, string Reason);
 
 internal enum LevelRefusal
 {
-    /// <summary>Some node has not been heard, or has not agreed on the ring. That may soon be over.</summary>
+    /// <summary>Some node has not been heard from, or has not agreed on the ring yet. A retry may succeed.</summary>
     Unsettled,
 
     /// <summary>A node runs a release without the level.</summary>

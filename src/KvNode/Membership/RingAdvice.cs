@@ -4,8 +4,8 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// The part of the <see cref="RingGossiper"/> that points out wasted capacity. The operator may have chosen it, so it
-/// is logged at the start and when it changes, without reminders.
+/// The part of the <see cref="RingGossiper"/> that logs wasted capacity: a copy of every key on every member, or uneven
+/// zones. The operator may have chosen that, so it is logged at the start and when it changes, without reminders.
 /// </summary>
 internal sealed class RingAdvice(ILoggingAdapter log)
 {

@@ -54,7 +54,10 @@ internal sealed class RingAgreement(
             : null;
     }
 
-    /// <summary>Clocks decide which ring is the later one, so a majority that shares this one prevails.</summary>
+    /// <summary>
+    /// Objects if another ring has had this node as a member with a later data folder. Clocks decide which folder is
+    /// later, and they may be wrong. So there is no objection while most members share this node's ring.
+    /// </summary>
     private string? WhySuperseded(RingState ring, string[] members)
     {
         string[] later =
@@ -92,12 +95,16 @@ internal sealed class RingAgreement(
             : null;
     }
 
-    /// <summary>Callers expire, as they may have dropped this node. Members do not: they may just be down.</summary>
+    /// <summary>
+    /// A report from outside the ring expires, because its sender may have dropped this node since. A member's report
+    /// does not, because the member may just be down.
+    /// </summary>
     private bool IsRecent(ForeignReport report) => time.GetElapsedTime(report.HeardAt) < recentFor;
 
     private static string Names(IEnumerable<string> nodes) =>
         string.Join(", ", nodes.Order(StringComparer.Ordinal));
 
-    /// <param name="HeardAt">When the node last reported; <paramref name="LoggedAt"/>: when that was news.</param>
+    /// <param name="HeardAt">When the node last reported its ring.</param>
+    /// <param name="LoggedAt">When a report of the node was last worth logging.</param>
     private sealed record ForeignReport(RingState Ring, long HeardAt, long LoggedAt);
 }

@@ -21,7 +21,9 @@ internal abstract record RingChange
     /// <exception cref="InvalidOperationException">This cannot be done, or not by this node.</exception>
     public abstract RingState ApplyTo(RingState ring, RingNode self, long now);
 
-    /// <summary>Changes every record of an address, but leaves the ring at least one node.</summary>
+    /// <summary>
+    /// Changes every record of the address that has not been removed. Throws if no node would remain in the ring.
+    /// </summary>
     protected static RingState Change(RingState ring, string address, Func<RingNode, RingNode> change)
     {
         var found = ring.Find(address) ?? throw new InvalidOperationException($"{address} is not in the ring");
@@ -82,8 +84,8 @@ internal sealed record DeclareDead(string Address) : RingChange
 }
 
 /// <summary>
-/// Replaces a node in one move. Until the successor names its zone, it is expected in that of the old node: the move
-/// would otherwise spread a dead node's share over the others first.
+/// Replaces a node in one move. Until the successor announces its own zone, it is given that of the old node. Otherwise
+/// the move would first spread a dead node's partitions over the remaining members.
 /// </summary>
 /// <param name="IsDead">The old node is declared dead, and hands nothing over.</param>
 internal sealed record ReplaceNode(string Old, string Successor, bool IsDead) : RingChange
@@ -98,14 +100,17 @@ internal sealed record ReplaceNode(string Old, string Successor, bool IsDead) : 
 }
 
 /// <summary>Places the nodes in zones, by a move.</summary>
-/// <param name="Zones">By address; both are canonical. Once a ring has zones, joining nodes may be left out.</param>
+/// <param name="Zones">
+/// The zone of each node by its address, both in canonical form. Once a ring has zones, joining nodes may be left out.
+/// </param>
 internal sealed record ApplyZones(IReadOnlyDictionary<string, string> Zones) : RingChange
 {
     public override RingLevel Level => RingLevel.Zones;
 
     public override RingState ApplyTo(RingState ring, RingNode self, long now)
     {
-        // Before that, another node may be making a joiner a member at this moment, without a zone.
+        // While the ring has no zones, joiners need a zone too. Another node may be making one of them a member at this
+        // moment, and it would then be a member without a zone.
         var needsJoiners = !RingZones.AreWanted(ring);
         var missing = ring.MembersWhere(node => !Zones.ContainsKey(node.Address)
             && (node is { IsMember: true, IsDead: false } || (node.IsJoiner && needsJoiners)));
@@ -123,7 +128,9 @@ internal sealed record ApplyZones(IReadOnlyDictionary<string, string> Zones) : R
     }
 }
 
-/// <summary>Withdraws the joins, leaves and changes of zones or copies that have not switched yet.</summary>
+/// <summary>
+/// Withdraws the joins, leaves, and changes of zones or copies to which requests have not switched yet.
+/// </summary>
 internal sealed record CancelMove : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now)
@@ -160,7 +167,10 @@ internal sealed record Together(IReadOnlyList<RingChange> Changes) : RingChange
         Changes.Aggregate(ring, (state, change) => change.ApplyTo(state, self, now));
 }
 
-/// <summary>Ends a stage of a move, unless the ring has changed since all nodes finished it.</summary>
+/// <summary>
+/// Ends the current stage of a move. Does nothing unless the ring still has the version <paramref name="Finished"/>,
+/// with which all nodes have finished the stage.
+/// </summary>
 internal sealed record EndStage(ulong Finished) : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>

@@ -4,15 +4,16 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Decides the changes of the ring that need the word of every node: it raises the <see cref="RingLevel"/>, and adopts
-/// a number of copies that all members have in their configuration, and the zones of a new ring.
+/// Decides the changes of the ring that need every node's consent: raising the <see cref="RingLevel"/>, adopting the
+/// number of copies that all members have configured, and applying the zones of a new ring.
 /// </summary>
 /// <remarks>
-/// The ring rises by itself only when it draws its identity. Only the member with the lowest ordinal acts
-/// then, and only when all others have reported exactly its state. So no two nodes draw an identity for one ring, and
-/// none is drawn for a ring that some node knows to have one.
-/// <para>A level above <see cref="RingLevel.Identified"/> shuts out some tables, so it waits until it is needed.
-/// Nothing is drawn for it, so any member may raise it, on the last word that it has of each node.</para>
+/// The level rises without a request only when the ring draws its identity. Only the member with the lowest ordinal
+/// draws it, and only after all other nodes have reported the same version of the ring. So no two nodes draw an
+/// identity for one ring, and none is drawn for a ring that some node knows to have one.
+/// <para>The levels above <see cref="RingLevel.Identified"/> exclude some storage classes, so each is raised only when
+/// a feature needs it. That involves no random value, so any member may do it, based on what it has last heard about
+/// each node.</para>
 /// </remarks>
 /// <param name="self">This node's address.</param>
 /// <param name="saved">The level of the ring that this node has started with.</param>
@@ -36,12 +37,17 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
 
     private readonly Dictionary<string, Report> _reports = [];
 
-    /// <summary>What each node is known to support at least. The word of a starting node does not tell.</summary>
+    /// <summary>
+    /// The level that each node is known to support at least. A starting node's message does not set it, because that
+    /// node does not know yet what its table supports.
+    /// </summary>
     private readonly Dictionary<string, RingLevel> _levels = [];
 
     private RingLevel? _tableLevel;
 
-    /// <summary>The level that this node announces, and the highest that it adopts. It may rise once.</summary>
+    /// <summary>
+    /// The level that this node announces, and the highest that it adopts. It may rise once, when the table is opened.
+    /// </summary>
     public RingLevel Supported => _tableLevel ?? (saved > RingLevel.Identified ? saved : RingLevel.Identified);
 
     /// <summary>The configured zone that this node announces once its table is open.</summary>
@@ -50,7 +56,10 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     /// <inheritdoc cref="RingMessage.LacksIntents"/>
     public bool KeepsOnlyTags => _tableLevel == RingLevel.Zones;
 
-    /// <summary>Whether the sender has levels, and does not know yet what its table can do.</summary>
+    /// <summary>
+    /// Whether the sender is still starting, and so does not know yet what its table supports. Always false for a
+    /// release without levels.
+    /// </summary>
     public static bool IsStarting(RingMessage message) => message is { Level: > 0, DefaultFrom: 0 };
 
     /// <summary>Why a node cannot be in the ring; null if it can.</summary>
@@ -71,7 +80,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
             message.LacksIntents);
         if (!IsStarting(message))
             _levels[message.Node] = level;
-        // It may have been restarted just to support more.
+        // The node may have been restarted with a newer release or another storage class, so forget its low level.
         else if (_levels.GetValueOrDefault(message.Node) < RingLevel.Conditions)
             _levels.Remove(message.Node);
     }
@@ -80,9 +89,9 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     public RingLevel CommonLevel(RingState ring) =>
         CountedIn(ring).Select(node => LevelOf(node) ?? RingLevel.Initial).DefaultIfEmpty().Min();
 
-    /// <summary>The ring with the changes that are due.</summary>
+    /// <summary>Returns the ring with the changes that all nodes have consented to.</summary>
     /// <param name="defaultFrom">This node's, as in <see cref="RingMessage.DefaultFrom"/>.</param>
-    /// <param name="identity">Becomes the ring's if it has none; not 0.</param>
+    /// <param name="identity">The identity that the ring gets if it has none; not 0.</param>
     public RingState Apply(RingState ring, int defaultFrom, ulong identity)
     {
         _reports[self] = new Report(ring.Version, Supported, defaultFrom, RingLevel.Initial, Zone, KeepsOnlyTags);
@@ -101,7 +110,9 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         return ring.With(ring.Header.Merge(ring.Header with { Copies = copies }));
     }
 
-    /// <summary>The gravest refusal to raise the ring to a level; null when this node may raise it.</summary>
+    /// <summary>
+    /// Why this node may not raise the ring to the level; null if it may. Of several reasons, it returns the gravest.
+    /// </summary>
     public LevelRefused? WhyNot(RingState ring, RingLevel level)
     {
         if (ring.Allows(level))
@@ -129,7 +140,10 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         return ring.Allows(RingLevel.Identified) ? null : new(LevelRefusal.Unsettled, NoIdentity);
     }
 
-    /// <summary>Identity and zones are one change, so no node sees a ring at rest between the two.</summary>
+    /// <summary>
+    /// Gives a new ring its identity and its zones in one change. So no node sees a ring that has an identity, but has
+    /// not begun to apply its zones.
+    /// </summary>
     private RingState WithIdentity(RingState ring, RingNode[] nodes, ulong identity, int copies)
     {
         var founded = ring.With(new RingHeader(RingLevel.Identified, identity, RingCopies.Of(copies)));
@@ -151,13 +165,13 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         _ => "conditional writes",
     };
 
-    /// <summary>Of equally common numbers, the greater one.</summary>
+    /// <summary>A tie goes to the greater number.</summary>
     private static int MostCommon(int[] numbers) =>
         numbers.CountBy(number => number).MaxBy(one => (one.Value, one.Key)).Key;
 
     /// <summary>
-    /// Forgets the nodes that are gone, since others may take their addresses. Takes a peer's word for the nodes that
-    /// this one has not heard itself.
+    /// Forgets the levels of nodes that have left, since other nodes may take their addresses. For the nodes whose
+    /// level this one has not heard itself, it adopts the common level that a peer has relayed.
     /// </summary>
     private void UpdateLevels(RingState ring, RingNode[] nodes)
     {
@@ -169,7 +183,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
             return;
         foreach (var address in nodes.Select(node => node.Address))
         {
-            // An earlier voucher may date from before the last upgrade.
+            // A level that was relayed earlier may date from before that node's last upgrade.
             if (!_levels.TryGetValue(address, out var known) || (known < relayed && !_reports.ContainsKey(address)))
                 _levels[address] = relayed;
         }
@@ -186,11 +200,15 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
         _ => false,
     };
 
-    /// <summary>A level that a peer has vouched for, or that dates from before a restart, may be too low.</summary>
+    /// <summary>
+    /// Whether the node is known to run a release without the level. A level that a peer has relayed, or that dates
+    /// from before the node's restart, may be too low. So any level but <see cref="RingLevel.Initial"/> counts only if
+    /// the node had opened its data when it sent its last message.
+    /// </summary>
     private bool IsOutdated(RingNode node, RingLevel level) => LevelOf(node) == RingLevel.Initial
         || (LevelOf(node) < level && _reports.GetValueOrDefault(node.Address).DefaultFrom > 0);
 
-    /// <returns>Null if no node is such.</returns>
+    /// <returns>Null if no node matches.</returns>
     private static string? Names(RingNode[] nodes, Predicate<RingNode> matches) =>
         Array.FindAll(nodes, matches) is { Length: > 0 } found
             ? string.Join(", ", found.Select(node => node.Address))

@@ -67,14 +67,15 @@ internal sealed class RingGossiper(
                 break;
             case RingChange change:
                 Change(change);
-                // The change may have removed the last peer whose consent was missing, and then no message follows.
+                // The change may have removed the last peer whose consent was missing. No gossip would then arrive to
+                // trigger the changes that have waited for that consent.
                 Save();
                 break;
             case RaiseLevel raise:
                 Sender.Tell(Raise(raise.Level) ?? (object)new LevelReached(), Self);
                 break;
             case MetIntent:
-                // A refusal needs no answer: the request that has brought the intent is repeated.
+                // A refusal can be ignored: the request that brought the intent is repeated, and leads here again.
                 _ = Raise(RingLevel.Transactions);
                 break;
             case OwnData data:
@@ -164,7 +165,8 @@ internal sealed class RingGossiper(
             return;
         if (founding.Yields(_rules.Known, news, other))
         {
-            // The data may yet show that this node's ring exists too. The peer is asked again.
+            // Wait until the data is open, since it may show that this node's ring is not new either. The peer will be
+            // asked again.
             if (_data is { } data)
                 _rules.Consider(news, () => _membership.TryYield(other, news.Node, data));
             return;
@@ -255,7 +257,8 @@ internal sealed class RingGossiper(
         foreach (var difference in RingDifference.Between(_rules.Saved, ring))
             _log.Info(MembershipEvents.RingChanged, difference);
         _rules.OnSaved(ring);
-        // Until its restart the node would look up its losses under the wrong ordinal, and answer as if it had none.
+        // A node whose ordinal has changed keeps the old placement until it restarts. With the new placement, it would
+        // look up its data losses under the old ordinal, and answer as if it had none.
         if (ring.Find(start.Self.Address) is not { } own || own.Ordinal == start.Self.Ordinal)
             peers.Follow(HashRing.Of(ring, peers.Ring));
         UpdateStatus();

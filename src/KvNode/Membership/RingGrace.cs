@@ -3,8 +3,8 @@ using KvMessages.Peer;
 namespace KvNode.Membership;
 
 /// <summary>
-/// The <c>kv.tombstones.gc-grace</c> by which a node judges the data that it brings along. The node with the shortest
-/// one decides how old a value may be before the ring takes it for deleted.
+/// Tracks the shortest <c>kv.tombstones.gc-grace</c> of this node and its peers. That grace decides how old a value may
+/// be before a ring that lacks it treats it as deleted. A node checks the data that it brings into a ring against it.
 /// </summary>
 /// <param name="own">Null = this node's tombstones stay.</param>
 internal sealed class RingGrace(TimeSpan? own)

@@ -8,16 +8,19 @@ using KvNode.Ring;
 namespace KvNode.Membership;
 
 /// <summary>
-/// Finds the nodes behind the contacts, and asks them for their ring until one answers or the time is up. A node that
-/// is itself still looking for a ring does not answer.
+/// Finds the nodes that the contact addresses lead to, and asks them for their ring until one answers or the time is
+/// up. A node that is itself still looking for a ring does not answer.
 /// </summary>
 /// <param name="contacts">As <c>host:port</c>.</param>
-/// <param name="hasJoined">Whether this node has joined the given one before, which ends the inquiry.</param>
+/// <param name="hasJoined">
+/// Tells whether the node at an address is in a ring that this node has already joined. Finding such a node ends the
+/// inquiry.
+/// </param>
 internal sealed class RingInquiry(
     NodeContext node, string[] contacts, Func<string, bool> hasJoined, TimeSpan interval, TimeSpan limit,
     TaskCompletionSource<RingInquiry.Outcome> outcome) : UntypedActor, IWithTimers
 {
-    /// <summary>A balancer may lead each new connection to another node.</summary>
+    /// <summary>The search is repeated, because a load balancer may lead each new connection to another node.</summary>
     private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly NodeFinder? _finder = RemotingStartup.FinderOf(node.System, node.Remoting.LongestDial);
@@ -106,7 +109,8 @@ internal sealed class RingInquiry(
     }
 
     /// <summary>
-    /// A ring of one behind a service may be a member that has lost its folder, so the others get time to answer.
+    /// A node that answers with a ring of one may be a member that has lost its folder. So unless the contacts name
+    /// that node itself, the other nodes behind them get one second to answer.
     /// </summary>
     private void Hear(RingNews news)
     {

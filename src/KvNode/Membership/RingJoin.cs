@@ -11,7 +11,9 @@ namespace KvNode.Membership;
 internal static class RingJoin
 {
     /// <param name="stored">The ring in the data folder, if it has one.</param>
-    /// <returns>Their ring and the message that brought it; null if the node has no other ring to join.</returns>
+    /// <returns>
+    /// The members' ring and the message that brought it; null if the node has no other ring to join.
+    /// </returns>
     /// <exception cref="IOException">Nobody answers, or their ring is of a later release.</exception>
     public static async Task<(RingState Ring, RingNews News)?> FindAsync(
         NodeContext node, RingSettings settings, RingState? stored, RingGrace grace)
@@ -24,7 +26,9 @@ internal static class RingJoin
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
-    /// <param name="hasData">Then it counts as having lost its data: it has that of another ring instead.</param>
+    /// <param name="hasData">
+    /// Whether the node brings data from another ring. It is then recorded as having lost its data.
+    /// </param>
     /// <exception cref="IOException">The ring has no room for it.</exception>
     public static RingState Enter(RingState ring, string address, TimeProvider time, bool hasData)
     {
@@ -49,7 +53,10 @@ internal static class RingJoin
         node.System.Log.Info(MembershipEvents.RingChanged, change);
     }
 
-    /// <summary>Whether a member of the stored ring answers as a ring of one. It rejoins when it is called.</summary>
+    /// <summary>
+    /// Whether the answer is from a member of the stored ring that has lost its folder, and has founded a ring of one.
+    /// That member rejoins when this node's gossip reaches it.
+    /// </summary>
     private static bool IsEmptied(RingState answered, RingState stored) =>
         answered.Nodes is [var only] && stored.Nodes.Length > 1
         && RingLineage.KnownMember(stored, only.Address) is not null;

@@ -4,14 +4,17 @@ using KvNode.Storage;
 
 namespace KvNode.Membership;
 
-/// <summary>The part of the <see cref="RingGossiper"/> that completes the known ring, and writes it to disk.</summary>
+/// <summary>
+/// The part of the <see cref="RingGossiper"/> that adds the changes that are due to the known ring, and writes that
+/// ring to disk.
+/// </summary>
 /// <param name="zone">The configured one.</param>
 internal sealed class RingSaver(
     NodeContext node, RingStartup start, Founding founding, string? zone, Backoff backoff, ILoggingAdapter log)
 {
     private readonly GossipRules _rules = start.Rules;
 
-    /// <summary>The run is drawn at random, and the start's time fills the other half.</summary>
+    /// <summary>The upper 32 bits are the random id of this run, and the lower 32 come from its start time.</summary>
     private ulong NewIdentity =>
         ((ulong)node.Remoting.Run << 32) | (uint)node.Status.StartedAt.ToUnixTimeMilliseconds();
 

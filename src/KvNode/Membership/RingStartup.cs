@@ -30,7 +30,10 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     /// <summary>Only the gossiper may use it.</summary>
     public RingConsent Consent { get; } = new(state.Find(address)!.Address, state.Level);
 
-    /// <summary>Likewise. They outlive its restarts, which would otherwise undo the changes since the start.</summary>
+    /// <summary>
+    /// Only the gossiper may use the rules. They are kept here, so that a restart of that actor does not forget how the
+    /// ring has changed since the node started.
+    /// </summary>
     public GossipRules Rules => field ??= new(Self.Address, State, Consent);
 
     /// <summary>Null until the data is open.</summary>
@@ -74,7 +77,8 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         NodeContext node, RingSettings settings, IReadOnlyList<string> configured, PeerTable peers,
         RingGrace grace, RequestDefaults requests, Backoff backoff)
     {
-        // Founders that the stored ring lacks are then no mistake: they will find this ring, and join it.
+        // With kv.ring.found-together, it is no mistake if the stored ring lacks configured founders: they will find
+        // this ring, and join it.
         var expected = settings.FoundTogether ? [] : configured;
         var agreement = new RingAgreement(Self.Address, expected, settings.RemindInterval, node.Time);
         // Before the gossiper runs: a node with a wrong ring must not be ready even for a moment.
@@ -90,8 +94,9 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
     }
 
     /// <summary>
-    /// Tells the gossiper that the data is open. Waits until a ring of one has its identity, and until a joiner has
-    /// named its zone: it must not copy for another one. Nor may intents be served before the ring allows them.
+    /// Tells the gossiper that the data is open. In three cases the task waits until the gossiper has acted on that. A
+    /// ring of one must draw its identity. A joiner must record its zone, or it might copy the partitions of another
+    /// zone. And a node whose data may hold intents must raise the ring's level, or else refuse to serve.
     /// </summary>
     public Task OpenAsync(IActorRef gossiper, OwnData data)
     {
@@ -99,7 +104,8 @@ internal sealed class RingStartup(IRingStore store, RingRestore restore, RingSta
         gossiper.Tell(data);
         var namesZone = RingZones.AreWanted(State) && !State.Members.Contains(Self);
         var needsLevel = data.HasTransactions && !State.Allows(RingLevel.Transactions);
-        // Akka answers this after the message above, even while the gossiper ignores all others for a restart.
+        // Akka itself answers Identify, after the message above. So the answer comes even while the gossiper ignores
+        // its messages because the node is restarting.
         return (State.Identity == 0 && State.Members.Length == 1) || namesZone || needsLevel
             ? gossiper.Ask<ActorIdentity>(new Identify(null))
             : Task.CompletedTask;

@@ -7,8 +7,8 @@ using KvNode.Settings;
 namespace KvNode.Membership;
 
 /// <summary>
-/// The part of the <see cref="RingGossiper"/> that reports what disagrees with the ring: each finding when it is new,
-/// and then as a rare reminder.
+/// The part of the <see cref="RingGossiper"/> that logs conflicts with the ring, such as a setting that differs from
+/// the ring's value. It logs each when it is new, and then once per <c>kv.ring.remind-interval</c>.
 /// </summary>
 /// <param name="defaultFrom">This node's <c>kv.replication.default-from</c>.</param>
 internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, int defaultFrom, ILoggingAdapter log)
@@ -101,7 +101,10 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Warning(MembershipEvents.CopiesDiffer, peer.Node, its, RingCopies.TextOf(defaultFrom));
     }
 
-    /// <param name="peer">Announces a level below the ring's. If it is starting, it may yet announce more.</param>
+    /// <param name="peer">
+    /// A peer that announces a level below the ring's. It is not reported while it is starting, because its level may
+    /// still rise.
+    /// </param>
     public void ReportOutdated(RingMessage peer)
     {
         if (RingConsent.IsStarting(peer) || !IsDue(MembershipEvents.PeerOutdated, peer.Node, $"{peer.Level}"))

@@ -6,8 +6,9 @@ namespace KvNode.Membership;
 internal static class ZoneFounding
 {
     /// <summary>
-    /// Applies the configured zones to a ring that is drawing its identity, if each member has one and none would be
-    /// overloaded. A restored or upgraded ring already has data, which a mistyped zone must not move.
+    /// Applies the configured zones to a ring that is drawing its identity, if every member has a zone and no node
+    /// would be overloaded. An overload suggests a mistyped zone, which must not move the data that a restored or
+    /// upgraded ring already has.
     /// </summary>
     /// <param name="nodes">The live ones.</param>
     public static RingState Apply(RingState ring, RingNode[] nodes, Func<RingNode, string?> configured)
@@ -23,8 +24,9 @@ internal static class ZoneFounding
     }
 
     /// <summary>
-    /// Founders with empty folders begin with a placement without zones. If a whole zone returns like that while it is
-    /// cut off, its nodes would form quorums among themselves, and miss what the other zones hold.
+    /// Founders with empty folders begin with a placement that ignores zones. If all nodes of one zone restart with
+    /// empty folders while they are cut off, they could form quorums among themselves, and miss the data in the other
+    /// zones. So a node with a zone waits until most founders have started.
     /// </summary>
     /// <returns>Null if a node that has a zone may coordinate requests with this ring.</returns>
     public static string? WhyTooEarly(RingState ring)
