@@ -10,22 +10,22 @@ public sealed class IntentTests
     private static readonly Entry Deleted = Entry.Tombstone(TheKey, new Version(1));
 
     [Fact]
-    public void Marking_changes_neither_the_version_nor_what_clients_see() => Hold(One, entry =>
-        entry.WithIntent(TheIntent) is var marked && marked.Intent == TheIntent && marked.Version == entry.Version
-        && marked.IsLiveAt(0) == entry.IsLiveAt(0) && marked.Value.Span.SequenceEqual(entry.Value.Span));
+    public void An_intent_changes_neither_the_version_nor_what_clients_see() => Hold(One, entry =>
+        entry.WithIntent(TheIntent) is var locked && locked.Intent == TheIntent && locked.Version == entry.Version
+        && locked.IsLiveAt(0) == entry.IsLiveAt(0) && locked.Value.Span.SequenceEqual(entry.Value.Span));
 
     [Fact]
-    public void A_marked_tombstone_is_an_empty_value_that_expired_at_time_0()
+    public void A_tombstone_with_an_intent_is_an_empty_value_that_expired_at_time_0()
     {
-        var marked = Deleted.WithIntent(TheIntent);
+        var locked = Deleted.WithIntent(TheIntent);
 
-        Assert.False(marked.IsTombstone);
-        Assert.Equal(0, marked.ExpiresAt);
-        Assert.True(marked.Value.IsEmpty);
+        Assert.False(locked.IsTombstone);
+        Assert.Equal(0, locked.ExpiresAt);
+        Assert.True(locked.Value.IsEmpty);
     }
 
     [Fact]
-    public void Unmarking_gives_back_the_value_or_the_tombstone_with_its_tag()
+    public void Removing_the_intent_gives_back_the_value_or_the_tombstone_with_its_tag()
     {
         Entry[] entries = [Value, Deleted, Value.Lift(new Version(2)), Deleted.Lift(new Version(2))];
 
@@ -44,7 +44,7 @@ public sealed class IntentTests
     }
 
     [Fact]
-    public void Every_marked_entry_comes_out_of_its_stored_form_as_it_went_in() => Hold(One, entry =>
+    public void Every_entry_with_an_intent_comes_out_of_its_stored_form_as_it_went_in() => Hold(One, entry =>
         EntryCodec.Read(TheKey, EntryCodec.ToBytes(entry.WithIntent(TheIntent))) is var read
         && read == entry.WithIntent(TheIntent) && read.Intent == TheIntent);
 }

@@ -27,17 +27,17 @@ internal sealed class Acceptors
     public static Acceptors Of(HashRing ring, int partition, ReplicationSettings settings, bool isClosing = false)
     {
         var owners = OwnersIn(ring);
-        var needed = isClosing && ring.Former is not null ? OfLiving(owners) : Quorum.Majority(owners.Length).Ack;
+        var needed = isClosing && ring.Former is not null ? NeededOfLiving(owners) : Quorum.Majority(owners.Length).Ack;
         var present = (Enumerable.Range(0, owners.Length).ToArray(), needed);
         if (ring.Former is null)
             return new Acceptors(owners, present);
         var former = OwnersIn(ring.Former);
         RingMember[] all = [.. owners.Union(former)];
         var positions = Array.ConvertAll(former, node => Array.IndexOf(all, node));
-        return new Acceptors(all, present, (positions, OfLiving(former)));
+        return new Acceptors(all, present, (positions, NeededOfLiving(former)));
 
         // Entries that only dead nodes held are lost, and the move goes on without them.
-        int OfLiving(RingMember[] group) =>
+        int NeededOfLiving(RingMember[] group) =>
             Math.Min(Quorum.Majority(group.Length).Ack, group.Count(node => !ring.IsDead(node)));
 
         RingMember[] OwnersIn(HashRing placement) =>

@@ -20,17 +20,17 @@ internal readonly record struct Attempt(Version Tag, bool IsTraceable)
         // A key's tags rise, so nothing that has followed the attempt can have a lower one.
         if (!Exists || basis is null || basis.Tag < Tag)
             return Fate.Dead;
-        List<Promised> traces = IsTraceable ? [.. owners.OfType<Promised>()] : [];
+        List<Promised> promises = IsTraceable ? [.. owners.OfType<Promised>()] : [];
         var majority = Quorum.Majority(owners.Count).Ack;
         // Minorities that showed it under different versions do not add up: nothing has built on either.
-        var most = traces.SelectMany(trace => trace.ShownAs.Distinct()).CountBy(version => version)
+        var shownBy = promises.SelectMany(promise => promise.ShownAs.Distinct()).CountBy(version => version)
             .Select(votes => votes.Value).DefaultIfEmpty().Max();
-        if (most >= majority)
+        if (shownBy >= majority)
             return Fate.Applied;
         if (basis.Tag == Tag)
             return Fate.Leading;
-        var doubts = owners.Count - traces.Count(trace => !trace.MayHaveForgotten);
-        return most + doubts < majority ? Fate.Dead : Fate.Undecided;
+        var inDoubt = owners.Count - promises.Count(promise => !promise.MayHaveForgotten);
+        return shownBy + inDoubt < majority ? Fate.Dead : Fate.Undecided;
     }
 }
 

@@ -30,7 +30,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
 
     internal BallotCoordinator(BallotPlan plan)
     {
-        (_plan, _replication) = (plan, plan.Node.Replication);
+        (_plan, _replication) = (plan, plan.Ballots.Replication);
         _write = new ConditionalWrite(plan, _replication.WriteClock, this);
         _asks = new ReplicaAsks(Context, _replication, plan.Request);
         _alarm = new Alarm(_replication.Time, Self);
@@ -96,7 +96,7 @@ internal sealed class BallotCoordinator : UntypedActor, IBallotHost
         _write.End();
     }
 
-    void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Node, RingLevel.Conditions, TimeLeft, Self));
+    void IBallotHost.RaiseLevel() => _asks.Spawn(LevelWait.Props(_plan.Ballots, RingLevel.Conditions, TimeLeft, Self));
 
     Turn? IBallotHost.EnterQueue()
     {

@@ -11,14 +11,14 @@ namespace KvNode.Ballots;
 
 /// <summary>The arguments of a <see cref="BallotCoordinator"/>.</summary>
 /// <param name="request">Uses the ring's default quorum.</param>
-internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, BallotContext node)
+internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, BallotContext ballots)
     : IBallotPlan, IActorProducer<BallotCoordinator>
 {
     public ClientRequest Request { get; } = request with { Given = default(Quorum) };
 
     public IActorRef ReplyTo { get; } = replyTo;
 
-    public BallotContext Node { get; } = node;
+    public BallotContext Ballots { get; } = ballots;
 
     /// <summary>The plain write that the ballots have to finish; null = nothing was sent yet.</summary>
     public UnfinishedWrite? Unfinished { get; init; }
@@ -27,61 +27,61 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public SentEntry Inherited => new(Unfinished?.Version ?? Version.None, ExpiresAt: null, Unfinished?.Ring);
 
-    public BallotSettings Settings => Node.Settings;
+    public BallotSettings Settings => Ballots.Settings;
 
-    public ReplicationSettings Replication => Node.Replication.Settings;
+    public ReplicationSettings Replication => Ballots.Replication.Settings;
 
-    public HashRing Ring => Node.Replication.Ring;
+    public HashRing Ring => Ballots.Replication.Ring;
 
-    public KeyQueues Queues => Node.Queues;
+    public KeyQueues Queues => Ballots.Queues;
 
     public TimeSpan WriteTime
     {
-        get => Node.WriteTime;
-        set => Node.WriteTime = value;
+        get => Ballots.WriteTime;
+        set => Ballots.WriteTime = value;
     }
 
-    public bool IsContended => Node.IsContended(Request.Key);
+    public bool IsContended => Ballots.IsContended(Request.Key);
 
     /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
-    public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, BallotContext node)
+    public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, BallotContext ballots)
     {
         var never = new DeleteEntity(key, default, timeout) { Condition = Condition.Match() };
-        return new BallotPlan(never, replyTo, node) { IsClosing = true };
+        return new BallotPlan(never, replyTo, ballots) { IsClosing = true };
     }
 
     /// <summary>The quorum read that may refuse the request.</summary>
     public GetEntity ToRead(Activity? span) =>
         new(Request.Key, default, Request.Timeout) { Given = Request.Given, Span = span, IsStep = true };
 
-    public LocalCopy FindCopy() => Node.FindCopy(Request.Key);
+    public LocalCopy FindCopy() => Ballots.FindCopy(Request.Key);
 
-    public bool IsRelieved(Version ballot) => Node.Claims.Of(Request.Key) is { } claim
+    public bool IsPromiseHandled(Version ballot) => Ballots.Claims.Of(Request.Key) is { } claim
         ? claim.Ballot > ballot || claim.IsEnding
-        : Node.Promises.Of(Request.Key) is null;
+        : Ballots.Promises.Of(Request.Key) is null;
 
-    public void Abandon(Version ballot) => Node.Claims.Abandon(Request.Key, ballot);
+    public void Abandon(Version ballot) => Ballots.Claims.Abandon(Request.Key, ballot);
 
-    public string? WhyDown(RingMember member) => Node.WhyDown(member);
+    public string? WhyDown(RingMember member) => Ballots.WhyDown(member);
 
     public bool TryCharge(Entry? stored) =>
         stored is null || Request.Memory?.TryGrowTo((1L + Request.Quorum.From) * stored.Value.Length) != false;
 
     public void Hint(Entry entry, PreferenceList owners, IEnumerable<int> missed)
     {
-        WriteHints.ForMissed(Node.Replication, entry, owners, missed, owners.Count);
-        WriteHints.ForNewOwners(Node.Replication, entry, owners);
+        WriteHints.ForMissed(Ballots.Replication, entry, owners, missed, owners.Count);
+        WriteHints.ForNewOwners(Ballots.Replication, entry, owners);
     }
 
     public void TellClient(ClientReply reply)
     {
-        Node.Metrics.CountReply(reply);
+        Ballots.Metrics.CountReply(reply);
         ReplyTo.Tell(reply, ActorRefs.NoSender);
     }
 
-    public void CountBallot() => Node.Metrics.CountBallot();
+    public void CountBallot() => Ballots.Metrics.CountBallot();
 
-    public void CountConflict() => Node.Metrics.CountConflict();
+    public void CountConflict() => Ballots.Metrics.CountConflict();
 
     public Props ToProps() => Props.CreateBy(this);
 

@@ -131,7 +131,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _isImpatient = false;
         if (Amendment is not null || IsBlocked)
             return Lift(basis);
-        if (_isFirm && _fate == Fate.Dead && IsTrue())
+        if (_isFirm && _fate == Fate.Dead && ConditionHolds())
         {
             (_phase, Attempt) = (Phase.Writing, new Attempt(ballot, IsTraceable: true));
             return BallotStep.Write;
@@ -162,7 +162,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         Attempt = Attempt.None;
         if (IsBlocked)
             return BallotStep.Blocked;
-        return IsTrue() ? BallotStep.Continue : BallotStep.Refused;
+        return ConditionHolds() ? BallotStep.Continue : BallotStep.Refused;
     }
 
     private BallotStep WithoutMajority()
@@ -177,7 +177,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         return _isImpatient ? BallotStep.Conflict : BallotStep.WaitBriefly;
     }
 
-    private bool IsTrue() => !_isDeclined && condition?.Holds(LiveTag) != false;
+    private bool ConditionHolds() => !_isDeclined && condition?.Holds(LiveTag) != false;
 
     private int OwnersThat<TAnswer>(ReplicaReply?[] answers) =>
         answers.Take(acceptors.Owners.From).Count(answer => answer is TAnswer);

@@ -18,12 +18,12 @@ internal static class BallotStartup
         Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
     {
         var metrics = new BallotMetrics(node.Meter, store.Promises);
-        var balloting = new BallotContext(replication, settings, metrics, store.State, store.Promises, gossiper)
+        var ballots = new BallotContext(replication, settings, metrics, store.State, store.Promises, gossiper)
         {
             Claims = store.Claims,
             IsWhole = isWhole,
         };
-        node.System.ActorOf(Props.Create(() => new PromiseCloser(balloting, partitions)), PromiseCloser.Name);
-        return balloting;
+        node.System.ActorOf(Props.Create(() => new PromiseCloser(ballots, partitions)), PromiseCloser.Name);
+        return ballots;
     }
 }

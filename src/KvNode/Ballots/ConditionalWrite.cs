@@ -73,7 +73,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         if (Stage != ConditionalStage.Reading)
             return;
         var entry = (read as Found)?.Entry;
-        See(entry?.Tag, read.Acks, read.From, Counter.Read(entry));
+        Observe(entry?.Tag, read.Acks, read.From, Counter.Read(entry));
         if (!_clientWaits)
             Stage = ConditionalStage.Done;
         else if (Precheck.Refusal(plan.Request, read) is { } refusal)
@@ -102,7 +102,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             case ConditionalStage.Voting when answer.IsMoved:
                 Pause(TimeSpan.Zero);
                 break;
-            case ConditionalStage.Voting when answer.Reply is Promised promise && !CanHold(promise):
+            case ConditionalStage.Voting when answer.Reply is Promised promise && !FitsInMemory(promise):
                 Refuse(MemoryLease.Refusal);
                 break;
             case ConditionalStage.Voting:
@@ -152,15 +152,15 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     {
         // Only a ballot may refuse a request with an attempt, which may itself have made the condition false. And only
         // a ballot ends the claims of the one before.
-        var isFresh = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
+        var isFirstTry = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
         _arrivals = plan.Queues.Arrivals;
-        if (isFresh && Observation?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
+        if (isFirstTry && Observation?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
             Answer(refusal);
         else if (clock.IsApart)
             Refuse(Apart);
-        else if (plan.IsClosing && _ballots.Last is { } last && plan.IsRelieved(last.Quorum.Ballot))
+        else if (plan.IsClosing && _ballots.Last is { } last && plan.IsPromiseHandled(last.Quorum.Ballot))
             Fail("a later write closes the promise");
-        else if (!isFresh || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
+        else if (!isFirstTry || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
             Vote();
         else if (Yields())
             Pause(BallotPause.Shortest);
@@ -173,7 +173,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         && host.Now < (_yieldsUntil ??= host.Now + plan.Settings.Patience);
 
     /// <summary>An increment may meet a large value without having read it. An attempt is settled regardless.</summary>
-    private bool CanHold(Promised promise) => _ballots.HasAttempt || plan.TryCharge(promise.Entry);
+    private bool FitsInMemory(Promised promise) => _ballots.HasAttempt || plan.TryCharge(promise.Entry);
 
     private void Pause(TimeSpan pause)
     {
@@ -226,11 +226,11 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
                 break;
             case BallotStep.Applied:
                 if (ballot.Written is { } entry && (entry.IsTombstone || entry.IsLiveAt(clock.ExpiryTime)))
-                    See(entry.IsTombstone ? null : entry.Tag, quorum.Acks, from);
+                    Observe(entry.IsTombstone ? null : entry.Tag, quorum.Acks, from);
                 Answer(_ballots.Acknowledgement());
                 break;
             case BallotStep.Refused:
-                Answer(See(quorum.LiveTag, quorum.Acks, from));
+                Answer(Observe(quorum.LiveTag, quorum.Acks, from));
                 break;
             case BallotStep.Blocked or BallotStep.Amended:
                 Answer(new Stored(quorum.Lifted, quorum.Acks, from));
@@ -250,7 +250,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         }
     }
 
-    private ConditionFailed See(Version? tag, int acks, int from, long? sum = null)
+    private ConditionFailed Observe(Version? tag, int acks, int from, long? sum = null)
     {
         Observation = new Observation(new ConditionFailed(tag, acks, from), _arrivals) { Sum = sum };
         return Observation.State;

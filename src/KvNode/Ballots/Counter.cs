@@ -46,7 +46,7 @@ internal static class Counter
     /// <param name="value">As from <see cref="Read"/>.</param>
     /// <param name="read">The answer that has shown the value.</param>
     /// <returns>Null unless the request is an increment that the value refuses.</returns>
-    public static NotAdded? Refuse(long? value, ClientRequest request, ClientReply read) =>
+    public static NotAdded? ReplyIfRefused(long? value, ClientRequest request, ClientReply read) =>
         request is AddEntity increment && Refusal(value, increment) is { } reason
             ? new NotAdded(reason, read.Acks, read.From) { Value = value.GetValueOrDefault() }
             : null;

@@ -35,7 +35,7 @@ internal interface IBallotPlan
     LocalCopy FindCopy();
 
     /// <summary>Whether this node's promise is closed, or a ballot above this one has claimed the key here.</summary>
-    bool IsRelieved(Version ballot);
+    bool IsPromiseHandled(Version ballot);
 
     /// <summary>Lets this node close the ballot's promise, if that is still open.</summary>
     void Abandon(Version ballot);

@@ -11,7 +11,7 @@ namespace KvNode.Ballots;
 /// client's refusal.
 /// </summary>
 /// <param name="timeout">How long the nodes may take to hear of each other.</param>
-internal sealed class LevelWait(BallotContext node, RingLevel level, TimeSpan timeout, IActorRef replyTo)
+internal sealed class LevelWait(BallotContext ballots, RingLevel level, TimeSpan timeout, IActorRef replyTo)
     : UntypedActor, IWithTimers
 {
     private string _reason =
@@ -19,12 +19,12 @@ internal sealed class LevelWait(BallotContext node, RingLevel level, TimeSpan ti
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(BallotContext node, RingLevel level, TimeSpan timeout, IActorRef replyTo) =>
-        Akka.Actor.Props.Create(() => new LevelWait(node, level, timeout, replyTo));
+    public static Props Props(BallotContext ballots, RingLevel level, TimeSpan timeout, IActorRef replyTo) =>
+        Akka.Actor.Props.Create(() => new LevelWait(ballots, level, timeout, replyTo));
 
     protected override void PreStart()
     {
-        Timers.StartPeriodicTimer("ask", new RaiseLevel(level), TimeSpan.Zero, node.Settings.Patience);
+        Timers.StartPeriodicTimer("ask", new RaiseLevel(level), TimeSpan.Zero, ballots.Settings.Patience);
         Timers.StartSingleTimer("end", Deadline.Passed, timeout);
     }
 
@@ -33,7 +33,7 @@ internal sealed class LevelWait(BallotContext node, RingLevel level, TimeSpan ti
         switch (message)
         {
             case RaiseLevel:
-                node.RingGossiper.Tell(message, Self);
+                ballots.RingGossiper.Tell(message, Self);
                 break;
             case LevelRefused { Refusal: LevelRefusal.Unsettled } unsettled:
                 _reason = unsettled.Reason;
@@ -42,10 +42,10 @@ internal sealed class LevelWait(BallotContext node, RingLevel level, TimeSpan ti
                 End(new Unsupported(storage.Reason));
                 break;
             case LevelRefused release:
-                End(new Unavailable(release.Reason, node.Replication.Settings.RetryAfter));
+                End(new Unavailable(release.Reason, ballots.Replication.Settings.RetryAfter));
                 break;
             case Deadline:
-                End(new Unavailable(_reason, node.Replication.Settings.RetryAfter));
+                End(new Unavailable(_reason, ballots.Replication.Settings.RetryAfter));
                 break;
             case LevelReached:
                 End(message);

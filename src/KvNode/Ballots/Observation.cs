@@ -24,6 +24,6 @@ internal sealed record Observation(ConditionFailed State, long Arrivals)
             return null;
         if (request.Condition?.Holds(State.Tag) == false)
             return State;
-        return Sum is null ? null : Counter.Refuse(Sum, request, State);
+        return Sum is null ? null : Counter.ReplyIfRefused(Sum, request, State);
     }
 }

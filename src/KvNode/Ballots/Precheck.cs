@@ -28,7 +28,7 @@ internal static class Precheck
     public static ClientReply? Refusal(ClientRequest request, ClientReply read)
     {
         var live = (read as Found)?.Entry;
-        if (Counter.Refuse(Counter.Read(live), request, read) is { } refusal)
+        if (Counter.ReplyIfRefused(Counter.Read(live), request, read) is { } refusal)
             return refusal;
         return request.Condition?.Holds(live?.Tag) == false
             ? new ConditionFailed(live?.Tag, read.Acks, read.From)

@@ -82,11 +82,11 @@ internal sealed class RangeCoordinator : UntypedActor
             case PageLate late when late.Round == _round && _outstanding > 0:
                 OnLate();
                 break;
-            case MarkedRead { Reply: Resolved resolved } read:
+            case IntentsRead { Reply: Resolved resolved } read:
                 _merge.Intents!.Set(read.Keys, resolved.Entries);
                 HandOut(TakeChunk());
                 break;
-            case MarkedRead failed:
+            case IntentsRead failed:
                 Fail(failed.Reply);
                 break;
             case NextChunk when _asker is null:
@@ -143,8 +143,8 @@ internal sealed class RangeCoordinator : UntypedActor
         var chunk = TakeChunk();
         if (chunk.Entries.Count > 0 || chunk.IsLast)
             HandOut(chunk);
-        else if (_merge.KeysToRead() is { Count: > 0 } marked)
-            ResolveIntents(marked);
+        else if (_merge.KeysToRead() is { Count: > 0 } keysWithIntents)
+            ResolveIntents(keysWithIntents);
         else
             AskForPages();
     }
@@ -232,7 +232,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private void ResolveIntents(IReadOnlyList<Key> keys)
     {
         var (self, until) = (Self, Context.System.Scheduler.MonotonicClock + _request.Timeout);
-        _plan.Replication.Intents.Read(keys, until, reply => self.Tell(new MarkedRead(keys, reply), self));
+        _plan.Replication.Intents.Read(keys, until, reply => self.Tell(new IntentsRead(keys, reply), self));
     }
 
     private void Fail(ClientReply reply)
@@ -264,5 +264,5 @@ internal sealed class RangeCoordinator : UntypedActor
     /// <summary>Not all nodes have sent their pages of this round.</summary>
     private sealed record PageLate(int Round);
 
-    private sealed record MarkedRead(IReadOnlyList<Key> Keys, ClientReply Reply);
+    private sealed record IntentsRead(IReadOnlyList<Key> Keys, ClientReply Reply);
 }

@@ -20,7 +20,7 @@ internal sealed class ResolvedIntents(bool keysOnly)
     public void Set(IReadOnlyList<Key> keys, IReadOnlyList<Entry?> entries) => _read = keys.Zip(entries).ToDictionary();
 
     /// <returns>What to show for an entry with an intent, and the bytes of its value.</returns>
-    public (Entry Entry, int Size) InPlaceOf(Entry marked) => _read[marked.Key] is { } read
+    public (Entry Entry, int Size) InPlaceOf(Entry withIntent) => _read[withIntent.Key] is { } read
         ? (keysOnly ? read.WithoutValue() : read, read.Value.Length)
-        : (marked.Expire(), 0);
+        : (withIntent.Expire(), 0);
 }

@@ -10,12 +10,12 @@ namespace KvNode.Transactions;
 /// Clears away what transactions leave on this node: commits whose coordinator has died, intents that keep an expired
 /// value from being swept, and the images of closed views.
 /// </summary>
-internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) : UntypedActor, IWithTimers
+internal sealed class Finisher(TransactionContext transactions, TimeSpan sweepInterval) : UntypedActor, IWithTimers
 {
     public const string Name = "finisher";
 
     /// <summary>A sweep passes the tombstones of all earlier images, and waits longer for each page of them.</summary>
-    private static readonly TimeSpan RestPerPage = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan PausePerEmptyPage = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(3);
 
@@ -50,20 +50,21 @@ internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) 
     }
 
     /// <summary>The node ends. Other nodes finish what is cut off, as after a crash.</summary>
-    protected override void PostStop() => node.Actors.Stop();
+    protected override void PostStop() => transactions.Actors.Stop();
 
     protected override void OnReceive(object message)
     {
         switch (message)
         {
-            case Due due when !node.Ballots.Replication.Ring.Allows(RingLevel.Transactions):
+            case Due due when !transactions.Ballots.Replication.Ring.Allows(RingLevel.Transactions):
                 Schedule(due.Chore);
                 break;
             case Due { Chore: Chore.Commits }:
                 Run(Chore.Commits, _recovery.RunAsync);
                 break;
             case Due:
-                Run(Chore.Images, async steps => _emptyPages = await ImageSweep.RunAsync(steps.Host, node.Timeout));
+                Run(Chore.Images, async registers =>
+                    _emptyPages = await ImageSweep.RunAsync(registers.Host, transactions.Timeout));
                 break;
             case ExpiredIntents expired:
                 Run(Chore.Intents, registers => new KeyReader(registers).GetAllAsync(expired.Keys));
@@ -80,12 +81,12 @@ internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) 
     private void Run(Chore chore, Func<Registers, Task> procedure)
     {
         var self = Self;
-        node.Run(null, async host =>
+        transactions.Run(null, async host =>
         {
             string? fault = null;
             try
             {
-                await procedure(new Registers(host, host.Now + node.Timeout));
+                await procedure(new Registers(host, host.Now + transactions.Timeout));
             }
             catch (StepFailedException failure)
             {
@@ -119,7 +120,7 @@ internal sealed class Finisher(TransactionContext node, TimeSpan sweepInterval) 
 
     private void Schedule(Chore chore)
     {
-        var pause = chore == Chore.Commits ? RecoveryInterval : sweepInterval + (_emptyPages * RestPerPage);
+        var pause = chore == Chore.Commits ? RecoveryInterval : sweepInterval + (_emptyPages * PausePerEmptyPage);
         Timers.StartSingleTimer(chore, new Due(chore), pause);
     }
 

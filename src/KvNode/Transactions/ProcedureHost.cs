@@ -11,39 +11,39 @@ namespace KvNode.Transactions;
 
 /// <summary>Turns the messages of one procedure into tasks. Dispose it when the procedure has ended.</summary>
 /// <param name="span">The steps are traced under it; null = they are not traced.</param>
-internal sealed class ProcedureHost(TransactionContext node, Activity? span) : IProcedureHost, IDisposable
+internal sealed class ProcedureHost(TransactionContext transactions, Activity? span) : IProcedureHost, IDisposable
 {
-    private readonly ActorSystem _system = node.Context.System;
-    private readonly Replication _replication = node.Ballots.Replication;
-    private readonly MemoryLease _memory = node.Context.ClientMemory.Lease();
+    private readonly ActorSystem _system = transactions.Node.System;
+    private readonly Replication _replication = transactions.Ballots.Replication;
+    private readonly MemoryLease _memory = transactions.Node.ClientMemory.Lease();
     private readonly List<ITimer> _pauses = [];
 
     public TimeSpan Now => _system.Scheduler.MonotonicClock;
 
     public IWriteClock Clock => _replication.WriteClock;
 
-    public Quorum Quorum => node.Steps.Quorum;
+    public Quorum Quorum => transactions.Steps.Quorum;
 
-    public bool HasLevel => _replication.Ring.Allows(RingLevel.Transactions);
+    public bool AllowsIntents => _replication.Ring.Allows(RingLevel.Transactions);
 
-    public TimeSpan? Grace => node.Grace.Shortest;
+    public TimeSpan? Grace => transactions.Grace.Shortest;
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
-        : AwaitAsync<ClientReply>(then => node.Steps.Queue(step with { Span = span }, then));
+        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, then));
 
     public async Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
-        await CallAsync(timeout, call => node.ViewReads.Join(Now + timeout, reply => call.TryAnswer(reply)))
-            as ClientReply ?? node.Steps.Late(timeout);
+        await AskAsync(timeout, asker => transactions.ViewReads.Join(Now + timeout, reply => asker.TryAnswer(reply)))
+            as ClientReply ?? transactions.Steps.TimedOut(timeout);
 
     public Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout) =>
-        AwaitAsync<ClientReply?>(then => node.Steps.RaiseLevel(timeout, then));
+        AwaitAsync<ClientReply?>(then => transactions.Steps.RaiseLevel(timeout, then));
 
     public async Task<ReplicaReply> AskOwnAsync(ReplicaRequest request)
     {
-        var timeout = node.Timeout;
+        var timeout = transactions.Timeout;
         request = request with { Deadline = Now + timeout };
-        return await CallAsync(timeout, call => _replication.Peers.Self.Replicas.Tell(request, call)) as ReplicaReply
+        return await AskAsync(timeout, asker => _replication.Peers.Self.Replicas.Tell(request, asker)) as ReplicaReply
             ?? new ReplicaFailed($"this node's table gave {Deadline.Explain(timeout)}");
     }
 
@@ -59,17 +59,17 @@ internal sealed class ProcedureHost(TransactionContext node, Activity? span) : I
     }
 
     public async Task<OwnSlot?> TakeSlotAsync(TimeSpan timeout) =>
-        await CallAsync(timeout, node.Slots.Await) as OwnSlot;
+        await AskAsync(timeout, transactions.Slots.Await) as OwnSlot;
 
-    public void ReturnSlot(OwnSlot slot) => node.Slots.Return(slot);
+    public void ReturnSlot(OwnSlot slot) => transactions.Slots.Return(slot);
 
-    public bool HasLost(Intent intent)
+    public bool HasLostCoordinator(Intent intent)
     {
         var ordinal = intent.Slot / HiddenKeys.SlotsPerNode;
         if (ordinal == _replication.Peers.Self.Member.Ordinal)
-            return node.Slots.IsFree(intent.Slot);
+            return transactions.Slots.IsFree(intent.Slot);
         return _replication.Peers.Others.FirstOrDefault(peer => peer.Member.Ordinal == ordinal) is not { } coordinator
-            || node.Ballots.WhyDown(coordinator.Member) is not null;
+            || transactions.Ballots.WhyDown(coordinator.Member) is not null;
     }
 
     public bool Owns(Key key) =>
@@ -78,7 +78,7 @@ internal sealed class ProcedureHost(TransactionContext node, Activity? span) : I
     public ClientReply? Charge(long bytes) =>
         _memory.TryGrowTo(bytes) ? null : new Unavailable(MemoryLease.Refusal, _replication.Settings.RetryAfter);
 
-    public void Count(TransactionEvent happened) => node.Metrics.Count(happened);
+    public void Count(TransactionEvent happened) => transactions.Metrics.Count(happened);
 
     public void Dispose()
     {
@@ -93,21 +93,21 @@ internal sealed class ProcedureHost(TransactionContext node, Activity? span) : I
         return result.Task;
     }
 
-    private Task<object> CallAsync(TimeSpan timeout, Action<TimedReply> send) =>
+    private Task<object> AskAsync(TimeSpan timeout, Action<TimedReply> send) =>
         AwaitAsync<object>(then => send(new TimedReply(_system, timeout, then)));
 
     private async Task<ClientReply> ListAsync(RangeEntities range)
     {
         List<Entry> entries = [];
         List<int> sizes = [];
-        var reply = await AwaitAsync<ClientReply>(then => node.Steps.Start(range with { Span = span }, then));
+        var reply = await AwaitAsync<ClientReply>(then => transactions.Steps.Start(range with { Span = span }, then));
         while (reply is RangeChunk chunk)
         {
             entries.AddRange(chunk.Entries);
             sizes.AddRange(chunk.Sizes ?? []);
             if (chunk.IsLast)
                 return chunk with { Entries = entries, Sizes = chunk.Sizes is null ? null : sizes };
-            reply = await AwaitAsync<ClientReply>(then => node.Steps.Continue(range, chunk, then));
+            reply = await AwaitAsync<ClientReply>(then => transactions.Steps.Continue(range, chunk, then));
         }
 
         return reply;

@@ -4,7 +4,7 @@ namespace KvNode.Transactions;
 /// Bounds the steps that a node's procedures run at once. A few transactions of 128 keys would otherwise use up the
 /// requests that may be open at a peer, and fail everyone's. No step waits for a later one. Thread-safe.
 /// </summary>
-internal sealed class StepLimiter(int width)
+internal sealed class StepLimiter(int limit)
 {
     private readonly Lock _lock = new();
     private readonly Queue<TimedReply> _waiting = [];
@@ -14,7 +14,7 @@ internal sealed class StepLimiter(int width)
     {
         lock (_lock)
         {
-            if (_running == width)
+            if (_running == limit)
                 return false;
             _running++;
             return true;

@@ -14,17 +14,17 @@ namespace KvNode.Transactions;
 internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource ranges, ActorGroup actors)
 {
     /// <summary>Steps may have this share of the requests that can be open at a peer.</summary>
-    private const int ShareOfPeer = 4;
+    private const int PeerLimitDivisor = 4;
 
     /// <summary>A coordinator answers at its deadline and says why, unless it has crashed.</summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
     private readonly Replication _replication = ballots.Replication;
-    private readonly StepLimiter _window =
-        new(Math.Max(1, ballots.Replication.Settings.Health.MaxInFlight / ShareOfPeer));
+    private readonly StepLimiter _limiter =
+        new(Math.Max(1, ballots.Replication.Settings.Health.MaxInFlight / PeerLimitDivisor));
 
     /// <summary>The keys with an optional amendment. A crowd of readers would otherwise hold a ballot each.</summary>
-    private readonly ConcurrentDictionary<Key, bool> _beingTidied = new();
+    private readonly ConcurrentDictionary<Key, bool> _beingSettled = new();
 
     public Quorum Quorum => Quorum.Majority(_replication.Settings.ReplicasIn(_replication.Ring));
 
@@ -37,11 +37,11 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
         {
             Admit(step, then);
         }
-        else if (_beingTidied.TryAdd(step.Key, value: true))
+        else if (_beingSettled.TryAdd(step.Key, value: true))
         {
             Admit(step, reply =>
             {
-                _beingTidied.TryRemove(step.Key, out _);
+                _beingSettled.TryRemove(step.Key, out _);
                 then(reply);
             });
         }
@@ -59,12 +59,12 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
         // A client's write has paid for its value already.
         var lease = step.Memory?.Share() ?? node.ClientMemory.Lease();
         step = step with { Memory = lease };
-        var call = Await(step, then);
+        var replyTo = Await(step, then);
         var coordinator = step switch
         {
-            GetEntity get => ReadCoordinator.Props(get, call, _replication),
-            RangeEntities range => RangeCoordinator.Props(range, call, _replication, ranges),
-            _ => new BallotPlan(step, call, ballots).ToProps(),
+            GetEntity get => ReadCoordinator.Props(get, replyTo, _replication),
+            RangeEntities range => RangeCoordinator.Props(range, replyTo, _replication, ranges),
+            _ => new BallotPlan(step, replyTo, ballots).ToProps(),
         };
         actors.Spawn(coordinator, lease);
     }
@@ -75,34 +75,34 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
     /// <param name="then">Gets null once the level is reached.</param>
     public void RaiseLevel(TimeSpan timeout, Action<ClientReply?> then)
     {
-        var call = new TimedReply(
-            node.System, timeout + Slack, reply => then(reply is Deadline ? Late(timeout) : reply as ClientReply));
-        actors.Spawn(LevelWait.Props(ballots, RingLevel.Transactions, timeout, call));
+        var replyTo = new TimedReply(
+            node.System, timeout + Slack, reply => then(reply is Deadline ? TimedOut(timeout) : reply as ClientReply));
+        actors.Spawn(LevelWait.Props(ballots, RingLevel.Transactions, timeout, replyTo));
     }
 
-    public NotEnoughReplicas Late(TimeSpan timeout, bool isUnknown = false) =>
+    public NotEnoughReplicas TimedOut(TimeSpan timeout, bool isUnknown = false) =>
         new(Quorum.Ack, 0, Quorum.From, isUnknown, Deadline.Explain(timeout));
 
     private void Admit(ClientRequest step, Action<ClientReply> then)
     {
-        if (_window.TryEnter())
+        if (_limiter.TryEnter())
         {
             Start(step, Leave);
             return;
         }
 
         var until = Now + step.Timeout;
-        _window.Await(new TimedReply(node.System, step.Timeout, message =>
+        _limiter.Await(new TimedReply(node.System, step.Timeout, message =>
         {
             if (message is Deadline)
-                then(Late(step.Timeout));
+                then(TimedOut(step.Timeout));
             else
                 Start(step with { Timeout = TimeUntil(until) }, Leave);
         }));
 
         void Leave(ClientReply reply)
         {
-            _window.Leave();
+            _limiter.Leave();
             then(reply);
         }
     }
@@ -112,5 +112,5 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
 
     private TimedReply Await(ClientRequest step, Action<ClientReply> then) => new(
         node.System, step.Timeout + Slack,
-        reply => then(reply as ClientReply ?? Late(step.Timeout, step is not (GetEntity or RangeEntities))));
+        reply => then(reply as ClientReply ?? TimedOut(step.Timeout, step is not (GetEntity or RangeEntities))));
 }

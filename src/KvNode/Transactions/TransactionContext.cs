@@ -20,7 +20,7 @@ internal sealed class TransactionContext : IIntentResolver
 
     public TransactionContext(NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace)
     {
-        (Context, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
+        (Node, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
         Actors = new ActorGroup(node.System);
         Steps = new Steps(node, ballots, ranges, Actors);
         Slots = new SlotQueue(new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal), HasMajority);
@@ -29,7 +29,7 @@ internal sealed class TransactionContext : IIntentResolver
         _runner = new TransactionRunner(this);
     }
 
-    public NodeContext Context { get; }
+    public NodeContext Node { get; }
 
     public BallotContext Ballots { get; }
 

@@ -6,24 +6,24 @@ using KvNode.Transactions.Rules;
 namespace KvNode.Transactions;
 
 /// <summary>Runs each of the node's transactions when the <see cref="KeyLatches"/> lets it. Thread-safe.</summary>
-internal sealed class TransactionRunner(TransactionContext node)
+internal sealed class TransactionRunner(TransactionContext transactions)
 {
     private readonly Lock _lock = new();
-    private readonly KeyLatches _queue = new();
+    private readonly KeyLatches _latches = new();
 
     public void Start(TransactionRequest request, IActorRef replyTo)
     {
         var turn = new TaskCompletionSource();
-        var until = node.Context.System.Scheduler.MonotonicClock + request.Timeout;
-        KeyLatches.Rival rival;
+        var until = transactions.Node.System.Scheduler.MonotonicClock + request.Timeout;
+        KeyLatches.Ticket ticket;
         bool isReady;
         lock (_lock)
         {
-            rival = _queue.Enter(request, turn.SetResult);
-            isReady = rival.IsReady;
+            ticket = _latches.Enter(request, turn.SetResult);
+            isReady = ticket.IsReady;
         }
 
-        node.Run(request, async host =>
+        transactions.Run(request, async host =>
         {
             try
             {
@@ -31,11 +31,11 @@ internal sealed class TransactionRunner(TransactionContext node)
                 if (isReady || await Task.WhenAny(turn.Task, host.PauseAsync(request.Timeout / 2)) == turn.Task)
                     await new Transaction(request with { Timeout = until - host.Now }, host).RunAsync(Answer);
                 else
-                    Answer(Crowded(request, host));
+                    Answer(QueuedTooLong(request, host));
             }
             finally
             {
-                Leave(rival);
+                Leave(ticket);
             }
         });
 
@@ -43,21 +43,21 @@ internal sealed class TransactionRunner(TransactionContext node)
         {
             // After any other reply, intents may still have to be removed.
             if (reply is Committed)
-                Leave(rival);
-            node.Metrics.Count(reply);
+                Leave(ticket);
+            transactions.Metrics.Count(reply);
             replyTo.Tell(reply, ActorRefs.NoSender);
         }
     }
 
-    private static NotEnoughReplicas Crowded(TransactionRequest request, IProcedureHost host) => new(
+    private static NotEnoughReplicas QueuedTooLong(TransactionRequest request, IProcedureHost host) => new(
         host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false,
         $"{Deadline.Explain(request.Timeout / 2)}, half of the timeout: queued behind other transactions of its keys");
 
-    private void Leave(KeyLatches.Rival rival)
+    private void Leave(KeyLatches.Ticket ticket)
     {
         List<Action> starts;
         lock (_lock)
-            starts = _queue.Leave(rival);
+            starts = _latches.Leave(ticket);
         starts.ForEach(static start => start());
     }
 }

@@ -14,17 +14,18 @@ internal static class TransactionStartup
     public static TransactionContext Start(
         NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace, TimeSpan sweepInterval)
     {
-        var transacting = new TransactionContext(node, ballots, ranges, grace);
-        ballots.Replication.Intents = transacting;
-        var finisher = node.System.ActorOf(Props.Create(() => new Finisher(transacting, sweepInterval)), Finisher.Name);
+        var transactions = new TransactionContext(node, ballots, ranges, grace);
+        ballots.Replication.Intents = transactions;
+        var finisher =
+            node.System.ActorOf(Props.Create(() => new Finisher(transactions, sweepInterval)), Finisher.Name);
         node.Stop.Add(
             StopPhase.EndRequests, "transactions", StopTimeout, () => End().WaitAsync(StopTimeout, node.Time));
-        return transacting;
+        return transactions;
 
         async Task End()
         {
             await finisher.GracefulStop(StopTimeout);
-            await transacting.Actors.Ended;
+            await transactions.Actors.Ended;
         }
     }
 }

@@ -9,7 +9,7 @@ namespace KvNode.Transactions;
 /// Hands out a <see cref="ViewPage"/>. That takes several scans, so meanwhile its reader gets empty chunks as signs of
 /// life.
 /// </summary>
-internal sealed class ViewPageStream(TransactionContext node, RangeEntities request, IActorRef replyTo)
+internal sealed class ViewPageStream(TransactionContext transactions, RangeEntities request, IActorRef replyTo)
     : UntypedActor, IWithTimers
 {
     /// <summary>Null while the reader has yet to ask for the next chunk.</summary>
@@ -19,13 +19,13 @@ internal sealed class ViewPageStream(TransactionContext node, RangeEntities requ
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(TransactionContext node, RangeEntities request, IActorRef replyTo) =>
-        Akka.Actor.Props.Create(() => new ViewPageStream(node, request, replyTo));
+    public static Props Props(TransactionContext transactions, RangeEntities request, IActorRef replyTo) =>
+        Akka.Actor.Props.Create(() => new ViewPageStream(transactions, request, replyTo));
 
     protected override void PreStart()
     {
         var self = Self;
-        node.Run(request, async host =>
+        transactions.Run(request, async host =>
         {
             try
             {
@@ -55,7 +55,7 @@ internal sealed class ViewPageStream(TransactionContext node, RangeEntities requ
             case Deadline when _asker is not null:
                 _asker.Tell(new RangeChunk([], IsLast: false, Self, 0, 0), Self);
                 _asker = null;
-                Timers.StartSingleTimer(nameof(Deadline), EndRange.Instance, node.Ranges.Settings.IdleTimeout);
+                Timers.StartSingleTimer(nameof(Deadline), EndRange.Instance, transactions.Ranges.Settings.IdleTimeout);
                 break;
             case EndRange:
                 Context.Stop(Self);

@@ -105,7 +105,7 @@ public sealed class ExpiryTests
     }
 
     [Fact]
-    public void Replicas_may_bury_only_what_expires()
+    public void Replicas_may_tombstone_only_what_expires()
     {
         ReplicaSnapshot Holding(long at, ReplicaEntry entry) =>
             new(0, at, new Dictionary<string, ReplicaEntry> { ["k"] = entry });

@@ -14,7 +14,7 @@ public sealed record ReplicaEntry(ulong Version, string? Value, long? ExpiresAt 
     public ulong? LiftedFrom { get; init; }
 
     /// <summary>Whether it carries a transaction's intent.</summary>
-    public bool IsMarked { get; init; }
+    public bool HasIntent { get; init; }
 
     /// <summary>What it is worth then: a value that has expired is the same as its tombstone.</summary>
     /// <param name="now">Milliseconds since the Unix epoch.</param>
@@ -23,5 +23,5 @@ public sealed record ReplicaEntry(ulong Version, string? Value, long? ExpiresAt 
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{Value ?? "tombstone"} version {Version:x16}{(LiftedFrom is { } tag ? $" tag {tag:x16}" : "")}"
-        + $"{(ExpiresAt is { } at ? $" expires {at}" : "")}{(IsMarked ? " marked" : "")}");
+        + $"{(ExpiresAt is { } at ? $" expires {at}" : "")}{(HasIntent ? " intent" : "")}");
 }

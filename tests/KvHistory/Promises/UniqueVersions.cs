@@ -24,8 +24,8 @@ public static class UniqueVersions
                 operation.Version!.Value, operation.Key, operation.Value, operation.ExpiresAt, operation));
         var inSnapshots = snapshots
             .SelectMany(snapshot => snapshot.Entries.Select(of => new Copy(snapshot.Node, of.Key, of.Value)))
-            // The ballot that has marked a value is the tag of the next one.
-            .Where(copy => !copy.Entry.IsMarked)
+            // The ballot that wrote an intent is the tag of the key's next value.
+            .Where(copy => !copy.Entry.HasIntent)
             .SelectMany(copy => new[] { copy.Entry.Version, copy.Entry.Tag }.Distinct()
                 .Select(version => new Use(version, copy.Key, copy.Entry.Value, copy.Entry.ExpiresAt, copy)));
         return [.. inOperations.Concat(inSnapshots)

@@ -44,7 +44,7 @@ public sealed class EntryCodecTests
             Entry.Put(Key, Version, new byte[] { 0xCA, 0xFE }).WithIntent(Intent).Lift(Ballot));
 
     [Fact]
-    public void A_marked_tombstone_is_stored_as_an_expired_value() =>
+    public void A_tombstone_with_an_intent_is_stored_as_an_expired_value() =>
         AssertForm("0102030405060708 22 0000000000000000 2122 0000000000000031 0000000000000041",
             Entry.Tombstone(Key, Version).WithIntent(Intent));
 

@@ -111,7 +111,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Put(Condition.Absent, Moment);
         Assert.False(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
         Put(Condition.Absent);
-        AwaitCondition(() => Node.Queues.Arrivals == 3);
+        AwaitCondition(() => Ballots.Queues.Arrivals == 3);
 
         foreach (var replica in Stage.Replicas)
             replica.Reply(Taken);
@@ -128,7 +128,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Answer<PrepareReplica>();
         Put(Condition.Absent);
         Put(Condition.Absent);
-        AwaitCondition(() => Node.Queues.Arrivals == 3);
+        AwaitCondition(() => Ballots.Queues.Arrivals == 3);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Empty);
 
@@ -154,7 +154,7 @@ public sealed class BallotCoordinatorTests : BallotTest
     [Fact]
     public void A_write_waits_only_briefly_for_the_ballot_of_another_node_and_then_distrusts_its_copy()
     {
-        Node = Node with { Settings = Node.Settings with { Patience = Moment } };
+        Ballots = Ballots with { Settings = Ballots.Settings with { Patience = Moment } };
         Promises.Record([Entry.Promise(Stage.Key, Version.Of(5, 0, node: 1))], 1);
 
         Put(Condition.Absent);
@@ -182,7 +182,7 @@ public sealed class BallotCoordinatorTests : BallotTest
     public void The_first_conditional_write_waits_until_the_ring_has_its_level()
     {
         Stage.Peers.Follow(HashRing.Of(Stage.First.Identified()));
-        Node = Node with { Settings = Node.Settings with { Patience = TimeSpan.FromMilliseconds(1) } };
+        Ballots = Ballots with { Settings = Ballots.Settings with { Patience = TimeSpan.FromMilliseconds(1) } };
         Put(Condition.Absent);
 
         Gossiper.ExpectMsg<RaiseLevel>();
@@ -215,7 +215,7 @@ public sealed class BallotCoordinatorTests : BallotTest
     public void A_plain_write_that_a_ballot_has_built_on_is_finished_under_its_first_version()
     {
         Action<UnfinishedWrite> finish = write =>
-            Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Node) { Unfinished = write }.ToProps());
+            Sys.ActorOf(new BallotPlan(write.Request, write.ReplyTo, Ballots) { Unfinished = write }.ToProps());
         var delete = new DeleteEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline);
         Sys.ActorOf(WriteCoordinator.Props(delete, Stage.Client.Ref, Stage.Replication, finish));
         var sent = Answer<WriteReplica>().Entry;
@@ -253,7 +253,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         Begin(Add(1) with { TimeToLive = 1000 });
         Answer<PrepareReplica>();
         Begin(Add(2));
-        AwaitCondition(() => Node.Queues.Arrivals == 2);
+        AwaitCondition(() => Ballots.Queues.Arrivals == 2);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Holds(Text("5", expiresAt: expiresAt)));
 
@@ -272,7 +272,7 @@ public sealed class BallotCoordinatorTests : BallotTest
         var leader = Begin(Add(1));
         Answer<PrepareReplica>();
         Begin(Add(2));
-        AwaitCondition(() => Node.Queues.Arrivals == 2);
+        AwaitCondition(() => Ballots.Queues.Arrivals == 2);
         foreach (var replica in Stage.Replicas)
             replica.Reply(Empty);
         Answer<WriteReplica>();

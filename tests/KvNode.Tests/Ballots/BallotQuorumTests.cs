@@ -106,7 +106,7 @@ public sealed class BallotQuorumTests
         step, Promise(Begin(Condition.Absent), Holds(Value(3, expiresAt)), Holds(Value(3, expiresAt))).ToString());
 
     [Fact]
-    public void An_attempt_that_nobody_shows_is_buried_by_a_lift_before_its_request_is_refused()
+    public void An_attempt_that_nobody_shows_is_outranked_by_a_lift_before_the_refusal()
     {
         var ballot = Begin(Condition.Absent, attempt: 5);
 

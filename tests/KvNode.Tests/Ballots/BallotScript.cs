@@ -31,9 +31,9 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["forgotten"] = new Promised(Text("50", version: 15), [], MayHaveForgotten: true),
         ["own"] = Holds(Value(10), shownAs: 10),
         ["overwritten"] = Holds(Value(15)),
-        ["marked"] = Holds(ProbeResolver.Marked(Text("5"))),
-        ["marked-absent"] = Holds(ProbeResolver.Marked(Entry.Tombstone(Stage.Key, V(3)))),
-        ["own-marked"] = Holds(ProbeResolver.Marked(Value(10).Lift(V(15))), shownAs: 10),
+        ["intent"] = Holds(ProbeResolver.WithIntent(Text("5"))),
+        ["intent-absent"] = Holds(ProbeResolver.WithIntent(Entry.Tombstone(Stage.Key, V(3)))),
+        ["own-intent"] = Holds(ProbeResolver.WithIntent(Value(10).Lift(V(15))), shownAs: 10),
         ["ok"] = new Journaled(V(10)),
         ["outbid"] = new Superseded(V(20)),
         ["failed"] = new ReplicaFailed("disk full"),
@@ -47,7 +47,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     private TimeSpan _until = Stage.Deadline;
     private Turn? _turn;
     private Turn? _lastQueued;
-    private bool _isRelieved;
+    private bool _isPromiseHandled;
     private bool _isUnlikely;
     private bool _lacksMemory;
     private bool _isCutOff;
@@ -108,7 +108,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["last-gives-up"] = () => _transcript.Add(Queues.Withdraw(_lastQueued!) ? "withdrawn" : "too late"),
         ["taken"] = () => Queues.TakeIncrements(_turn!, Now),
         ["served"] = () => Write.OnReply(new Added(7, null, 2, 3)),
-        ["relieved"] = () => _isRelieved = true,
+        ["handled"] = () => _isPromiseHandled = true,
         ["last-second"] = () => Now = Stage.Deadline - TimeSpan.FromSeconds(1),
         ["slow"] = () => Now += TimeSpan.FromMilliseconds(300),
         ["contended"] = () => IsContended = true,
@@ -140,7 +140,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public LocalCopy FindCopy() => new(_isUnlikely ? Value(3) : null, IsInStep: true);
 
-    public bool IsRelieved(Version ballot) => _isRelieved;
+    public bool IsPromiseHandled(Version ballot) => _isPromiseHandled;
 
     public void Abandon(Version ballot) => Abandoned = ballot;
 

@@ -25,7 +25,7 @@ public abstract class BallotTest : ActorTest
             Patience = Stage.Deadline,
         };
         var metrics = new BallotMetrics(TestNode.In(Sys).Meter, Promises);
-        Node = new BallotContext(Stage.Replication, settings, metrics, State, Promises, Gossiper.Ref)
+        Ballots = new BallotContext(Stage.Replication, settings, metrics, State, Promises, Gossiper.Ref)
         {
             Claims = new Claims(Sys.Scheduler),
             IsWhole = (_, _) => true,
@@ -42,7 +42,7 @@ public abstract class BallotTest : ActorTest
 
     internal OpenPromises Promises { get; } = new();
 
-    internal BallotContext Node { get; set; }
+    internal BallotContext Ballots { get; set; }
 
     internal IActorRef Put(Condition condition, TimeSpan? timeout = null)
     {
@@ -51,7 +51,7 @@ public abstract class BallotTest : ActorTest
     }
 
     internal IActorRef Begin(ClientRequest request) =>
-        Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Node).ToProps());
+        Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Ballots).ToProps());
 
     /// <summary>Takes one request at each replica, and gives the answers by position; null = none.</summary>
     internal T Answer<T>(params ReplicaReply?[] answers)

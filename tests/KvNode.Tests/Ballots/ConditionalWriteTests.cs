@@ -132,7 +132,7 @@ public sealed class ConditionalWriteTests
 
     [Theory]
     [InlineData("turn ab:outbid alarm", "prepare 21")]
-    [InlineData("turn ab:outbid relieved alarm", "not applied")]
+    [InlineData("turn ab:outbid handled alarm", "not applied")]
     public void A_closing_ballot_does_not_compete_with_one_that_does_its_job(string events, string expected) =>
         Assert.Equal($"prepare 10, conflict, {expected}", new BallotScript { IsClosing = true }.Play(events));
 

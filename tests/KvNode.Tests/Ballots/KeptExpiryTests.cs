@@ -60,7 +60,7 @@ public sealed class KeptExpiryTests : BallotTest
     private void Start(bool keeps = true)
     {
         var put = new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, "v"u8.ToArray(), Requested);
-        Sys.ActorOf(new BallotPlan(put with { KeepsExpiry = keeps }, Stage.Client.Ref, Node).ToProps());
+        Sys.ActorOf(new BallotPlan(put with { KeepsExpiry = keeps }, Stage.Client.Ref, Ballots).ToProps());
     }
 
     private void Promise(Entry held) => Answer<PrepareReplica>(Holds(held), Holds(held));

@@ -83,7 +83,7 @@ public sealed class PromiseCloserTests : BallotTest
     public void A_slow_commit_of_the_closing_entry_starts_no_ballot()
     {
         Claim(V(5), TimeSpan.Zero);
-        Node.Claims.BeginEnding(Value(5));
+        Ballots.Claims.BeginEnding(Value(5));
 
         Start(isWhole: true);
 
@@ -94,7 +94,7 @@ public sealed class PromiseCloserTests : BallotTest
     private void Claim(Version ballot, TimeSpan timeLeft)
     {
         var deadline = Sys.Scheduler.MonotonicClock + timeLeft;
-        Node.Claims.Begin(new PrepareReplica(Stage.Key, ballot, Version.None) { Deadline = deadline });
+        Ballots.Claims.Begin(new PrepareReplica(Stage.Key, ballot, Version.None) { Deadline = deadline });
         Promises.Record([Entry.Promise(Stage.Key, ballot)], sequenceNr: 1);
     }
 
@@ -113,8 +113,8 @@ public sealed class PromiseCloserTests : BallotTest
 
     private void Start(bool isWhole)
     {
-        var (node, partition) = (Node with { IsWhole = (_, _) => isWhole }, TestActor);
+        var (ballots, partition) = (Ballots with { IsWhole = (_, _) => isWhole }, TestActor);
         Func<int, IActorRef> partitions = _ => partition;
-        Sys.ActorOf(Props.Create(() => new PromiseCloser(node, partitions)));
+        Sys.ActorOf(Props.Create(() => new PromiseCloser(ballots, partitions)));
     }
 }

@@ -22,7 +22,7 @@ public sealed class ProvisionalSpansTests
     }
 
     [Fact]
-    public void A_marked_entry_keeps_its_intent_and_a_marked_tombstone_gets_no_later_expiry()
+    public void An_entry_keeps_its_intent_and_a_tombstone_with_one_gets_no_later_expiry()
     {
         var span = new ProvisionalSpan(1_001, 1_501, Shift: 60_000, ProvisionalStage.Settled) { Lag = 7 };
         var (key, version) = (Key.Of("k"), Version.Of(1_200, 1, Node));

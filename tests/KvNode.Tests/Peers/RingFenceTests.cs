@@ -57,11 +57,11 @@ public sealed class RingFenceTests : ActorTest
         var (asker, gossiper, peers) = (CreateTestProbe(), CreateTestProbe(), new Stage(this).Peers);
         var fence = new RingFence(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
         var (version, slot) = (new Version(1), HiddenKeys.Slot(0));
-        var marked = Entry.Tombstone(Read.Key, version).WithIntent(new Intent(0, version, version));
+        var locked = Entry.Tombstone(Read.Key, version).WithIntent(new Intent(0, version, version));
         ReplicaRequest[] requests =
         [
-            new WriteReplica(marked, IsWriteBack: true), new WriteReplica(Entry.Tombstone(slot, version)),
-            new RepairReplica(marked, version), new PrepareReplica(slot, version, Version.None),
+            new WriteReplica(locked, IsWriteBack: true), new WriteReplica(Entry.Tombstone(slot, version)),
+            new RepairReplica(locked, version), new PrepareReplica(slot, version, Version.None),
         ];
 
         foreach (var request in requests.SelectMany(one => new[] { one, one with { Ring = peers.Ring.Version } }))

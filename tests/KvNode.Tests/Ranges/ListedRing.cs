@@ -67,8 +67,8 @@ internal sealed class ListedRing(params Entry[][] stores)
             Listing = new ListingPage(AfterStart: false, KeysOnly: true) { Folders = folders, WantsSizes = true },
         };
         var budget = new ListingBudget(ScanLimit, int.MaxValue, MaxScans);
-        var marked = new ResolvedIntents(keysOnly: true);
-        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Intents = marked };
+        var intents = new ResolvedIntents(keysOnly: true);
+        var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Intents = intents };
         var orders = new PageOrders(
             request, merge, [.. _tables.Select(_ => new PageQuota(1, _tables.Length, ChunkSize))],
             new RangeSettings(1, ChunkSize, ScanLimit, time, time, time, Threads: 1), RangeSamples.Now);
@@ -76,7 +76,7 @@ internal sealed class ListedRing(params Entry[][] stores)
         {
             Assert.True(++Rounds < 10_000, "the listing does not end");
             if (merge.KeysToRead() is { Count: > 0 } keys)
-                marked.Set(keys, [.. keys.Select(Read)]);
+                intents.Set(keys, [.. keys.Select(Read)]);
             else
                 AskAll(orders, after);
             var sizes = new List<int>();

@@ -56,7 +56,7 @@ public sealed class SweeperTests : ActorTest
     }
 
     [Fact]
-    public void A_clock_that_is_far_ahead_of_the_others_buries_nothing_before_its_time()
+    public void A_clock_that_is_far_ahead_of_the_others_tombstones_nothing_before_its_time()
     {
         var now = _time.Milliseconds - _clock.Steady;
         PeerClock[] others = [.. "bc".Select(node => new PeerClock($"{node}", new ClockReading(now, now), true))];
@@ -84,9 +84,9 @@ public sealed class SweeperTests : ActorTest
     }
 
     [Fact]
-    public void An_entry_with_an_intent_is_not_buried_but_handed_to_a_reader()
+    public void An_entry_with_an_intent_is_not_tombstoned_but_handed_to_a_reader()
     {
-        Fill(ProbeResolver.Marked(Tombstone("a", 1)), ProbeResolver.Marked(Put("b", 1, Due)), Put("c", 1, Due));
+        Fill(ProbeResolver.WithIntent(Tombstone("a", 1)), ProbeResolver.WithIntent(Put("b", 1, Due)), Put("c", 1, Due));
         Sys.EventStream.Subscribe(TestActor, typeof(ExpiredIntents));
 
         ExpectTombstones(Start(batch: 2), "c");

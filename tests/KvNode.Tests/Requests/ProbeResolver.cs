@@ -9,7 +9,8 @@ namespace KvNode.Tests.Requests;
 internal sealed class ProbeResolver(IActorRef probe) : IIntentResolver
 {
     /// <summary>The entry with an intent of some transaction.</summary>
-    public static Entry Marked(Entry entry) => entry.WithIntent(new Intent(Slot: 0, new Version(2), new Version(1)));
+    public static Entry WithIntent(Entry entry) =>
+        entry.WithIntent(new Intent(Slot: 0, new Version(2), new Version(1)));
 
     public void Finish(ClientRequest request, Stored met, TimeSpan until, Action<ClientReply> answer) =>
         Read([met.Entry!.Key], until, answer);

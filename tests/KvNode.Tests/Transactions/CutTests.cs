@@ -6,7 +6,7 @@ namespace KvNode.Tests.Transactions;
 public sealed class CutTests : ViewStoryTest
 {
     [Fact]
-    public void A_transaction_that_has_begun_but_marked_nothing_lies_behind_a_new_view()
+    public void A_transaction_that_has_begun_but_written_no_intent_lies_behind_a_new_view()
     {
         var both = PutBoth("1").Before("open slot");
         var view = Open();

@@ -69,7 +69,7 @@ public sealed class FinisherTests : BallotTest
     }
 
     [Fact]
-    public void It_reads_the_marked_keys_that_the_sweeper_has_spared()
+    public void It_reads_the_keys_with_intents_that_the_sweeper_has_spared()
     {
         var finisher = Start(Never);
         finisher.Tell(new Identify(null), TestActor);
@@ -97,7 +97,7 @@ public sealed class FinisherTests : BallotTest
             Late = new LateRequests(new HandClock()),
             Settings = new RangeSettings(1, 1024, 1000, Never, Never, Never, Threads: 1),
         };
-        var node = new TransactionContext(TestNode.In(Sys), Node, ranges, new RingGrace(own: null));
-        return Sys.ActorOf(Props.Create(() => new Finisher(node, sweepInterval)));
+        var transactions = new TransactionContext(TestNode.In(Sys), Ballots, ranges, new RingGrace(own: null));
+        return Sys.ActorOf(Props.Create(() => new Finisher(transactions, sweepInterval)));
     }
 }

@@ -19,14 +19,15 @@ public sealed class KeyLatchesTests
     public void Transactions_that_share_a_key_start_in_order_unless_both_only_read_it(
         string arrivals, string leavers, string starts)
     {
-        var (queue, started) = (new KeyLatches(), "");
-        var rivals = arrivals.Split(' ').Select((keys, i) => queue.Enter(RequestOf(keys), () => started += i)).ToList();
-        rivals.FindAll(rival => rival.IsReady).ForEach(rival => rival.Start());
+        var (latches, started) = (new KeyLatches(), "");
+        var tickets =
+            arrivals.Split(' ').Select((keys, i) => latches.Enter(RequestOf(keys), () => started += i)).ToList();
+        tickets.FindAll(ticket => ticket.IsReady).ForEach(ticket => ticket.Start());
 
         foreach (var leaver in leavers.Where(char.IsDigit))
         {
             started += "|";
-            queue.Leave(rivals[leaver - '0']).ForEach(start => start());
+            latches.Leave(tickets[leaver - '0']).ForEach(start => start());
         }
 
         Assert.Equal(starts, started);

@@ -32,7 +32,7 @@ public sealed class OutcomeTests : StoryTest
     [Fact]
     public void A_late_cleanup_spares_the_next_transaction_of_its_slot()
     {
-        var failed = Begin(Put("a", "1")).Fail("mark a").Before("settle a");
+        var failed = Begin(Put("a", "1")).Fail("lock a").Before("settle a");
         var next = PutBoth("2").Before("commit");
 
         failed.Finish();

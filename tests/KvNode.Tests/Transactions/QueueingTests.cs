@@ -4,40 +4,40 @@ using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;
 
-/// <summary>Waiting for a slot, and for room in the window of steps.</summary>
+/// <summary>Waiting for a slot, and for room in the limiter of steps.</summary>
 public sealed class QueueingTests : ActorTest
 {
     private readonly List<string> _served = [];
 
     [Fact]
-    public void Steps_enter_the_window_in_their_order_and_one_whose_time_has_passed_takes_no_room()
+    public void Steps_enter_the_limiter_in_their_order_and_one_whose_time_has_passed_takes_no_room()
     {
-        var window = new StepLimiter(width: 2);
-        Assert.Equal((true, true, false), (window.TryEnter(), window.TryEnter(), window.TryEnter()));
-        window.Await(Overdue());
-        window.Await(Waiter("first"));
-        window.Await(Waiter("second"));
+        var limiter = new StepLimiter(limit: 2);
+        Assert.Equal((true, true, false), (limiter.TryEnter(), limiter.TryEnter(), limiter.TryEnter()));
+        limiter.Await(Overdue());
+        limiter.Await(Waiter("first"));
+        limiter.Await(Waiter("second"));
         Assert.Empty(_served);
 
-        window.Leave();
+        limiter.Leave();
         Assert.Equal(["first"], _served);
-        Assert.False(window.TryEnter());
-        window.Leave();
-        window.Leave();
+        Assert.False(limiter.TryEnter());
+        limiter.Leave();
+        limiter.Leave();
 
         Assert.Equal(["first", "second"], _served);
-        Assert.Equal((true, false), (window.TryEnter(), window.TryEnter()));
+        Assert.Equal((true, false), (limiter.TryEnter(), limiter.TryEnter()));
     }
 
     [Fact]
     public void A_step_enters_at_once_if_the_last_one_has_left_since_it_tried()
     {
-        var window = new StepLimiter(width: 1);
+        var limiter = new StepLimiter(limit: 1);
 
-        window.Await(Waiter("first"));
+        limiter.Await(Waiter("first"));
 
         Assert.Equal(["first"], _served);
-        Assert.False(window.TryEnter());
+        Assert.False(limiter.TryEnter());
     }
 
     [Fact]
@@ -60,21 +60,21 @@ public sealed class QueueingTests : ActorTest
     }
 
     [Fact]
-    public void A_call_without_an_answer_gets_its_deadline_and_nothing_after_that()
+    public void A_timed_reply_without_an_answer_gets_its_deadline_and_nothing_after_that()
     {
-        var call = new TimedReply(Sys, TimeSpan.FromMilliseconds(1), message => TestActor.Tell(message, TestActor));
+        var reply = new TimedReply(Sys, TimeSpan.FromMilliseconds(1), message => TestActor.Tell(message, TestActor));
 
         ExpectMsg<Deadline>();
 
-        Assert.False(call.TryAnswer("late"));
+        Assert.False(reply.TryAnswer("late"));
     }
 
     private TimedReply Waiter(string name) => new(Sys, TimeSpan.FromHours(1), _ => _served.Add(name));
 
     private TimedReply Overdue()
     {
-        var call = new TimedReply(Sys, TimeSpan.FromHours(1), _ => { });
-        Assert.True(call.TryAnswer(Deadline.Passed));
-        return call;
+        var reply = new TimedReply(Sys, TimeSpan.FromHours(1), _ => { });
+        Assert.True(reply.TryAnswer(Deadline.Passed));
+        return reply;
     }
 }

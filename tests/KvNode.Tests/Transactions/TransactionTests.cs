@@ -32,33 +32,33 @@ public sealed class TransactionTests : ViewStoryTest
         second.Finish();
 
         Assert.Equal(
-            "mark a, mark b, read views, read a, read b, commit, settle a, settle b, open slot",
+            "lock a, lock b, read views, read a, read b, commit, settle a, settle b, open slot",
             string.Join(", ", second.Taken));
     }
 
     [Fact]
     public void A_condition_that_is_false_from_the_start_costs_one_read_and_raises_nothing()
     {
-        Ring.HasLevel = false;
+        Ring.AllowsIntents = false;
         var refused = Begin(Put("b", "1"), Check("a", "other"));
 
         Assert.Equal("refused by 1", refused.Finish());
 
         Assert.Equal(["read a"], refused.Taken);
-        Assert.False(Ring.HasLevel);
+        Assert.False(Ring.AllowsIntents);
     }
 
     [Fact]
     public void A_write_raises_the_level_or_is_told_why_that_cannot_be_done()
     {
-        Ring.HasLevel = false;
+        Ring.AllowsIntents = false;
         Ring.LevelRefusal = new Unsupported("c:1 keeps no intents");
         Assert.Same(Ring.LevelRefusal, ReplyOf<Unsupported>(PutBoth("1")));
         AssertClean();
 
         Ring.LevelRefusal = null;
 
-        Assert.Equal(("a=1 b=1", true), (PutBoth("1").Finish(), Ring.HasLevel));
+        Assert.Equal(("a=1 b=1", true), (PutBoth("1").Finish(), Ring.AllowsIntents));
     }
 
     [Theory]
@@ -88,7 +88,7 @@ public sealed class TransactionTests : ViewStoryTest
     [InlineData("read a", "reading the keys")]
     [InlineData("read slot", "opening a record for the outcome")]
     [InlineData("open slot", "opening a record for the outcome")]
-    [InlineData("mark b", "locking the keys")]
+    [InlineData("lock b", "locking the keys")]
     [InlineData("read views", "verifying the keys")]
     [InlineData("read b", "verifying the keys")]
     [InlineData("image a", "keeping the present values for a snapshot")]
@@ -106,9 +106,9 @@ public sealed class TransactionTests : ViewStoryTest
     }
 
     [Fact]
-    public void A_mark_with_an_unknown_outcome_is_not_applied_either()
+    public void An_intent_with_an_unknown_outcome_is_not_applied_either()
     {
-        Assert.Equal("not applied", PutBoth("1").LeaveUnknown("mark b", isApplied: true).Finish());
+        Assert.Equal("not applied", PutBoth("1").LeaveUnknown("lock b", isApplied: true).Finish());
 
         AssertClean();
     }

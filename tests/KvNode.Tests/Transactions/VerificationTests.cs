@@ -10,7 +10,7 @@ public sealed class VerificationTests : StoryTest
     [Fact]
     public void No_plain_write_follows_a_transaction_if_a_later_one_precedes_it()
     {
-        var both = PutBoth("1").Before("mark b");
+        var both = PutBoth("1").Before("lock b");
         Write("a", "earlier");
         Write("b", "later");
 
@@ -30,11 +30,11 @@ public sealed class VerificationTests : StoryTest
     }
 
     [Fact]
-    public void The_values_that_a_retry_has_marked_have_coexisted()
+    public void The_values_that_a_retry_has_locked_have_coexisted()
     {
         var audit = Audit().Before("read b");
         Write("a", "1");
-        audit.Before("mark b");
+        audit.Before("lock b");
 
         Write("a", "2");
         Write("b", "2");
@@ -65,9 +65,9 @@ public sealed class VerificationTests : StoryTest
     }
 
     [Fact]
-    public void A_write_between_the_first_read_and_the_mark_is_not_lost()
+    public void A_write_between_the_first_read_and_the_intent_is_not_lost()
     {
-        var transfer = Begin(Put("b", "1"), Change("a", from: "0", to: "-1")).Before("mark a");
+        var transfer = Begin(Put("b", "1"), Change("a", from: "0", to: "-1")).Before("lock a");
 
         var deposit = Write("a", "5");
 
@@ -95,7 +95,7 @@ public sealed class VerificationTests : StoryTest
     {
         var lease = new PutEntity(Key.Of("lease"), default, Patience, Texts.Bytes("mine"), null) { TimeToLive = 1000 };
         Ring.Apply(lease);
-        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("mark a");
+        var fenced = Begin(Check("lease", "mine"), Put("a", "1")).Before("lock a");
 
         Ring.Now += TimeSpan.FromMilliseconds(600);
         Ring.Apply(lease);
@@ -111,7 +111,7 @@ public sealed class VerificationTests : StoryTest
         var audit = Audit().Before("read b");
         PutBoth("1").Finish();
         var tags = (TagOf("a"), TagOf("b"));
-        audit.After("mark a");
+        audit.After("lock a");
 
         var writer = PutBoth("2").Before("pause");
 
@@ -125,13 +125,13 @@ public sealed class VerificationTests : StoryTest
     [Fact]
     public void Below_the_level_a_reader_retries_without_raising_it_or_storing_anything()
     {
-        Ring.HasLevel = false;
+        Ring.AllowsIntents = false;
         var audit = Audit().Before("read b");
         Write("a", "1");
 
         Assert.Equal("a=1 b=0", audit.Finish());
 
-        Assert.False(Ring.HasLevel);
+        Assert.False(Ring.AllowsIntents);
         Assert.Equal(["read a", "read b"], audit.Taken.Distinct());
     }
 }

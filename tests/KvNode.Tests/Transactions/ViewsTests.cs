@@ -80,29 +80,29 @@ public sealed class ViewsTests : ViewStoryTest
     [Fact]
     public void Below_the_level_no_view_is_needed_but_only_a_scan_can_tell()
     {
-        Ring.HasLevel = false;
+        Ring.AllowsIntents = false;
 
         Assert.Equal("not applied", Opening().Fail("list keys").Finish());
         Assert.Equal(nameof(ViewNotNeeded), Opening().Finish());
         Assert.Equal(nameof(ViewClosed), Renew(new Version(7)).Finish());
 
-        Assert.False(Ring.HasLevel);
+        Assert.False(Ring.AllowsIntents);
         Assert.DoesNotContain(Ring.Rows, row => row.Key.IsHidden);
     }
 
     [Fact]
     public void A_node_that_learns_of_the_level_by_that_scan_opens_a_view()
     {
-        Ring.HasLevel = false;
+        Ring.AllowsIntents = false;
         var opening = Opening().Before("list keys");
 
-        Ring.HasLevel = true;
+        Ring.AllowsIntents = true;
 
         Assert.Equal(nameof(ViewOpen), opening.Finish());
     }
 
     [Fact]
-    public void A_sweep_buries_the_images_of_closed_and_of_expired_views()
+    public void A_sweep_tombstones_the_images_of_closed_and_of_expired_views()
     {
         var closed = Open("a");
         Open("b");
@@ -135,7 +135,7 @@ public sealed class ViewsTests : ViewStoryTest
     [Theory]
     [InlineData("scan")]
     [InlineData("read views")]
-    [InlineData("bury")]
+    [InlineData("tombstone")]
     public void A_sweep_that_may_have_left_images_fails(string step)
     {
         var view = Open("a");

@@ -69,7 +69,7 @@ public sealed class WaitingTests : StoryTest
     [Fact]
     public void An_older_transaction_aborts_a_younger_one_that_waits_for_it()
     {
-        var older = PutBoth("1").Before("mark b");
+        var older = PutBoth("1").Before("lock b");
         var younger = PutBoth("2").Before("pause");
 
         Assert.Equal(("a=1 b=1", TimeSpan.Zero), (older.Finish(), Ring.Now));
@@ -83,7 +83,7 @@ public sealed class WaitingTests : StoryTest
     [Fact]
     public void A_retry_keeps_its_age()
     {
-        var older = PutBoth("1").Before("mark b");
+        var older = PutBoth("1").Before("lock b");
         var younger = Begin(Put("b", "2"));
         Write("a", "plain");
         older.After("settle b");
@@ -115,15 +115,15 @@ public sealed class WaitingTests : StoryTest
     }
 
     [Fact]
-    public void A_transaction_whose_condition_a_rival_has_made_false_marks_no_more()
+    public void A_transaction_whose_condition_a_rival_has_made_false_writes_no_more_intents()
     {
         var rival = PutBoth("1");
-        var doomed = Begin(Change("a", from: "0", to: "2")).Before("mark a");
+        var doomed = Begin(Change("a", from: "0", to: "2")).Before("lock a");
         rival.After("commit");
 
         Assert.Equal("refused by 0", doomed.Finish());
 
-        Assert.Single(doomed.Taken, step => step == "mark a");
+        Assert.Single(doomed.Taken, step => step == "lock a");
     }
 
     [Fact]

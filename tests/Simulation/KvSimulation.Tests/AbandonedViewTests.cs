@@ -8,7 +8,7 @@ namespace KvSimulation.Tests;
 public sealed class AbandonedViewTests
 {
     [SimulatedFact, Needs(Need.Time)]
-    public void A_view_keeps_its_images_until_it_expires_and_they_are_buried_soon_after()
+    public void A_view_keeps_its_images_until_it_expires_and_they_are_tombstoned_soon_after()
     {
         using var ring = new MeteredRing(nodes: 3);
         var put = new TransactionRequest(

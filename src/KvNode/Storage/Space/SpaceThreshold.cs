@@ -38,8 +38,8 @@ internal sealed record SpaceThreshold(long Bytes)
     public bool NeedsBallast(long free) => free / 4 < Bytes;
 
     /// <summary>
-    /// A read of a marked key may have to reopen a slot, and a snapshot has to open and close a view. Both entries are
-    /// tiny, and their keys are few.
+    /// A read that meets an intent may have to reopen a slot, and a snapshot has to open and close a view. Both entries
+    /// are tiny, and their keys are few.
     /// </summary>
     private static bool IsVital(Entry entry) =>
         entry.IsTombstone || entry.Key.Equals(HiddenKeys.Views)

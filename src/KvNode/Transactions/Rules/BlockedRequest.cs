@@ -34,7 +34,7 @@ internal sealed class BlockedRequest(ClientRequest request, Registers registers)
         {
             ClientReply reply = met;
             while (reply is Stored blocked)
-                reply = await PassAsync(blocked);
+                reply = await ResolveAndRetryAsync(blocked);
             return reply;
         }
         catch (StepFailedException failure)
@@ -43,7 +43,7 @@ internal sealed class BlockedRequest(ClientRequest request, Registers registers)
         }
     }
 
-    private async Task<ClientReply> PassAsync(Stored blocked)
+    private async Task<ClientReply> ResolveAndRetryAsync(Stored blocked)
     {
         var outcome = await new Outcomes(registers).LearnAsync(blocked.Entry!.Intent!, own: null);
         var entry = await new KeyReader(registers).ReadAgainAsync(request.Key, outcome, request.NeedsBallot);

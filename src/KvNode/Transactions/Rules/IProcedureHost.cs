@@ -21,7 +21,7 @@ internal interface IProcedureHost
     Quorum Quorum { get; }
 
     /// <summary>Whether this node's ring allows intents and hidden keys.</summary>
-    bool HasLevel { get; }
+    bool AllowsIntents { get; }
 
     /// <summary>How long tombstones stay at least; null = for ever.</summary>
     TimeSpan? Grace { get; }
@@ -32,7 +32,7 @@ internal interface IProcedureHost
     /// <summary>Reads <see cref="HiddenKeys.Views"/> like a step. Other callers may share that read.</summary>
     Task<ClientReply> ReadViewsAsync(TimeSpan timeout);
 
-    /// <returns>Null once <see cref="HasLevel"/> holds; otherwise the client's refusal.</returns>
+    /// <returns>Null once <see cref="AllowsIntents"/> holds; otherwise the client's refusal.</returns>
     Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout);
 
     /// <summary>Asks this node's own replicas.</summary>
@@ -46,7 +46,7 @@ internal interface IProcedureHost
     void ReturnSlot(OwnSlot slot);
 
     /// <summary>Whether the intent's coordinator is known to be down. Safety never rests on it.</summary>
-    bool HasLost(Intent intent);
+    bool HasLostCoordinator(Intent intent);
 
     /// <summary>Whether this node is a replica of the key.</summary>
     bool Owns(Key key);

@@ -9,68 +9,68 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 internal sealed class KeyLatches
 {
-    private readonly Dictionary<Key, LinkedList<Place>> _queues = [];
+    private readonly Dictionary<Key, LinkedList<Latch>> _queues = [];
 
     /// <param name="start">Is returned by <see cref="Leave"/> when its turn comes, unless it is ready now.</param>
-    public Rival Enter(TransactionRequest request, Action start)
+    public Ticket Enter(TransactionRequest request, Action start)
     {
-        var rival = new Rival(start);
+        var ticket = new Ticket(start);
         foreach (var operation in request.Operations)
         {
             if (!_queues.TryGetValue(operation.Key, out var queue))
                 _queues[operation.Key] = queue = [];
-            var place = queue.AddLast(new Place(rival, operation));
-            place.Value.IsGranted = MayGo(place);
-            rival.Places.Add(place);
+            var latch = queue.AddLast(new Latch(ticket, operation));
+            latch.Value.IsGranted = MayGo(latch);
+            ticket.Latches.Add(latch);
         }
 
-        return rival;
+        return ticket;
     }
 
     /// <summary>Removes a transaction, whether its turn has come or not. Further calls do nothing.</summary>
     /// <returns>What starts those whose turn has come.</returns>
-    public List<Action> Leave(Rival rival)
+    public List<Action> Leave(Ticket ticket)
     {
         var starts = new List<Action>();
-        foreach (var place in rival.Places)
+        foreach (var latch in ticket.Latches)
         {
-            var (queue, next) = (place.List!, place.Next);
-            queue.Remove(place);
+            var (queue, next) = (latch.List!, latch.Next);
+            queue.Remove(latch);
             if (queue.Count == 0)
-                _queues.Remove(place.Value.Operation.Key);
+                _queues.Remove(latch.Value.Operation.Key);
             if (next?.Value.IsGranted == false)
                 Grant(next, starts);
         }
 
-        rival.Places.Clear();
+        ticket.Latches.Clear();
         return starts;
     }
 
-    private static void Grant(LinkedListNode<Place>? place, List<Action> starts)
+    private static void Grant(LinkedListNode<Latch>? latch, List<Action> starts)
     {
-        for (; place is not null && MayGo(place); place = place.Next)
+        for (; latch is not null && MayGo(latch); latch = latch.Next)
         {
-            place.Value.IsGranted = true;
-            if (place.Value.Rival.IsReady)
-                starts.Add(place.Value.Rival.Start);
+            latch.Value.IsGranted = true;
+            if (latch.Value.Ticket.IsReady)
+                starts.Add(latch.Value.Ticket.Start);
         }
     }
 
-    private static bool MayGo(LinkedListNode<Place> place) => place.Previous?.Value is not { } before
-        || (before.IsGranted && !before.Operation.Writes && !place.Value.Operation.Writes);
+    private static bool MayGo(LinkedListNode<Latch> latch) => latch.Previous?.Value is not { } before
+        || (before.IsGranted && !before.Operation.Writes && !latch.Value.Operation.Writes);
 
-    internal sealed class Rival(Action start)
+    internal sealed class Ticket(Action start)
     {
         public Action Start => start;
 
-        public List<LinkedListNode<Place>> Places { get; } = [];
+        public List<LinkedListNode<Latch>> Latches { get; } = [];
 
-        public bool IsReady => Places.TrueForAll(static place => place.Value.IsGranted);
+        public bool IsReady => Latches.TrueForAll(static latch => latch.Value.IsGranted);
     }
 
-    internal sealed class Place(Rival rival, TransactionOperation operation)
+    internal sealed class Latch(Ticket ticket, TransactionOperation operation)
     {
-        public Rival Rival => rival;
+        public Ticket Ticket => ticket;
 
         public TransactionOperation Operation => operation;
 

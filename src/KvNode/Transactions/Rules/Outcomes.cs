@@ -37,7 +37,7 @@ internal sealed class Outcomes(Registers registers)
             // An abort takes two round trips. One that cannot end in time would only hinder the commit.
             var roundTrip = _host.Now - askedAt;
             var waits = _host.Now + pause + roundTrip < abortAt || registers.TimeLeft < 2 * roundTrip;
-            if (waits && !_host.HasLost(intent))
+            if (waits && !_host.HasLostCoordinator(intent))
                 await _host.PauseAsync(pause);
             else if (await TryAbortAsync(slot, intent))
                 return Outcome.Aborted(intent);

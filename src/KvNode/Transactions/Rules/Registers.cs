@@ -28,15 +28,15 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public static Registers ForCleanup(IProcedureHost host, TimeSpan timeout = default) =>
         new(host, host.Now + (timeout > ShortestCleanup ? timeout : ShortestCleanup));
 
-    public async Task<Entry?> ReadAsync(Key key) => Hold(await RunAsync(new GetEntity(key, default, default)));
+    public async Task<Entry?> ReadAsync(Key key) => ChargedEntry(await RunAsync(new GetEntity(key, default, default)));
 
     /// <summary>Begins after this call, however many callers share it.</summary>
-    public async Task<ViewList> ReadViewsAsync() => ViewList.In(Hold(await host.ReadViewsAsync(TimeLeft)));
+    public async Task<ViewList> ReadViewsAsync() => ViewList.In(ChargedEntry(await host.ReadViewsAsync(TimeLeft)));
 
     /// <inheritdoc cref="AmendEntity"/>
     /// <returns>What a majority holds.</returns>
     public async Task<Entry> AmendAsync(Key key, Func<Entry, Entry> change) =>
-        Hold(await RunAsync(new AmendEntity(key, change)))!;
+        ChargedEntry(await RunAsync(new AmendEntity(key, change)))!;
 
     /// <summary>Amends without keeping the result, so that a commit does not fail for lack of memory.</summary>
     public async Task SettleAsync(Key key, Outcome outcome) =>
@@ -65,7 +65,7 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
 
     private static Stored Expect(ClientReply reply) => reply as Stored ?? throw new StepFailedException(reply);
 
-    private Entry? Hold(ClientReply reply)
+    private Entry? ChargedEntry(ClientReply reply)
     {
         var entry = Expect(reply).Entry;
         if (entry is not null)

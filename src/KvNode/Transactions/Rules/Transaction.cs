@@ -21,8 +21,8 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         for (var retries = 0; ; retries++)
         {
             // Busy writers would otherwise starve a transaction that reads their keys.
-            var marksAll = retries > 0 && host.HasLevel;
-            var attempt = new TransactionAttempt(request, new Registers(host, until), age, marksAll);
+            var locksReads = retries > 0 && host.AllowsIntents;
+            var attempt = new TransactionAttempt(request, new Registers(host, until), age, locksReads);
             var reply = await TryAsync(attempt, history, until);
             if (reply is not null)
                 answer(reply);

@@ -7,15 +7,15 @@ namespace KvNode.Transactions.Rules;
 /// One try of a transaction, in the order of the protocol. A plain write simply overwrites an intent, so the attempt
 /// sets all its intents and then verifies them. It takes effect between these two steps.
 /// </summary>
-/// <param name="marksAll">Also marks the keys that it only reads.</param>
-internal sealed class TransactionAttempt(TransactionRequest request, Registers registers, Version age, bool marksAll)
+/// <param name="locksReads">Also marks the keys that it only reads.</param>
+internal sealed class TransactionAttempt(TransactionRequest request, Registers registers, Version age, bool locksReads)
 {
     private readonly IProcedureHost _host = registers.Host;
     private readonly Outcomes _outcomes = new(registers);
     private readonly TimeSpan _began = registers.Host.Now;
 
     private readonly TransactionKey[] _keys =
-        [.. request.Operations.Select(one => new TransactionKey(one, marksAll || one.Writes, registers.Host.Clock))];
+        [.. request.Operations.Select(one => new TransactionKey(one, locksReads || one.Writes, registers.Host.Clock))];
 
     /// <summary>Its id is a tag by which the slot may be reopened at once.</summary>
     private OwnSlot? _slot;
@@ -42,8 +42,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         await Fork.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.NeedsIntent).Select(ReadAsync));
         if (Refusal() is { } early)
             return early;
-        if (Array.Exists(_keys, key => key.NeedsIntent) && await WriteIntentsAsync() is { } overtaken)
-            return overtaken;
+        if (Array.Exists(_keys, key => key.NeedsIntent) && await WriteIntentsAsync() is { } refusal)
+            return refusal;
 
         Doing = "verifying the keys";
         var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;
@@ -73,8 +73,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         // Reopening has settled a commit, so any intent that is left counts as aborted.
         if (_intent is { } intent && !_isSettled && (id is not null || !MayBeCommitted))
         {
-            var marked = _keys.Where(key => key.MayHaveIntent).Select(key => key.Key);
-            await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, marked));
+            var locked = _keys.Where(key => key.MayHaveIntent).Select(key => key.Key);
+            await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, locked));
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private async Task<ClientReply?> WriteIntentsAsync()
     {
         Doing = "opening a record for the outcome";
-        if (!_host.HasLevel && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
+        if (!_host.AllowsIntents && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
             return refusal;
         _slot = await _host.TakeSlotAsync(registers.TimeLeft)
             ?? throw registers.Failure($"this node was busy with {HiddenKeys.SlotsPerNode} other transactions");
@@ -162,8 +162,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
             throw new StepFailedException(reply);
 
         Doing = "storing the committed values";
-        var marked = _keys.Where(key => key.NeedsIntent).Select(key => key.Key);
-        await new Outcome(_intent.Slot, _intent.Id, commit).SettleAsync(registers, marked);
+        var locked = _keys.Where(key => key.NeedsIntent).Select(key => key.Key);
+        await new Outcome(_intent.Slot, _intent.Id, commit).SettleAsync(registers, locked);
         (_slot, _isSettled) = (_slot! with { Id = written.Version }, true);
         return commit;
     }

@@ -9,7 +9,7 @@ namespace KvNode.Transactions.Rules;
 /// <param name="Tag">Null = the key has no value.</param>
 internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
 {
-    private const int Numbers = 2 * sizeof(ulong);
+    private const int IdAndExpirySize = 2 * sizeof(ulong);
 
     public static ViewList Empty { get; } = new([], Tag: null);
 
@@ -30,13 +30,13 @@ internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
 
     public static byte[] ToBytes(IReadOnlyList<View> open)
     {
-        var bytes = new byte[open.Sum(view => Numbers + Fields.Header + view.Prefix.Utf8.Length)];
+        var bytes = new byte[open.Sum(view => IdAndExpirySize + Fields.Header + view.Prefix.Utf8.Length)];
         var rest = bytes.AsSpan();
         foreach (var view in open)
         {
             BinaryPrimitives.WriteUInt64BigEndian(rest, view.Id.Value);
             BinaryPrimitives.WriteInt64BigEndian(rest[sizeof(ulong)..], view.ExpiresAt);
-            rest = rest[Numbers..];
+            rest = rest[IdAndExpirySize..];
             view.Prefix.Utf8.Span.CopyTo(Fields.Reserve(ref rest, view.Prefix.Utf8.Length));
         }
 

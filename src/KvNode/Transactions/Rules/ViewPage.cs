@@ -18,7 +18,7 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         {
             var keys = await ListAsync(request with { Listing = _listing });
             // The listing has brought this node's ring up to date.
-            if (!host.HasLevel)
+            if (!host.AllowsIntents)
                 return new ViewClosed();
             var images = await ListAsync(ImagesUpTo(keys.Next));
             var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();
@@ -61,12 +61,12 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         foreach (var (index, entry) in keys.Entries.Index())
             rows[entry.Key] = (entry, keys.Sizes?[index] ?? entry.Value.Length);
         var now = host.Clock.ExpiryTime;
-        foreach (var former in images.Entries.Select(Images.Read))
+        foreach (var saved in images.Entries.Select(Images.Read))
         {
-            if (former.IsLiveAt(now))
-                rows[former.Key] = (_listing.KeysOnly ? former.WithoutValue() : former, former.Value.Length);
+            if (saved.IsLiveAt(now))
+                rows[saved.Key] = (_listing.KeysOnly ? saved.WithoutValue() : saved, saved.Value.Length);
             else
-                rows.Remove(former.Key);
+                rows.Remove(saved.Key);
         }
 
         // Beyond the end of the shorter scan, keys or images are missing.

@@ -19,7 +19,7 @@ internal sealed class Views(Registers registers)
     {
         try
         {
-            if (!await HasLevelAsync())
+            if (!await AllowsIntentsAsync())
                 return request is OpenView ? new ViewNotNeeded() : new ViewClosed();
             return await (request switch
             {
@@ -53,13 +53,13 @@ internal sealed class Views(Registers registers)
     /// Replicas serve only nodes with their own ring. So if a majority of every partition answers below the level, no
     /// key has had an intent.
     /// </summary>
-    private async Task<bool> HasLevelAsync()
+    private async Task<bool> AllowsIntentsAsync()
     {
-        if (_host.HasLevel)
+        if (_host.AllowsIntents)
             return true;
         var nothing = KeyPrefix.Empty.Start;
         var reply = await registers.RunAsync(new RangeEntities(nothing, nothing, 1, IsCluster: true, default, default));
-        return reply is RangeChunk ? _host.HasLevel : throw new StepFailedException(reply);
+        return reply is RangeChunk ? _host.AllowsIntents : throw new StepFailedException(reply);
     }
 
     private async Task<ClientReply> OpenAsync(KeyPrefix prefix)

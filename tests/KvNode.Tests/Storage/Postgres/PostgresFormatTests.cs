@@ -18,22 +18,22 @@ public sealed class PostgresFormatTests
         using var session = new PostgresSession(settings);
         using var writer = table.OpenWriter();
         var old = Put("a", 1, expiresAt: 5);
-        var marked = Put("b", 1).WithIntent(new Intent(Slot: 1, Version.Of(3, 0, 0), Version.Of(2, 0, 0)));
+        var locked = Put("b", 1).WithIntent(new Intent(Slot: 1, Version.Of(3, 0, 0), Version.Of(2, 0, 0)));
         writer.Merge([old]);
         if (former == "2")
             PostgresSchema.AllowTags(settings);
         Assert.Equal(former, FormatOf(session));
 
         PostgresSchema.AllowIntents(settings);
-        writer.Merge([marked]);
+        writer.Merge([locked]);
 
         Assert.Equal("3", FormatOf(session));
         using var again = home.Open("entries");
         using var reader = again.OpenReader();
         var found = new Entry?[2];
-        reader.Find([old.Key, marked.Key], found);
+        reader.Find([old.Key, locked.Key], found);
         Assert.Equal(old, found[0]);
-        Assert.Equal(marked.Intent, found[1]?.Intent);
+        Assert.Equal(locked.Intent, found[1]?.Intent);
     }
 
     [Fact]

@@ -10,10 +10,10 @@ using KvNode.Transactions.Rules;
 namespace KvNode.Tests.Transactions;
 
 /// <summary>
-/// Gives each step of a <see cref="Procedure"/> its name. For the key <c>a</c> these are <c>read a</c>, <c>mark a</c>,
+/// Gives each step of a <see cref="Procedure"/> its name. For the key <c>a</c> these are <c>read a</c>, <c>lock a</c>,
 /// <c>settle a</c>, <c>write a</c> and <c>image a</c>. The others are <c>read slot</c>, <c>open slot</c> (which also
 /// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>pause</c>,
-/// and <c>scan</c> and <c>bury</c> for the node's own rows.
+/// and <c>scan</c> and <c>tombstone</c> for the node's own rows.
 /// </summary>
 internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IProcedureHost
 {
@@ -26,7 +26,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public Quorum Quorum => RegisterRing.Majority;
 
-    public bool HasLevel => _ring.HasLevel;
+    public bool AllowsIntents => _ring.AllowsIntents;
 
     public TimeSpan? Grace => _ring.Grace;
 
@@ -39,12 +39,12 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout)
     {
-        _ring.HasLevel = _ring.LevelRefusal is null;
+        _ring.AllowsIntents = _ring.LevelRefusal is null;
         return Task.FromResult(_ring.LevelRefusal);
     }
 
     public async Task<ReplicaReply> AskOwnAsync(ReplicaRequest request) =>
-        await procedure.Queue(request is ScanPage ? "scan" : "bury", () => _ring.Apply(request)) as ReplicaReply
+        await procedure.Queue(request is ScanPage ? "scan" : "tombstone", () => _ring.Apply(request)) as ReplicaReply
             ?? new ReplicaFailed(Procedure.Fault);
 
     public Task PauseAsync(TimeSpan pause)
@@ -57,7 +57,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public void ReturnSlot(OwnSlot slot) => _slots.Return(slot);
 
-    public bool HasLost(Intent intent) => _ring.Nodes[intent.Slot / HiddenKeys.SlotsPerNode].IsDown;
+    public bool HasLostCoordinator(Intent intent) => _ring.Nodes[intent.Slot / HiddenKeys.SlotsPerNode].IsDown;
 
     public bool Owns(Key key) => true;
 
@@ -71,7 +71,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
         GetEntity => $"read {NameOf(step.Key)}",
         AmendEntity amend when amend.Change(Entry.Tombstone(step.Key, Version.None)).Intent is null =>
             $"settle {step.Key}",
-        AmendEntity => $"mark {step.Key}",
+        AmendEntity => $"lock {step.Key}",
         PutEntity put when HiddenKeys.IsSlot(step.Key) => put.Value.IsEmpty ? "open slot" : "commit",
         _ when step.Key.IsHidden && !step.Key.Equals(HiddenKeys.Views) => $"image {HiddenKeys.SubjectOf(step.Key)}",
         _ => $"write {NameOf(step.Key)}",
@@ -94,8 +94,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     private async Task<ClientReply> MergeAsync(RangeEntities range, ListingPage listing, ScannedPage page)
     {
-        var marked = new ResolvedIntents(listing.KeysOnly);
-        var merge = new RangeMerge(sources: 1, range.Limit, _ring.ExpiryTime) { Intents = marked };
+        var intents = new ResolvedIntents(listing.KeysOnly);
+        var merge = new RangeMerge(sources: 1, range.Limit, _ring.ExpiryTime) { Intents = intents };
         merge.Add(0, page);
         var sizes = listing.WantsSizes ? new List<int>() : null;
         var entries = merge.Take(int.MaxValue, sizes);
@@ -105,7 +105,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
             var reply = await BlockedRequest.ReadAsync(keys, new Registers(this, Now + range.Timeout));
             if (reply is not Resolved resolved)
                 return reply;
-            marked.Set(keys, resolved.Entries);
+            intents.Set(keys, resolved.Entries);
             entries.AddRange(merge.Take(int.MaxValue, sizes));
         }
 

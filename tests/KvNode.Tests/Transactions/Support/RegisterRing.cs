@@ -31,7 +31,7 @@ internal sealed class RegisterRing : IWriteClock
     /// <summary>How long tombstones stay at least; null = for ever.</summary>
     public TimeSpan? Grace { get; set; }
 
-    public bool HasLevel { get; set; } = true;
+    public bool AllowsIntents { get; set; } = true;
 
     /// <summary>Why the level cannot be raised; null = it can.</summary>
     public ClientReply? LevelRefusal { get; set; }

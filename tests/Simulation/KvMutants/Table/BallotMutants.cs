@@ -47,7 +47,10 @@ internal static class BallotMutants
         new(
             "firm-refusal",
             "A 412 names an entry that only a minority holds",
-            new Edit(Quorum, "!_isFirm && !IsAccepted", "!_isFirm && !IsAccepted && (IsTrue() || Attempt.Exists)"))
+            new Edit(
+                Quorum,
+                "!_isFirm && !IsAccepted",
+                "!_isFirm && !IsAccepted && (ConditionHolds() || Attempt.Exists)"))
         {
             Test = "BallotQuorumTests.A_refusal_names_an_entry_of_a_minority_only_when_a_majority_has_taken_its_lift",
         },
@@ -62,11 +65,11 @@ internal static class BallotMutants
             Limit = 30,
         },
         new(
-            "attempt-buried",
+            "attempt-outranked",
             "A request is answered while its attempt can still outrank the newest entry",
             new Edit(Quorum, "version >= Attempt.Tag && ", ""))
         {
-            Test = "BallotQuorumTests.An_attempt_that_nobody_shows_is_buried_by_a_lift_before_its_request_is_refused",
+            Test = "BallotQuorumTests.An_attempt_that_nobody_shows_is_outranked_by_a_lift_before_the_refusal",
         },
         new(
             "trace-by-version",

@@ -91,7 +91,7 @@ internal static class OutcomeMutants
         new(
             "settle-before-answer",
             "The client is answered before the commit is settled",
-            new Edit(Attempt, "SettleAsync(registers, marked)", "SettleAsync(registers, [])"),
+            new Edit(Attempt, "SettleAsync(registers, locked)", "SettleAsync(registers, [])"),
             new Edit(Attempt, "(_slot! with { Id = written.Version }, true)", "(_slot, false)"))
         {
             Test = "OutcomeTests.What_is_acknowledged_is_in_the_rows_that_a_backup_copies",

@@ -46,7 +46,7 @@ internal static class PromiseMutants
         new(
             "promise-closed",
             "The promise of a dead coordinator is never closed",
-            new Edit("src/KvNode/Ballots/PromiseCloser.cs", "_running.Count < AtOnce", "_running.Count < 0"))
+            new Edit("src/KvNode/Ballots/PromiseCloser.cs", "_running.Count < MaxRunning", "_running.Count < 0"))
         {
             HasConditions = true,
             Limit = 30,

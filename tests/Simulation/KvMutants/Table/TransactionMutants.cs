@@ -23,7 +23,7 @@ internal static class TransactionMutants
             "A retry trusts the intents on the keys that it only reads",
             new Edit(Attempt, HasIntent, HasIntent + " || !key.Operation.Writes"))
         {
-            Test = "VerificationTests.The_values_that_a_retry_has_marked_have_coexisted",
+            Test = "VerificationTests.The_values_that_a_retry_has_locked_have_coexisted",
         },
         new(
             "verify-reads",
@@ -44,13 +44,13 @@ internal static class TransactionMutants
         },
         new(
             "judge-again",
-            "A condition is judged only by the read before the mark",
+            "A condition is judged only by the read before the intent",
             new Edit(
                 Attempt,
                 "(entry.WithoutIntent(), entry.Version)",
                 "(key.IsKnown ? key.Entry : entry.WithoutIntent(), entry.Version)"))
         {
-            Test = "VerificationTests.A_write_between_the_first_read_and_the_mark_is_not_lost",
+            Test = "VerificationTests.A_write_between_the_first_read_and_the_intent_is_not_lost",
         },
         new(
             "reads-wait",
@@ -70,14 +70,14 @@ internal static class TransactionMutants
             "A ballot judges a condition or a sum by the value under an intent",
             new Edit(Quorum, "IsBlocked => _basis", "IsBlocked => false && _basis"))
         {
-            Test = "MarkedBasisTests.A_condition_is_neither_met_nor_refused_by_a_value_that_may_be_replaced",
+            Test = "BasisWithIntentTests.A_condition_is_neither_met_nor_refused_by_a_value_that_may_be_replaced",
         },
         new(
             "listings-wait",
             "A range over the cluster shows the value under an intent",
             new Edit("src/KvNode/Ranges/RangeCoordinator.cs", "_request.IsCluster && _plan.Quorum.IsMajority", "false"))
         {
-            Test = "MarkedRangeTests.A_range_shows_the_outcome_of_an_intent_and_not_the_value_under_it",
+            Test = "RangeWithIntentsTests.A_range_shows_the_outcome_of_an_intent_and_not_the_value_under_it",
         },
         new(
             "read-after-outcome",
@@ -98,10 +98,10 @@ internal static class TransactionMutants
         },
         new(
             "sweep-spares-intents",
-            "The sweep buries an expired entry with its intent",
+            "The sweep tombstones an expired entry with its intent",
             new Edit("src/KvNode/Replica/Sweeper.cs", "entry => entry.Intent is not null", "entry => false"))
         {
-            Test = "SweeperTests.An_entry_with_an_intent_is_not_buried_but_handed_to_a_reader",
+            Test = "SweeperTests.An_entry_with_an_intent_is_not_tombstoned_but_handed_to_a_reader",
         },
         new(
             "intent-is-no-tombstone",
@@ -115,12 +115,12 @@ internal static class TransactionMutants
             "An amendment of a firm basis counts before a majority holds it",
             new Edit(Quorum, "IsAccepted ? BallotStep.Amended", "IsAccepted || _isFirm ? BallotStep.Amended"))
         {
-            Test = "MarkedBasisTests.An_amendment_counts_only_once_a_majority_holds_it_even_on_a_firm_basis",
+            Test = "BasisWithIntentTests.An_amendment_counts_only_once_a_majority_holds_it_even_on_a_firm_basis",
         },
         new(
             "stalled-is-aborted",
             "Nobody aborts a transaction that has stalled",
-            new Edit(Rules + "Outcomes.cs", "&& !_host.HasLost(intent)", "|| true"))
+            new Edit(Rules + "Outcomes.cs", "&& !_host.HasLostCoordinator(intent)", "|| true"))
         {
             Test = "WaitingTests.A_stalled_transaction_holds_one_reader_up_for_half_of_its_time",
         },

@@ -8,7 +8,7 @@ internal static class ViewMutants
     private const string Images = Rules + "Images.cs";
     private const string Page = Rules + "ViewPage.cs";
     private const string Sweep = Rules + "ImageSweep.cs";
-    private const string Mark = "if (Array.Exists(_keys, key => key.NeedsIntent)";
+    private const string WriteIntents = "if (Array.Exists(_keys, key => key.NeedsIntent)";
     private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
     private const string Keep =
         "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);";
@@ -23,9 +23,9 @@ internal static class ViewMutants
             "views-after-intents",
             "A transaction reads the views before it sets its intents",
             new Edit(Attempt, ReadViews, ""),
-            new Edit(Attempt, Mark, ReadViews + Mark))
+            new Edit(Attempt, WriteIntents, ReadViews + WriteIntents))
         {
-            Test = "CutTests.A_transaction_that_has_begun_but_marked_nothing_lies_behind_a_new_view",
+            Test = "CutTests.A_transaction_that_has_begun_but_written_no_intent_lies_behind_a_new_view",
         },
         new(
             "views-before-verify",
@@ -86,7 +86,7 @@ internal static class ViewMutants
         new(
             "image-of-deleted",
             "A page ignores the image of a key that is deleted by now",
-            new Edit(Page, "former.IsLiveAt(now)", "former.IsLiveAt(now) && rows.ContainsKey(former.Key)"))
+            new Edit(Page, "saved.IsLiveAt(now)", "saved.IsLiveAt(now) && rows.ContainsKey(saved.Key)"))
         {
             Test = "CutTests.A_rename_behind_the_view_neither_adds_the_new_key_nor_removes_the_old_one",
         },

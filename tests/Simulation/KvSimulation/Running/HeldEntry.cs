@@ -15,7 +15,7 @@ internal static class HeldEntry
         return new ReplicaEntry(entry.Version.Value, entry.IsTombstone ? null : TextOf(entry), expiresAt)
         {
             LiftedFrom = entry.IsLifted ? entry.Tag.Value : null,
-            IsMarked = stored.Intent is not null,
+            HasIntent = stored.Intent is not null,
         };
     }
 

@@ -19,16 +19,16 @@ internal sealed class DurableRows(Cluster cluster, Func<string, IReadOnlyList<in
 
     /// <summary>Whether the newest entry of some majority is still the intent that stands for this write.</summary>
     public bool IsUnsettled(Entry written) => CopiesOf(written.Key) is var copies && copies.OfType<Entry>().Any(
-        marked => StandsFor(marked, written)
-            && 2 * copies.Count(other => other?.Supersedes(marked) != true) > copies.Count);
+        locked => StandsFor(locked, written)
+            && 2 * copies.Count(other => other?.Supersedes(locked) != true) > copies.Count);
 
     /// <summary>
     /// A write's tag is the ballot of its intent. Any later intent is on a tag at least as high; so is its own, if the
     /// key had no row.
     /// </summary>
-    private static bool StandsFor(Entry marked, Entry written) =>
-        marked.Intent is not null && marked.Version >= written.Tag && (marked.Tag < written.Tag
-            || (marked.Tag == written.Tag && marked.WithoutIntent().IsTombstone && written.IsLiveAt(long.MaxValue)));
+    private static bool StandsFor(Entry locked, Entry written) =>
+        locked.Intent is not null && locked.Version >= written.Tag && (locked.Tag < written.Tag
+            || (locked.Tag == written.Tag && locked.WithoutIntent().IsTombstone && written.IsLiveAt(long.MaxValue)));
 
     private List<Entry?> CopiesOf(Key key) =>
         [.. ownersOf(KeyNames.Of(key)).Select(node => RowsOf(node).GetValueOrDefault(key))];

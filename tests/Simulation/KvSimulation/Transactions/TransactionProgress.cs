@@ -73,7 +73,9 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
         && (!planned.Writes || _intentsSince + options.Latencies.Round < start)
         && !(options.HasWatches && options.Latencies.IsSlow);
 
-    /// <summary>Below level 4 a reader cannot mark, and two slow round trips outlast half of a short grace.</summary>
+    /// <summary>
+    /// Below level 4 a reader cannot write intents, and two slow round trips outlast half of a short grace.
+    /// </summary>
     private bool IsSlowerThanGrace(RecordedCall call, string? reason) => !call.Writes && options.Latencies.IsSlow
         && reason?.Contains("gc-grace", StringComparison.Ordinal) == true
         && cluster.Machines[call.Node].Node?.Replication.Ring.Allows(RingLevel.Transactions) == false;

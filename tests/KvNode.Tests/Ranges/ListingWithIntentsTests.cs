@@ -8,7 +8,7 @@ using static KvNode.Tests.Requests.ProbeResolver;
 namespace KvNode.Tests.Ranges;
 
 /// <summary>Listings of keys with intents, and of tables with hidden keys.</summary>
-public sealed class MarkedListingTests
+public sealed class ListingWithIntentsTests
 {
     private const int Deleted = 5;
 
@@ -19,10 +19,10 @@ public sealed class MarkedListingTests
         from version in Gen.Choose(1, 4)
         from kind in Gen.Elements(0, 4, Deleted, Deleted)
         let entry = RangeSamples.Of(folder + name, version, kind)
-        select version == 2 ? Marked(entry) : entry;
+        select version == 2 ? WithIntent(entry) : entry;
 
     [Fact]
-    public void Whatever_the_replicas_leave_out_a_key_whose_newest_entry_is_marked_shows_as_it_is_read() =>
+    public void Whatever_the_replicas_leave_out_a_key_whose_newest_entry_has_an_intent_shows_as_it_is_read() =>
         RangeSamples.Hold(
             from stores in Gen.ArrayOf(Gen.ArrayOf(Any).Select(rows => RangeSamples.Expected([rows], liveAt: null)), 3)
             from delimiter in Gen.Elements<string?>(null, "/")
@@ -46,7 +46,7 @@ public sealed class MarkedListingTests
     public void A_key_that_is_being_created_amid_deleted_ones_is_not_left_out_with_them()
     {
         Entry[] rows = [.. Enumerable.Range(100, 100).Select(key => RangeSamples.Of($"k{key}", 1, Deleted))];
-        rows[50] = Marked(rows[50]);
+        rows[50] = WithIntent(rows[50]);
 
         var ring = new ListedRing(rows, rows, rows) { Read = key => RangeSamples.Of(key.ToString(), 9) };
 
@@ -58,8 +58,8 @@ public sealed class MarkedListingTests
     [InlineData("none", "g 1")]
     public void A_folder_whose_first_keys_prove_absent_is_judged_by_its_others(string committed, string listed)
     {
-        var marked = Enumerable.Range(1, 9).Select(key => Marked(RangeSamples.Of($"f/{key}", 1)));
-        Entry[] rows = [.. marked, RangeSamples.Of("g", 1)];
+        var withIntents = Enumerable.Range(1, 9).Select(key => WithIntent(RangeSamples.Of($"f/{key}", 1)));
+        Entry[] rows = [.. withIntents, RangeSamples.Of("g", 1)];
 
         var ring = new ListedRing(rows, rows, rows)
         {
@@ -72,9 +72,9 @@ public sealed class MarkedListingTests
     [Theory]
     [InlineData(3, 3)]
     [InlineData(1000, ResolvedIntents.AtOnce)]
-    public void Marked_keys_are_read_together_but_no_more_than_may_be_shown_or_held(int limit, int atOnce)
+    public void Keys_with_intents_are_read_together_but_no_more_than_may_be_shown_or_held(int limit, int atOnce)
     {
-        Entry[] rows = [.. Enumerable.Range(100, 100).Select(key => Marked(RangeSamples.Of($"k{key}", 1)))];
+        Entry[] rows = [.. Enumerable.Range(100, 100).Select(key => WithIntent(RangeSamples.Of($"k{key}", 1)))];
         var merge = new RangeMerge(2, limit, RangeSamples.Now) { Intents = new ResolvedIntents(keysOnly: false) };
         merge.Add(0, new ScannedPage(rows[1..], Next: null));
         merge.Add(1, new ScannedPage(rows, Next: null));

@@ -10,29 +10,29 @@ namespace KvNode.Tests.Ballots;
 /// Amendments, and ballots whose basis has an intent, as <see cref="BallotScript"/> plays them. The answer
 /// <c>stored</c> is no verdict, but passes on what a majority holds.
 /// </summary>
-public sealed class MarkedBasisTests
+public sealed class BasisWithIntentTests
 {
-    private static readonly AmendEntity Amend = new(Stage.Key, ProbeResolver.Marked)
+    private static readonly AmendEntity Amend = new(Stage.Key, ProbeResolver.WithIntent)
     {
         Quorum = new Quorum(2, 3),
         Timeout = Stage.Deadline,
     };
 
     [Theory]
-    [InlineData("ab:marked-absent", "lift, stored")]
-    [InlineData("ab:marked", "lift, stored")]
-    [InlineData("a:marked b:empty a:ok", "lift")]
-    [InlineData("a:marked b:empty ab:ok", "lift, stored")]
+    [InlineData("ab:intent-absent", "lift, stored")]
+    [InlineData("ab:intent", "lift, stored")]
+    [InlineData("a:intent b:empty a:ok", "lift")]
+    [InlineData("a:intent b:empty ab:ok", "lift, stored")]
     public void A_condition_is_neither_met_nor_refused_by_a_value_that_may_be_replaced(string events, string expected)
     {
         Assert.Equal($"prepare 10, {expected}", new BallotScript().Play($"turn {events}"));
     }
 
     [Theory]
-    [InlineData("ab:marked", "lift")]
-    [InlineData("ab:marked ab:ok", "lift, stored")]
-    [InlineData("ab:marked ab:failed", "lift, unknown")]
-    [InlineData("ab:own-marked", "lift, written 10")]
+    [InlineData("ab:intent", "lift")]
+    [InlineData("ab:intent ab:ok", "lift, stored")]
+    [InlineData("ab:intent ab:failed", "lift, unknown")]
+    [InlineData("ab:own-intent", "lift, written 10")]
     public void A_write_is_passed_on_only_once_its_attempt_cannot_surface(string events, string expected)
     {
         Assert.Equal(
@@ -41,8 +41,8 @@ public sealed class MarkedBasisTests
     }
 
     [Theory]
-    [InlineData("ab:marked", "lift")]
-    [InlineData("ab:five a:ok bc:outbid alarm ab:marked ab:ok", "write, conflict, prepare 21, lift")]
+    [InlineData("ab:intent", "lift")]
+    [InlineData("ab:five a:ok bc:outbid alarm ab:intent ab:ok", "write, conflict, prepare 21, lift")]
     public void No_sum_builds_on_it_and_the_members_of_a_dead_group_wait_again(string events, string ballots)
     {
         Assert.Equal(
@@ -55,7 +55,7 @@ public sealed class MarkedBasisTests
     {
         var script = new BallotScript { Request = new BallotScript().Request with { Condition = null } };
 
-        Assert.Equal("prepare 10, write, written 10", script.Play("turn ab:marked ab:ok"));
+        Assert.Equal("prepare 10, write, written 10", script.Play("turn ab:intent ab:ok"));
     }
 
     [Theory]
@@ -77,7 +77,7 @@ public sealed class MarkedBasisTests
     [Fact]
     public void With_an_intent_on_the_own_copy_all_but_a_plain_write_read_first()
     {
-        var copy = new LocalCopy(ProbeResolver.Marked(Text("5")), IsInStep: true);
+        var copy = new LocalCopy(ProbeResolver.WithIntent(Text("5")), IsInStep: true);
         var write = new DeleteEntity(Stage.Key, default, Stage.Deadline);
 
         Assert.True(Precheck.IsNeeded(write with { Condition = Condition.Present }, copy, now: 100));

@@ -5,7 +5,7 @@ using KvNode.Tests.Requests;
 namespace KvNode.Tests.Ranges;
 
 /// <summary>A range over the cluster that meets a transaction, which has replaced k1 but not yet k2.</summary>
-public sealed class MarkedRangeTests : RangeCoordinatorTest
+public sealed class RangeWithIntentsTests : RangeCoordinatorTest
 {
     [Fact]
     public void A_range_shows_the_outcome_of_an_intent_and_not_the_value_under_it()
@@ -31,14 +31,14 @@ public sealed class MarkedRangeTests : RangeCoordinatorTest
     {
         Stage.Replication.Intents = new ProbeResolver(TestActor);
         Start();
-        var marked = ProbeResolver.Marked(RangeSamples.Of("k2", 1));
+        var locked = ProbeResolver.WithIntent(RangeSamples.Of("k2", 1));
         foreach (var node in Servers.Keys)
-            Answer(node, [RangeSamples.Of("k1", 2), marked, RangeSamples.Of("k3", 1)], next: null);
+            Answer(node, [RangeSamples.Of("k1", 2), locked, RangeSamples.Of("k3", 1)], next: null);
         var first = Client.ExpectMsg<RangeChunk>();
         Assert.Equal(["k1 2"], Shown(first));
         Client.Send(first.Stream, NextChunk.Instance);
         var read = ExpectMsg<PassedOn>();
-        Assert.Equal(marked.Key, Assert.Single(read.Keys));
+        Assert.Equal(locked.Key, Assert.Single(read.Keys));
         return read;
     }
 }

@@ -6,7 +6,7 @@ using KvNode.Requests;
 namespace KvNode.Tests.Requests;
 
 /// <summary>Reads of a key with an intent.</summary>
-public sealed class MarkedReadTests : ActorTest
+public sealed class ReadWithIntentTests : ActorTest
 {
     private static readonly Quorum Majority = new(2, 3);
     private static readonly Version Old = Version.Of(5, 0, 0);
@@ -20,7 +20,7 @@ public sealed class MarkedReadTests : ActorTest
 
     private readonly Stage _stage;
 
-    public MarkedReadTests()
+    public ReadWithIntentTests()
     {
         _stage = new Stage(this);
         _stage.Replication.Intents = new ProbeResolver(TestActor);
@@ -34,7 +34,7 @@ public sealed class MarkedReadTests : ActorTest
     public void A_quorum_read_answers_only_with_the_outcome_of_the_intent(string entry)
     {
         Start(new GetEntity(Stage.Key, Majority, Stage.Deadline));
-        Hold(ProbeResolver.Marked(Entries[entry]), "a:1", "b:1");
+        Hold(ProbeResolver.WithIntent(Entries[entry]), "a:1", "b:1");
         var committed = new Found(Entry.Put(Stage.Key, Version.Of(7, 0, 0), new byte[2]), 2, 3);
 
         ExpectMsg<PassedOn>().Answer(committed);
@@ -49,7 +49,7 @@ public sealed class MarkedReadTests : ActorTest
     {
         Start(new GetEntity(Stage.Key, new Quorum(1, 3), Stage.Deadline));
 
-        Hold(ProbeResolver.Marked(Entries[entry]), "a:1");
+        Hold(ProbeResolver.WithIntent(Entries[entry]), "a:1");
 
         Assert.IsType(reply, _stage.Client.ExpectMsg<ClientReply>());
     }
@@ -57,9 +57,9 @@ public sealed class MarkedReadTests : ActorTest
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_step_gets_the_entry_as_it_is_stored(bool isMarked)
+    public void A_step_gets_the_entry_as_it_is_stored(bool hasIntent)
     {
-        var held = isMarked ? ProbeResolver.Marked(Entries["absent"]) : Entries["absent"];
+        var held = hasIntent ? ProbeResolver.WithIntent(Entries["absent"]) : Entries["absent"];
         Start(new GetEntity(Stage.Key, Majority, Stage.Deadline) { IsStep = true });
 
         Hold(held, "a:1", "b:1");
