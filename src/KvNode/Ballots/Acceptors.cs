@@ -5,8 +5,9 @@ using KvNode.Settings;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The replicas that a ballot asks: the key's owners and, while those catch up after a switch, the former ones too.
-/// Every step then needs a majority of each, so that it overlaps with the ballots from before the switch.
+/// The replicas that a ballot asks. These are the key's owners and, while new owners catch up during a move, the former
+/// owners too. Each step then needs a majority of both groups, so that it overlaps with the ballots that ran before the
+/// owners changed.
 /// </summary>
 internal sealed class Acceptors
 {
@@ -22,8 +23,9 @@ internal sealed class Acceptors
     /// <summary>The ring's default quorum over the present owners.</summary>
     public Quorum Owners => Quorum.Majority(_groups[0].Positions.Length);
 
-    /// <param name="isClosing">The ballot only lifts. A catch-up waits for it, and dead owners leave the ring only
-    /// after that, so it does without them.</param>
+    /// <param name="isClosing">The ballot only closes a promise. A catch-up waits until promises are closed, and dead
+    /// owners leave the ring only after the catch-up. So during a catch-up, such a ballot does without the dead
+    /// owners.</param>
     public static Acceptors Of(HashRing ring, int partition, ReplicationSettings settings, bool isClosing = false)
     {
         var owners = OwnersIn(ring);
@@ -44,7 +46,7 @@ internal sealed class Acceptors
             placement.Owners(partition, settings.ReplicasIn(placement)).AsSpan().ToArray();
     }
 
-    /// <param name="counts">Is given a position in <see cref="Nodes"/>.</param>
+    /// <param name="counts">Says whether the replica at a position in <see cref="Nodes"/> counts.</param>
     public bool IsMajority(Func<int, bool> counts) =>
         Array.TrueForAll(_groups, group => group.Positions.Count(counts) >= group.Needed);
 }

@@ -4,12 +4,16 @@ using KvMessages.Client;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Lifts a key's basis in a changed form, until a majority takes it. The answer is <see cref="Stored"/>. There is no
-/// attempt to trace, so a change must be harmless when it is repeated, or surfaces after a failure.
+/// Changes a key's entry in place, as when a transaction writes or settles an intent. Ballots lift the changed basis
+/// until a majority holds it, and the answer is <see cref="Stored"/>. Nobody finds out whether an earlier ballot has
+/// applied the change, so it must be harmless if it is applied twice, or after the request has failed.
 /// </summary>
-/// <param name="Change">Gets the basis under the ballot, on any thread, and keeps that version.</param>
+/// <param name="Change">Gets the basis with the ballot as its version, and must keep that version. It may run on any
+/// thread.</param>
 internal sealed record AmendEntity(Key Key, Func<Entry, Entry> Change) : ClientRequest(Key, default, default)
 {
-    /// <summary>Nothing relies on it, so it is refused while another such amendment of the key is under way.</summary>
+    /// <summary>
+    /// Nobody relies on the change, so it is refused while this node runs another optional amendment of the key.
+    /// </summary>
     public bool IsOptional { get; init; }
 }

@@ -45,7 +45,10 @@ internal sealed class Ballot(int number, BallotQuorum quorum, HashRing ring, IBa
         return answer.Round == PrepareRound || answer.Round == AcceptRound;
     }
 
-    /// <summary>Only an entry that a majority has: a hint counts as shown, and must not decide an attempt.</summary>
+    /// <summary>
+    /// Leaves hints only if a majority has accepted the entry. A replica counts an entry from a hint as shown, so hints
+    /// could otherwise make a failed attempt look applied.
+    /// </summary>
     public void LeaveHints(IBallotPlan plan)
     {
         if (_sent is not null && quorum.IsAccepted)

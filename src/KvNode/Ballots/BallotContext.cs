@@ -22,7 +22,10 @@ internal sealed record BallotContext(
 
     public required Claims Claims { get; init; }
 
-    /// <summary>False while this node has lost a partition's data, and with it the promises.</summary>
+    /// <summary>
+    /// Whether this node has its data of a partition. False from a loss of data, which includes the promises, until the
+    /// partition is refilled.
+    /// </summary>
     public required Func<HashRing, int, bool> IsWhole { get; init; }
 
     /// <summary>How long a majority took to store the entry of this node's last successful ballot.</summary>

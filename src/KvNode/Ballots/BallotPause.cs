@@ -8,7 +8,7 @@ internal static class BallotPause
 {
     public static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(1);
 
-    /// <param name="ballot">Unique in the ring, so its hash serves as chance.</param>
+    /// <param name="ballot">It is unique in the ring, so its hash serves as a random number.</param>
     /// <param name="conflicts">How many the request has had before this one.</param>
     /// <returns>Zero after the first conflict, which often only shows that the clock was behind.</returns>
     public static TimeSpan After(Version ballot, int conflicts, TimeSpan longest)

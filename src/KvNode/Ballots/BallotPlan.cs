@@ -43,7 +43,10 @@ internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, Ballo
 
     public bool IsContended => Ballots.IsContended(Request.Key);
 
-    /// <summary>A deletion whose condition never holds, so that its ballots only lift.</summary>
+    /// <summary>
+    /// Plans the ballots that close a promise. Their request is a deletion whose condition never holds, so they only
+    /// lift the basis, and change no value.
+    /// </summary>
     public static BallotPlan ToClose(Key key, TimeSpan timeout, IActorRef replyTo, BallotContext ballots)
     {
         var never = new DeleteEntity(key, default, timeout) { Condition = Condition.Match() };

@@ -7,12 +7,13 @@ namespace KvNode.Ballots;
 
 /// <summary>
 /// One ballot of a conditional write: CASPaxos (Rystsov, 2018) with versions as ballots. It counts the promises, and
-/// takes their newest entry as its <em>basis</em>. If a majority holds that and the condition is true, it writes the
-/// new entry. Otherwise it lifts the basis to the ballot, which makes it firm and closes the promises.
+/// takes their newest entry as its <em>basis</em>. The basis is <em>firm</em> if a majority holds it under one version.
+/// If it is firm and the condition is true, the ballot writes the new entry. Otherwise it <em>lifts</em> the basis: it
+/// sends that entry again with the ballot as its version, which makes it firm and closes the promises.
 /// docs/design/consistency.md has the rules and their reasons.
 /// </summary>
 /// <param name="condition">Null = the write applies to any value.</param>
-/// <param name="attempt">What the request's earlier ballots have left open.</param>
+/// <param name="attempt">The entry that the request has sent earlier, if that may still take effect.</param>
 internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot, Condition? condition, Attempt attempt)
 {
     private readonly ReplicaReply?[] _promises = new ReplicaReply?[acceptors.Nodes.Count];
@@ -23,10 +24,10 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     private Fate _fate;
     private Entry? _basis;
 
-    /// <summary>A majority holds the basis under one version, and the attempt cannot outrank that.</summary>
+    /// <summary>A majority holds the basis under one version, which is not below the attempt's tag.</summary>
     private bool _isFirm;
 
-    /// <summary>Whether the fate was judged without a replica that a further ballot may hear.</summary>
+    /// <summary>A replica was silent or refused this ballot, so another may learn more of the attempt's fate.</summary>
     private bool _mayLearnMore;
 
     private enum Phase
@@ -46,10 +47,12 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
 
     public Version Ballot => ballot;
 
-    /// <summary>What the next ballot has to know.</summary>
+    /// <summary>The entry whose fate the request's next ballot would have to find out.</summary>
     public Attempt Attempt { get; private set; } = attempt;
 
-    /// <summary>The basis under this ballot. A key without a row gets a tombstone.</summary>
+    /// <summary>
+    /// The basis with this ballot as its version, or a tombstone if the key has no row. Null until the ballot lifts.
+    /// </summary>
     public Entry? Lifted { get; private set; }
 
     /// <summary>The basis; null if that is absent, deleted or expired.</summary>
@@ -63,7 +66,10 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>True when every replica has answered its last request.</summary>
     public bool IsComplete => Array.IndexOf(Answers, null) < 0;
 
-    /// <summary>The present owners that have done their part in the step that decided.</summary>
+    /// <summary>
+    /// How many present owners have accepted the entry. Unless the ballot writes, the number of their promises counts
+    /// if it is higher.
+    /// </summary>
     public int Acks => Math.Max(
         _phase == Phase.Writing ? 0 : OwnersThat<Promised>(_promises), OwnersThat<Journaled>(_acceptances));
 
@@ -73,7 +79,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
 
     private ReplicaReply?[] Answers => _phase == Phase.Preparing ? _promises : _acceptances;
 
-    /// <summary>A write that does not look at its basis simply overwrites an intent.</summary>
+    /// <summary>An intent blocks only a write that depends on the present value. Other writes overwrite it.</summary>
     private bool IsBlocked => _basis?.Intent is not null && (condition is not null || UsesBasis);
 
     /// <summary>Counts an answer to the prepare. A repeated answer counts once.</summary>
@@ -94,15 +100,18 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _ => AfterLift(),
     };
 
-    /// <summary>Answers <see cref="BallotStep.Write"/> with nothing to write, as if the condition were false.</summary>
+    /// <summary>
+    /// Call it after <see cref="BallotStep.Write"/> if there turns out to be nothing to write. The ballot then lifts
+    /// the basis, as if the condition were false.
+    /// </summary>
     public BallotStep Decline()
     {
         (_isDeclined, Attempt) = (true, Attempt.None);
         return Lift(_basis);
     }
 
-    /// <summary>Why the replicas that have not done their part have not, for a person.</summary>
-    /// <param name="silence">Is said of those that have not answered.</param>
+    /// <summary>Tells a person which replicas have not promised or accepted, and why.</summary>
+    /// <param name="silence">The reason to give for a replica that has not answered.</param>
     public string Explain(string silence) => string.Join("; ", Answers
         .Select((answer, position) => (Node: acceptors.Nodes[position].Address, Reason: answer switch
         {

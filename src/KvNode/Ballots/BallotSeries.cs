@@ -5,8 +5,8 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The ballots of one request. It carries the attempt from each to the next, so that the write applies at most once,
-/// and a failure never denies a write that may still surface.
+/// The ballots of one request. Each passes its <see cref="Attempt"/> on to the next. So the write applies at most once,
+/// and the client is never told "not applied" while the write may still take effect.
 /// </summary>
 internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotHost host)
 {
@@ -14,10 +14,13 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     private int _conflicts;
     private TimeSpan? _began;
 
-    /// <summary>The increments in the attempt, or those that the last ballot has refused.</summary>
+    /// <summary>The increments whose sum is the attempt, or which the last ballot has all refused.</summary>
     private IncrementGroup? _group;
 
-    /// <summary>The turn of an increment, whose ballots also serve those behind it; null for other requests.</summary>
+    /// <summary>
+    /// The request's turn in the key's queue if it is an increment; otherwise null. An increment's ballots also serve
+    /// the increments that are queued behind it.
+    /// </summary>
     public Turn? Leader { get; set; }
 
     /// <summary>Null before the first ballot.</summary>
@@ -29,7 +32,10 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <summary>Whether every replica has answered its last request.</summary>
     public bool IsComplete => Last?.Quorum.IsComplete != false;
 
-    /// <summary>How long to wait for the remaining replicas. It grows with the time that ballots take here.</summary>
+    /// <summary>
+    /// How long to wait for the remaining replicas: as long as the request's ballots have taken so far, up to a quarter
+    /// of its timeout, but at least <c>kv.conditions.patience</c>.
+    /// </summary>
     public TimeSpan Patience => TimeSpan.FromTicks(Math.Max(
         plan.Settings.Patience.Ticks, Math.Min((host.Now - _began!.Value).Ticks, plan.Request.Timeout.Ticks / 4)));
 
@@ -39,7 +45,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     {
         var (ring, key) = (plan.Ring, plan.Request.Key);
         var acceptors = Acceptors.Of(ring, key.Partition, plan.Replication, plan.IsClosing);
-        // A ballot without a chance would leave promises that nobody can close.
+        // Unless a majority is up, a ballot would only leave promises that nobody can close.
         if (!acceptors.IsMajority(position => plan.WhyDown(acceptors.Nodes[position]) is null))
             return Failure(string.Join("; ", acceptors.Nodes.Select(plan.WhyDown).OfType<string>()));
         if (!clock.TryNext(out var version))
@@ -56,7 +62,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         };
         Last = new Ballot((Last?.Number ?? 0) + 1, quorum, ring, host);
         _began ??= host.Now;
-        // The leader has waited longest. Within its own time alone, no ballot might ever get through a backlog.
+        // In a backlog the leader has waited longest, and has little time left. So its ballot gets the latest deadline
+        // of the queued increments; otherwise no ballot might ever finish.
         if (Leader is not null && !HasAttempt)
             host.Prolong(plan.Queues.LastDeadline(Leader));
         plan.CountBallot();
@@ -79,14 +86,15 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         var step = Last!.Quorum.Next(clock.ExpiryTime);
         if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
         {
-            // Any earlier attempt is dead, and buried under a firm entry.
+            // Any earlier attempt is dead, and a firm entry outranks it. So its increments may be added up again.
             _group?.Disband();
             _group = null;
         }
 
         if (step == BallotStep.Write && Leader is not null)
         {
-            // Either time alone may be too long: the one is old, and the other includes waits for claims.
+            // Estimate the write's duration by the shorter of two times, since either may be too long: the node's last
+            // write may be long ago, and this prepare may have waited for another node's claim.
             var expected = TimeSpan.FromTicks(Math.Min(plan.WriteTime.Ticks, (host.Now - Last.AskedAt).Ticks));
             _group = new IncrementGroup(plan.Queues, Leader, Last.Quorum.Live, host.Now + expected);
             step = _group.Put is null ? Last.Quorum.Decline() : step;
@@ -112,7 +120,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public TimeSpan CountConflict()
     {
         plan.CountConflict();
-        // A clock that is behind catches up with each refusal, and would fall behind again in every pause.
+        // Pause only after every second conflict. A refusal moves a slow clock past the rival's ballot, but the clock
+        // would fall behind again during a pause.
         var earlier = _conflicts++;
         return earlier % 2 == 0
             ? TimeSpan.Zero
@@ -133,7 +142,10 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     public Written Acknowledgement() =>
         new(_attempt.Tag, Last!.Quorum.Acks, Last.Quorum.Acceptors.Owners.From) { ExpiresAt = _attempt.ExpiresAt };
 
-    /// <summary>A 503, which says that nothing was written, unless something may have been.</summary>
+    /// <summary>
+    /// A 503, which says that nothing was written. If a replica may hold the request's entry, the answer is a failure
+    /// with an unknown outcome instead.
+    /// </summary>
     public ClientReply Refusal(string reason) =>
         HasAttempt ? Failure(reason) : new Unavailable(reason, plan.Replication.RetryAfter);
 

@@ -21,7 +21,7 @@ internal enum BallotStep
     /// <summary>The condition does not hold for <see cref="BallotQuorum.LiveTag"/>, and nothing is applied.</summary>
     Refused,
 
-    /// <summary>The basis has an intent, so nothing can be judged on it. Nothing is applied.</summary>
+    /// <summary>The basis has an intent, so no condition or sum can be evaluated. Nothing is applied.</summary>
     Blocked,
 
     /// <summary>A majority holds the changed basis of an <see cref="AmendEntity"/>.</summary>

@@ -6,7 +6,7 @@ namespace KvNode.Ballots;
 /// </summary>
 internal enum ConditionalStage
 {
-    /// <summary>The ring may not allow conditions yet.</summary>
+    /// <summary>It waits until the ring's level allows conditional writes.</summary>
     AwaitingLevel,
 
     /// <summary>This node's earlier requests for the key go first.</summary>
@@ -21,7 +21,7 @@ internal enum ConditionalStage
     /// <summary>A ballot is under way.</summary>
     Voting,
 
-    /// <summary>The client has its answer. Late replicas decide only who gets a hint.</summary>
+    /// <summary>The client has its answer. The remaining replies only decide which replicas get a hint.</summary>
     Answered,
 
     Done,

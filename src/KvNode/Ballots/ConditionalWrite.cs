@@ -18,10 +18,13 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     private readonly BallotSeries _ballots = new(plan, clock, host);
     private Turn? _turn;
 
-    /// <summary>Until its own deadline. A read or a ballot may go on after that, for the queued requests.</summary>
+    /// <summary>
+    /// True until the client is answered, at its deadline at the latest. A read or a ballot may go on after that, for
+    /// the sake of the queued requests.
+    /// </summary>
     private bool _clientWaits = true;
 
-    /// <summary>The requests that had entered a queue when the running read or ballot began.</summary>
+    /// <summary>The value of <see cref="KeyQueues.Arrivals"/> when the running read, ballot or write began.</summary>
     private long _arrivals;
 
     /// <summary>Until then the request lets another node's ballot go first; null = it has met none yet.</summary>
@@ -84,7 +87,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Refuse(MemoryLease.Refusal);
     }
 
-    /// <summary>The level cannot be raised, or the read has failed or met an intent. No attempt is open.</summary>
+    /// <summary>The level cannot be raised, or the read has failed or met an intent. Nothing was written.</summary>
     public void OnFailure(ClientReply failure)
     {
         if (Stage is ConditionalStage.AwaitingLevel or ConditionalStage.Reading)
@@ -150,8 +153,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
 
     private void Begin()
     {
-        // Only a ballot may refuse a request with an attempt, which may itself have made the condition false. And only
-        // a ballot ends the claims of the one before.
+        // A read may refuse only a request that has sent no entry and held no ballot. The request's own entry may have
+        // made the condition false, and it takes another ballot to end the claims of its last one.
         var isFirstTry = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
         _arrivals = plan.Queues.Arrivals;
         if (isFirstTry && Observation?.RefusalOf(_turn!.Number, plan.Request) is { } refusal)
@@ -168,11 +171,17 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             ReadOrVote();
     }
 
-    /// <summary>The other ballot will probably make the condition false, and a read can then refuse it.</summary>
+    /// <summary>
+    /// Whether to wait for another node's ballot. That ballot will probably make the condition false, and a read can
+    /// then refuse this request.
+    /// </summary>
     private bool Yields() => plan.Request.Condition is not null && plan.IsContended
         && host.Now < (_yieldsUntil ??= host.Now + plan.Settings.Patience);
 
-    /// <summary>An increment may meet a large value without having read it. An attempt is settled regardless.</summary>
+    /// <summary>
+    /// Reserves memory for the value in a promise, which an increment may not have read before. A request with an
+    /// attempt goes on regardless, since it must find out the attempt's fate.
+    /// </summary>
     private bool FitsInMemory(Promised promise) => _ballots.HasAttempt || plan.TryCharge(promise.Entry);
 
     private void Pause(TimeSpan pause)

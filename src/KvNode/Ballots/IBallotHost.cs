@@ -14,25 +14,32 @@ internal interface IBallotHost
 
     bool IsAlarmSet { get; }
 
-    /// <summary>Ends with <see cref="ConditionalWrite.OnLevelReached"/> or a failure, by the deadline.</summary>
+    /// <summary>
+    /// Has the ring's level raised. <see cref="ConditionalWrite.OnLevelReached"/> or
+    /// <see cref="ConditionalWrite.OnFailure"/> follows by the deadline.
+    /// </summary>
     void RaiseLevel();
 
     /// <summary>Starts the deadline's timer, and queues for <see cref="ConditionalWrite.OnTurn"/>.</summary>
-    /// <returns>Null for closing ballots, which have the turn at once.</returns>
+    /// <returns>Null if the ballots only close a promise, since those skip the queue.</returns>
     Turn? EnterQueue();
 
     /// <summary>Gives the turn to the next request.</summary>
     void LeaveQueue();
 
-    /// <summary>Gives further requests to replicas at least this deadline.</summary>
+    /// <summary>Extends the deadline of further requests to replicas, unless it is later already.</summary>
     void Prolong(TimeSpan until);
 
-    /// <summary>Arranges for another <see cref="ConditionalWrite.OnDeadline"/>, if the last was prolonged.</summary>
+    /// <summary>
+    /// Arranges for another <see cref="ConditionalWrite.OnDeadline"/> if <see cref="Prolong"/> has extended the
+    /// deadline since its timer was started.
+    /// </summary>
     bool TryAwaitLaterDeadline();
 
     /// <summary>
-    /// Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure. It gets the request's
-    /// whole timeout: the head of a backlog has little time left, and its <see cref="Observation"/> serves the others.
+    /// Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure. The read gets the
+    /// request's whole timeout. In a backlog the first request has little time left, but its <see cref="Observation"/>
+    /// also serves the requests behind it.
     /// </summary>
     void Read();
 

@@ -34,16 +34,21 @@ internal interface IBallotPlan
     /// <inheritdoc cref="BallotContext.FindCopy"/>
     LocalCopy FindCopy();
 
-    /// <summary>Whether this node's promise is closed, or a ballot above this one has claimed the key here.</summary>
+    /// <summary>
+    /// Whether this node's promise needs no further closing ballot: it is closed, the entry that closes it is being
+    /// journaled, or a higher ballot has claimed the key here.
+    /// </summary>
     bool IsPromiseHandled(Version ballot);
 
-    /// <summary>Lets this node close the ballot's promise, if that is still open.</summary>
+    /// <summary>
+    /// Ends the ballot's claim on this node, so that the node may close a promise that is still open.
+    /// </summary>
     void Abandon(Version ballot);
 
-    /// <returns>Null if the node may answer.</returns>
+    /// <returns>Why the member is known to be down; null if it may answer.</returns>
     string? WhyDown(RingMember member);
 
-    /// <summary>Charges the key's stored value, which each replica sends with its promise.</summary>
+    /// <summary>Reserves memory for the key's value, of which each replica sends a copy with its promise.</summary>
     bool TryCharge(Entry? stored);
 
     /// <summary>Leaves hints for the owners at the missed positions, and for those that a move will add.</summary>

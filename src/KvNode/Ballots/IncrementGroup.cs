@@ -4,8 +4,8 @@ using KvMessages.Client;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The queued increments that the one with the turn, their <em>leader</em>, writes as one entry. The members and their
-/// sums belong to that attempt: all share its fate, and only those of a dead attempt are added up again.
+/// Queued increments of one key that are written as one entry. The increment that has the turn, their <em>leader</em>,
+/// holds the ballot. All members share the fate of that attempt, and are added up again only if it is dead.
 /// </summary>
 internal sealed class IncrementGroup
 {
@@ -15,8 +15,8 @@ internal sealed class IncrementGroup
     private readonly Sums _sums;
 
     /// <param name="live">The value of the ballot's firm basis; null = none.</param>
-    /// <param name="doneAt">When the write will probably end. An increment with an earlier deadline is left out, since
-    /// its client can repeat one that was not applied, but not one with an unknown outcome.</param>
+    /// <param name="doneAt">When the write will probably end. An increment with an earlier deadline is left out, so
+    /// that it fails as not applied. Its client may then repeat it, which an unknown outcome would forbid.</param>
     public IncrementGroup(KeyQueues queues, Turn leader, Entry? live, TimeSpan doneAt)
     {
         (_queues, _leader, _members) = (queues, leader, queues.TakeIncrements(leader, doneAt));
@@ -29,12 +29,12 @@ internal sealed class IncrementGroup
     /// <summary>The members' last deadline.</summary>
     public TimeSpan Until => _members.Max(member => member.Until);
 
-    /// <summary>No replica holds the sum, or it can never surface. The members wait for a ballot again.</summary>
+    /// <summary>Lets the members wait for another ballot. Call it only if their sum can never take effect.</summary>
     public void Disband() => _queues.PutBack(_members);
 
     /// <summary>Gives the members their answers.</summary>
-    /// <param name="arrivals">See <see cref="Observation.Arrivals"/>. A group that writes nothing has not shown that
-    /// its basis was still current when later members arrived, so those stay in the queue.</param>
+    /// <param name="arrivals">See <see cref="Observation.Arrivals"/>. If the group writes nothing, members that arrived
+    /// later stay in the queue: the value that refuses them may have been replaced before they arrived.</param>
     /// <returns>The leader's answer; null if it was left out.</returns>
     public ClientReply? Settle(ClientReply outcome, long arrivals)
     {

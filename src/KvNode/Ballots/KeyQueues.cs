@@ -5,9 +5,9 @@ using KvMessages.Client;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Lets this node's requests for one key hold their ballots in turn, in the order of arrival. At the same time they
-/// would only outbid each other. An increment may also be taken into an earlier one's <see cref="IncrementGroup"/>,
-/// which delays nobody in between. Thread-safe.
+/// Lets this node's requests for one key hold their ballots in turn, in the order of arrival. If they ran at the same
+/// time, they would only outbid each other. An increment may be served early, in the <see cref="IncrementGroup"/> of an
+/// increment ahead of it; that delays no request between the two. Thread-safe.
 /// </summary>
 internal sealed class KeyQueues
 {
@@ -62,7 +62,10 @@ internal sealed class KeyQueues
             return IncrementsWith(leader).Append(leader).Max(turn => turn.Until);
     }
 
-    /// <summary>Takes the key's increments that can wait so long, in order. They stay in the queue.</summary>
+    /// <summary>
+    /// Takes the key's increments whose deadlines lie after <paramref name="doneAt"/>, in order. They stay in the
+    /// queue.
+    /// </summary>
     public IReadOnlyList<Turn> TakeIncrements(Turn leader, TimeSpan doneAt)
     {
         lock (_lock)
@@ -83,7 +86,7 @@ internal sealed class KeyQueues
     }
 
     /// <summary>Keeps an increment out of all further groups.</summary>
-    /// <returns>False if it is in one now, and so may be applied.</returns>
+    /// <returns>False if it is in a group now, and so may be applied.</returns>
     public bool Withdraw(Turn turn)
     {
         lock (_lock)

@@ -7,8 +7,8 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Has the ring raised to a level, for a request that has found it below. It sends <see cref="LevelReached"/>, or the
-/// client's refusal.
+/// Asks the gossiper to raise the ring's level, for a request that needs a higher one. It replies with
+/// <see cref="LevelReached"/>, or with the refusal for the client.
 /// </summary>
 /// <param name="timeout">How long the nodes may take to hear of each other.</param>
 internal sealed class LevelWait(BallotContext ballots, RingLevel level, TimeSpan timeout, IActorRef replyTo)

@@ -3,16 +3,17 @@ using KvMessages.Client;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The state that a key had at some moment of a quorum read or a ballot. That moment also lies within every request
-/// that was queued when the read or ballot began, so those can be refused without asking again.
+/// The state that a key had at some moment during a quorum read or a ballot. A request that was already queued when the
+/// read or ballot began was running at that moment too, so this state may refuse it without another read.
 /// </summary>
 /// <param name="State">The answer to a condition that does not hold for that state.</param>
-/// <param name="Arrivals">The <see cref="Turn.Number"/> of the last request that had arrived by then.</param>
+/// <param name="Arrivals">The <see cref="Turn.Number"/> of the last request that had arrived when the read or ballot
+/// began.</param>
 internal sealed record Observation(ConditionFailed State, long Arrivals)
 {
     /// <summary>
-    /// The counter that a read has found; null = not known. Without it, the increments that wait at an exhausted bound
-    /// would take a round trip each, one after the other.
+    /// The counter's value, if a read has found it; null = not known. Without it, the increments queued for a counter
+    /// that has reached its bound would be refused one by one, with a round trip each.
     /// </summary>
     public long? Sum { get; init; }
 

@@ -4,15 +4,15 @@ using KvMessages.Client;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// The quorum read before a ballot. It refuses a request without a commit and without delaying other writers, but
-/// costs one that applies a round trip.
+/// The quorum read before a ballot. It can refuse a request without a journal commit, and without delaying other
+/// writers. The price is one more round trip for a request that succeeds.
 /// </summary>
 internal static class Precheck
 {
     /// <param name="now">The time by which expiry is judged, in milliseconds since the Unix epoch.</param>
     public static bool IsNeeded(ClientRequest request, LocalCopy copy, long now)
     {
-        // A ballot could only lift the intent, and would delay its transaction.
+        // A ballot could only lift the entry with its intent, and would delay the intent's transaction.
         if (copy.Entry?.Intent is not null)
             return request.NeedsBallot;
         var live = copy.Entry?.IsLiveAt(now) == true ? copy.Entry : null;
@@ -37,5 +37,6 @@ internal static class Precheck
 }
 
 /// <summary>What this node has of a key; the default if it knows nothing.</summary>
-/// <param name="IsInStep">The node gets the key's writes, and knows of none that it lacks.</param>
+/// <param name="IsInStep">The copy is probably current: this node is an owner, waits for no refill of the key, and has
+/// not promised it to another node's ballot.</param>
 internal readonly record struct LocalCopy(Entry? Entry, bool IsInStep);

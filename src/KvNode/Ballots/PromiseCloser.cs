@@ -9,9 +9,9 @@ using KvNode.Ring;
 namespace KvNode.Ballots;
 
 /// <summary>
-/// Closes this node's promises that their coordinators have left open, by ballots that only lift. Until then older
-/// writes of those keys wait. However slow a coordinator is, it is left alone while its <see cref="Claim"/> lives:
-/// until its deadline, or until its node is lost. The timer runs only while a promise is open.
+/// Closes the promises that coordinators have left open on this node, since older writes of those keys wait until then.
+/// It does so with ballots that only lift. A slow coordinator is left alone while its <see cref="Claim"/> lives, which
+/// is until its deadline passes or its node is lost. The timer runs only while a promise is open.
 /// </summary>
 /// <param name="partitions">Finds the actor of a partition.</param>
 internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> partitions) : UntypedActor, IWithTimers
@@ -21,13 +21,13 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
     /// <summary>A node that comes back with many promises must leave room for its clients' requests.</summary>
     private const int MaxRunning = 64;
 
-    /// <summary>The pause between two tries doubles at most this often.</summary>
+    /// <summary>The pause between two tries doubles at most this many times.</summary>
     private const int MaxDoublings = 4;
 
-    /// <summary>Bounds the <see cref="Stagger"/>, since the replicas that go first may have no promise.</summary>
+    /// <summary>A replica lets at most this many others go first, since those may have no promise to close.</summary>
     private const int MaxRank = 2;
 
-    /// <summary>The longest timeout of a try, in default deadlines.</summary>
+    /// <summary>The longest timeout of a try, as a multiple of a request's default timeout.</summary>
     private const int MaxDeadlines = 8;
 
     private readonly RequestParent _coordinators = new(Context);
@@ -35,7 +35,10 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
     private Dictionary<Key, Watched> _watched = [];
     private EventHandler? _wake;
 
-    /// <summary>A try that times out leaves new promises, so the next one gets more time than the last took.</summary>
+    /// <summary>
+    /// The timeout of the next try: twice as long as the last one took, within limits. A try that times out only leaves
+    /// new promises.
+    /// </summary>
     private TimeSpan _timeout = ballots.Replication.Settings.Deadline;
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -95,7 +98,7 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
             watched.ClaimedAt = Now;
         else if (isDue)
             Close(watched);
-        // The ballots that wait for a claim have no timer of their own.
+        // Prepares that wait at the partition for a claim have no timer of their own, so this poll wakes them.
         if (isDue || ballots.Claims.Of(key) is not null)
             partitions(key.Partition).Tell(new ServeWaiting(key), Self);
     }
@@ -115,7 +118,7 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
             return ballot.Node != peers.Self.Member.Ordinal;
         if (watched.Claimant.Ballot != ballot)
             watched.Claimant = (ballot, peer.Breaks);
-        // A node that is marked down for being slow still answers probes.
+        // Being down is not enough: a node that is only slow still answers probes, and may finish its ballot.
         return peer.Breaks != watched.Claimant.Breaks
             || (ballots.WhyDown(peer.Member) is not null && peer.Silence >= ballots.Settings.CloseAfter);
     }
@@ -167,7 +170,10 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
         /// <summary>When the promise was first seen, or last seen with a live claim.</summary>
         public TimeSpan ClaimedAt { get; set; }
 
-        /// <summary>The last claim, and the <see cref="Peers.Peer.Breaks"/> of its node when first seen.</summary>
+        /// <summary>
+        /// The ballot of the last claim, and its node's <see cref="Peers.Peer.Breaks"/> when that claim was first seen.
+        /// If the number has grown since, the node was lost or has restarted.
+        /// </summary>
         public (Version Ballot, int Breaks) Claimant { get; set; }
     }
 

@@ -35,11 +35,15 @@ internal sealed class Sums
     /// <summary>The write that stores the last sum; null if all increments are refused.</summary>
     public PutEntity? Put { get; }
 
-    /// <summary>Only the last sum is stored. With its tag, another one's client could overwrite it unseen.</summary>
-    /// <param name="outcome">The answer to <see cref="Put"/>; without one, any answer that has the quorum.</param>
+    /// <summary>
+    /// Only the last sum is stored, so only its increment gets the tag. With that tag, the client of an earlier sum
+    /// could overwrite increments that it has not seen.
+    /// </summary>
+    /// <param name="outcome">The answer to <see cref="Put"/>. If that is null, only the answer's numbers of replicas
+    /// are used.</param>
     public ClientReply ReplyTo(int index, ClientReply outcome) => (_steps[index], outcome) switch
     {
-        // A refusal may rest on earlier sums, so it is no more certain than they are.
+        // A refusal may depend on earlier increments of the group, so it fails too if their write has failed.
         (_, NotEnoughReplicas) => outcome,
         ((var found, { } refusal), _) => new NotAdded(refusal, outcome.Acks, outcome.From) { Value = found },
         (var (value, _), Written written) =>

@@ -5,8 +5,8 @@ using KvNode.Runtime;
 namespace KvNode.Transactions;
 
 /// <summary>
-/// The actors of all procedures and their steps. They start each other, so once they are stopped no more may start.
-/// Thread-safe.
+/// The parent of the actors of all procedures and their steps. Those actors start each other, so the group must refuse
+/// new ones after <see cref="Stop"/>. Thread-safe.
 /// </summary>
 internal sealed class ActorGroup(ActorSystem system)
 {

@@ -14,7 +14,10 @@ internal sealed class Finisher(TransactionContext transactions, TimeSpan sweepIn
 {
     public const string Name = "finisher";
 
-    /// <summary>A sweep passes the tombstones of all earlier images, and waits longer for each page of them.</summary>
+    /// <summary>
+    /// A sweep has to scan the tombstones of all earlier images. For each page without a live image, the next sweep
+    /// starts this much later.
+    /// </summary>
     private static readonly TimeSpan PausePerEmptyPage = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan RecoveryInterval = TimeSpan.FromSeconds(3);
@@ -22,10 +25,13 @@ internal sealed class Finisher(TransactionContext transactions, TimeSpan sweepIn
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly CommitRecovery _recovery = new();
 
-    /// <summary>A series of failures is logged once.</summary>
+    /// <summary>The chores whose last run has failed, so that a series of failures is logged once.</summary>
     private readonly HashSet<Chore> _failing = [];
 
-    /// <summary>Only the sweep writes it, before it reports that it is done.</summary>
+    /// <summary>
+    /// The last sweep's pages without a live image. The sweep writes it from another actor, but before it sends
+    /// <see cref="Done"/>, so it needs no lock.
+    /// </summary>
     private int _emptyPages;
 
     private enum Chore
@@ -49,7 +55,7 @@ internal sealed class Finisher(TransactionContext transactions, TimeSpan sweepIn
     {
     }
 
-    /// <summary>The node ends. Other nodes finish what is cut off, as after a crash.</summary>
+    /// <summary>The node is stopping. Other nodes finish the interrupted transactions, as after a crash.</summary>
     protected override void PostStop() => transactions.Actors.Stop();
 
     protected override void OnReceive(object message)

@@ -3,8 +3,8 @@ using KvMessages.Client;
 namespace KvNode.Transactions;
 
 /// <summary>
-/// Keeps one read of a key in flight, for all who have asked before it began. So every answer is as fresh as that of
-/// a read of one's own. Thread-safe.
+/// Lets callers share the reads of one key, with at most one read in flight. A caller never joins a read that has
+/// already begun, so its answer is as fresh as if it had read alone. Thread-safe.
 /// </summary>
 /// <param name="read">Takes the read's deadline, and calls back once.</param>
 internal sealed class SharedRead(Action<TimeSpan, Action<ClientReply>> read)

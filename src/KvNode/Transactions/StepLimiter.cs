@@ -1,8 +1,9 @@
 namespace KvNode.Transactions;
 
 /// <summary>
-/// Bounds the steps that a node's procedures run at once. A few transactions of 128 keys would otherwise use up the
-/// requests that may be open at a peer, and fail everyone's. No step waits for a later one. Thread-safe.
+/// Limits how many steps a node's procedures run at once. Otherwise a few transactions of 128 keys would reach the
+/// limit of pending requests to a peer, and other clients' requests would fail. A running step never waits for a queued
+/// one, so the limit causes no deadlock. Thread-safe.
 /// </summary>
 internal sealed class StepLimiter(int limit)
 {
@@ -21,7 +22,7 @@ internal sealed class StepLimiter(int limit)
         }
     }
 
-    /// <param name="waiter">Is sent this window once it has entered.</param>
+    /// <param name="waiter">Is sent this limiter once its step may run.</param>
     public void Await(TimedReply waiter)
     {
         lock (_lock)
@@ -38,7 +39,7 @@ internal sealed class StepLimiter(int limit)
     {
         while (NextOrLeave() is { } waiter && !waiter.TryAnswer(this))
         {
-            // Its time has passed.
+            // That waiter has timed out, so the next one gets the room.
         }
     }
 

@@ -10,20 +10,27 @@ using KvNode.Ring;
 namespace KvNode.Transactions;
 
 /// <summary>Gives each step of the node's procedures the ordinary coordinator of its kind. Thread-safe.</summary>
-/// <param name="actors">Their parent. They outlive their replies, and so may outlive their procedure.</param>
+/// <param name="actors">The coordinators' parent. A coordinator lives on after its reply, and so may outlive its
+/// procedure.</param>
 internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource ranges, ActorGroup actors)
 {
-    /// <summary>Steps may have this share of the requests that can be open at a peer.</summary>
+    /// <summary>Steps may use a quarter of the requests that can be pending at a peer.</summary>
     private const int PeerLimitDivisor = 4;
 
-    /// <summary>A coordinator answers at its deadline and says why, unless it has crashed.</summary>
+    /// <summary>
+    /// How long past a step's timeout to wait for its coordinator. Unless that has crashed, it answers at the deadline,
+    /// and says what went wrong.
+    /// </summary>
     private static readonly TimeSpan Slack = TimeSpan.FromSeconds(1);
 
     private readonly Replication _replication = ballots.Replication;
     private readonly StepLimiter _limiter =
         new(Math.Max(1, ballots.Replication.Settings.Health.MaxInFlight / PeerLimitDivisor));
 
-    /// <summary>The keys with an optional amendment. A crowd of readers would otherwise hold a ballot each.</summary>
+    /// <summary>
+    /// The keys for which an optional amendment is running. Without this, many readers would each hold a ballot to
+    /// remove the same intent.
+    /// </summary>
     private readonly ConcurrentDictionary<Key, bool> _beingSettled = new();
 
     public Quorum Quorum => Quorum.Majority(_replication.Settings.ReplicasIn(_replication.Ring));
@@ -56,7 +63,7 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
 
     public void Start(ClientRequest step, Action<ClientReply> then)
     {
-        // A client's write has paid for its value already.
+        // A client's write that runs as a step already has a memory lease for its value.
         var lease = step.Memory?.Share() ?? node.ClientMemory.Lease();
         step = step with { Memory = lease };
         var replyTo = Await(step, then);

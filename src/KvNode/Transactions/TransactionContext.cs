@@ -63,7 +63,8 @@ internal sealed class TransactionContext : IIntentResolver
         {
             var reply = await new BlockedRequest(request, new Registers(host, until)).RunAsync(met);
             answer(reply);
-            // Over slow links, no request of the key may have the time to abort a transaction and remove its intent.
+            // Over slow links, every request for the key might time out before it has aborted the transaction and
+            // removed the intent. So that work goes on after the answer.
             if (reply is NotEnoughReplicas)
                 await BlockedRequest.ReadAsync([request.Key], Registers.ForCleanup(host));
         });

@@ -27,7 +27,8 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         {
             try
             {
-                // In a backlog, the first in line would otherwise never have enough time left.
+                // Queue for at most half of the timeout. In a backlog, every transaction would otherwise get its turn
+                // with too little time left.
                 if (isReady || await Task.WhenAny(turn.Task, host.PauseAsync(request.Timeout / 2)) == turn.Task)
                     await new Transaction(request with { Timeout = until - host.Now }, host).RunAsync(Answer);
                 else
@@ -41,7 +42,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
 
         void Answer(ClientReply reply)
         {
-            // After any other reply, intents may still have to be removed.
+            // A commit has settled its intents by now. After any other reply, rivals must wait for the cleanup.
             if (reply is Committed)
                 Leave(ticket);
             transactions.Metrics.Count(reply);

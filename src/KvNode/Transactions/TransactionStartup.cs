@@ -6,7 +6,7 @@ using KvNode.Ranges;
 
 namespace KvNode.Transactions;
 
-/// <summary>Starts what transactions need, and lets the node's other requests pass their intents.</summary>
+/// <summary>Starts what transactions need, and registers the resolver for requests that meet an intent.</summary>
 internal static class TransactionStartup
 {
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(2);

@@ -6,8 +6,8 @@ using KvNode.Transactions.Rules;
 namespace KvNode.Transactions;
 
 /// <summary>
-/// Hands out a <see cref="ViewPage"/>. That takes several scans, so meanwhile its reader gets empty chunks as signs of
-/// life.
+/// Sends a <see cref="ViewPage"/> as the chunks of a range. Reading the page takes several scans, so meanwhile it sends
+/// empty chunks, which keep the reader from timing out.
 /// </summary>
 internal sealed class ViewPageStream(TransactionContext transactions, RangeEntities request, IActorRef replyTo)
     : UntypedActor, IWithTimers

@@ -6,8 +6,8 @@ using KvNode.Requests;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// Finishes a GET, a conditional write or an increment that has met an intent. By now it holds neither its key's turn
-/// nor a promise, which the transaction would need in order to end.
+/// Finishes a GET, a conditional write or an increment that has met an intent. By now the request has given up its turn
+/// in the key's queue and its promises, which would keep the transaction from settling the key.
 /// </summary>
 internal sealed class BlockedRequest(ClientRequest request, Registers registers)
 {

@@ -5,10 +5,11 @@ using KvMessages.Wire;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// A slot's value once its transaction has committed; that of an open slot is empty. It is stored as 8 bytes of id,
-/// and then each entry's key and stored form as <see cref="Fields"/>.
+/// A slot's value once its transaction has committed. Until then the slot is <em>open</em>, and its value is empty. A
+/// commit is stored as the id in 8 bytes, followed by each entry's key and stored form as <see cref="Fields"/>.
 /// </summary>
-/// <param name="Entries">The new entry of each written key. Its version is the ballot that marked the key.</param>
+/// <param name="Entries">The new entry of each written key. Its version is the ballot that wrote the key's
+/// intent.</param>
 internal sealed record Commit(Version Id, IReadOnlyDictionary<Key, Entry> Entries)
 {
     /// <returns>Null if the slot is open, or was never used.</returns>

@@ -11,7 +11,7 @@ internal sealed class CommitRecovery
     /// <summary>The tags of the commits that the last round has found.</summary>
     private HashSet<Version> _seen = [];
 
-    /// <summary>One round: finishes the commits that the last one has found too.</summary>
+    /// <summary>Runs one round, which finishes the commits that the previous round has already seen.</summary>
     /// <exception cref="StepFailedException">A commit may be left.</exception>
     public async Task RunAsync(Registers registers)
     {

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace KvNode.Transactions.Rules;
 
-/// <summary>The parts of a hidden key's value: big-endian numbers, and bytes behind 4 bytes of length.</summary>
+/// <summary>The parts of a hidden key's value: big-endian numbers, and byte strings with a 4-byte length.</summary>
 internal static class Fields
 {
     public const int Header = sizeof(int);

@@ -3,8 +3,8 @@ using KvNode.Lifecycle;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// Runs steps side by side, and waits for all of them even if one fails. A node that stops cuts the wait off, and must
-/// not report the failures so far as exceptions that nobody has awaited.
+/// Runs steps concurrently, and waits for all of them even if one fails. It observes each step's exception, since a
+/// stopping node abandons the wait, and .NET would then report those exceptions as unobserved.
 /// </summary>
 internal static class Fork
 {

@@ -6,9 +6,9 @@ using KvNode.Requests;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// All that the rules of this folder know of their node. Each is a <em>procedure</em>: a sequence of <em>steps</em>,
-/// which are ordinary requests for one key. No task of the host fails, each ends soon after its timeout at the latest,
-/// and no two parts of a procedure run at the same instant.
+/// All that the rules in this folder know of their node. Each rule is a <em>procedure</em>: a sequence of
+/// <em>steps</em>, which are ordinary requests. The host's tasks never throw, and end shortly after their timeout at
+/// the latest. A procedure's continuations run one at a time, so it needs no locks.
 /// </summary>
 internal interface IProcedureHost
 {
@@ -45,13 +45,16 @@ internal interface IProcedureHost
 
     void ReturnSlot(OwnSlot slot);
 
-    /// <summary>Whether the intent's coordinator is known to be down. Safety never rests on it.</summary>
+    /// <summary>
+    /// Whether the intent's coordinator is known to be down or to have ended. The answer only shortens waits, so a
+    /// wrong one is safe.
+    /// </summary>
     bool HasLostCoordinator(Intent intent);
 
     /// <summary>Whether this node is a replica of the key.</summary>
     bool Owns(Key key);
 
-    /// <summary>Charges the values that the procedure holds.</summary>
+    /// <summary>Reserves memory for the values that the procedure holds, which total this many bytes.</summary>
     /// <returns>Null if they fit; otherwise the client's refusal.</returns>
     ClientReply? Charge(long bytes);
 

@@ -21,7 +21,8 @@ internal static class ImageSweep
                 continue;
             }
 
-            // In this order: an image of a view that has opened since the list was read would be taken for old.
+            // Read the views after the scan. Otherwise a view could open in between, and its images would be mistaken
+            // for those of a closed view.
             var registers = new Registers(host, host.Now + timeout);
             var views = await new Views(registers).ReadAndPruneAsync();
             var old = images.Select(row => row.Entry).Where(image => views.Find(HiddenKeys.ViewOf(image.Key)) is null);

@@ -5,13 +5,14 @@ using KvMessages.Wire;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// An image is the state that a key had before the first transaction after a <see cref="View"/> wrote it. Its value is
-/// the stored form of that entry or tombstone. The image itself never expires.
+/// An image preserves a key for a <see cref="View"/>. The first transaction that writes the key after the view has
+/// opened saves the old entry or tombstone, in its stored form, as the image's value. The image itself never expires.
 /// </summary>
 internal static class Images
 {
-    /// <param name="views">As read after all intents were set, and before they were verified.</param>
-    /// <param name="replaced">The verified entries of the written keys.</param>
+    /// <param name="views">The list as it was read after all intents were written, and before they were
+    /// verified.</param>
+    /// <param name="replaced">The entries that the transaction is about to replace.</param>
     public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced) => Fork.WhenAll(
         from view in views.Open
         from entry in replaced

@@ -4,14 +4,16 @@ using KvMessages.Client;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// Lets this node's transactions that share a key run in the order of arrival, unless both only read it. At the same
-/// time they would abort each other. Those that wait hold no intents, and safety never rests on the order.
+/// Lets this node's transactions that share a key run in the order of arrival, unless both only read it. If they ran at
+/// the same time, they would abort each other. A waiting transaction holds no intents, and safety never depends on this
+/// order.
 /// </summary>
 internal sealed class KeyLatches
 {
     private readonly Dictionary<Key, LinkedList<Latch>> _queues = [];
 
-    /// <param name="start">Is returned by <see cref="Leave"/> when its turn comes, unless it is ready now.</param>
+    /// <param name="start">Starts the transaction. Unless the ticket is ready at once, <see cref="Leave"/> returns this
+    /// action when the transaction's turn comes.</param>
     public Ticket Enter(TransactionRequest request, Action start)
     {
         var ticket = new Ticket(start);
@@ -28,7 +30,7 @@ internal sealed class KeyLatches
     }
 
     /// <summary>Removes a transaction, whether its turn has come or not. Further calls do nothing.</summary>
-    /// <returns>What starts those whose turn has come.</returns>
+    /// <returns>The actions that start the transactions whose turn has come.</returns>
     public List<Action> Leave(Ticket ticket)
     {
         var starts = new List<Action>();

@@ -2,7 +2,7 @@ using KvMessages;
 
 namespace KvNode.Transactions.Rules;
 
-/// <summary>Reads keys past their intents. No entry that it returns has one.</summary>
+/// <summary>Reads keys, and resolves the intents that it meets. No entry that it returns has an intent.</summary>
 internal sealed class KeyReader(Registers registers, Outcomes outcomes)
 {
     public KeyReader(Registers registers)
@@ -10,7 +10,7 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
     {
     }
 
-    /// <param name="own">The intent of the request; null = it has none.</param>
+    /// <param name="own">The intent of the transaction that reads; null = the reader has none.</param>
     public async Task<Entry?> GetAsync(Key key, Intent? own = null)
     {
         var entry = await registers.ReadAsync(key);
@@ -20,15 +20,17 @@ internal sealed class KeyReader(Registers registers, Outcomes outcomes)
     public Task<Entry?[]> GetAllAsync(IEnumerable<Key> keys) => Fork.WhenAll(keys.Select(key => GetAsync(key)));
 
     /// <summary>
-    /// Follows a quorum read that has met an intent. Any other intent that it meets now was set during the request, on
-    /// the value that was current then.
+    /// Reads a key again once the outcome of its intent is known, and applies that outcome. If the key has another
+    /// intent by now, it returns the value under that intent. That is linearizable, since the intent was written during
+    /// this request, and the value was current then.
     /// </summary>
     /// <param name="willAmend">The caller will probably remove the intent itself.</param>
     public async Task<Entry?> ReadAgainAsync(Key key, Outcome outcome, bool willAmend = false)
     {
         if (await registers.ReadAsync(key) is not { } entry)
             return null;
-        // A commit has its slot's owners to settle it. If this fails, the next read tries again.
+        // Remove an aborted intent in the background; if that fails, the next read tries again. A committed intent is
+        // left to its coordinator, or to the owners of its slot.
         if (!willAmend && outcome.Commit is null && outcome.Decides(entry))
             _ = Registers.ForCleanup(registers.Host).TrySettleAsync(key, outcome);
         return outcome.Settle(entry).WithoutIntent();

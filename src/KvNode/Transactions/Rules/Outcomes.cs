@@ -3,7 +3,7 @@ using KvMessages.Client;
 
 namespace KvNode.Transactions.Rules;
 
-/// <summary>Finds out how the transactions that one request meets have ended, each of them once.</summary>
+/// <summary>Finds out the outcomes of the transactions that one request meets, and remembers them.</summary>
 internal sealed class Outcomes(Registers registers)
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(2);
@@ -13,10 +13,10 @@ internal sealed class Outcomes(Registers registers)
     private readonly Dictionary<Intent, Task<Outcome>> _known = [];
 
     /// <summary>
-    /// Waits for a running transaction for at most half of the time that is left, and then aborts it. A transaction
-    /// that holds intents waits only for older ones (wound-wait), so no two wait for each other.
+    /// Waits for a running transaction for at most half of the time that is left, and then aborts it. A caller with
+    /// intents of its own aborts a younger transaction at once (wound-wait), so no two wait for each other.
     /// </summary>
-    /// <param name="own">The intent of the request; null = it has none.</param>
+    /// <param name="own">The intent of the calling transaction; null = the caller has none.</param>
     public Task<Outcome> LearnAsync(Intent intent, Intent? own)
     {
         if (!_known.TryGetValue(intent, out var outcome))
@@ -34,7 +34,7 @@ internal sealed class Outcomes(Registers registers)
             var record = await registers.ReadAsync(slot);
             if (record?.Tag != intent.Id)
                 return Outcome.Of(intent, Commit.In(record));
-            // An abort takes two round trips. One that cannot end in time would only hinder the commit.
+            // An abort takes two round trips. With less time left, it would not finish, and only delay the commit.
             var roundTrip = _host.Now - askedAt;
             var waits = _host.Now + pause + roundTrip < abortAt || registers.TimeLeft < 2 * roundTrip;
             if (waits && !_host.HasLostCoordinator(intent))

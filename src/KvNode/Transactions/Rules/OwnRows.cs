@@ -13,7 +13,7 @@ internal sealed class OwnRows((Key Start, Key End) range, Registers registers)
 
     public bool HasMore { get; private set; } = true;
 
-    /// <returns>Those of the next page that this node is a replica of, with the sizes of their values.</returns>
+    /// <returns>The next page's rows whose keys this node replicates, with the sizes of their values.</returns>
     /// <exception cref="StepFailedException">The table fails.</exception>
     public async Task<List<(Entry Entry, int Size)>> NextAsync()
     {

@@ -5,10 +5,10 @@ using KvNode.Ballots;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// Steps with one deadline. Each treats its key as a linearizable register, and leaves intents as they are. One that
-/// cannot succeed throws <see cref="StepFailedException"/>.
+/// Runs a procedure's steps under one deadline. Each step treats its key as a linearizable register, and returns an
+/// intent without resolving it. A step that cannot succeed throws <see cref="StepFailedException"/>.
 /// </summary>
-/// <param name="until">By the host's clock.</param>
+/// <param name="until">The deadline, by the host's clock.</param>
 internal sealed class Registers(IProcedureHost host, TimeSpan until)
 {
     private static readonly TimeSpan ShortestCleanup = TimeSpan.FromSeconds(10);
@@ -18,19 +18,22 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
 
     public IProcedureHost Host => host;
 
-    /// <summary>Whole milliseconds, since messages quote it.</summary>
+    /// <summary>Rounded down to whole milliseconds, since error messages quote it.</summary>
     /// <exception cref="StepFailedException">None is left.</exception>
     public TimeSpan TimeLeft => (long)(until - host.Now).TotalMilliseconds is var left and > 0
         ? TimeSpan.FromMilliseconds(left)
         : throw Failure("the timeout has passed");
 
-    /// <summary>For steps that no client waits for. One that is in a hurry must not leave intents to others.</summary>
+    /// <summary>
+    /// For steps that no client waits for. They get at least 10 s, so that a request with a short timeout does not
+    /// leave its intents for others to remove.
+    /// </summary>
     public static Registers ForCleanup(IProcedureHost host, TimeSpan timeout = default) =>
         new(host, host.Now + (timeout > ShortestCleanup ? timeout : ShortestCleanup));
 
     public async Task<Entry?> ReadAsync(Key key) => ChargedEntry(await RunAsync(new GetEntity(key, default, default)));
 
-    /// <summary>Begins after this call, however many callers share it.</summary>
+    /// <summary>Other callers may share the read, but it always begins after this call.</summary>
     public async Task<ViewList> ReadViewsAsync() => ViewList.In(ChargedEntry(await host.ReadViewsAsync(TimeLeft)));
 
     /// <inheritdoc cref="AmendEntity"/>
@@ -38,7 +41,10 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public async Task<Entry> AmendAsync(Key key, Func<Entry, Entry> change) =>
         ChargedEntry(await RunAsync(new AmendEntity(key, change)))!;
 
-    /// <summary>Amends without keeping the result, so that a commit does not fail for lack of memory.</summary>
+    /// <summary>
+    /// Settles the key's intent. Unlike <see cref="AmendAsync"/> it reserves no memory for the result, so that a commit
+    /// does not fail for lack of memory.
+    /// </summary>
     public async Task SettleAsync(Key key, Outcome outcome) =>
         Expect(await RunAsync(new AmendEntity(key, outcome.Settle)));
 

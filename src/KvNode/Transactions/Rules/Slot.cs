@@ -4,8 +4,8 @@ using KvMessages.Client;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// The register that decides one transaction after another. It is only written conditionally, so of a commit and an
-/// abort only one applies.
+/// A hidden key that records the outcome of one transaction after another. It is only written conditionally, so if a
+/// commit and an abort race, only one of them applies.
 /// </summary>
 internal sealed class Slot(ushort number, Registers registers)
 {
@@ -16,8 +16,9 @@ internal sealed class Slot(ushort number, Registers registers)
         registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes());
 
     /// <summary>Aborts the slot's last transaction if it is running, and settles it if it has committed.</summary>
-    /// <param name="known">Its probable tag, while it is open or its commit is settled; null = not known.</param>
-    /// <returns>A new id, which nobody else has.</returns>
+    /// <param name="known">The slot's probable tag, which saves a read; null = not known. Pass a tag only if the slot
+    /// was open under it, or held a commit that is settled.</param>
+    /// <returns>The slot's new tag, which is the id for its next transaction. No other caller gets the same.</returns>
     public async Task<Version> ReopenAsync(Version? known)
     {
         for (; ; known = null)

@@ -2,7 +2,9 @@ using KvMessages;
 
 namespace KvNode.Transactions.Rules;
 
-/// <summary>This node's free slots. The last one returned is taken first, so that few are ever opened.</summary>
+/// <summary>
+/// This node's free slots. The open slot that was returned last is taken first, so that few ever have to be opened.
+/// </summary>
 internal sealed class SlotPool(int ordinal)
 {
     private readonly List<OwnSlot> _free =
@@ -16,8 +18,8 @@ internal sealed class SlotPool(int ordinal)
     public bool IsFree(ushort number) => _free.Exists(slot => slot.Number == number);
 
     /// <param name="hasMajority">Whether a majority of a slot's replicas is up.</param>
-    /// <returns>Null if the caller had better wait for a busy one. With none busy, even a hopeless slot is returned,
-    /// since its failure says which nodes are missing.</returns>
+    /// <returns>Null if the caller should wait for a busy slot, because no free one has a majority. If no slot is busy,
+    /// it returns one without a majority, whose failure tells the client which nodes are missing.</returns>
     public OwnSlot? Take(Func<ushort, bool> hasMajority)
     {
         var index = _free.FindLastIndex(slot => hasMajority(slot.Number));
@@ -33,5 +35,6 @@ internal sealed class SlotPool(int ordinal)
 }
 
 /// <summary>A slot of this node.</summary>
-/// <param name="Id">The tag with which this process has opened it, and which it has not used; null = none.</param>
+/// <param name="Id">The id for the slot's next transaction: the tag with which this process has opened it. Null = the
+/// slot must be reopened first.</param>
 internal sealed record OwnSlot(ushort Number, Version? Id);

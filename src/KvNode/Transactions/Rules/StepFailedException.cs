@@ -13,7 +13,7 @@ internal sealed class StepFailedException(ClientReply reply) : Exception(reply s
 {
     public ClientReply Reply => reply;
 
-    /// <summary>The answer to a request of which nothing is applied, whatever has become of the step.</summary>
+    /// <summary>The answer for a request of which nothing is applied, even if the step's outcome is unknown.</summary>
     /// <param name="context">Precedes the step's own explanation.</param>
     public ClientReply NotApplied(string context) => reply is NotEnoughReplicas failure
         ? failure with { OutcomeUnknown = false, Detail = $"{context}: {Message}" }

@@ -8,19 +8,22 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 internal sealed class Transaction(TransactionRequest request, IProcedureHost host)
 {
-    /// <summary>A step's timeout is rounded down, and its timer may be early.</summary>
+    /// <summary>
+    /// With less time left than this, a failure is explained as a timeout. A step can time out just before the
+    /// deadline, since its timeout is rounded down and its timer may fire early.
+    /// </summary>
     private static readonly TimeSpan LastMoment = TimeSpan.FromMilliseconds(5);
 
     /// <param name="answer">Is called once, by the deadline. The task ends later, when the slot is free.</param>
     public async Task RunAsync(Action<ClientReply> answer)
     {
         var until = host.Now + request.Timeout;
-        // A clock that gives no version refuses the ballots too, and says why.
+        // If the clock gives no version, any age will do: the ballots fail for the same reason, and report it.
         var age = host.Clock.TryNext(out var version) ? version : new Version(ulong.MaxValue);
         var (cleanups, history) = (new List<Task>(), "");
         for (var retries = 0; ; retries++)
         {
-            // Busy writers would otherwise starve a transaction that reads their keys.
+            // A retry also writes intents on the keys that it only reads, or busy writers would starve it.
             var locksReads = retries > 0 && host.AllowsIntents;
             var attempt = new TransactionAttempt(request, new Registers(host, until), age, locksReads);
             var reply = await TryAsync(attempt, history, until);
@@ -40,7 +43,7 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
         await Task.WhenAll(cleanups);
     }
 
-    /// <param name="history">What a failure says of the earlier attempts.</param>
+    /// <param name="history">The words about the earlier attempts that go into a failure's message.</param>
     private async Task<ClientReply?> TryAsync(TransactionAttempt attempt, string history, TimeSpan until)
     {
         try
@@ -59,7 +62,7 @@ internal sealed class Transaction(TransactionRequest request, IProcedureHost hos
             return failure.NotApplied(Context());
         }
 
-        // The last step has had only what was left, and blames its replicas for that.
+        // The last step had only the rest of the timeout, yet its message blames the replicas. So name the timeout.
         string Context() =>
             (until - host.Now < LastMoment ? "the timeout passed while " : "") + attempt.Doing + history;
     }

@@ -7,7 +7,7 @@ namespace KvNode.Transactions.Rules;
 /// One try of a transaction, in the order of the protocol. A plain write simply overwrites an intent, so the attempt
 /// sets all its intents and then verifies them. It takes effect between these two steps.
 /// </summary>
-/// <param name="locksReads">Also marks the keys that it only reads.</param>
+/// <param name="locksReads">Also writes intents on the keys that it only reads.</param>
 internal sealed class TransactionAttempt(TransactionRequest request, Registers registers, Version age, bool locksReads)
 {
     private readonly IProcedureHost _host = registers.Host;
@@ -17,18 +17,24 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private readonly TransactionKey[] _keys =
         [.. request.Operations.Select(one => new TransactionKey(one, locksReads || one.Writes, registers.Host.Clock))];
 
-    /// <summary>Its id is a tag by which the slot may be reopened at once.</summary>
+    /// <summary>
+    /// The slot, once it is taken. Its <see cref="OwnSlot.Id"/> is the slot's last known tag, with which the cleanup
+    /// can reopen the slot without reading it first.
+    /// </summary>
     private OwnSlot? _slot;
 
     private Intent? _intent;
     private bool _isSettled;
 
-    /// <summary>For the explanation of a failure.</summary>
+    /// <summary>What the attempt is doing, in words for a failure's message.</summary>
     public string Doing { get; private set; } = "reading the keys";
 
     public bool MayBeCommitted { get; private set; }
 
-    /// <summary>A key without a row may have been written, deleted and purged between its two reads.</summary>
+    /// <summary>
+    /// A key had no row at both of its reads, but the attempt has taken half of the tombstones' grace period. It must
+    /// start over, since the key may have been written, deleted and purged between the reads.
+    /// </summary>
     public bool HasOutlastedGrace { get; private set; }
 
     private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
@@ -70,7 +76,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         if (_intent is not null)
             await TryAsync(async () => id = await new Slot(slot.Number, cleanup).ReopenAsync(slot.Id));
         _host.ReturnSlot(slot with { Id = id });
-        // Reopening has settled a commit, so any intent that is left counts as aborted.
+        // Reopening the slot has settled any commit, so the remaining intents can be removed as aborted. If the
+        // reopening has failed, that is safe only if the attempt has certainly not committed.
         if (_intent is { } intent && !_isSettled && (id is not null || !MayBeCommitted))
         {
             var locked = _keys.Where(key => key.MayHaveIntent).Select(key => key.Key);
@@ -92,7 +99,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
 
     private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key);
 
-    /// <returns>A refusal, if a key has changed since it was read.</returns>
+    /// <returns>Null once all intents are written; otherwise the client's refusal.</returns>
     private async Task<ClientReply?> WriteIntentsAsync()
     {
         Doing = "opening a record for the outcome";
@@ -109,7 +116,8 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         return Array.Find(refusals, one => one is not null) ?? Refusal();
     }
 
-    /// <returns>Null once the key is marked. A doomed attempt stops early, since rivals would wait for it.</returns>
+    /// <returns>Null once the key has the intent. If a condition proves false meanwhile, it returns the refusal at
+    /// once, since rivals would otherwise wait for an attempt that cannot commit.</returns>
     private async Task<ClientReply?> WriteIntentAsync(TransactionKey key, Intent own)
     {
         for (Outcome? outcome = null; ;)
@@ -168,7 +176,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         return commit;
     }
 
-    /// <summary>One false condition refuses the transaction, at whichever moment its key was read.</summary>
+    /// <summary>One false condition refuses the transaction, so the keys need not be read at the same moment.</summary>
     private ClientReply? Refusal()
     {
         if (Array.FindIndex(_keys, key => key.IsRefused) is var index and >= 0)

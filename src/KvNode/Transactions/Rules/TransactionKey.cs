@@ -16,7 +16,10 @@ internal sealed class TransactionKey(TransactionOperation operation, bool needsI
     /// <summary>Whether a replica may hold the attempt's intent.</summary>
     public bool MayHaveIntent { get; set; }
 
-    /// <summary>The ballot that has marked the key. Whatever overwrites the intent has a higher version.</summary>
+    /// <summary>
+    /// The ballot that wrote the intent, which becomes the tag of the new entry. So a write that overwrites the intent
+    /// has a higher version than that entry.
+    /// </summary>
     public Version FutureTag { get; set; }
 
     public bool IsKnown { get; private set; }
@@ -28,7 +31,10 @@ internal sealed class TransactionKey(TransactionOperation operation, bool needsI
         set => (field, IsKnown, KnownAt) = (value, true, clock.ExpiryTime);
     }
 
-    /// <summary>The time by which its expiry is judged. At a later one, a lease may have been renewed.</summary>
+    /// <summary>
+    /// The time by which the entry's expiry is judged. A later time would be wrong, since the key may have been renewed
+    /// by then.
+    /// </summary>
     public long KnownAt { get; set; }
 
     public Entry? Live => Entry?.IsLiveAt(KnownAt) == true ? Entry : null;

@@ -48,6 +48,9 @@ internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
     public List<View> UnexpiredAt(long now) => [.. Open.Where(view => view.ExpiresAt > now)];
 }
 
-/// <summary>A cut between transactions. Those after it keep <see cref="Images"/> of the keys with its prefix.</summary>
-/// <param name="ExpiresAt">From then on any node may close it; it counts until one has.</param>
+/// <summary>
+/// A cut between transactions, at which a snapshot reads. The transactions after the cut keep <see cref="Images"/> of
+/// the keys that they write under the view's prefix.
+/// </summary>
+/// <param name="ExpiresAt">From then on any node may close the view. It stays in force until one does.</param>
 internal sealed record View(Version Id, long ExpiresAt, KeyPrefix Prefix);

@@ -17,7 +17,7 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         try
         {
             var keys = await ListAsync(request with { Listing = _listing });
-            // The listing has brought this node's ring up to date.
+            // The scan has brought this node's ring up to date. If that still allows no intents, no view is open.
             if (!host.AllowsIntents)
                 return new ViewClosed();
             var images = await ListAsync(ImagesUpTo(keys.Next));
@@ -69,7 +69,7 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
                 rows.Remove(saved.Key);
         }
 
-        // Beyond the end of the shorter scan, keys or images are missing.
+        // The page ends where the shorter of the two scans ends, since keys or images are missing beyond that.
         var next = new[] { keys.Next, images.Next is { } image ? HiddenKeys.SubjectOf(image) : null }.Min();
         var page = rows.Values.TakeWhile(row => next is null || row.Entry.Key.CompareTo(next) <= 0).ToList();
         if (page.Count > request.Limit)

@@ -31,7 +31,8 @@ internal sealed class Views(Registers registers)
         }
         catch (StepFailedException failure)
         {
-            // A view that nobody has heard of expires, and the other changes may be repeated.
+            // Even an unknown outcome counts as not applied. A view whose id no client has learned simply expires, and
+            // renewing or closing a view may be repeated.
             return failure.NotApplied("changing the list of views");
         }
     }
@@ -50,8 +51,9 @@ internal sealed class Views(Registers registers)
     }
 
     /// <summary>
-    /// Replicas serve only nodes with their own ring. So if a majority of every partition answers below the level, no
-    /// key has had an intent.
+    /// Whether the ring allows intents, even if this node has not heard so yet. It scans an empty range on a majority
+    /// of every partition, and replicas serve only nodes whose ring equals their own. So if this node's level is still
+    /// too low afterwards, no key has had an intent.
     /// </summary>
     private async Task<bool> AllowsIntentsAsync()
     {
