@@ -26,7 +26,9 @@ public sealed class BackupTests : IDisposable
             {
                 await load.WaitForProgress(600, Limit);
                 began.Add(Clock.Now);
-                using var backup = await Run("backup", "--data", cluster[0].DataFolder, "--to", At($"backup{round}"));
+                var running = Run("backup", "--data", cluster[0].DataFolder, "--to", At($"backup{round}"));
+                await load.HurryDuring(running);
+                using var backup = await running;
                 Assert.True(backup.ExitCode == 0, backup.Output);
                 Assert.Contains(At($"backup{round}"), backup.StandardOutput, StringComparison.Ordinal);
             }

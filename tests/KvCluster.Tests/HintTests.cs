@@ -6,14 +6,18 @@ namespace KvCluster.Tests;
 /// </summary>
 public class HintTests
 {
+    private const int Writers = 8;
+
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+
+    private readonly Pace _pace = new(Writers);
 
     [Fact]
     public async Task A_node_killed_under_write_load_is_level_again_soon_after_it_is_ready()
     {
         using var cluster = await Cluster.Start(3);
         using var stop = new CancellationTokenSource();
-        var writers = Enumerable.Range(0, 8).Select(i => Write(cluster[i % 2], i, stop.Token)).ToList();
+        var writers = Enumerable.Range(0, Writers).Select(i => Write(cluster[i % 2], i, stop.Token)).ToList();
         await WaitForKeys(cluster[0], 300);
 
         await cluster[2].Kill();
@@ -68,17 +72,22 @@ public class HintTests
     }
 
     /// <summary>New keys, one after the other; returns how many were acknowledged.</summary>
-    private static async Task<int> Write(Node node, int writer, CancellationToken stop)
+    private async Task<int> Write(Node node, int writer, CancellationToken stop)
     {
         using var client = new KvClient(node.Url);
         var count = 0;
         for (var i = 0; !stop.IsCancellationRequested; i++)
+        {
             count += (await client.Put($"w{writer}-{i}", $"value {i}", "ack=2&from=3")).IsSuccess ? 1 : 0;
+            await _pace.Pause();
+        }
+
         return count;
     }
 
-    private static Task WaitForKeys(Node node, int keys) => Eventually.Holds(
-        async () => (await Held(node)).Length, count => count >= keys, $"{keys} keys are written", Limit);
+    private Task WaitForKeys(Node node, int keys) => _pace.HurryDuring(Eventually.Holds(
+        async () => (await Held(node)).Length, count => count >= keys, $"{keys} keys are written", Limit,
+        everyMs: 100));
 
     /// <summary>What this node holds, a line an entry; or what a query says.</summary>
     private static async Task<string[]> Held(Node node, string query = "")

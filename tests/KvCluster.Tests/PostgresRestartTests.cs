@@ -35,7 +35,7 @@ public sealed class PostgresRestartTests : IDisposable
         foreach (var server in _servers)
         {
             var start = Clock.Now;
-            await Task.Run(server.Restart);
+            await load.HurryDuring(Task.Run(server.Restart));
             await WaitUntilEachNodeWrites();
             outages.Add((start, Clock.Now));
             await ScanEachNode();

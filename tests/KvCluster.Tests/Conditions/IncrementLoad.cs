@@ -19,6 +19,7 @@ internal sealed class IncrementLoad : IAsyncDisposable
     private readonly ConcurrentQueue<Flag> _flags = new();
     private readonly SharedRing _ring;
     private readonly string _key;
+    private readonly Pace _pace;
     private readonly Task[] _clients;
     private int _lastFlag = -1;
     private int _acknowledged;
@@ -26,7 +27,7 @@ internal sealed class IncrementLoad : IAsyncDisposable
 
     public IncrementLoad(SharedRing ring, string key, int clients)
     {
-        (_ring, _key) = (ring, key);
+        (_ring, _key, _pace) = (ring, key, new Pace(clients));
         _clients = [.. Enumerable.Range(0, clients).Select(client => Task.Run(() => Run(client)))];
     }
 
@@ -34,9 +35,9 @@ internal sealed class IncrementLoad : IAsyncDisposable
     public async Task WaitForProgress(int increments)
     {
         var target = Volatile.Read(ref _acknowledged) + increments;
-        await Eventually.Holds(
+        await _pace.HurryDuring(Eventually.Holds(
             () => Volatile.Read(ref _acknowledged) >= target || _clients.Any(client => client.IsFaulted),
-            $"{target} atomic increments", Eventually.Patience);
+            $"{target} atomic increments", Eventually.Patience));
         await Task.WhenAll(_clients.Where(client => client.IsFaulted));
     }
 
@@ -81,7 +82,10 @@ internal sealed class IncrementLoad : IAsyncDisposable
             var flag = new Flag(page == 0 ? _key : $"{_key}/{page}", 1L << (CountBits + place));
             _flags.Enqueue(flag);
             while (!_isStopping && !flag.IsUnknown)
+            {
                 await Flip(kv, flag);
+                await _pace.Pause();
+            }
         }
     }
 

@@ -13,7 +13,7 @@ public sealed class KillTests(DefaultRing ring)
         var killed = Clock.Now;
         await ring.Cluster[1].Kill();
         await load.WaitForProgress(200, Eventually.Patience);
-        await load.LightenDuring(ring.Cluster.Restart(ring.Cluster[1]));
+        await ring.Cluster.Restart(ring.Cluster[1]);
         var absence = new Absence(1, killed, Clock.Now);
         await load.WaitForProgress(200, Eventually.Patience);
         await load.Stop();

@@ -35,9 +35,9 @@ public sealed class PauseTests(DefaultRing ring)
         node.Pause();
         try
         {
-            await Eventually.Holds(
+            await load.HurryDuring(Eventually.Holds(
                 () => ring.Cluster[0].Process.Output[logged..].Contains($"{node.Address} is down"),
-                "the paused node is marked down");
+                "the paused node is marked down"));
             await load.WaitForProgress(500, Eventually.Patience);
             return (start, Clock.Now);
         }

@@ -13,9 +13,9 @@ public sealed class RollingRestartTests(DefaultRing ring)
         {
             await load.WaitForProgress(100, Eventually.Patience);
             var stopped = Clock.Now;
-            await node.Stop();
+            await load.HurryDuring(node.Stop());
             await load.WaitForProgress(100, Eventually.Patience);
-            await load.LightenDuring(ring.Cluster.Restart(node));
+            await ring.Cluster.Restart(node);
             absences.Add(new Absence(index, stopped, Clock.Now));
         }
 

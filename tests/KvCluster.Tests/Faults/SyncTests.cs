@@ -105,9 +105,9 @@ public sealed class SyncTests
             // By the last line writes have stopped, and more than one flush has failed.
             foreach (var line in (string[])["out of file descriptors", "cannot sync the journal", "it in 1600 ms"])
             {
-                await Eventually.Holds(
+                await load.HurryDuring(Eventually.Holds(
                     () => Task.FromResult(node.Process.Output), said => said.Contains(line, StringComparison.Ordinal),
-                    $"the log says '{line}'", Limit);
+                    $"the log says '{line}'", Limit));
             }
         }
 

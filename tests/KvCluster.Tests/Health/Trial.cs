@@ -151,8 +151,5 @@ internal sealed class Trial : IDisposable
     }
 
     private static LoadDriver LoadThrough(Node[] nodes, History history, string prefix) =>
-        new(nodes.Select(node => node.Url), history, workers: 1, keysPerWorker: 64, prefix: prefix)
-        {
-            Pause = TimeSpan.FromMilliseconds(80),
-        };
+        new(nodes.Select(node => node.Url), history, workers: 1, keysPerWorker: 64, prefix: prefix) { IsLight = true };
 }

@@ -30,6 +30,7 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
         await Shrink();
         await Replace();
         await Empty();
+        await load.WaitForProgress(100, MovingCluster.Limit);
         await load.Stop();
         await load.ReadAll();
         return history;
@@ -102,7 +103,7 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
             cluster.Join(victim);
         }
 
-        await cluster.Settle(members);
+        await _load.HurryDuring(cluster.Settle(members));
     }
 
     private static async Task TakesAtMost(Node node, long bytes) => await Eventually.Holds(

@@ -10,6 +10,7 @@ public sealed class BankLoad : IAsyncDisposable
     private readonly Bank _bank;
     private readonly IReadOnlyList<KvClient> _nodes;
     private readonly int[] _transfersByNode;
+    private readonly Pace _pace;
     private readonly Task[] _clients;
     private int _audits;
     private volatile bool _isStopping;
@@ -18,6 +19,7 @@ public sealed class BankLoad : IAsyncDisposable
     public BankLoad(Bank bank, IReadOnlyList<KvClient> nodes, int clients, int auditors = 0)
     {
         (_bank, _nodes, _transfersByNode) = (bank, nodes, new int[nodes.Count]);
+        _pace = new Pace(clients + auditors);
         _clients =
         [
             .. Enumerable.Range(0, clients).Select(client => Task.Run(() => RunClient(client))),
@@ -55,9 +57,9 @@ public sealed class BankLoad : IAsyncDisposable
     {
         foreach (var target in Enumerable.Range(count() + 1, more))
         {
-            await Eventually.Holds(
+            await _pace.HurryDuring(Eventually.Holds(
                 () => Task.FromResult(this), _ => count() >= target || _clients.Any(client => client.IsFaulted),
-                $"{more} more {what}", Limit);
+                $"{more} more {what}", Limit));
         }
 
         await Task.WhenAll(_clients.Where(client => client.IsFaulted));
@@ -94,6 +96,7 @@ public sealed class BankLoad : IAsyncDisposable
             // The waits for progress have the deadline: a node may be down for any time.
             await Eventually.Holds(
                 attempt, isServed => isServed || _isStopping, "an answer", TimeSpan.MaxValue, everyMs: 100);
+            await _pace.Pause();
         }
     }
 }

@@ -16,6 +16,7 @@ public sealed class CounterLoad : IAsyncDisposable
     private readonly ConcurrentDictionary<string, Increment> _increments = new();
     private readonly ConcurrentDictionary<(string Value, ulong Tag), bool> _shown = new();
     private readonly IReadOnlyList<KvClient> _nodes;
+    private readonly Pace _pace;
     private readonly Task[] _clients;
     private int _acknowledged;
     private volatile bool _isStopping;
@@ -23,7 +24,7 @@ public sealed class CounterLoad : IAsyncDisposable
     /// <param name="nodes">The clients are spread over them.</param>
     public CounterLoad(IReadOnlyList<KvClient> nodes, int clients)
     {
-        _nodes = nodes;
+        (_nodes, _pace) = (nodes, new Pace(clients));
         _clients = [.. Enumerable.Range(0, clients).Select(client => Task.Run(() => Run(client)))];
     }
 
@@ -31,10 +32,10 @@ public sealed class CounterLoad : IAsyncDisposable
     public async Task WaitForProgress(int increments)
     {
         var target = Volatile.Read(ref _acknowledged) + increments;
-        await Eventually.Holds(
+        await _pace.HurryDuring(Eventually.Holds(
             () => Task.FromResult(this),
             _ => Volatile.Read(ref _acknowledged) >= target || _clients.Any(client => client.IsFaulted),
-            $"{target} increments", Limit);
+            $"{target} increments", Limit));
         await Task.WhenAll(_clients.Where(client => client.IsFaulted));
     }
 
@@ -92,6 +93,7 @@ public sealed class CounterLoad : IAsyncDisposable
                 $"client {client} reads", Limit, everyMs: 100);
             if (read.ReadOutcome == Outcome.Acknowledged)
                 await Write(node, read, $"{client}.{serial}");
+            await _pace.Pause();
         }
     }
 

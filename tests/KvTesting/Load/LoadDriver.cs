@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace KvTesting.Load;
 
 /// <summary>
@@ -21,7 +19,7 @@ public sealed class LoadDriver : IAsyncDisposable
     private readonly (int Ack, int From)? _quorum;
     private readonly int _keysPerWorker;
     private readonly string _prefix;
-    private volatile Task _lightUntil = Task.CompletedTask;
+    private readonly Pace _pace;
 
     /// <param name="quorum">Null: the default of the nodes, a majority, is recorded as 2/3.</param>
     /// <param name="prefix">Of its keys, which must not exist yet.</param>
@@ -33,18 +31,16 @@ public sealed class LoadDriver : IAsyncDisposable
         _quorum = quorum;
         _prefix = prefix;
         _keysPerWorker = keysPerWorker;
+        _pace = new Pace(workers);
         _clients = [.. nodes.Select(node => new KvClient(node))];
         _workers = [.. Enumerable.Range(0, workers).Select(i => Task.Run(() => Work(i, new Random(seed * 1000 + i))))];
     }
 
-    /// <summary>Each client pauses after every answer, which leaves the processors to other work.</summary>
+    /// <summary>Each client pauses after every answer, even at its full <see cref="Pace"/>.</summary>
     public bool IsLight { get; init; }
 
-    /// <summary>Each client waits this long after every answer, for a load that is lighter still.</summary>
-    public TimeSpan Pause { get; init; }
-
-    /// <summary>Keeps the load light during work that needs the processors, such as the start of a node.</summary>
-    public Task LightenDuring(Task work) => _lightUntil = work;
+    /// <inheritdoc cref="Pace.HurryDuring"/>
+    public Task HurryDuring(Task work) => _pace.HurryDuring(work);
 
     /// <summary>Ends the load and waits for the operations in flight.</summary>
     public async Task Stop()
@@ -57,17 +53,15 @@ public sealed class LoadDriver : IAsyncDisposable
     public async Task WaitForProgress(int writes, TimeSpan limit)
     {
         var target = _history.AcknowledgedWrites + writes;
-        var clock = Stopwatch.StartNew();
-        while (_history.AcknowledgedWrites < target)
+        try
         {
-            if (clock.Elapsed > limit)
-            {
-                var latest = string.Join('\n', _history.Operations.TakeLast(10));
-                throw new TimeoutException(
-                    $"{writes} writes were not acknowledged within {limit.TotalSeconds} s; the latest:\n{latest}");
-            }
-
-            await Task.Delay(10);
+            await HurryDuring(Eventually.Holds(
+                () => _history.AcknowledgedWrites >= target, $"{writes} more acknowledged writes", limit));
+        }
+        catch (TimeoutException late)
+        {
+            var latest = string.Join('\n', _history.Operations.TakeLast(10));
+            throw new TimeoutException($"{late.Message}; the latest operations:\n{latest}", late);
         }
     }
 
@@ -107,9 +101,9 @@ public sealed class LoadDriver : IAsyncDisposable
                 _ => await Read(worker, key, node),
             };
             refusals = answer.IsRefused ? refusals + 1 : 0;
-            if (answer.IsRefused || IsLight || !_lightUntil.IsCompleted)
+            if (answer.IsRefused || IsLight)
                 await Task.Delay(Retry * (1 << Math.Clamp(refusals - 1, 0, Doublings)));
-            await Task.Delay(Pause);
+            await _pace.Pause();
         }
     }
 
