@@ -1,10 +1,14 @@
 namespace KvCluster.Tests.Conditions;
 
-/// <summary>The usual ring, for all tests of a collection. A test that stops a node starts it again.</summary>
+/// <summary>
+/// The usual ring, for all tests of a collection. A test that stops a node starts it again. The nodes form no
+/// Akka.Cluster; those of <c>Defaults</c> do.
+/// </summary>
 [CollectionDefinition(nameof(SharedRing))]
 public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
 {
-    public SharedRing() => Clients = [.. Urls.Select(url => new KvClient(url))];
+    public SharedRing()
+        : base(new RingOptions { JoinsCluster = false }) => Clients = [.. Urls.Select(url => new KvClient(url))];
 
     /// <summary>One for each node. They neither retry nor fail over.</summary>
     public IReadOnlyList<KvClient> Clients { get; }
