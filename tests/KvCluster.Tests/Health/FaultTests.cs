@@ -1,5 +1,6 @@
 using Xunit.Abstractions;
 using static KvCluster.Tests.Health.Condition;
+using static KvCluster.Tests.Health.Traffic;
 using static KvCluster.Tests.Health.Verdict;
 
 namespace KvCluster.Tests.Health;
@@ -14,37 +15,34 @@ public sealed class FaultTests(ITestOutputHelper output)
     /// <summary>Runs only the rows with this text in their names.</summary>
     private const string Only = "KV_HEALTH_FAULT";
 
+    /// <summary>Strikes the idle rows under load, and the others idle.</summary>
+    private static readonly bool IsSwapped = LongRun.Number("KV_HEALTH_SWAP", 0) != 0;
+
     private static readonly Row[] Machines =
     [
-        // name, fault, the nodes that it strikes, their condition, the ring's verdict, its reasons
-        new("read-only disk", Fault.ReadOnlyDisk, Struck: 1, NotReady, Degraded, "cannot-write"),
-        new("full disk", Fault.FullDisk, Struck: 1, Ready, Degraded, "disk-full"),
-        new("frozen disk", Fault.FrozenDisk, Struck: 1, NotReady, Degraded, "cannot-write"),
-        new("vanished disk", Fault.VanishedDisk, Struck: 1, Exited, Degraded, "unreachable"),
-        new("dead majority", Fault.DeadNodes, Struck: 2, Exited, Unavailable, "unreachable"),
+        // name, fault, the traffic, the nodes that it strikes, their condition, the ring's verdict, its reasons
+        new("read-only disk", Fault.ReadOnlyDisk, Idle, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("full disk", Fault.FullDisk, Loaded, Struck: 1, Ready, Degraded, "disk-full"),
+        new("frozen disk", Fault.FrozenDisk, Loaded, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("vanished disk", Fault.VanishedDisk, Idle, Struck: 1, Exited, Degraded, "unreachable"),
+        new("dead majority", Fault.DeadNodes, Loaded, Struck: 2, Exited, Unavailable, "unreachable"),
     ];
 
     private static readonly Row[] Databases =
     [
-        new("read-only database", Fault.ReadOnlyDatabase, Struck: 1, NotReady, Degraded, "cannot-write"),
-        new("hung database", Fault.HungDatabase, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
-        new("dead database", Fault.DeadDatabase, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
-        new("read-only majority", Fault.ReadOnlyDatabase, Struck: 2, NotReady, Unavailable, "cannot-write"),
+        new("read-only database", Fault.ReadOnlyDatabase, Idle, Struck: 1, NotReady, Degraded, "cannot-write"),
+        new("hung database", Fault.HungDatabase, Loaded, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
+        new("dead database", Fault.DeadDatabase, Idle, Struck: 1, NotReady, Degraded, "cannot-read", "cannot-write"),
+        new("read-only majority", Fault.ReadOnlyDatabase, Loaded, Struck: 2, NotReady, Unavailable, "cannot-write"),
     ];
 
-    [Theory, Needs(Need.LoopDevices, Need.Mounts)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery(bool underLoad) =>
-        Run(Machines, underLoad);
+    [Fact, Needs(Need.LoopDevices, Need.Mounts)]
+    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery() => Run(Machines);
 
-    [Theory, Needs(Need.Postgres)]
-    [InlineData(false)]
-    [InlineData(true)]
-    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery(bool underLoad) =>
-        Run(Databases, underLoad);
+    [Fact, Needs(Need.Postgres)]
+    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery() => Run(Databases);
 
-    private async Task Run(Row[] table, bool underLoad)
+    private async Task Run(Row[] table)
     {
         var only = Environment.GetEnvironmentVariable(Only) ?? "";
         var trials = new List<Trial>();
@@ -54,7 +52,7 @@ public sealed class FaultTests(ITestOutputHelper output)
                 trials.Add(new Trial(row, output));
             // No fault is timed while other rings are starting.
             await Task.WhenAll(trials.Select(trial => trial.Start()));
-            var failures = await Task.WhenAll(trials.Select(trial => Task.Run(() => trial.FindFailure(underLoad))));
+            var failures = await Task.WhenAll(trials.Select(trial => Task.Run(() => trial.FindFailure(IsSwapped))));
             Assert.True(Array.TrueForAll(failures, failure => failure is null), string.Concat(failures));
         }
         finally

@@ -5,8 +5,17 @@ namespace KvCluster.Tests.Health;
 /// <param name="Condition">Of those nodes.</param>
 /// <param name="Reasons">The codes that name those nodes, in alphabetical order.</param>
 internal sealed record Row(
-    string Name, Func<IReadOnlyList<Node>, Fault> Prepare, int Struck, Condition Condition, Verdict Verdict,
-    params string[] Reasons);
+    string Name, Func<IReadOnlyList<Node>, Fault> Prepare, Traffic Traffic, int Struck, Condition Condition,
+    Verdict Verdict, params string[] Reasons);
+
+internal enum Traffic
+{
+    /// <summary>Only the node's own probes can find the fault.</summary>
+    Idle,
+
+    /// <summary>Clients write throughout, and must lose nothing.</summary>
+    Loaded,
+}
 
 internal enum Condition
 {

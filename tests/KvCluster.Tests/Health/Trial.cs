@@ -42,11 +42,15 @@ internal sealed class Trial : IDisposable
         await Await(Healthy, "the new ring is healthy", Eventually.Patience);
     }
 
+    /// <param name="isSwapped">Uses the opposite of the row's <see cref="Traffic"/>.</param>
     /// <returns>Null if all went as the row says.</returns>
-    public async Task<string?> FindFailure(bool underLoad) =>
-        await Record.ExceptionAsync(underLoad ? StrikeUnderLoad : StrikeIdle) is { } failure
+    public async Task<string?> FindFailure(bool isSwapped)
+    {
+        var underLoad = _row.Traffic == (isSwapped ? Traffic.Idle : Traffic.Loaded);
+        return await Record.ExceptionAsync(underLoad ? StrikeUnderLoad : StrikeIdle) is { } failure
             ? $"=== {_row.Name}: {failure}\n{_ring.Output}\n"
             : null;
+    }
 
     /// <summary>A node on a frozen disk ends only after the thaw, and must not outlive its storage.</summary>
     public void Dispose()
