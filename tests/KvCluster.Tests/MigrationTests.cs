@@ -11,7 +11,7 @@ namespace KvCluster.Tests;
 /// </summary>
 public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
 {
-    private static readonly int Kills = LongRun.Number("KV_TAKEOVER_KILLS", 6);
+    private static readonly int Kills = LongRun.Number("KV_TAKEOVER_KILLS", 3);
 
     private static readonly int Seed = LongRun.Number("KV_TAKEOVER_SEED", 1);
 

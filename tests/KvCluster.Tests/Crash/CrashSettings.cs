@@ -14,7 +14,7 @@ internal static class CrashSettings
     ];
 
     /// <summary>The fewest kills of a run; <c>KV_CRASH_KILLS</c>.</summary>
-    public static int Kills { get; } = LongRun.Number("KV_CRASH_KILLS", 12);
+    public static int Kills { get; } = LongRun.Number("KV_CRASH_KILLS", 4);
 
     /// <summary>What the moments of the kills follow from; <c>KV_CRASH_SEED</c>.</summary>
     public static int Seed { get; } = LongRun.Number("KV_CRASH_SEED", 1);

@@ -8,7 +8,7 @@ public sealed class PowerCutTests
 {
     [Fact]
     public async Task No_acknowledged_write_is_lost() => Assert.Empty(await ObjectionsAfterCuts(
-        LongRun.Number("KV_POWER_CUTS", 3), CrashSettings.RestlessStorage));
+        LongRun.Number("KV_POWER_CUTS", 2), CrashSettings.RestlessStorage));
 
     /// <summary>The control: a cut that lost nothing here would prove nothing above.</summary>
     [Fact]

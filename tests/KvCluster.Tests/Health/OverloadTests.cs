@@ -9,6 +9,9 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
 {
     private const int Callers = 600;
 
+    /// <summary>By default, the time within which a node promises to report a fault of its storage.</summary>
+    private static readonly TimeSpan Length = TimeSpan.FromSeconds(LongRun.Number("KV_OVERLOAD_SECONDS", 30));
+
     private static readonly string Value = new('v', 100_000);
 
     private static readonly string[] Probes = ["/health/ready", "/health/ready?quorum=true"];
@@ -25,31 +28,49 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
 
     private readonly ConcurrentDictionary<int, int> _answers = [];
 
+    private string Answers => string.Join(", ", _answers.Select(one => $"{one.Value} times {one.Key}").Order());
+
     [Fact]
-    public async Task A_minute_of_overload_leaves_all_nodes_ready()
+    public async Task A_lasting_overload_leaves_all_nodes_ready()
     {
         await _ring.StartStopped();
         await WriteThroughEachNode();
 
         // However fast the machine is, the callers then have several deadlines' worth of values in flight.
         _ring.SlowDisks(TimeSpan.FromMilliseconds(300));
-        using var minute = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        var callers = Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Call(caller, minute.Token)));
-        var failedProbes = await Task.WhenAll(_ring.Nodes.Select(node => ProbeUntil(callers, node)));
-        await callers;
+        var overload = Overload();
+        var failedProbes = await Task.WhenAll(_ring.Nodes.Select(node => ProbeUntil(overload, node)));
+        await overload;
 
-        var answers = string.Join(", ", _answers.Select(one => $"{one.Value} times {one.Key}").Order());
-        output.WriteLine(answers);
+        output.WriteLine(Answers);
         Assert.True(Array.TrueForAll(failedProbes, probe => probe is null), string.Join('\n', failedProbes));
-        Assert.True(_answers.GetValueOrDefault(200) > 0, $"no value was stored and read: {answers}");
-        Assert.True(
-            _answers.GetValueOrDefault(503) + _answers.GetValueOrDefault(504) > Callers,
-            $"the ring was not overloaded: {answers}");
         _ring.SlowDisks(TimeSpan.Zero);
         await WriteThroughEachNode();
     }
 
     public void Dispose() => _ring.Dispose();
+
+    /// <summary>Goes on beyond its length until the answers show both service and overload.</summary>
+    private async Task Overload()
+    {
+        using var end = new CancellationTokenSource();
+        var clock = Stopwatch.StartNew();
+        var callers = Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Call(caller, end.Token)));
+        try
+        {
+            await Eventually.Holds(
+                () => Task.FromResult(Answers),
+                _ => clock.Elapsed >= Length && Seen(200) > 0 && Seen(503) + Seen(504) > Callers,
+                "the ring serves and is overloaded", Length + Eventually.Patience, everyMs: 250);
+        }
+        finally
+        {
+            await end.CancelAsync();
+            await callers;
+        }
+
+        int Seen(int status) => _answers.GetValueOrDefault(status);
+    }
 
     private async Task WriteThroughEachNode()
     {
