@@ -3,7 +3,7 @@ using KvCluster.Tests.Data;
 namespace KvCluster.Tests.Snapshots;
 
 /// <summary>A real S3 server on loopback, which checks signatures.</summary>
-internal sealed class Seaweed : IDisposable
+public sealed class Seaweed : IDisposable
 {
     private const string Identities =
         """{"identities":[{"name":"kv","credentials":[{"accessKey":"id","secretKey":"key"}],"actions":["Admin"]}]}""";
@@ -50,7 +50,7 @@ internal sealed class Seaweed : IDisposable
         $"curl -sSf --aws-sigv4 aws:amz:us-east-1:s3 -u id:key 'http://127.0.0.1:{Port}/{target}'";
 
     /// <param name="withObjectLock">It then keeps each new version for a day, against anyone's will.</param>
-    public async Task CreateBucket(Shell shell, string name, bool withObjectLock = false)
+    internal async Task CreateBucket(Shell shell, string name, bool withObjectLock = false)
     {
         var put = $"{Curl(name)} -X PUT" + (withObjectLock ? " -H 'x-amz-bucket-object-lock-enabled: true'" : "");
         await Eventually.Holds(

@@ -6,22 +6,41 @@ namespace KvCluster.Tests.Snapshots;
 
 [Collection(nameof(SharedRing))]
 [Needs(Need.SeaweedFs, Need.Curl, Need.ShellTools)]
-public sealed class S3FaultTests(SharedRing ring) : IDisposable
+public sealed class S3Tests(SharedRing ring, Seaweed s3) : IClassFixture<Seaweed>, IDisposable
 {
     private readonly Shell _shell = new(ring.Cluster[0].Url);
-    private readonly Seaweed _s3 = new();
 
-    public void Dispose()
+    public void Dispose() => _shell.Dispose();
+
+    [Fact]
+    public async Task A_path_that_needs_escaping_is_saved_to_restored_from_and_pruned_but_not_with_a_wrong_key()
     {
-        _s3.Dispose();
-        _shell.Dispose();
+        await s3.CreateBucket(_shell, "backups");
+        var place = $"'s3://backups/a b+ü' {s3.Options}";
+        var save = $"akka-kv snapshot save {place} --prefix from-s3/ --timeout 1m";
+
+        Assert.EndsWith("Restored 1 entry.\nsaved", await Run(
+            $"""
+            akka-kv put from-s3/k saved
+            {save}
+            akka-kv delete from-s3/k
+            akka-kv snapshot restore {place} --timeout 1m
+            akka-kv get from-s3/k
+            """));
+
+        Assert.Matches(@"\nPruned .*\n1\n.*Cannot list s3://backups.*Check the credentials.*$", await Run(
+            $"""
+            {save} --keep 1
+            akka-kv snapshot list {place} --json | wc -l
+            AWS_SECRET_ACCESS_KEY=wrong akka-kv snapshot verify {place}
+            """));
     }
 
     [Fact]
     public async Task A_bucket_with_Object_Lock_is_saved_to_pruned_and_restored_from_through_faults()
     {
-        await _s3.CreateBucket(_shell, "locked", withObjectLock: true);
-        using var proxy = new FaultyS3(_s3.Port);
+        await s3.CreateBucket(_shell, "locked", withObjectLock: true);
+        using var proxy = new FaultyS3(s3.Port);
         var place = $"s3://locked/kv {proxy.Options} --timeout 1m";
         var save = $"akka-kv snapshot save {place} --prefix locked/ --keep 1";
 
@@ -40,7 +59,7 @@ public sealed class S3FaultTests(SharedRing ring) : IDisposable
         Assert.Matches(@"(?s)Trying again.*Restored 1 entry\.\nsaved$", await Run(
             $"akka-kv delete locked/k; akka-kv snapshot restore {place}; akka-kv get locked/k"));
 
-        var versions = await Run(_s3.Curl("locked?versions="));
+        var versions = await Run(s3.Curl("locked?versions="));
         Assert.Equal(2, Regex.Count(versions, @"<Version><Key>[^<]*snapshot\.json<"));
     }
 
