@@ -1,8 +1,10 @@
 using System.Globalization;
+using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests;
 
-public class CommandLineTests
+[Collection(nameof(SharedRing))]
+public sealed class CommandLineTests(SharedRing ring)
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
@@ -73,10 +75,9 @@ public class CommandLineTests
     public async Task A_second_node_on_the_same_data_folder_is_refused()
     {
         NodeErrors.Expect(7);
-        using var cluster = await Cluster.Start(1);
         using var second = new ChildProcess(
         [
-            KvNodeBinary.Path, "run", "--data", cluster[0].DataFolder,
+            KvNodeBinary.Path, "run", "--data", ring.Cluster[0].DataFolder,
             "--http-port", FreePorts.Next().ToString(CultureInfo.InvariantCulture),
             "--remote-port", FreePorts.Next().ToString(CultureInfo.InvariantCulture),
         ]);
@@ -84,6 +85,6 @@ public class CommandLineTests
         await second.WaitForExit(Limit);
 
         Assert.Equal(1, second.ExitCode);
-        Assert.Contains(cluster[0].DataFolder, second.Output, StringComparison.Ordinal);
+        Assert.Contains(ring.Cluster[0].DataFolder, second.Output, StringComparison.Ordinal);
     }
 }

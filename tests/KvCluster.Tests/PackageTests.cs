@@ -5,8 +5,9 @@ using KvTesting.Releases;
 namespace KvCluster.Tests;
 
 /// <summary>The packages, as on a machine that has nothing else of this repository.</summary>
+[Collection(nameof(Packages))]
 [Needs(Need.Packages)]
-public sealed class PackageTests(Packages packages) : IClassFixture<Packages>, IDisposable
+public sealed class PackageTests(Packages packages) : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 

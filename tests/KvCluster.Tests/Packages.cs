@@ -1,7 +1,8 @@
 namespace KvCluster.Tests;
 
 /// <summary>What <c>./build.sh pack</c> has made, with its tools installed into a folder of their own.</summary>
-public sealed class Packages : IAsyncLifetime
+[CollectionDefinition(nameof(Packages))]
+public sealed class Packages : IAsyncLifetime, ICollectionFixture<Packages>
 {
     private static readonly string Artifacts = Path.Combine(Repository.Root, "artifacts");
 

@@ -1,8 +1,11 @@
+using KvCluster.Tests.Conditions;
+
 namespace KvCluster.Tests.Generated;
 
 /// <summary>The OpenAPI description, as a generator of clients reads it.</summary>
+[Collection(nameof(SharedRing))]
 [Needs(Need.Time)]
-public sealed class KiotaTests
+public sealed class KiotaTests(SharedRing ring)
 {
     private const string Halfway = "waiting for the kill";
 
@@ -29,16 +32,23 @@ public sealed class KiotaTests
     {
         using var project = new KiotaProject();
         await project.Install();
-        using var cluster = await Cluster.Start(3);
 
-        Assert.DoesNotContain("warn", await project.Generate(new Uri(cluster[0].Url, "/openapi/v1.json")));
+        Assert.DoesNotContain("warn", await project.Generate(new Uri(ring.Urls[0], "/openapi/v1.json")));
         await project.Build();
-        using var program = project.Start(cluster.Nodes.Select(node => node.Url));
+        using var program = project.Start(ring.Urls.Take(3));
         await Eventually.Holds(
             () => Task.FromResult(program.Output), output => output.Contains(Halfway) || program.HasExited,
             "the program is halfway", Limit);
-        await cluster[0].Kill();
-        await program.WaitForExit(Limit);
+        await ring.Cluster[0].Kill();
+        try
+        {
+            await program.WaitForExit(Limit);
+        }
+        finally
+        {
+            await ring.Cluster.Restart(ring.Cluster[0]);
+            await ring.WaitUntilServing();
+        }
 
         Assert.True(program.ExitCode == 0, program.Output);
         Assert.Equal($"{Tour}\n{Halfway}\n{Tour}\nkept: through the first node\n", program.Output);

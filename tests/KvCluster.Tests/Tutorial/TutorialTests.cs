@@ -6,8 +6,9 @@ namespace KvCluster.Tests.Tutorial;
 /// Runs docs/tutorial.md in one shell, with the installed packages. Each block must end with exit code 0, and print
 /// the block of text that follows it, if there is one.
 /// </summary>
+[Collection(nameof(Packages))]
 [Needs(Need.Packages, Need.Curl, Need.ShellTools)]
-public sealed class TutorialTests(Packages packages) : IClassFixture<Packages>, IDisposable
+public sealed class TutorialTests(Packages packages) : IDisposable
 {
     private const string EndOfStep = "--- exit code ";
 
