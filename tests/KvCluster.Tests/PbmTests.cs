@@ -6,24 +6,46 @@ public sealed class PbmTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     [Fact, Needs(Need.Time)]
-    public async Task The_members_are_shown_also_the_lost_one_until_it_is_declared_dead()
+    public async Task Members_and_replicas_are_shown_also_a_lost_member_until_it_is_declared_dead()
     {
         // Only the command may down the lost member.
-        using var cluster = await StartCluster(delay: "0s", "akka.cluster.split-brain-resolver.stable-after=1h");
+        using var cluster = await Cluster.Start(
+            ThreeNodes(delay: "0s", "akka.cluster.split-brain-resolver.stable-after=1h"));
         string[] allUp = ["Count: 3 nodes", .. cluster.Nodes.Select(node => $"[{node.Address}] | up |")];
         var all = await Shows(cluster[0], "cluster show", allUp);
         Assert.Equal(4, all.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
+        await AssertKeyIsOnReplicasAndInBackup(cluster);
 
         await cluster[2].Kill();
+        await Shows(cluster[0], "kv status", "ready  yes", "no ");
         await Shows(cluster[0], "cluster show", "Count: 3 nodes", $"[{cluster[2].Address}] | up | unreachable |");
         await Run(cluster[0], "cluster", "down-unreachable");
         await Shows(cluster[1], "cluster show", "Count: 2 nodes");
     }
 
     [Fact, Needs(Need.Time)]
-    public async Task A_key_is_found_on_its_replicas_also_in_a_backup_of_one()
+    public async Task A_node_without_a_cluster_shows_its_ring()
     {
-        using var cluster = await Cluster.Start(3);
+        using var cluster = new Cluster(ThreeNodes(delay: "1h"));
+        await cluster.Restart(cluster[0]);
+        var ring = await Run(cluster[0], "cluster", "show");
+        Assert.Equal(3, cluster.Nodes.Count(
+            node => ring.Contains($"127.0.0.1:{node.RemotePort} | ", StringComparison.Ordinal)));
+        Assert.Contains("Count: 3 nodes of the ring", ring, StringComparison.Ordinal);
+        Assert.Contains("Leader: none", await Run(cluster[0], "cluster", "status"), StringComparison.Ordinal);
+        Assert.StartsWith("none: ", await Run(cluster[0], "cluster", "leader"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_node_that_is_alone_says_so()
+    {
+        using var cluster = await Cluster.Start(new RingOptions { Nodes = 1, Copies = null });
+        Assert.Contains("alone in its ring", await Run(cluster[0], "cluster", "show"), StringComparison.Ordinal);
+        Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
+    }
+
+    private static async Task AssertKeyIsOnReplicasAndInBackup(Cluster cluster)
+    {
         using var http = new HttpClient { BaseAddress = cluster[1].Url };
         using var written = await http.PutAsync("v0/entity?id=greeting&ack=3", new StringContent("hello"));
         Assert.True(written.IsSuccessStatusCode, $"{written}");
@@ -41,33 +63,10 @@ public sealed class PbmTests
         var backup = Path.Combine(folder.Path, "backup");
         Assert.Contains(" 1 entry,", await Run(cluster[0], "kv", "backup", "--to", backup), StringComparison.Ordinal);
         Assert.True(File.Exists(Path.Combine(backup, "backup.json")));
-
-        await cluster[2].Kill();
-        await Shows(cluster[0], "kv status", "ready  yes", "no ");
     }
 
-    [Fact, Needs(Need.Time)]
-    public async Task A_node_without_a_cluster_shows_its_ring()
-    {
-        using var cluster = await StartCluster(delay: "1h");
-        var ring = await Run(cluster[0], "cluster", "show");
-        Assert.Equal(3, cluster.Nodes.Count(
-            node => ring.Contains($"127.0.0.1:{node.RemotePort} | ", StringComparison.Ordinal)));
-        Assert.Contains("Count: 3 nodes of the ring", ring, StringComparison.Ordinal);
-        Assert.Contains("Leader: none", await Run(cluster[0], "cluster", "status"), StringComparison.Ordinal);
-        Assert.StartsWith("none: ", await Run(cluster[0], "cluster", "leader"), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_node_that_is_alone_says_so()
-    {
-        using var cluster = await Cluster.Start(new RingOptions { Nodes = 1, Copies = null });
-        Assert.Contains("alone in its ring", await Run(cluster[0], "cluster", "show"), StringComparison.Ordinal);
-        Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
-    }
-
-    private static Task<Cluster> StartCluster(string delay, params string[] more) => Cluster.Start(
-        new RingOptions { Nodes = 3, Copies = null, Settings = [$"kv.cluster.start-delay={delay}", .. more] });
+    private static RingOptions ThreeNodes(string delay, params string[] more) =>
+        new() { Nodes = 3, Copies = null, Settings = [$"kv.cluster.start-delay={delay}", .. more] };
 
     /// <summary>Each look starts a process, which takes time from the nodes.</summary>
     private static Task<string> Shows(Node node, string command, params string[] parts) => Eventually.Holds(
