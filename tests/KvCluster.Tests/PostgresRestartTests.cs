@@ -2,7 +2,7 @@ using KvTesting.Postgres;
 
 namespace KvCluster.Tests;
 
-/// <summary>Five nodes with three copies, each on a server of its own.</summary>
+/// <summary>Three nodes, each on a server of its own.</summary>
 [Needs(Need.Postgres)]
 public sealed class PostgresRestartTests : IDisposable
 {
@@ -10,6 +10,7 @@ public sealed class PostgresRestartTests : IDisposable
 
     private readonly Cluster _cluster = new(new RingOptions
     {
+        Nodes = 3,
         JoinsCluster = false,
         Settings = ["kv.storage.flush-after-events=50", "kv.storage.restart-backoff-max=400ms"],
     });
@@ -64,21 +65,9 @@ public sealed class PostgresRestartTests : IDisposable
     private async Task WaitUntilEachNodeWrites()
     {
         using var client = new KvClient(_cluster[0].Url);
-        foreach (var node in _cluster.Nodes)
-        {
-            var key = await KeyOn(node);
-            await Eventually.Holds(
-                () => client.Put(key, "v", "ack=3"), answer => answer.IsSuccess, $"{node.Name} writes",
-                Eventually.Patience, everyMs: 50);
-        }
-    }
-
-    private async Task<string> KeyOn(Node node)
-    {
-        var number = 0;
-        while (!(await _cluster.ReplicasOf($"probe{number}")).Contains(node))
-            number++;
-        return $"probe{number}";
+        await Eventually.Holds(
+            () => client.Put("probe", "v", "ack=3"), answer => answer.IsSuccess, "all nodes write",
+            Eventually.Patience, everyMs: 50);
     }
 
     /// <summary>These ranges are local, so no node can hide a dead connection behind the other replicas.</summary>

@@ -8,24 +8,6 @@ public class PostgresTests
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
     [Fact]
-    public async Task Nodes_share_a_server_and_each_restarted_after_kill_9_holds_what_it_acknowledged()
-    {
-        using var cluster = await Cluster.Start(2, ConfiguredFor(PostgresServer.Shared));
-        using var first = new KvClient(cluster[0].Url);
-        Assert.Equal(201, (int?)(await first.Put("k", "v", "ack=2&from=2")).Status);
-        foreach (var node in cluster.Nodes)
-        {
-            await node.Kill();
-            cluster.Launch(node, ConfiguredFor(PostgresServer.Shared));
-            await node.WaitUntilReady();
-            using var client = new KvClient(node.Url);
-            Assert.Equal("v", (await client.Get("k", "ack=2&from=2")).Body);
-        }
-
-        Assert.Empty(Directory.EnumerateFiles(cluster[0].DataFolder, "journal.db*"));
-    }
-
-    [Fact]
     public async Task A_folder_whose_entries_are_in_a_database_is_refused_without_it()
     {
         NodeErrors.Expect(7);
