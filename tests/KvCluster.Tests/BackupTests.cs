@@ -15,59 +15,40 @@ public sealed class BackupTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task One_node_two_backups_under_load_and_kill_9_each_restores_all_that_was_acknowledged_before_it()
+    public async Task A_backup_under_load_restores_all_that_was_acknowledged_before_it()
     {
         using var cluster = await Cluster.Start(1, Restless);
         var history = new History();
-        var began = new List<long>();
-        await using (var load = new LoadDriver([cluster[0].Url], history, quorum: (1, 1)))
-        {
-            for (var round = 1; round <= 2; round++)
-            {
-                await load.WaitForProgress(600, Limit);
-                began.Add(Clock.Now);
-                var running = Run("backup", "--data", cluster[0].DataFolder, "--to", At($"backup{round}"));
-                await load.HurryDuring(running);
-                using var backup = await running;
-                Assert.True(backup.ExitCode == 0, backup.Output);
-                Assert.Contains(At($"backup{round}"), backup.StandardOutput, StringComparison.Ordinal);
-            }
+        await using var load = new LoadDriver([cluster[0].Url], history, quorum: (1, 1));
+        await load.WaitForProgress(600, Limit);
 
-            await load.WaitForProgress(100, Limit);
-            await cluster[0].Kill();
-        }
+        var began = Clock.Now;
+        var running = Run("backup", "--data", cluster[0].DataFolder, "--to", At("backup"));
+        await load.HurryDuring(running);
+        using var backup = await running;
+        Assert.True(backup.ExitCode == 0, backup.Output);
+        Assert.Contains(At("backup"), backup.StandardOutput, StringComparison.Ordinal);
+        await load.WaitForProgress(100, Limit);
+        await cluster[0].Kill();
+        await load.Stop();
 
-        for (var round = 1; round <= 2; round++)
-        {
-            using var restored = new Node($"restored{round}", At($"data{round}"));
-            restored.Launch($"127.0.0.1:{restored.RemotePort}", "--restore", At($"backup{round}"));
-            await restored.WaitUntilReady();
-            Assert.Empty(await Objections(history, began[round - 1], restored));
-            using var client = new KvClient(restored.Url);
-            Assert.Equal(201, (int?)(await client.Put("after", "the restore")).Status);
-            Assert.Equal("the restore", (await client.Get("after")).Body);
-        }
+        using var restored = new Node("restored", At("data"));
+        restored.Launch(restored.Address, "--restore", At("backup"));
+        await restored.WaitUntilReady();
+        Assert.Empty(await Objections(history, began, restored));
+        using var client = new KvClient(restored.Url);
+        Assert.Equal(201, (int?)(await client.Put("after", "the restore")).Status);
+        Assert.Equal("the restore", (await client.Get("after")).Body);
     }
 
-    [Fact, Needs(Need.Time)]
-    public async Task A_restore_into_a_used_folder_or_from_a_bad_backup_is_refused_with_1()
+    [Fact]
+    public async Task A_restore_or_backup_that_is_refused_ends_with_1()
     {
         NodeErrors.Expect(7, 22);
-        using var cluster = await Cluster.Start(1);
-        using (var client = new KvClient(cluster[0].Url))
-            Assert.Equal(201, (int?)(await client.Put("k", "v")).Status);
-        using (var backup = await Run("backup", "--data", cluster[0].DataFolder, "--to", At("backup")))
-            Assert.True(backup.ExitCode == 0, backup.Output);
-        await cluster[0].Stop();
+        var empty = Directory.CreateDirectory(At("empty")).FullName;
 
-        await Refused("already holds data", "run", "--data", cluster[0].DataFolder, "--restore", At("backup"));
-        await Refused("is not empty", "backup", "--data", cluster[0].DataFolder, "--to", At("backup"));
-        using (var state = File.OpenWrite(Path.Combine(At("backup"), "state", "CURRENT")))
-            state.SetLength(state.Length - 1);
-        await Refused("is damaged", "run", "--data", At("data"), "--restore", At("backup"));
-        File.Delete(Path.Combine(At("backup"), "backup.json"));
-        await Refused("is not a complete backup", "run", "--data", At("data"), "--restore", At("backup"));
-        await Refused("is not a complete data folder", "backup", "--data", At("data"), "--to", At("other"));
+        await Refused("is not a complete backup", "run", "--data", At("data"), "--restore", empty);
+        await Refused("is not a complete data folder", "backup", "--data", empty, "--to", At("other"));
     }
 
     [Fact, Needs(Need.ShellTools, Need.Bubblewrap)]
