@@ -21,7 +21,7 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task A_lost_lease_ends_the_command_with_its_descendants_and_spares_the_successors_key()
     {
-        using var holder = _shell.Start($"exec akka-kv lock lost -- {Stubborn}");
+        using var holder = _shell.Start($"exec akka-kv lock lost --ttl 6s -- {Stubborn}");
         await Shell.Says(holder, "started");
 
         Assert.Equal("", await _shell.Run("akka-kv put lost successor"));
@@ -47,7 +47,7 @@ public sealed class LockEndTests(SharedRing ring) : IDisposable
     [Fact]
     public async Task The_command_does_not_outlive_the_lease_of_a_holder_that_is_stopped()
     {
-        using var holder = _shell.Start($"exec akka-kv lock stopped -- {Guarded}");
+        using var holder = _shell.Start($"exec akka-kv lock stopped --ttl 6s -- {Guarded}");
         await IsGuarded(holder);
 
         holder.Send(Signal.Stop);
