@@ -9,8 +9,9 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// Linq2db's data provider, except that it writes the text of an INSERT once. Linq2db writes a statement anew at each
-/// run if a parameter may be null, since that changes comparisons. An INSERT of values compares nothing, and rewriting
-/// it is a third of the plugin's work for an event.
+/// run if a parameter may be null, since that changes comparisons. An INSERT of values compares nothing. Rewriting it
+/// costs a single caller's PUT a tenth more processor time on its node. With 64 callers the PUTs share their INSERTs,
+/// and the cost is too small to measure.
 /// </summary>
 internal sealed class PostgresJournalProvider() : PostgreSQLDataProvider(PostgreSQLVersion.v15)
 {
