@@ -7,18 +7,19 @@ namespace KvNode.Health;
 /// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class HealthEvents
 {
-    [LogEvent(2224, "reason")]
-    public const string MajorityAbsent = "the ring is unavailable: {0}";
+    [LogEvent(2224)]
+    public const string MajorityAbsent = "the ring is unavailable: {reason}";
 
     [LogEvent(2225)]
     public const string MajorityBack = "every partition has a majority again";
 
-    [LogEvent(2481, "reason")]
+    [LogEvent(2481)]
     public const string StorageFailing =
-        "{0}, so it is not ready. Check its disk or database; it recovers by itself once they work";
+        "{reason}, so it is not ready. Check its disk or database; it recovers by itself once they work";
 
-    [LogEvent(2482, "reason")]
-    public const string StorageSlow = "{0}. It stays ready, but the ring cannot rely on it. Check its disk or database";
+    [LogEvent(2482)]
+    public const string StorageSlow =
+        "{reason}. It stays ready, but the ring cannot rely on it. Check its disk or database";
 
     [LogEvent(2483)]
     public const string StorageRecovered = "this node's commits and reads succeed in time again";

@@ -31,6 +31,7 @@ internal static class AkkaLayer
         var decided = ConfigurationFactory.ParseString(
             $$"""
             akka {
+              logger-formatter = "Akka.Event.SemanticLogMessageFormatter, Akka"
               actor.guardian-supervisor-strategy = {{ConfigLayers.Quote(TreeStrategy.Configurator.ClassName)}}
               actor.serialize-messages = off
               actor.range-dispatcher.dedicated-thread-pool.thread-count = {{settings.Range.Threads}}

@@ -7,25 +7,25 @@ namespace KvNode.Lifecycle;
 /// <summary>The log events of this folder. docs/reference/events.md explains each event.</summary>
 internal static class LifecycleEvents
 {
-    [LogEvent(2001, "step", "reason")]
-    public const string StopStepFailed = "shutdown step '{0}' failed and was skipped: {1}";
+    [LogEvent(2001)]
+    public const string StopStepFailed = "shutdown step '{step}' failed and was skipped: {reason}";
 
-    [LogEvent(2002, "reason")]
-    public const string TimerFailed = "a scheduled job failed: {0}";
+    [LogEvent(2002)]
+    public const string TimerFailed = "a scheduled job failed: {reason}";
 
     [LogEvent(2003)]
     public const string TimerAfterStop = "cannot schedule a timer: the node is stopping";
 
-    [LogEvent(2004, "reason")]
-    public const string TaskFailed = "a background task failed: {0}. Please report this bug, with the stack trace";
+    [LogEvent(2004)]
+    public const string TaskFailed = "a background task failed: {reason}. Please report this bug, with the stack trace";
 
-    [LogEvent(2005, "part", "pause", "reason")]
-    public const string PartRestarts = "the part '{0}' failed, and restarts in {1} ms: {2}";
+    [LogEvent(2005)]
+    public const string PartRestarts = "the part '{part}' failed, and restarts in {pause} ms: {reason}";
 
-    [LogEvent(2006, "part", "reason")]
-    public const string PartStopped = "the part '{0}' failed, and its work was given up: {1}";
+    [LogEvent(2006)]
+    public const string PartStopped = "the part '{part}' failed, and its work was given up: {reason}";
 
-    [LogEvent(2007, "part", "reason")]
+    [LogEvent(2007)]
     public const string PartEndsNode =
-        "the part '{0}' failed, so the node stops: {1}. Start the node again, and please report this bug";
+        "the part '{part}' failed, so the node stops: {reason}. Start the node again, and please report this bug";
 }

@@ -14,7 +14,7 @@ internal sealed class ClusterLines(Config config)
 
     /// <summary>Whether the line belongs at debug level.</summary>
     public bool IsRoutine(LogEvent line) =>
-        _isQuiet && (line is not Error || IsRetry(line) || IsLateStart(line)) && LogEvents.Of(line).Id.Id == 0;
+        _isQuiet && (line is not Error || IsRetry(line) || IsLateStart(line)) && LogEvents.IdOf(line).Id == 0;
 
     /// <summary>
     /// The shard coordinator's state is on all members, so its reads and writes time out until a lost one is downed. It

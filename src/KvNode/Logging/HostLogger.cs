@@ -92,9 +92,8 @@ public sealed class HostLogger : UntypedActor
         var logger = LoggerOf(CategoryOf(logged));
         if (!logger.IsEnabled(level))
             return;
-        var (id, names) = LogEvents.Of(logged);
-        var message = new LoggedMessage(logged, id, names);
-        logger.Log(level, id, message, logged.Cause, static (state, _) => state.ToString());
+        var id = LogEvents.IdOf(logged);
+        logger.Log(level, id, new LoggedMessage(logged, id), logged.Cause, static (state, _) => state.ToString());
     }
 
     /// <summary>The source's class, or else the first word of its name, as in "remoting (akka://kv)".</summary>

@@ -8,18 +8,14 @@ namespace KvNode.Logging;
 /// <summary>Looks up a log event by its template.</summary>
 internal static class LogEvents
 {
-    private static readonly FrozenDictionary<string, (EventId Id, IReadOnlyList<string> Names)> ByText =
+    private static readonly FrozenDictionary<string, EventId> ByText =
         typeof(LogEvents).Assembly.GetCustomAttributes<LogsEventsAttribute>()
             .SelectMany(events => events.Texts.GetFields())
-            .Select(field => (Field: field, Event: field.GetCustomAttribute<LogEventAttribute>()!))
             .ToFrozenDictionary(
-                text => (string)text.Field.GetRawConstantValue()!,
-                text => (new EventId(text.Event.Id, text.Field.Name), text.Event.Names));
+                text => (string)text.GetRawConstantValue()!,
+                text => new EventId(text.GetCustomAttribute<LogEventAttribute>()!.Id, text.Name));
 
-    /// <summary>An unregistered template, such as Akka's own, gets id 0 and no field names.</summary>
-    public static (EventId Id, IReadOnlyList<string> Names) Of(LogEvent logged)
-    {
-        var text = logged.Message as string ?? (logged.Message as LogMessage)?.Format ?? "";
-        return ByText.TryGetValue(text, out var found) ? found : (default, []);
-    }
+    /// <summary>An unregistered template, such as Akka's own, gets id 0.</summary>
+    public static EventId IdOf(LogEvent logged) =>
+        ByText.GetValueOrDefault(logged.Message as string ?? (logged.Message as LogMessage)?.Format ?? "");
 }

@@ -6,14 +6,12 @@ namespace KvNode.Logging;
 
 /// <summary>An actor's log event, both as named fields for structured logs and as text.</summary>
 /// <param name="id">0 for Akka's own events.</param>
-/// <param name="names">The names of the event's arguments.</param>
-internal sealed class LoggedMessage(LogEvent logged, EventId id, IReadOnlyList<string> names)
-    : IReadOnlyList<KeyValuePair<string, object?>>
+internal sealed class LoggedMessage(LogEvent logged, EventId id) : IReadOnlyList<KeyValuePair<string, object?>>
 {
     /// <summary>The field in which Microsoft.Extensions.Logging expects the message template.</summary>
     private const string Format = "{OriginalFormat}";
 
-    private readonly KeyValuePair<string, object?>[] _fields = [.. FieldsOf(logged, names)];
+    private readonly KeyValuePair<string, object?>[] _fields = [.. FieldsOf(logged, id)];
 
     public int Count => _fields.Length;
 
@@ -23,15 +21,25 @@ internal sealed class LoggedMessage(LogEvent logged, EventId id, IReadOnlyList<s
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    /// <summary>Only an event without an id needs its actor's path to be identified.</summary>
-    public override string ToString() => id.Id == 0 ? $"{logged.Message} [{logged.LogSource}]" : $"{logged.Message}";
+    public override string ToString() => logged.Message switch
+    {
+        // Only an event without an id needs its actor's path to be identified.
+        _ when id.Id == 0 => $"{logged.Message} [{logged.LogSource}]",
+        // Akka.NET would print a null argument as the word "null".
+        LogMessage message => SemanticLogMessageFormatter.Instance.Format(
+            message.Format, message.Parameters().Select(value => value ?? "")),
+        var text => $"{text}",
+    };
 
-    private static IEnumerable<KeyValuePair<string, object?>> FieldsOf(LogEvent logged, IReadOnlyList<string> names)
+    private static IEnumerable<KeyValuePair<string, object?>> FieldsOf(LogEvent logged, EventId id)
     {
         if (logged.Message is LogMessage message)
         {
-            foreach (var (name, value) in names.Zip(message.Parameters()))
-                yield return new(name, value);
+            // Akka's own templates only number their arguments.
+            var names = id.Id == 0 ? [] : message.PropertyNames;
+            var arguments = names.Zip(message.Parameters(), KeyValuePair.Create<string, object?>);
+            foreach (var argument in arguments.DistinctBy(pair => pair.Key))
+                yield return argument;
             yield return new(Format, message.Format);
         }
 

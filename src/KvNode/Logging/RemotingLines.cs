@@ -54,10 +54,10 @@ internal sealed class RemotingLines
         if (line is Info && BeginsWith(OfLifecycle, text))
             return false;
         // Tell refused certificates apart by subject: the peer's port changes with every attempt.
-        if (LogEvents.Of(line).Names is [_, "subject", ..])
-            text += message!.Parameters().ElementAt(1);
-        else if (LogEvents.Of(line).Names is ["host", ..])
-            text += message!.Parameters().First();
+        if (message?.PropertyNames is [_, "subject", ..])
+            text += message.Parameters().ElementAt(1);
+        else if (message?.PropertyNames is ["host", ..])
+            text += message.Parameters().First();
         return !BeginsWith(OfConnections, text) && TryRecord((line.LogClass, text), line.Timestamp);
     }
 

@@ -49,7 +49,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Info(MembershipEvents.JoinerHasRing, peer);
         // The warning says to reset the other node, which is bad advice if this node has the wrong ring.
         else if (WhyApart is null)
-            log.Warning(MembershipEvents.RingIsOther, peer, own.WhyForeign(other));
+            log.Warning(MembershipEvents.RingIsOther, peer, own.WhyForeign(other), peer);
     }
 
     /// <summary>The ring in a peer's news; null, with a warning, if it is unreadable.</summary>
@@ -71,8 +71,9 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
         var held = ring.Header.Copies is { Wanted: var wanted } && wanted != defaultFrom
             ? RingCopies.TextOf(wanted)
             : null;
+        var configured = RingCopies.TextOf(defaultFrom);
         if (IsDue(MembershipEvents.CopiesConfiguredOtherwise, "", held))
-            log.Warning(MembershipEvents.CopiesConfiguredOtherwise, RingCopies.TextOf(defaultFrom), held);
+            log.Warning(MembershipEvents.CopiesConfiguredOtherwise, configured, held, configured);
     }
 
     /// <param name="configured">This node's <c>kv.node.zone</c>.</param>
@@ -98,7 +99,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             ? RingCopies.TextOf(peer.DefaultFrom)
             : null;
         if (IsDue(MembershipEvents.CopiesDiffer, peer.Node, its))
-            log.Warning(MembershipEvents.CopiesDiffer, peer.Node, its, RingCopies.TextOf(defaultFrom));
+            log.Warning(MembershipEvents.CopiesDiffer, its, peer.Node, RingCopies.TextOf(defaultFrom));
     }
 
     /// <param name="peer">

@@ -7,16 +7,17 @@ namespace KvNode.Migration;
 /// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class MigrationEvents
 {
-    [LogEvent(2451, "folder", "bytes")]
+    [LogEvent(2451)]
     public const string MigrationStarted =
-        "the data folder {0} was written by an older release; starting a one-time migration of {1} bytes";
+        "the data folder {folder} was written by an older release; starting a one-time migration of {bytes} bytes";
 
-    [LogEvent(2452, "row", "rows")]
-    public const string MigrationProgress = "migrated {0} of {1} entries";
+    [LogEvent(2452)]
+    public const string MigrationProgress = "migrated {row} of {rows} entries";
 
-    [LogEvent(2453, "rows", "events")]
-    public const string MigrationDone = "migration complete: {0} entries from the table, {1} from the journals";
+    [LogEvent(2453)]
+    public const string MigrationDone = "migration complete: {rows} entries from the table, {events} from the journals";
 
-    [LogEvent(2454, "table", "events")]
-    public const string JournalsMigrated = "migration of {0} complete: {1} entries from an older release's journals";
+    [LogEvent(2454)]
+    public const string JournalsMigrated =
+        "migration of {table} complete: {events} entries from an older release's journals";
 }

@@ -7,31 +7,34 @@ namespace KvNode.Remoting;
 /// <summary>The log events of this folder. docs/reference/events.md explains each event.</summary>
 internal static class RemotingEvents
 {
-    [LogEvent(2107, "peer", "subject", "reasons")]
-    public const string CertificateRefused = "refused the certificate of {0} ({1}): {2}";
+    [LogEvent(2107)]
+    public const string CertificateRefused = "refused the certificate of {peer} ({subject}): {reasons}";
 
-    [LogEvent(2110, "reason")]
-    public const string ConnectionNotTaken = "cannot accept a connection from a peer: {0}";
+    [LogEvent(2110)]
+    public const string ConnectionNotTaken = "cannot accept a connection from a peer: {reason}";
 
-    [LogEvent(2151, "host", "reason")]
-    public const string NameUnresolved = "{0} does not resolve: {1}";
+    [LogEvent(2151)]
+    public const string NameUnresolved = "{host} does not resolve: {reason}";
 
-    [LogEvent(2152, "host", "address", "node")]
-    public const string WrongNode = "dialled {0} at {1}, but reached {2}; retrying. If this lasts, check DNS";
+    [LogEvent(2152)]
+    public const string WrongNode =
+        "dialled {host} at {address}, but reached {node}; retrying. If this lasts, check DNS";
 
-    [LogEvent(2153, "limit", "address")]
-    public const string TooManyPending = "more than {0} connections to {1} have sent no handshake; closing the oldest";
+    [LogEvent(2153)]
+    public const string TooManyPending =
+        "more than {limit} connections to {address} have sent no handshake; closing the oldest";
 
-    [LogEvent(2161, "host", "reason")]
-    public const string TlsMismatch = "no connection with {0}: {1}";
+    [LogEvent(2161)]
+    public const string TlsMismatch = "no connection with {host}: {reason}";
 
-    [LogEvent(2162, "host", "reason")]
-    public const string TlsHandshakeFailed = "the TLS handshake with {0} failed: {1}";
+    [LogEvent(2162)]
+    public const string TlsHandshakeFailed = "the TLS handshake with {host} failed: {reason}";
 
-    [LogEvent(2163, "host")]
-    public const string SessionRenewed = "checked the certificate of {0} again, since an authority was removed";
+    [LogEvent(2163)]
+    public const string SessionRenewed = "checked the certificate of {host} again, since an authority was removed";
 
-    [LogEvent(2164, "host", "milliseconds")]
+    [LogEvent(2164)]
     public const string AuthorityWithdrawn =
-        "closing a connection with {0}: its authority was removed, and it presented no other certificate in {1} ms";
+        "closing a connection with {host}: its authority was removed, and it presented no other certificate in "
+        + "{milliseconds} ms";
 }

@@ -25,6 +25,7 @@ internal static class RetiredKeys
     /// <summary>Keys of Akka.NET that the node sets itself, whatever the configuration says.</summary>
     private static IReadOnlyDictionary<string, string> Overruled { get; } = new Dictionary<string, string>
     {
+        ["akka.logger-formatter"] = "the node's log templates have named placeholders",
         ["akka.actor.serialize-messages"] = "messages within a node have no wire format",
         ["akka.actor.range-dispatcher.dedicated-thread-pool.thread-count"] = "use kv.range.threads",
         ["akka.actor.background-dispatcher.nice"] = "use kv.storage.background-nice",

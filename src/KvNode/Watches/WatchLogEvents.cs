@@ -7,8 +7,8 @@ namespace KvNode.Watches;
 /// <summary>What this folder logs. docs/reference/events.md explains each event.</summary>
 internal static class WatchLogEvents
 {
-    [LogEvent(2901, "peer", "changes")]
+    [LogEvent(2901)]
     public const string LogOverrun =
-        "the change log of {0} overflowed with {1} changes unread, so streams list their prefixes again; "
+        "the change log of {peer} overflowed with {changes} changes unread, so streams list their prefixes again; "
         + "raise kv.watch.log-size there";
 }

@@ -3,7 +3,7 @@ using Akka.Event;
 namespace KvNode.Tests.Logging;
 
 internal sealed class FormattedMessage(string format, params object[] arguments)
-    : LogMessage(DefaultLogMessageFormatter.Instance, format)
+    : LogMessage(SemanticLogMessageFormatter.Instance, format)
 {
     public override string Unformatted() => Format;
 

@@ -2,7 +2,10 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Akka.Event;
 using KvNode.Logging;
+using KvNode.Membership;
 using KvNode.Peers;
+using KvNode.Replica;
+using KvNode.Storage;
 
 namespace KvNode.Tests.Logging;
 
@@ -26,38 +29,72 @@ public sealed partial class LogEventTests
 
     [Fact]
     public void The_events_of_all_folders_are_found_by_their_texts() => Assert.All(All, text =>
-        Assert.Equal(text.Event.Id, LogEvents.Of(new Info(null, "source", typeof(LogEventTests), text.Text)).Id.Id));
+        Assert.Equal(text.Event.Id, LogEvents.IdOf(new Info(null, "source", typeof(LogEventTests), text.Text)).Id));
 
     [Fact]
-    public void Each_placeholder_of_a_template_has_a_field_name() => Assert.All(All, text => Assert.Equal(
-        text.Event.Names.Count,
-        Hole().Matches(text.Text).Select(hole => hole.Groups[1].Value).Distinct().Count()));
+    public void Every_event_is_rendered_without_a_placeholder_left() => Assert.All(All, text =>
+    {
+        var names = Placeholder().Matches(text.Text).Select(found => found.Groups[1].Value).ToList();
+        var message = Logged(text.Text, [.. names.Select(name => $"<{name}>")]);
+
+        Assert.DoesNotMatch("[{}]", message.ToString());
+        Assert.Equal(Placeholder().Replace(text.Text, "<$1>"), message.ToString());
+        Assert.Equal(names.Distinct().Select(name => $"{name}=<{name}>"), FieldsOf(message).SkipLast(2));
+    });
 
     [Fact]
     public void An_event_has_its_id_and_its_fields()
     {
-        var logged = new Warning(
-            null, "source", typeof(LogEventTests),
-            new FormattedMessage(PeerEvents.PeerDown, "n2:4053", "is in quarantine"));
-        var (id, names) = LogEvents.Of(logged);
-        var message = new LoggedMessage(logged, id, names);
+        var id = LogEvents.IdOf(new Info(null, "source", typeof(LogEventTests), PeerEvents.PeerDown));
+        var message = Logged(PeerEvents.PeerDown, "n2:4053", "is in quarantine");
 
         Assert.Equal((2103, "PeerDown"), (id.Id, id.Name));
         Assert.Equal("n2:4053 is down: is in quarantine", message.ToString());
         Assert.Equal(
-            ["peer=n2:4053", "reason=is in quarantine", "{OriginalFormat}={0} is down: {1}", "source=source"],
-            message.Select(field => $"{field.Key}={field.Value}"));
+            ["peer=n2:4053", "reason=is in quarantine", "{OriginalFormat}={peer} is down: {reason}", "source=source"],
+            FieldsOf(message));
     }
 
     [Fact]
-    public void An_unregistered_template_has_no_id()
+    public void A_placeholder_may_have_a_format()
     {
-        var logged = new Info(null, "source", typeof(LogEventTests), "hello");
+        var time = new DateTimeOffset(2030, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
-        Assert.Equal(0, LogEvents.Of(logged).Id.Id);
-        Assert.Equal("hello [source]", new LoggedMessage(logged, default, []).ToString());
+        Assert.Contains("timestamp 2030-01-02 03:04:05Z: ", Logged(ReplicaEvents.EntriesAhead, time).ToString());
+        Assert.EndsWith("read in 3 s", Logged(StorageEvents.ScrubFoundNothing, "state", 1, 2, 2.75).ToString());
     }
 
-    [GeneratedRegex(@"\{(\d+)")]
-    private static partial Regex Hole();
+    [Theory]
+    [InlineData(null, "ring: ")]
+    [InlineData("{change} {0} {{", "ring: {change} {0} {{")]
+    [InlineData(new[] { 1, 2 }, "ring: System.Int32[]")]
+    public void An_argument_is_printed_as_it_is_and_null_as_nothing(object? argument, string expected)
+    {
+        var message = Logged(MembershipEvents.RingChanged, [argument!]);
+
+        Assert.Equal(expected, message.ToString());
+        Assert.Same(argument, message[0].Value);
+    }
+
+    [Fact]
+    public void An_unregistered_template_has_no_id_and_no_fields_for_its_arguments()
+    {
+        var message = Logged("hello {0}", "world");
+
+        Assert.Equal(0, LogEvents.IdOf(new Info(null, "source", typeof(LogEventTests), "hello")).Id);
+        Assert.Equal("hello world [source]", message.ToString());
+        Assert.Equal(["{OriginalFormat}=hello {0}", "source=source"], FieldsOf(message));
+    }
+
+    private static LoggedMessage Logged(string template, params object[] arguments)
+    {
+        var logged = new Warning(null, "source", typeof(LogEventTests), new FormattedMessage(template, arguments));
+        return new LoggedMessage(logged, LogEvents.IdOf(logged));
+    }
+
+    private static IEnumerable<string> FieldsOf(LoggedMessage message) =>
+        message.Select(field => $"{field.Key}={field.Value}");
+
+    [GeneratedRegex(@"\{([a-z]\w*)(?::\w+)?\}")]
+    private static partial Regex Placeholder();
 }

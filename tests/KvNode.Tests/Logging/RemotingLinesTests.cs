@@ -60,8 +60,9 @@ public sealed class RemotingLinesTests
         Assert.False(_lines.TryAdmit(RefusalOf("10.0.0.2:50002", "CN=b")));
         Assert.True(_lines.TryAdmit(RefusalOf("10.0.0.3:50003", "CN=c")));
 
-        static Error RefusalOf(string peer, string subject) =>
-            new(null, "remoting", typeof(RemotingLifecycleEvent), new Refusal(peer, subject));
+        static Error RefusalOf(string peer, string subject) => new(
+            null, "remoting", typeof(RemotingLifecycleEvent),
+            new FormattedMessage(RemotingEvents.CertificateRefused, peer, subject, "it has expired"));
     }
 
     [Fact]
@@ -74,14 +75,6 @@ public sealed class RemotingLinesTests
     }
 
     private static Warning Of(string source, Type type, string text) => new(null, source, type, text);
-
-    private sealed class Refusal(params object[] values)
-        : LogMessage(DefaultLogMessageFormatter.Instance, RemotingEvents.CertificateRefused)
-    {
-        public override string Unformatted() => Format;
-
-        public override IEnumerable<object> Parameters() => values;
-    }
 
     /// <summary>Supervision says so in the name of a class that is not remoting's.</summary>
     private sealed class OneForOneStrategyStandIn;

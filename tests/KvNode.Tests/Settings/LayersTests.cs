@@ -152,6 +152,16 @@ public sealed class LayersTests : IDisposable
         Assert.StartsWith($"{key}: {reason}", Assert.Single(RetiredKeys.In(config)));
     }
 
+    [Fact]
+    public void A_log_formatter_is_overruled_and_reported()
+    {
+        const string Key = "akka.logger-formatter";
+        var config = ConfigLayers.Load([Write("one.conf", $"{Key} = \"Akka.Event.DefaultLogMessageFormatter\"")], []);
+
+        Assert.Equal(ConfigLayers.Reference.GetString(Key), AkkaLayer.For(NodeSettings.Read(config)).GetString(Key));
+        Assert.StartsWith($"{Key}: ", Assert.Single(RetiredKeys.In(config)));
+    }
+
     [Theory]
     [InlineData("utf-8")]
     [InlineData("utf-16")]

@@ -99,7 +99,7 @@ public sealed class SalvageTests : IDisposable
         return unreadable;
     }
 
-    private sealed class Warnings() : LoggingAdapterBase(DefaultLogMessageFormatter.Instance)
+    private sealed class Warnings() : LoggingAdapterBase(SemanticLogMessageFormatter.Instance)
     {
         public List<string> Lines { get; } = [];
 
