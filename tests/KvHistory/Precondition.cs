@@ -21,15 +21,6 @@ public sealed record Precondition
     /// <summary><c>If-Match</c> with one tag.</summary>
     public static Precondition Match(ulong tag) => new(needsValue: true, tag);
 
-    /// <summary>Reads what <see cref="ToString"/> writes.</summary>
-    /// <exception cref="FormatException">It is no condition.</exception>
-    public static Precondition Parse(string word) => word switch
-    {
-        "absent" => Absent,
-        "present" => Present,
-        _ => Match(ulong.Parse(word, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture)),
-    };
-
     /// <param name="tag">Of the key's value; null = it has none.</param>
     public bool Holds(ulong? tag) => tag is null ? !NeedsValue : NeedsValue && (Tag is null || Tag == tag);
 

@@ -1,4 +1,3 @@
-using KvHistory.Files;
 using KvHistory.Promises;
 using KvHistory.Transactions;
 using static KvHistory.Tests.Transactions.Calls;
@@ -129,21 +128,6 @@ public sealed class AnomalyTests
         var eras = CallEras.Of([First, Second, Applied(50, A2, B1)], [setback]);
 
         Assert.Equal(mayTear, eras.All(era => TransactionChecker.Objections(era).Count == 0));
-    }
-
-    [Fact]
-    public void A_history_file_keeps_calls_whole()
-    {
-        var (history, calls) = (new History(), Wrong.Values.SelectMany(some => some).ToList());
-        calls.ForEach(history.Add);
-        using var file = new MemoryStream();
-
-        HistoryFile.Write(history, file);
-        file.Position = 0;
-        var read = HistoryFile.Read(file).Entries.Cast<RecordedCall>().ToList();
-
-        Assert.Equal(calls.SelectMany(call => call.Parts), read.SelectMany(call => call.Parts));
-        Assert.Equal(calls, read.Zip(calls, (copy, call) => copy with { Parts = call.Parts }));
     }
 
     private static IReadOnlyList<string> Objections(RecordedCall[] calls) =>

@@ -41,14 +41,6 @@ public static class HistoryFile
         HistoryWriter.Write(history, lines);
     }
 
-    /// <summary>Reads to the end; the stream stays open.</summary>
-    /// <exception cref="FormatException">It is no history; the message names the line.</exception>
-    public static History Read(Stream stream)
-    {
-        using var lines = new StreamReader(stream, Ascii, leaveOpen: true);
-        return HistoryReader.Read(lines);
-    }
-
     /// <summary>SHA-256 of the bytes that <see cref="Write"/> writes, as lower-case hex digits.</summary>
     public static string Digest(History history)
     {
