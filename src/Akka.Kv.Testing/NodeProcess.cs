@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 
 namespace Akka.Kv.Testing;
 
-/// <summary>A node's process and folder. The node stops when its input closes: it cannot outlive its parent.</summary>
+/// <summary>A test node's process, its folder and the end of its log.</summary>
 internal sealed class NodeProcess : IDisposable
 {
     private const int LogLines = 1000;
@@ -14,7 +14,7 @@ internal sealed class NodeProcess : IDisposable
     private readonly TaskCompletionSource<string?> _url = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentQueue<string> _log = new();
     private readonly Lock _gate = new();
-    private readonly Process _process;
+    private readonly ChildNode _child;
     private bool _isDisposed;
 
     public NodeProcess(ProcessStartInfo command)
@@ -22,7 +22,7 @@ internal sealed class NodeProcess : IDisposable
         command.WorkingDirectory = Folder;
         try
         {
-            _process = Process.Start(command)!;
+            _child = new ChildNode(command, Read, Keep);
         }
         catch (Win32Exception e)
         {
@@ -30,15 +30,10 @@ internal sealed class NodeProcess : IDisposable
             throw new InvalidOperationException($"The test node did not start: {e.Message}", e);
         }
 
-        Id = _process.Id;
         AppDomain.CurrentDomain.ProcessExit += OnExit;
-        _process.OutputDataReceived += (_, line) => Keep(line.Data);
-        _process.ErrorDataReceived += (_, line) => Read(line.Data);
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
     }
 
-    public int Id { get; }
+    public int Id => _child.Id;
 
     public string Folder { get; } = Directory.CreateTempSubdirectory("akka-kv-test-").FullName;
 
@@ -59,9 +54,9 @@ internal sealed class NodeProcess : IDisposable
                 + $"KvTestNodeOptions.StartTimeout. Its log:\n{Log}", e);
         }
 
-        await _process.WaitForExitAsync(cancellationToken).ConfigureAwait(false);
+        var code = await _child.Ended.WaitAsync(cancellationToken).ConfigureAwait(false);
         throw new InvalidOperationException(
-            $"The test node exited with code {_process.ExitCode} before it was ready. Its log:\n{Log}");
+            $"The test node exited with code {code} before it was ready. Its log:\n{Log}");
     }
 
     public void Dispose()
@@ -72,16 +67,15 @@ internal sealed class NodeProcess : IDisposable
                 return;
             _isDisposed = true;
             AppDomain.CurrentDomain.ProcessExit -= OnExit;
-            using var process = _process;
-            process.Kill();
-            if (!process.WaitForExit(KillTimeout))
+            using var child = _child;
+            child.Kill();
+            if (!child.WaitForExit(KillTimeout))
             {
                 throw new TimeoutException(
                     $"The test node, process {Id}, still runs {KillTimeout.TotalSeconds} s after it was killed. "
                     + $"Delete {Folder} once it has ended.");
             }
 
-            process.StandardInput.Dispose();
             NodeFolder.Delete(Folder);
         }
     }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Akka.Kv.Testing;
 using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Aspire.Hosting;
@@ -8,7 +9,7 @@ internal sealed class RunningNode : IAsyncDisposable
 {
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(20);
 
-    private readonly Process _process;
+    private readonly ChildNode _child;
     private readonly Action<LogLevel, string> _log;
 
     // What a node prints before its first log entry is the reason why it cannot start.
@@ -17,39 +18,24 @@ internal sealed class RunningNode : IAsyncDisposable
     public RunningNode(ProcessStartInfo command, Action<LogLevel, string> log)
     {
         _log = log;
-        _process = Process.Start(command)!;
-        _process.OutputDataReceived += (_, line) =>
-        {
-            if (line.Data is { } text)
-                _log(LogLevel.Information, text);
-        };
-        _process.ErrorDataReceived += (_, line) => Forward(line.Data);
-        _process.BeginOutputReadLine();
-        _process.BeginErrorReadLine();
-        Id = _process.Id;
-        Ended = EndAsync();
+        _child = new ChildNode(command, Forward, ForwardOutput);
     }
 
-    public int Id { get; }
+    public int Id => _child.Id;
 
     /// <summary>The exit code, once the last line is logged.</summary>
-    public Task<int> Ended { get; }
+    public Task<int> Ended => _child.Ended;
 
     public async ValueTask DisposeAsync()
     {
-        _process.StandardInput.Close();
-        try
-        {
-            await Ended.WaitAsync(StopLimit).ConfigureAwait(false);
-        }
-        catch (TimeoutException)
+        if (!await _child.TryStopAsync(StopLimit).ConfigureAwait(false))
         {
             _log(LogLevel.Error, $"The node did not stop within {StopLimit.TotalSeconds} s, and is killed.");
-            _process.Kill();
+            _child.Kill();
             await Ended.ConfigureAwait(false);
         }
 
-        _process.Dispose();
+        _child.Dispose();
     }
 
     private void Forward(string? line)
@@ -60,9 +46,9 @@ internal sealed class RunningNode : IAsyncDisposable
         _log(_level, text);
     }
 
-    private async Task<int> EndAsync()
+    private void ForwardOutput(string? line)
     {
-        await _process.WaitForExitAsync().ConfigureAwait(false);
-        return _process.ExitCode;
+        if (line is not null)
+            _log(LogLevel.Information, line);
     }
 }

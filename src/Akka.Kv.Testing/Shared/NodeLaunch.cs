@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Akka.Kv.Testing;
 
-/// <summary>Starts a node as a child. It stops when its input closes, so it cannot outlive its parent.</summary>
+/// <summary>The command of a <see cref="ChildNode"/> that runs the packaged node.</summary>
 internal static class NodeLaunch
 {
     /// <summary>Variables that are meant for the application, its profiler or another ring.</summary>

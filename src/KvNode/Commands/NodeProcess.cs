@@ -1,13 +1,12 @@
 using System.Diagnostics;
 using System.Text;
+using Akka.Kv.Testing;
 using KvNode.Admin;
 using KvPlatform.Processes;
 
 namespace KvNode.Commands;
 
-/// <summary>
-/// A child process that runs one node. It stops when its standard input closes, so it cannot outlive this process.
-/// </summary>
+/// <summary>A node of <c>akka-kv local</c>. Its log lines appear in this process's, behind its name.</summary>
 internal sealed class NodeProcess : IDisposable
 {
     private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(50);
@@ -16,14 +15,9 @@ internal sealed class NodeProcess : IDisposable
     private const int MaxRefusals = 100;
 
     private readonly LocalCluster.Node _node;
-    private readonly Process _process;
+    private readonly ChildNode _child;
 
-    private NodeProcess(LocalCluster.Node node, Process process)
-    {
-        _node = node;
-        _process = process;
-        Ended = EndAsync();
-    }
+    private NodeProcess(LocalCluster.Node node, ChildNode child) => (_node, _child) = (node, child);
 
     /// <summary>The words that start this program.</summary>
     public static string[] Program => OwnProgram.Words(typeof(NodeProcess).Assembly);
@@ -31,7 +25,7 @@ internal sealed class NodeProcess : IDisposable
     public string Name => _node.Name;
 
     /// <summary>The exit code.</summary>
-    public Task<int> Ended { get; }
+    public Task<int> Ended => _child.Ended;
 
     public static NodeProcess Start(LocalCluster.Node node)
     {
@@ -43,12 +37,7 @@ internal sealed class NodeProcess : IDisposable
         };
         // These nodes share the cores, so each needs far fewer arenas than malloc's default of eight per core.
         start.Environment.TryAdd("MALLOC_ARENA_MAX", "2");
-
-        var process = new Process { StartInfo = start };
-        process.ErrorDataReceived += (_, line) => Print(node.Name, line.Data);
-        process.Start();
-        process.BeginErrorReadLine();
-        return new NodeProcess(node, process);
+        return new NodeProcess(node, new ChildNode(start, line => Print(node.Name, line)));
     }
 
     /// <summary>Waits until the node serves; false if it exits, keeps refusing, or times out.</summary>
@@ -90,20 +79,13 @@ internal sealed class NodeProcess : IDisposable
     /// <summary>Asks the node to stop, and kills it if it does not stop in time.</summary>
     public async Task StopAsync(TimeSpan limit)
     {
-        _process.StandardInput.Close();
-        using var deadline = new CancellationTokenSource(limit);
-        try
-        {
-            await Ended.WaitAsync(deadline.Token);
-        }
-        catch (OperationCanceledException)
-        {
-            await Console.Error.WriteLineAsync($"{Name} did not stop within {limit.TotalSeconds} s and was killed");
-            _process.Kill();
-        }
+        if (await _child.TryStopAsync(limit))
+            return;
+        await Console.Error.WriteLineAsync($"{Name} did not stop within {limit.TotalSeconds} s and was killed");
+        _child.Kill();
     }
 
-    public void Dispose() => _process.Dispose();
+    public void Dispose() => _child.Dispose();
 
     private static void Print(string name, string? line)
     {
@@ -124,11 +106,5 @@ internal sealed class NodeProcess : IDisposable
         {
             return null;
         }
-    }
-
-    private async Task<int> EndAsync()
-    {
-        await _process.WaitForExitAsync();
-        return _process.ExitCode;
     }
 }
