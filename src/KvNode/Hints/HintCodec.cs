@@ -22,13 +22,6 @@ internal static class HintCodec
     public static int SizeOf(Entry entry) =>
         HeaderSize + FixedSize + entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
 
-    public static byte[] ToBytes(Hint hint)
-    {
-        var record = GC.AllocateUninitializedArray<byte>(SizeOf(hint.Entry));
-        Write(hint, record);
-        return record;
-    }
-
     /// <param name="destination">At least as long as the record.</param>
     /// <returns>The record's size.</returns>
     public static int Write(Hint hint, Span<byte> destination)

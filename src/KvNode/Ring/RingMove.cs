@@ -9,9 +9,6 @@ namespace KvNode.Ring;
 /// </summary>
 internal static class RingMove
 {
-    /// <summary>The members to come, while nodes copy; else empty.</summary>
-    public static ImmutableArray<RingMember> Next(RingState ring) => NextLayout(ring)?.Members ?? [];
-
     /// <summary>The members before the switch, while nodes catch up; else empty.</summary>
     public static ImmutableArray<RingMember> Former(RingState ring) =>
         IsSwitched(ring) ? ring.MembersWhere(node => node.Status is RingStatus.Up or RingStatus.Departing) : [];

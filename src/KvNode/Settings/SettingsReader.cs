@@ -13,9 +13,6 @@ internal sealed class SettingsReader(Config config)
     /// <summary>Reads reference.conf alone.</summary>
     public static SettingsReader Defaults => new(ConfigLayers.Reference);
 
-    /// <summary>For settings that depend on more than one key.</summary>
-    public Config Config => config;
-
     public void Fault(string message) => _faults.Add(message);
 
     /// <summary>Records an error, followed by the source location of the key's value.</summary>

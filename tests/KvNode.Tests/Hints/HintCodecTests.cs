@@ -12,9 +12,8 @@ public class HintCodecTests
     public void A_hint_is_read_as_it_was_written(string shape)
     {
         var hint = HintOf(shape);
-        var record = HintCodec.ToBytes(hint);
+        var record = RecordOf(hint);
 
-        Assert.Equal(HintCodec.SizeOf(hint.Entry), record.Length);
         Assert.Equal(record.Length, HintCodec.LengthIn(record, int.MaxValue));
         Assert.Equal(hint, HintCodec.Read(record));
     }
@@ -23,7 +22,7 @@ public class HintCodecTests
     [MemberData(nameof(Shapes))]
     public void A_record_with_any_flipped_bit_is_detected(string shape)
     {
-        var record = HintCodec.ToBytes(HintOf(shape));
+        var record = RecordOf(HintOf(shape));
         for (var bit = 0; bit < 8 * record.Length; bit++)
         {
             var flipped = (byte[])record.Clone();
@@ -39,7 +38,7 @@ public class HintCodecTests
         var hint = HintOf("expiring");
         var lifted = hint with { Entry = hint.Entry.Lift(new Version(ulong.MaxValue)) };
 
-        var read = HintCodec.Read(HintCodec.ToBytes(lifted));
+        var read = HintCodec.Read(RecordOf(lifted));
 
         Assert.Equal((lifted, hint.Entry.Version), (read, read?.Entry.Tag));
     }
@@ -53,16 +52,23 @@ public class HintCodecTests
         Assert.Equal(intent, RoundTrip(hint.Entry.WithIntent(intent))?.Intent);
         Assert.Equal(image, RoundTrip(image));
 
-        Entry? RoundTrip(Entry entry) => HintCodec.Read(HintCodec.ToBytes(hint with { Entry = entry }))?.Entry;
+        Entry? RoundTrip(Entry entry) => HintCodec.Read(RecordOf(hint with { Entry = entry }))?.Entry;
     }
 
     [Fact]
     public void Zeros_and_lengths_beyond_the_longest_record_are_no_records()
     {
         Assert.Equal(0, HintCodec.LengthIn(new byte[HintCodec.HeaderSize], int.MaxValue));
-        var record = HintCodec.ToBytes(HintOf("value"));
+        var record = RecordOf(HintOf("value"));
         Assert.Equal(record.Length, HintCodec.LengthIn(record, record.Length));
         Assert.Equal(0, HintCodec.LengthIn(record, record.Length - 1));
+    }
+
+    private static byte[] RecordOf(Hint hint)
+    {
+        var record = new byte[HintCodec.SizeOf(hint.Entry)];
+        Assert.Equal(record.Length, HintCodec.Write(hint, record));
+        return record;
     }
 
     private static Hint HintOf(string shape)

@@ -78,6 +78,6 @@ public sealed class RingMoveTests
     /// <summary>The former, the present and the next members.</summary>
     private static string Describe(RingState ring) => string.Join(
         '/',
-        new[] { RingMove.Former(ring), ring.Members, RingMove.Next(ring) }
+        new[] { RingMove.Former(ring), ring.Members, RingMove.NextLayout(ring)?.Members ?? [] }
             .Select(members => string.Concat(members.Select(member => member.Address[0]))));
 }

@@ -74,7 +74,8 @@ internal sealed class DataLosses(Cluster cluster)
     }
 
     public static bool HasOneCopy(RingState ring) =>
-        ring.Members.Length == 1 || RingMove.Former(ring).Length == 1 || RingMove.Next(ring).Length == 1;
+        ring.Members.Length == 1 || RingMove.Former(ring).Length == 1
+        || RingMove.NextLayout(ring)?.Members.Length == 1;
 
     /// <summary>As the format of a real folder says.</summary>
     private static bool HasTransactions(Machine machine) =>

@@ -65,7 +65,7 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     public HashRing? RingAtRest()
     {
         var ring = cluster.Rings.Merged;
-        var atRest = AllKnowTheRing && RingMove.Next(ring).IsEmpty && RingMove.Former(ring).IsEmpty
+        var atRest = AllKnowTheRing && RingMove.NextLayout(ring) is null && RingMove.Former(ring).IsEmpty
             && RingZones.Waiting(ring).Length == 0 && Settled.Count() == ring.Members.Length
             && Settled.All(machine => cluster.Rings.Of(machine)!.Version == ring.Version)
             && Settled.All(cluster.Rings.IsWhole);

@@ -93,7 +93,7 @@ internal sealed class RingOperator
         MemberStep.TakeIn => Spare.Concat(_cluster.InUse.Except(Wanted)),
         MemberStep.Leave when MayShrink => Wanted,
         MemberStep.Replace when Spare.Any() => Wanted,
-        MemberStep.Cancel when !RingMove.Next(_rings.Merged).IsEmpty => _cluster.InUse,
+        MemberStep.Cancel when RingMove.NextLayout(_rings.Merged) is not null => _cluster.InUse,
         MemberStep.Remove when MayShrink => _losses.Candidates(),
         MemberStep.ReplaceDead when Spare.Any() => _losses.Candidates(),
         MemberStep.Empty or MemberStep.Restore => _losses.Candidates(),

@@ -57,7 +57,7 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
             yield return unfinished;
         if (ring.Header.Copies?.Current != playbook.Copies.Wanted)
             yield return $"the ring does not keep {RingCopies.TextOf(playbook.Copies.Wanted)} copies: {ring}";
-        if (!RingMove.Next(ring).IsEmpty || !RingMove.Former(ring).IsEmpty)
+        if (RingMove.NextLayout(ring) is not null || !RingMove.Former(ring).IsEmpty)
             yield return $"the move has not ended: {ring}";
         if (playbook.Zones?.ArePending == true)
             yield return $"the zones are not applied, or a joiner waits: {ring}";
