@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using KvNode.Files;
 using KvPlatform;
 using RocksDbSharp;
@@ -204,50 +203,16 @@ internal sealed class RocksDatabase : IDisposable
         if (!_users.Wait(Timeout))
             return;
         if (_held?.FindLoss() is null)
-            Close();
+            _handles.Close(_isReadOnly ? null : _flush);
         else
-            Abandon();
-    }
-
-    private void Close()
-    {
-        try
-        {
-            if (!_isReadOnly)
-                FlushFamilies(_handles, _flush);
-        }
-        catch (RocksDbException)
-        {
-            // The disk is full or has failed. The journal still has the unflushed writes.
-        }
-
-        _handles.Db.Dispose();
-    }
-
-    /// <summary>
-    /// Leaves the database idle, but open until the process exits. Closing it would delete files and rewrite the
-    /// manifest in whichever folder its path now leads to.
-    /// </summary>
-    private void Abandon()
-    {
-        // Keeps the finalizer from closing it.
-        _ = GCHandle.Alloc(_handles);
-        _handles.Db.DisableFileDeletions();
-        Native.Instance.rocksdb_cancel_all_background_work(_handles.Db.Handle, 1);
+            _handles.Abandon();
     }
 
     private void FlushWith(FlushOptions options)
     {
         if (_held?.FindLoss() is { } loss)
             throw new TableStoppedException(loss);
-        Change(handles => FlushFamilies(handles, options));
-    }
-
-    private static void FlushFamilies(RocksHandles handles, FlushOptions options)
-    {
-        // RocksDb.Flush would flush only the default column family.
-        IntPtr[] families = [.. Enum.GetValues<RocksFamily>().Select(family => handles[family].Handle)];
-        Native.Instance.rocksdb_flush_cfs(handles.Db.Handle, options.Handle, families, families.Length);
+        Change(handles => handles.Flush(options));
     }
 
     private void RetryFlush()
