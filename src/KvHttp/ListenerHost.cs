@@ -70,4 +70,14 @@ internal static class ListenerHost
         || (meter.Scope == host
             && meter.Name is not ("Microsoft.AspNetCore.Hosting" or "Microsoft.AspNetCore.Routing"
                 or "Microsoft.AspNetCore.Authentication" or "Microsoft.AspNetCore.Authorization")));
+
+    /// <summary>
+    /// Leaves starting and stopping the listener to the node. The default lifetime would stop it at the first signal.
+    /// </summary>
+    private sealed class NodeLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
 }

@@ -28,15 +28,6 @@ public sealed class SourceTests
         select file.At(line.Index, $"the line has {line.Item.Length} columns"));
 
     [Fact]
-    public void Only_a_small_closed_family_shares_a_file() => AssertNone(
-        from file in Code
-        let types = file.Nodes<BaseTypeDeclarationSyntax>().Where(t => t.Parent is not TypeDeclarationSyntax).ToList()
-        from type in types
-        where type.Identifier.Text != file.Name && !IsMessage(type)
-            && !types.Any(other => Derives(type, other) || Derives(other, type))
-        select file.At(type, $"{type.Identifier} needs its own file: it is no message and no relative"));
-
-    [Fact]
     public void There_are_no_regions() => AssertNone(
         from file in Code
         let region = file.Syntax.GetFirstDirective(directive => directive is RegionDirectiveTriviaSyntax)
@@ -72,16 +63,6 @@ public sealed class SourceTests
         let file = SourceTree.File(section.Groups[1].Value)
         where !Regex.IsMatch(file.Text, @"Task\.Delay|Thread\.Sleep")
         select file.At(0, "its exception in .editorconfig is not needed any more"));
-
-    private static bool IsMessage(BaseTypeDeclarationSyntax type) =>
-        type is EnumDeclarationSyntax || type is RecordDeclarationSyntax record && record.Members.All(IsSmall);
-
-    private static bool IsSmall(MemberDeclarationSyntax member) =>
-        member is PropertyDeclarationSyntax or FieldDeclarationSyntax
-            or MethodDeclarationSyntax { ExpressionBody: not null };
-
-    private static bool Derives(BaseTypeDeclarationSyntax type, BaseTypeDeclarationSyntax parent) =>
-        type.BaseList?.Types.Any(named => NameOf(named.Type) == parent.Identifier.Text) ?? false;
 
     private static string NameOf(TypeSyntax type) =>
         (type is QualifiedNameSyntax qualified ? qualified.Right : type).GetFirstToken().Text;

@@ -72,4 +72,25 @@ internal static class RingModel
         await act(node).ConfigureAwait(false);
         return CommandResults.Success();
     }
+
+    /// <summary>Ends a ring after the applications, which may still write while they stop.</summary>
+    private sealed class RingLifetime(RingRun run) : IHostedLifecycleService, IAsyncDisposable, IDisposable
+    {
+        public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StoppedAsync(CancellationToken cancellationToken) => run.DisposeAsync().AsTask();
+
+        /// <summary>A host whose start has failed is disposed of without a stop.</summary>
+        public ValueTask DisposeAsync() => run.DisposeAsync();
+
+        public void Dispose() => run.DisposeAsync().AsTask().GetAwaiter().GetResult();
+    }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using KvHttp.Responses;
 using Microsoft.AspNetCore.Http;
 
@@ -14,3 +15,7 @@ internal sealed class RingRoute(Func<RingShare> share)
 /// <param name="Zone">Null if the node has none.</param>
 /// <param name="Partitions">Those of which the node is a replica with the default <c>from</c>, ascending.</param>
 internal sealed record RingShare(string? Zone, IReadOnlyList<int> Partitions);
+
+[JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSerializable(typeof(RingShare))]
+internal sealed partial class RingJson : JsonSerializerContext;

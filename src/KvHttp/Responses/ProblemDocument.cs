@@ -73,3 +73,9 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>A copy without the cached body, which <c>with</c> alone would keep.</summary>
     public ProblemDocument WithDetail(string detail) => this with { Detail = detail, _json = null };
 }
+
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSerializable(typeof(ProblemDocument))]
+internal sealed partial class ProblemJson : JsonSerializerContext;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Akka.Configuration;
 using Akka.Event;
 using KvNode.Files;
@@ -5,6 +6,7 @@ using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Tables;
+using KvPlatform;
 
 namespace KvNode.Migration;
 
@@ -114,5 +116,26 @@ internal sealed class FileMigration(
             return;
         _reportedAt = time.GetTimestamp();
         log.Info(MigrationEvents.MigrationProgress, row, rows);
+    }
+
+    /// <summary>Checks that the disk has room for the new state next to the old files.</summary>
+    private sealed class MigrationSpace(FolderFiles files)
+    {
+        /// <exception cref="IOException">There is not enough free space.</exception>
+        public void Check()
+        {
+            var made = Directory.Exists(files.State)
+                ? new DirectoryInfo(files.State).EnumerateFiles().Sum(file => file.Length)
+                : 0;
+            var needed = Format2Files.SizeOf(files) - made;
+            var free = DiskSpace.Of(files.Folder).Free;
+            if (free >= needed)
+                return;
+            throw new IOException(string.Create(
+                CultureInfo.InvariantCulture,
+                $"the data folder {files.Folder} was written by an older release, and migrating it temporarily needs "
+                + $"{needed} bytes on disk, but {free} are free. Make room and restart the node; "
+                + $"the data is unchanged"));
+        }
     }
 }

@@ -1,6 +1,7 @@
 using Akka.Event;
 using KvMessages;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Storage.Rocks;
 
@@ -138,4 +139,28 @@ internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksS
     }
 
     private void Report(string what) => settings.Log.Warning(StorageEvents.NotSalvaged, source.Place, what);
+
+    /// <summary>Lists the keys that a state's index knows, without reading any of its entries.</summary>
+    private static class IndexedKeys
+    {
+        /// <summary>A key may come twice, or have been purged since. The index may be incomplete.</summary>
+        /// <exception cref="EntryTableException">The rest of the index cannot be read.</exception>
+        public static void Visit(RocksDatabase database, Action<Key> visit)
+        {
+            new IndexRows(database, RocksDigests.Kind).Scan(0, ulong.MaxValue, (_, key, _) =>
+            {
+                visit(Key.FromUtf8(key));
+                return true;
+            });
+            var queued = new PackedDigests();
+            new IndexRows(database, RocksDigestQueue.Kind).Scan(0, ulong.MaxValue, (_, _, row) =>
+            {
+                queued.Clear();
+                queued.Add(row);
+                foreach (var digest in queued.Sorted())
+                    visit(digest.Key);
+                return true;
+            });
+        }
+    }
 }

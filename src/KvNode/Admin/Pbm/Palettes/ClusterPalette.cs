@@ -6,6 +6,7 @@ using Akka.Cluster;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
 using KvNode.Peers;
+using KvNode.Peers.Health;
 using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm.Palettes;
@@ -126,4 +127,30 @@ internal sealed class ClusterPalette(IActorRef joiner, PeerTable peers)
 
     private Task<ClusterView> ViewAsync(CancellationToken end) =>
         joiner.Ask<ClusterView>(new ClusterView.Get(), Timeout, end);
+
+    /// <summary>The output of the <c>cluster</c> commands outside a cluster: the node's view of the ring.</summary>
+    private static class NoClusterText
+    {
+        /// <param name="missing">Why there is no cluster.</param>
+        public static string Show(PeerTable peers, string missing) => string.Join('\n',
+            peers.Ring.Members.Select(member => Line(peers[member]))
+                .Append($"Count: {Size(peers)} of the ring; {missing}"));
+
+        /// <inheritdoc cref="Show"/>
+        public static string Status(PeerTable peers, string missing) => $"""
+            This node: {Line(peers.Self)}
+            Leader: none; {missing}
+            Members: {Size(peers)} of the ring, {peers.Others.Count(IsLost)} unreachable
+            """;
+
+        private static string Size(PeerTable peers) => ClusterText.Nodes(peers.Ring.Members.Length);
+
+        private static string Line(Peer peer)
+        {
+            var name = peer.Member.Address;
+            return $"{name} | [{name}] | in the ring | {(IsLost(peer) ? "unreachable" : "")}".TrimEnd();
+        }
+
+        private static bool IsLost(Peer peer) => peer.State == HealthState.Open;
+    }
 }
