@@ -10,7 +10,7 @@ tools=$PWD/artifacts/tools
 PATH=$PATH:$tools/bin
 
 has() { command -v "$1" > /dev/null; }
-has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium || has chromium-browser || has google-chrome || has chrome; }
+has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium-headless-shell; }
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
 runs_on() { grep -qsx "ID=$1" /etc/os-release; }
 
@@ -65,8 +65,8 @@ install() {
 
 if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   missing=()
-  # Ubuntu has Chromium only as a snap.
-  has_browser || runs_on ubuntu || missing+=(chromium)
+  # A whole browser would do, but takes twice as long. Ubuntu has Chromium only as a snap.
+  has_browser || runs_on ubuntu || missing+=(chromium-headless-shell)
   has_postgres || missing+=(postgresql)
   has bwrap || missing+=(bubblewrap)
   has cc || missing+=(gcc libc6-dev)

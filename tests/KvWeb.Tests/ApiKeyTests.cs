@@ -158,7 +158,7 @@ public sealed class ApiKeyTests(WebCluster cluster, ApiKeyTests.SecuredNode node
     public sealed class SecuredNode : RingFixture
     {
         public SecuredNode()
-            : base(new() { Nodes = 1, IsSecure = true, Settings = ["kv.replication.deadline=10s"] })
+            : base(new() { Nodes = 1, IsSecure = true, JoinsCluster = false })
         {
             MonitorKey = Folder.AddKey("dashboard", "monitor = true");
             ReadKey = Folder.AddKey("reader", "read = [\"config/\"]");

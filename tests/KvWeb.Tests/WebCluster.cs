@@ -18,9 +18,9 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
     public async Task InitializeAsync()
     {
         Assertions.SetDefaultExpectTimeout(Patience);
-        // The first request meets cold nodes that are forming their cluster, beside a browser that is starting.
+        // The first request meets cold nodes, beside a browser that is starting.
         string[] patient = ["--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s"];
-        Nodes = new(new RingOptions { Nodes = 3, Copies = null });
+        Nodes = new(new RingOptions { Nodes = 3, Copies = null, JoinsCluster = false });
         // In a variable, the origin outlasts restarts. It is not spelled as a browser would send it.
         Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
         await Nodes.StartStopped(patient);
@@ -30,7 +30,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
             ExecutablePath = Programs.Chromium,
             // Chromium refuses to run as root with its sandbox, and build machines often are root.
             ChromiumSandbox = false,
-            Args = ["--host-resolver-rules=MAP *.test 127.0.0.1", "--no-proxy-server"],
+            Args = ["--host-resolver-rules=MAP *.test 127.0.0.1", "--no-proxy-server", "--disable-gpu"],
         });
     }
 

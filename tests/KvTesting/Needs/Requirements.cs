@@ -67,7 +67,7 @@ internal static class Requirements
     {
         [Need.Bubblewrap] = Bubblewrap,
         [Need.Chromium] = new(
-            "Chromium (apt install chromium, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
+            "Chromium (apt install chromium-headless-shell, or set KV_CHROMIUM)", () => Programs.Chromium is not null),
         [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
         [Need.Helm] = Helm,
