@@ -46,8 +46,8 @@ public sealed class NameSpecs
         await Task.WhenAll(nodes.Select((node, i) => node.Start(
             names.Select(name => name.Address), $"kv.node.remote-port={names[i].Port}", "kv.log.level=warning",
             $"kv.cluster.port={clusterNames[i].Port}", $"kv.cluster.bind-port={clusterPorts[i]}",
-            "kv.cluster.start-delay=0s", "kv.cluster.look-interval=200ms", "kv.cluster.sharding=off",
-            "kv.peers.hello-timeout=0")));
+            "kv.cluster.enabled=on", "kv.cluster.start-delay=0s", "kv.cluster.look-interval=200ms",
+            "kv.cluster.sharding=off", "kv.peers.hello-timeout=0")));
         var wrong = $"dialled kv@{names[1].Address} at 127.0.0.1, but reached kv@{names[2].Address}";
         await Logged(log, wrong);
         routes = [0, 1, 2];

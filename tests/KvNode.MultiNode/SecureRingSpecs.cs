@@ -163,8 +163,8 @@ public sealed class SecureRingSpecs : IAsyncLifetime
     private string[] Secure(int i) =>
     [
         $"kv.access.folder={ConfigLayers.Quote(_folders[i].Path)}", "kv.access.reload-interval=10ms",
-        "kv.http.https-port=0", "kv.log.level=info", "kv.cluster.start-delay=0s", "kv.cluster.look-interval=300ms",
-        "kv.cluster.sharding=off",
+        "kv.http.https-port=0", "kv.log.level=info", "kv.cluster.enabled=on", "kv.cluster.start-delay=0s",
+        "kv.cluster.look-interval=300ms", "kv.cluster.sharding=off",
     ];
 
     private Task Start(int i, string[] settings) => _nodes[i].Start(_nodes.Select(node => node.Address), settings);

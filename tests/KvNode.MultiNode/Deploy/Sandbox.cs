@@ -24,8 +24,10 @@ internal sealed class Sandbox : IDisposable
                 (string[])["--dir", Path.GetDirectoryName(mount.Key)!, "--bind", mount.Value, mount.Key]),
             "--remount-ro", "/", "--chdir", "/",
             "setpriv", "--reuid", ids[0], "--regid", ids[1], "--clear-groups", "--inh-caps=-all",
-            // As for every ChildProcess, only very hot code is recompiled. A name has all its addresses in /etc/hosts.
-            "env", "-i", "DOTNET_TC_CallCountThreshold=4000", "RESOLV_MULTI=on", .. Image.Environment,
+            // The runtime is tuned for a short life, as in the other processes of a test run.
+            "env", "-i", "DOTNET_TC_CallCountThreshold=4000", "DOTNET_TieredPGO=0", "DOTNET_EnableWriteXorExecute=0",
+            // A name has all its addresses in /etc/hosts.
+            "RESOLV_MULTI=on", .. Image.Environment,
             .. spec.Environment.Select(variable => $"{variable.Key}={variable.Value}"),
         ];
         Address = address;

@@ -19,7 +19,8 @@ internal sealed class Pbm : IDisposable
 
     /// <summary>Repeats the command until its answer has the text.</summary>
     public Task Says(string command, string text) => Eventually.Holds(
-        () => Send(command), answer => answer.Contains(text), $"kv {command}: {text}", Repairs.Patience);
+        () => Send(command), answer => answer.Contains(text), $"kv {command}: {text}", Repairs.Patience,
+        Repairs.PauseMs);
 
     public void Dispose() => _client.Dispose();
 

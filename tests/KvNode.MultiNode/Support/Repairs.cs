@@ -11,6 +11,9 @@ namespace KvNode.MultiNode.Support;
 /// <summary>Fills nodes, has them repaired, and counts what they hold.</summary>
 internal static class Repairs
 {
+    /// <summary>Between two questions that make every node look at all its partitions.</summary>
+    public const int PauseMs = 50;
+
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
 
     public static string[] Quick { get; } =
@@ -34,7 +37,8 @@ internal static class Repairs
 
     /// <summary>Returns when the nodes together hold so many values and tombstones.</summary>
     public static Task Hold(this IEnumerable<TestNode> nodes, long rows) => Eventually.Holds(
-        async () => (await Task.WhenAll(nodes.Select(Rows))).Sum(), sum => sum == rows, $"{rows} rows", Patience);
+        async () => (await Task.WhenAll(nodes.Select(Rows))).Sum(), sum => sum == rows, $"{rows} rows", Patience,
+        PauseMs);
 
     /// <summary>A restored node has started before it has checked or merged the others' backups.</summary>
     public static Task AreReady(this IEnumerable<TestNode> nodes) =>

@@ -22,7 +22,7 @@ internal sealed class PostgresNode : IAsyncDisposable
             "kv.node.remote-port=0", $"kv.node.data={folder}", "kv.http.port=0", "kv.pbm.enabled=off",
             "kv.storage.provider=postgres", $"kv.storage.postgres.connection-string={connection}",
             "kv.storage.postgres.schema=node", "kv.storage.restart-backoff-min=10ms", "kv.shutdown.flush-timeout=0s",
-            .. more,
+            "kv.cluster.enabled=off", .. more,
         ];
         var node = new PostgresNode();
         node.Host = await NodeHost.StartAsync(
