@@ -9,6 +9,9 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     /// <summary>Lengthens the run: <c>all</c>, or names of faults with commas between them.</summary>
     private const string Faults = "KV_NETWORK_FAULTS";
 
+    /// <summary>One of each kind that TCP takes differently. The other test cuts one node off in both ways.</summary>
+    private static readonly string[] Brief = ["one-mute", "two-apart", "one-lossy", "one-reset"];
+
     /// <summary>One ends just after a retransmission by TCP, the other when members have been downed.</summary>
     private static readonly TimeSpan[] Lengths = [TimeSpan.FromSeconds(3.3), TimeSpan.FromSeconds(20)];
 
@@ -43,7 +46,7 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Nodes_recover_from_every_fault()
+    public async Task Nodes_recover_from_faults_of_the_network()
     {
         if (Environment.GetEnvironmentVariable(Faults) is { Length: > 0 } names)
         {
@@ -67,21 +70,21 @@ public sealed class NamespaceSpecs(ITestOutputHelper output) : IAsyncLifetime
         await _cluster.DisposeAsync();
     }
 
-    /// <summary>Only five nodes tell all faults apart. The other test has the one that is left out.</summary>
+    private static IReadOnlyList<NetworkFault> Named(string[] names) =>
+        [.. names.Select(name => Assert.Single(NetworkFault.All, fault => fault.Name == name))];
+
+    /// <summary>Only with five nodes can two be cut off together from a majority.</summary>
     private async Task EndureBriefly()
     {
         await _cluster.Start(5, Quick);
         await Endure(
-            NetworkFault.All.Where(fault => fault != NetworkFault.OneCut)
-                .Select(fault => (fault, new Func<PacedLoad, Task>(load => load.RunFor(Lengths[0])))),
+            Named(Brief).Select(fault => (fault, new Func<PacedLoad, Task>(load => load.RunFor(Lengths[0])))),
             EveryLinkWorks);
     }
 
     private async Task EndureLong(int size, string[] names)
     {
-        var faults = names is ["all"]
-            ? NetworkFault.All
-            : [.. names.Select(name => Assert.Single(NetworkFault.All, fault => fault.Name == name))];
+        var faults = names is ["all"] ? NetworkFault.All : Named(names);
         await _cluster.Start(size);
         await Endure(
             faults.SelectMany(

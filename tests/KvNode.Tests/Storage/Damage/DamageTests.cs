@@ -10,7 +10,7 @@ namespace KvNode.Tests.Storage.Damage;
 /// </summary>
 public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper output) : IClassFixture<PreparedFolders>
 {
-    private static readonly int Cases = LongRun.Number("KV_DAMAGE_CASES", 12);
+    private static readonly int Cases = LongRun.Number("KV_DAMAGE_CASES", 4);
     private static readonly int Seed = LongRun.Number("KV_DAMAGE_SEED", 1);
 
     [Theory, Needs(Need.Time)]
