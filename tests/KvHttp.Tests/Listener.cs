@@ -13,13 +13,16 @@ namespace KvHttp.Tests;
 /// <summary>A real Kestrel on a free port in front of a scripted actor.</summary>
 internal sealed class Listener : IAsyncDisposable
 {
-    private readonly ActorSystem _system;
+    /// <summary>One for all listeners, since creating it takes longer than most of their tests.</summary>
+    private static readonly ActorSystem Actors = ActorSystem.Create("http");
+
+    private readonly IActorRef[] _scripted;
 
     private Listener(
-        ActorSystem system, KvHttpServer server, ScriptedFront front, ScriptedReporter reporter, FakeHealth health,
+        IActorRef[] scripted, KvHttpServer server, ScriptedFront front, ScriptedReporter reporter, FakeHealth health,
         RecordingLog log)
     {
-        _system = system;
+        _scripted = scripted;
         Server = server;
         Front = front;
         Reporter = reporter;
@@ -49,19 +52,19 @@ internal sealed class Listener : IAsyncDisposable
     {
         var (front, reporter) = (new ScriptedFront(), new ScriptedReporter());
         var (health, log) = (new FakeHealth(), new RecordingLog(level));
-        var system = ActorSystem.Create("http");
         settings ??= Settings;
         var node = new NodeParts
         {
-            Front = system.ActorOf(front.Props, "front"),
-            Reporter = system.ActorOf(reporter.Props, "reporter"),
+            Front = Actors.ActorOf(front.Props),
+            Reporter = Actors.ActorOf(reporter.Props),
             Health = health,
             Traffic = new TrafficRecorder(settings.TimeProvider),
             Meter = new Meter("node"),
         };
+        IActorRef[] scripted = [node.Front, node.Reporter];
         node = adapt?.Invoke(node) ?? node;
         var server = await KvHttpServer.StartAsync(settings, node, log, mapMore);
-        return new Listener(system, server, front, reporter, health, log) { Node = node };
+        return new Listener(scripted, server, front, reporter, health, log) { Node = node };
     }
 
     /// <summary>With TLS, if the listener is secured.</summary>
@@ -108,7 +111,7 @@ internal sealed class Listener : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Server.DisposeAsync();
-        await _system.Terminate();
+        Array.ForEach(_scripted, Actors.Stop);
         Node.Meter.Dispose();
     }
 }
