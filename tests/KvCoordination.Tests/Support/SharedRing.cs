@@ -2,9 +2,10 @@ using Akka.Kv.Client;
 
 namespace KvCoordination.Tests.Support;
 
-/// <summary>The usual ring. After a test that kills a node, the other tests go on without it.</summary>
+/// <summary>Three nodes. After a test that kills one, the other tests go on without it.</summary>
 [CollectionDefinition(nameof(SharedRing))]
-public sealed class SharedRing() : RingFixture(new() { JoinsCluster = false }), ICollectionFixture<SharedRing>
+public sealed class SharedRing()
+    : RingFixture(new() { Nodes = 3, JoinsCluster = false }), ICollectionFixture<SharedRing>
 {
     public override async Task InitializeAsync()
     {
