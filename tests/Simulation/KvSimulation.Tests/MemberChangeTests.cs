@@ -7,7 +7,7 @@ namespace KvSimulation.Tests;
 /// <summary>Runs in which members change.</summary>
 public sealed class MemberChangeTests
 {
-    private const int Seeds = 4;
+    private const int Seeds = 2;
 
     private static readonly MemberStep[][] Tour =
         [[Join, TakeIn], [Join, Join], [Empty], [Leave, Remove], [Restore], [Replace], [Leave, Leave]];

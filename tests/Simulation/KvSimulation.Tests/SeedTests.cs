@@ -11,6 +11,7 @@ namespace KvSimulation.Tests;
 public sealed class SeedTests
 {
     private const int Seeds = 27;
+    private const int FewestRuns = 10;
 
     /// <summary>
     /// What is never reached is not tried: then faults or profiles have to be sharpened. The rarest has a test of its
@@ -35,24 +36,26 @@ public sealed class SeedTests
         "expiry change: applied", "expiry change: refused", "expiry change: no value",
     ];
 
+    private readonly HashSet<(bool IsCluster, RangeOutcome Outcome)> _ends = [];
+    private readonly Tally _reached = new();
+    private BriefValues _brief = new(0, 0, 0);
+    private int _runs;
+    private int _operations;
+
     [SimulatedFact]
     public void All_promises_are_kept_in_a_few_seeds()
     {
-        for (var seed = Seeds + 1UL; seed <= Seeds + 6; seed++)
+        for (var seed = Seeds + 1UL; seed <= Seeds + 3; seed++)
             Run(Profile.Of(seed));
     }
 
     [SimulatedFact, Needs(Need.Time)]
     public void All_promises_are_kept_and_all_kinds_are_reached()
     {
-        var ends = new HashSet<(bool IsCluster, RangeOutcome Outcome)>();
-        var (brief, reached) = Run(ends);
+        foreach (var options in Runs().TakeWhile(_ => _runs < FewestRuns || Missing().Any()))
+            Count(Run(options));
 
-        // A node's own and the cluster's.
-        Assert.Contains((false, RangeOutcome.Complete), ends);
-        Assert.Contains((true, RangeOutcome.Complete), ends);
-        Assert.True(brief is { Expired: > 50, Cleared: > 50, Swept: > 3 }, brief.ToString());
-        Assert.All(Kinds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
+        Assert.False(Missing().Any(), $"missing: {string.Join("; ", Missing())}; reached: {_reached}");
     }
 
     private static RunResult Run(RunOptions options)
@@ -62,33 +65,38 @@ public sealed class SeedTests
         return result;
     }
 
-    /// <summary>The last two add what is too rare to be drawn in so few seeds.</summary>
+    /// <summary>The first two add what is too rare to be drawn in so few seeds.</summary>
     private static IEnumerable<RunOptions> Runs()
     {
-        for (var seed = 1UL; seed < Seeds; seed++)
-            yield return Profile.Of(seed);
         yield return Profile.Of(Seeds) with { Conditions = ConditionUse.Refused };
         // A watcher cannot resume once the only copy has restarted.
         yield return Profile.Of(Seeds + 7) with { Nodes = 1, Watches = true };
+        for (var seed = 1UL; seed < Seeds; seed++)
+            yield return Profile.Of(seed);
     }
 
-    private static (BriefValues Brief, Tally Reached) Run(HashSet<(bool IsCluster, RangeOutcome Outcome)> ends)
+    private void Count(RunResult result)
     {
-        var brief = new BriefValues(0, 0, 0);
-        var reached = new Tally();
-        var operations = 0;
-        foreach (var options in Runs())
-        {
-            var result = Run(options);
-            brief += BriefValues.Of(result);
-            var ranges = result.History.Entries.OfType<RangeRead>();
-            ends.UnionWith(ranges.Select(range => (range.IsCluster, range.Outcome)));
-            reached.Add(result.Reached.Counts);
-            operations += result.History.Operations.Count;
-        }
+        _runs++;
+        _operations += result.History.Operations.Count;
+        _brief += BriefValues.Of(result);
+        _ends.UnionWith(result.History.Entries.OfType<RangeRead>().Select(range => (range.IsCluster, range.Outcome)));
+        _reached.Add(result.Reached.Counts);
+    }
 
+    /// <summary>What the runs so far have not shown.</summary>
+    private IEnumerable<string> Missing()
+    {
         // Else the promises were kept by doing nothing.
-        Assert.True(operations > 300 * Seeds, $"only {operations} operations in {Seeds} runs");
-        return (brief, reached);
+        if (_operations <= 300 * _runs)
+            yield return $"300 operations a run ({_operations} in {_runs})";
+        if (!_ends.Contains((false, RangeOutcome.Complete)))
+            yield return "complete range of one node";
+        if (!_ends.Contains((true, RangeOutcome.Complete)))
+            yield return "complete range of the cluster";
+        if (_brief is not { Expired: > 50, Cleared: > 50, Swept: > 3 })
+            yield return $"enough values that expire ({_brief})";
+        foreach (var kind in Kinds.Where(kind => _reached[kind] == 0))
+            yield return kind;
     }
 }

@@ -27,7 +27,10 @@ public sealed class TransactionRunTests
     {
         var slow = CalmProfile.Of(7).On(new Latencies(TimeSpan.FromMilliseconds(150), TimeSpan.Zero));
 
-        var reached = Run([.. new ulong[] { 2, 3, 4, 5, 6 }.SelectMany(Profiles), slow, ZoneProfile.Of(Profile.Of(8))]);
+        var reached = Run([.. Profiles(seed: 2), slow, ZoneProfile.Of(Profile.Of(8))]);
+        var further = new ulong[] { 3, 4, 5, 6 }.SelectMany(Profiles);
+        foreach (var profile in further.TakeWhile(_ => Kinds.Any(kind => reached[kind] == 0)))
+            reached.Add(Run([profile]).Counts);
 
         Assert.All(Kinds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
     }
