@@ -40,7 +40,7 @@ internal static class QueryText
     }
 
     /// <summary>Returns the text before the mark, and advances past the mark.</summary>
-    private static ReadOnlySpan<char> CutAt(char mark, ref ReadOnlySpan<char> text)
+    public static ReadOnlySpan<char> CutAt(char mark, ref ReadOnlySpan<char> text)
     {
         var at = text.IndexOf(mark);
         var before = at < 0 ? text : text[..at];
@@ -50,7 +50,7 @@ internal static class QueryText
 
     /// <param name="plain">Receives the decoded name; <see cref="MaxWord"/> characters long.</param>
     /// <returns>False when there are no escapes, or the result cannot be a known name.</returns>
-    private static bool Unescape(ReadOnlySpan<char> name, Span<char> plain, out int length)
+    public static bool Unescape(ReadOnlySpan<char> name, Span<char> plain, out int length)
     {
         Span<byte> buffer = stackalloc byte[MaxWord];
         length = 0;
