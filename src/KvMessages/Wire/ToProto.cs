@@ -2,7 +2,6 @@ using System.Text.Json;
 using Google.Protobuf;
 using KvMessages.Admin;
 using KvMessages.Peer;
-using KvMessages.Repair;
 using KvMessages.Replica;
 
 namespace KvMessages.Wire;
@@ -13,49 +12,7 @@ namespace KvMessages.Wire;
 /// </summary>
 internal static class ToProto
 {
-    public static IMessage Map(object message, TimeSpan now) => message switch
-    {
-        WriteReplica write => Map(write, now),
-        ReadReplica read => Map(read, now),
-        Journaled journaled => new Proto.Journaled { Version = Valid.Version(journaled.Version.Value).Value },
-        Held => new Proto.Held(),
-        Confirmed confirmed => new Proto.Confirmed { Version = Valid.Version(confirmed.Version.Value).Value },
-        ReplaceReplica replace => Map(replace, now),
-        PrepareReplica prepare => Map(prepare, now),
-        Promised promised => Map(promised),
-        Superseded superseded => Map(superseded),
-        ReplicaFailed failed => FailureFormat.Write(failed),
-        OtherRing other => new Proto.OtherRing { Ring = other.Ring, Id = other.Id, Identity = other.Identity },
-        ScanPage scan => Map(scan, now),
-        ScannedPage page => ScanFields.Write(page),
-        Entry entry => Map(entry),
-        FlushedUpTo flushed => new Proto.FlushedUpTo { Table = flushed.TableId },
-        EventRefused refused => new Proto.EventRefused { SequenceNr = refused.SequenceNr },
-        PeerHello hello => Map(hello),
-        PeerAlive alive => Map(alive),
-        PeerCluster cluster => Map(cluster),
-        RingDigest digest => Map(digest),
-        RingNews news => Map(news),
-        HintsPlease please => new Proto.HintsPlease { Node = please.Node },
-        HintsDelivered delivered => new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count },
-        DescribeNode describe => LoadFormat.Write(describe),
-        NodeReport report => Map(report),
-        RepairReplica repair => RepairRequestFormat.Write(repair, now),
-        PurgeReplica purge => RepairRequestFormat.Write(purge, now),
-        ReadRoots read => RepairRequestFormat.Write(read, now),
-        ReadLeaves read => RepairRequestFormat.Write(read, now),
-        ReadStamps read => RepairRequestFormat.Write(read, now),
-        RaiseMarks raise => RepairRequestFormat.Write(raise, now),
-        Roots roots => TreeReplyFormat.Write(roots),
-        Leaves leaves => TreeReplyFormat.Write(leaves),
-        Stamps stamps => TreeReplyFormat.Write(stamps),
-        MarksRaised => new Proto.MarksRaised(),
-        ReadChanges read => ChangeFormat.Write(read, now),
-        Changes changes => ChangeFormat.Write(changes),
-        _ => throw MessageFormat.Foreign(message),
-    };
-
-    private static Proto.WriteReplica Map(WriteReplica write, TimeSpan now)
+    public static Proto.WriteReplica Map(WriteReplica write, TimeSpan now)
     {
         var proto = new Proto.WriteReplica
         {
@@ -71,7 +28,7 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.ReadReplica Map(ReadReplica read, TimeSpan now)
+    public static Proto.ReadReplica Map(ReadReplica read, TimeSpan now)
     {
         var proto = new Proto.ReadReplica
         {
@@ -88,7 +45,7 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.ReplaceReplica Map(ReplaceReplica replace, TimeSpan now)
+    public static Proto.ReplaceReplica Map(ReplaceReplica replace, TimeSpan now)
     {
         var replaced = Valid.Version(replace.Replaced.Value);
         var proto = new Proto.ReplaceReplica { Replaced = replaced.Value, Ring = replace.Ring };
@@ -99,7 +56,7 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.PrepareReplica Map(PrepareReplica prepare, TimeSpan now)
+    public static Proto.PrepareReplica Map(PrepareReplica prepare, TimeSpan now)
     {
         var proto = new Proto.PrepareReplica
         {
@@ -115,13 +72,13 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.Promised Map(Promised promised) => new()
+    public static Proto.Promised Map(Promised promised) => new()
     {
         ShownAs = { promised.ShownAs.Select(version => Valid.Version(version.Value).Value) },
         MayHaveForgotten = promised.MayHaveForgotten,
     };
 
-    private static Proto.Superseded Map(Superseded superseded) => new()
+    public static Proto.Superseded Map(Superseded superseded) => new()
     {
         Version = Valid.Version(superseded.Version.Value).Value,
         MayHaveBeenShown = superseded.MayHaveBeenShown,
@@ -129,7 +86,10 @@ internal static class ToProto
         IsOverwritten = superseded.IsOverwritten,
     };
 
-    private static Proto.ScanPage Map(ScanPage scan, TimeSpan now)
+    public static Proto.OtherRing Map(OtherRing other) =>
+        new() { Ring = other.Ring, Id = other.Id, Identity = other.Identity };
+
+    public static Proto.ScanPage Map(ScanPage scan, TimeSpan now)
     {
         var proto = new Proto.ScanPage
         {
@@ -151,13 +111,13 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.Entry Map(Entry entry)
+    public static Proto.Entry Map(Entry entry)
     {
         var (key, stored) = (Wrap(entry.Key), Wrap(EntryCodec.ToBytes(entry)));
         return new Proto.Entry { Key = key, Stored = stored, Checksum = RowChecksum.Of(key.Span, stored.Span) };
     }
 
-    private static Proto.PeerHello Map(PeerHello hello)
+    public static Proto.PeerHello Map(PeerHello hello)
     {
         var proto = new Proto.PeerHello { Node = hello.Node, Incarnation = hello.Incarnation };
         (proto.Own, proto.Seen) = (Map(hello.Own), Map(hello.Seen));
@@ -166,7 +126,7 @@ internal static class ToProto
         return proto;
     }
 
-    private static Proto.PeerAlive Map(PeerAlive alive)
+    public static Proto.PeerAlive Map(PeerAlive alive)
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
         (proto.Own, proto.Seen, proto.Faults) = (Map(alive.Own), Map(alive.Seen), (uint)alive.Faults);
@@ -187,7 +147,7 @@ internal static class ToProto
         Event = progress.Event,
     };
 
-    private static Proto.PeerCluster Map(PeerCluster cluster) => new()
+    public static Proto.PeerCluster Map(PeerCluster cluster) => new()
     {
         Node = cluster.Node,
         Incarnation = cluster.Incarnation,
@@ -198,7 +158,10 @@ internal static class ToProto
         WantsAnswer = cluster.WantsAnswer,
     };
 
-    private static Proto.NodeReport Map(NodeReport report) => new()
+    public static Proto.HintsDelivered Map(HintsDelivered delivered) =>
+        new() { Node = delivered.Node, Count = (uint)delivered.Count };
+
+    public static Proto.NodeReport Map(NodeReport report) => new()
     {
         Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)),
         Load = report.Load is { } load ? LoadFormat.Write(load) : null,
@@ -213,7 +176,7 @@ internal static class ToProto
 
     private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
 
-    private static Proto.RingDigest Map(RingDigest digest) => new()
+    public static Proto.RingDigest Map(RingDigest digest) => new()
     {
         Node = digest.Node,
         Ring = digest.Ring,
@@ -226,7 +189,7 @@ internal static class ToProto
         LacksIntents = digest.LacksIntents,
     };
 
-    private static Proto.RingNews Map(RingNews news) => new()
+    public static Proto.RingNews Map(RingNews news) => new()
     {
         Node = news.Node,
         State = news.State,
