@@ -6,7 +6,8 @@ namespace KvHttp.Metrics;
 
 /// <summary>Collects measurements from its creation on, and renders them for Prometheus.</summary>
 /// <remarks>
-/// prometheus-net (8.2) cannot replace it. Its meter adapter puts the meter's name before each metric, omits the unit
+/// OpenTelemetry's Prometheus exporter would serve the same series, but it is a beta, and we ship no beta.
+/// prometheus-net (8.2) does not serve them. Its meter adapter puts the meter's name before each metric, omits the unit
 /// and <c>_total</c>, exports counters as gauges, and still reports a peer that has left. A measurement costs ten times
 /// as much there, and four times with a listener of our own over its registry, which would keep half of this folder.
 /// </remarks>
