@@ -12,15 +12,12 @@ internal static class EntityReply
 {
     private const string Octets = "application/octet-stream";
 
-    private static readonly HttpDate Dates = new();
-    private static readonly HttpDate Modifications = new();
-
     public static ValueTask WriteAsync(
         HttpContext context, ClientRequest request, ClientReply reply, TimeProvider time)
     {
         var status = StatusOf.Reply(request, reply);
         if (reply.From > 0)
-            context.Response.Headers["Kv-Acks"] = AcksText.Of(reply.Acks, reply.From);
+            context.Response.Headers["Kv-Acks"] = $"{reply.Acks}/{reply.From}";
 
         switch (reply)
         {
@@ -109,8 +106,11 @@ internal static class EntityReply
         var (now, headers) = (time.ToUnixTimeSeconds(), context.Response.Headers);
         var (text, modified) = (EntityTag.Of(tag), Math.Min(tag.Milliseconds / 1000, now));
         headers.ETag = text;
-        headers.Date = Dates.Of(now);
-        headers.LastModified = Modifications.Of(modified);
+        headers.Date = DateOf(now);
+        headers.LastModified = DateOf(modified);
         return (text, modified);
     }
+
+    private static string DateOf(long unixSeconds) =>
+        DateTimeOffset.FromUnixTimeSeconds(unixSeconds).ToString("r", CultureInfo.InvariantCulture);
 }

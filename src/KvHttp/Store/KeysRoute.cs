@@ -75,7 +75,7 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         var reply = await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, chunk, folders));
         if (reply is not RangeChunk last)
             return reply;
-        context.Response.Headers["Kv-Acks"] = AcksText.Of(last.Acks, last.From);
+        context.Response.Headers["Kv-Acks"] = $"{last.Acks}/{last.From}";
         // An older node ignores the parameter, which its client must be able to tell.
         if (listing.View is { } view)
             context.Response.Headers["Kv-View"] = view.ToString();

@@ -92,7 +92,7 @@ internal sealed class RangeRoute(
     private async ValueTask SendAsync(HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
         if (first.From > 0)
-            context.Response.Headers["Kv-Acks"] = AcksText.Of(first.Acks, first.From);
+            context.Response.Headers["Kv-Acks"] = $"{first.Acks}/{first.From}";
         await context.BeginStreamAsync(StatusOf.Reply(request, first), form.ContentType, form.IsChunked);
         if (context.Request.Method is "HEAD")
             return;
