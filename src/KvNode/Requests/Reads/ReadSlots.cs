@@ -1,37 +1,25 @@
-using System.Runtime.CompilerServices;
-
 namespace KvNode.Requests;
 
-/// <summary>
-/// One slot for each replica of a read. Immutable: <see cref="With"/> returns a changed copy. Up to three slots, enough
-/// for nearly every read, are stored inline, because an array would be cloned at each step.
-/// </summary>
+/// <summary>One slot for each replica of a read. Immutable: <see cref="With"/> returns a changed copy.</summary>
 internal readonly struct ReadSlots
 {
-    private readonly Few _few;
-    private readonly ReadSlot[]? _many;
+    private readonly ReadSlot[] _slots;
 
     /// <param name="count">The number of slots; all start idle.</param>
-    public ReadSlots(int count)
-    {
-        Length = count;
-        _many = count > Few.Length ? new ReadSlot[count] : null;
-    }
+    public ReadSlots(int count) => _slots = new ReadSlot[count];
 
-    private ReadSlots(int count, in Few few, ReadSlot[]? many) => (Length, _few, _many) = (count, few, many);
+    private ReadSlots(ReadSlot[] slots) => _slots = slots;
 
-    public int Length { get; }
+    /// <summary>0 in a default <see cref="ReadQuorum"/>, which has no array.</summary>
+    public int Length => _slots?.Length ?? 0;
 
-    public ReadSlot this[int replica] => _many is null ? _few[replica] : _many[replica];
+    public ReadSlot this[int replica] => _slots[replica];
 
     public ReadSlots With(int replica, ReadSlot slot)
     {
-        var (few, many) = (_few, (ReadSlot[]?)_many?.Clone());
-        if (many is null)
-            few[replica] = slot;
-        else
-            many[replica] = slot;
-        return new ReadSlots(Length, few, many);
+        var slots = _slots.AsSpan().ToArray();
+        slots[replica] = slot;
+        return new ReadSlots(slots);
     }
 
     /// <summary>The position of the first slot in this stage; -1 when there is none.</summary>
@@ -52,13 +40,5 @@ internal readonly struct ReadSlots
         for (var replica = 0; replica < Length; replica++)
             count += this[replica].State == stage ? 1 : 0;
         return count;
-    }
-
-    [InlineArray(Length)]
-    private struct Few
-    {
-        public const int Length = 3;
-
-        private ReadSlot _first;
     }
 }
