@@ -102,7 +102,8 @@ internal sealed class Stage
         var coordinator = _kit.Sys.ActorOf(request switch
         {
             _ when _kit is IInBatch =>
-                Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Replication, NoBallot, countSharers: _ => { })),
+                Props.CreateBy(
+                    new BatchPlan([new(request, Client.Ref)], Replication, NoBallot, countSharers: _ => { })),
             GetEntity get => ReadCoordinator.Props(get, Client.Ref, Replication),
             _ => WriteCoordinator.Props(request, Client.Ref, Replication, NoBallot),
         });
