@@ -1,6 +1,5 @@
 using System.Net;
 using KvBench;
-using KvBench.Clients;
 using KvBench.Comparison;
 using KvBench.Transfers;
 

@@ -2,7 +2,6 @@ using System.CommandLine;
 using KvBench.Caching;
 using KvBench.Conditions;
 using KvBench.Listing;
-using KvBench.Loads;
 using KvBench.Moves;
 using KvBench.Outage;
 using KvBench.Overload;

@@ -1,5 +1,4 @@
 using Akka.Kv.Aspire.Hosting;
-using Aspire.Hosting.ApplicationModel;
 
 namespace Aspire.Hosting;
 

@@ -1,5 +1,4 @@
 using Akka.Kv.Client.Prefixes;
-using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client;
 

@@ -2,8 +2,6 @@ using System.ComponentModel;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Prefixes;
 using Akka.Kv.Client.Transactions;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.SendOnce;
 using Akka.Kv.Client.Watches;
 

@@ -1,6 +1,4 @@
 using Akka.Kv.Client.Leases;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client;
 

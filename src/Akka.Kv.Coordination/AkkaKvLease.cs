@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Configuration;
 using Akka.Coordination;
 using Akka.Kv.Client;
-using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Coordination;
 

@@ -1,5 +1,4 @@
 using Akka.Event;
-using Microsoft.Extensions.Logging;
 using AkkaLevel = Akka.Event.LogLevel;
 using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 

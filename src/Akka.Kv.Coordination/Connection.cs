@@ -1,5 +1,4 @@
 using Akka.Kv.Client;
-using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Coordination;
 

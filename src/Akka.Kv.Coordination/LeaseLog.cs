@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Logging;
-
 namespace Akka.Kv.Coordination;
 
 internal static partial class LeaseLog

@@ -1,5 +1,4 @@
 using Akka.Coordination;
-using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Coordination;
 

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace Akka.Kv.Extensions;
 
 /// <summary>An entry that the application uses.</summary>

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace Akka.Kv.Extensions;
 
 /// <summary>A copy of a prefix that outlasts the loss of the ring's data. It is not safe for concurrent use.</summary>

@@ -1,9 +1,7 @@
-using System.CommandLine;
 using System.CommandLine.Help;
 using KvCommands.Bulk.Export;
 using KvCommands.Bulk.Import;
 using KvCommands.Completion;
-using KvCommands.Data;
 using KvCommands.Locks;
 using KvCommands.Prefixes;
 using KvCommands.Snapshots;

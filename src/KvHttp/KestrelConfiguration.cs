@@ -1,8 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using KvHttp.Connections;
-using KvHttp.Requests;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 

@@ -1,10 +1,8 @@
 using System.Net;
 using KvHttp.Connections;
 using KvHttp.Logging;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp;
 

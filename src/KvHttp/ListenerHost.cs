@@ -4,9 +4,6 @@ using KvHttp.Access;
 using KvHttp.Connections;
 using KvHttp.Logging;
 using KvHttp.Metrics;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
@@ -16,7 +13,6 @@ using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp;
 

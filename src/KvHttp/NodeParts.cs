@@ -1,8 +1,5 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using KvHttp.Reports;
-using KvHttp.Traffic;
-using KvMessages.Client;
 
 namespace KvHttp;
 

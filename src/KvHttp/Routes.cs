@@ -1,20 +1,13 @@
 using KvHttp.Access;
 using KvHttp.Batches;
-using KvHttp.Load;
 using KvHttp.Metrics;
 using KvHttp.Prefixes;
 using KvHttp.Reports;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
 using KvHttp.Transactions;
 using KvHttp.Watches;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp;
 

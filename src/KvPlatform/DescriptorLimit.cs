@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>How many files and sockets this process may have open.</summary>

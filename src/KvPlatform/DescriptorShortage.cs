@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>Recognizes a lack of file descriptors. Unlike a failed sync it loses nothing, so a retry is safe.</summary>

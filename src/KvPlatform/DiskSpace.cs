@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>The size of a disk and what this user may still take of it, in bytes.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>Keeps glibc's malloc from holding on to memory that RocksDB and the JIT compiler have freed.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>What the RocksDB package offers for a platform, and what its library needs there.</summary>

@@ -1,6 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Text;
-
 namespace KvPlatform;
 
 /// <summary>Standard input as bytes: those of a pipe or file as they are, and typed text as UTF-8.</summary>

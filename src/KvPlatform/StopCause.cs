@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>A way in which the system asks a process to stop.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>Reports each <see cref="StopCause"/> until disposal.</summary>

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-
 namespace KvPlatform;
 
 /// <summary>The writing end of a pipe on Windows, where an anonymous pipe is a named one too.</summary>

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests;
 
 public sealed class BackupTests : IDisposable

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests;
 

@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-
 namespace KvCluster.Tests;
 
 /// <summary>With the users' time limits. A busy machine may spoil an attempt; waves would spoil all.</summary>

@@ -1,6 +1,5 @@
 using System.Reflection;
 using Akka.Configuration;
-using Akka.Coordination;
 using KvTesting.Secure;
 using static KvCoordination.Tests.Support.ActorSystems;
 

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text;
-using Akka.Actor;
-using Akka.Coordination;
 using static KvCoordination.Tests.Support.ActorSystems;
 
 namespace KvCoordination.Tests;

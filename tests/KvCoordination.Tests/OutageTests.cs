@@ -1,4 +1,3 @@
-using Akka.Coordination;
 using static KvCoordination.Tests.Support.ActorSystems;
 
 namespace KvCoordination.Tests;

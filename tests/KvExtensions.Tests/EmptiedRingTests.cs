@@ -1,6 +1,3 @@
-using System.Collections.Concurrent;
-using Microsoft.Extensions.Configuration;
-
 namespace KvExtensions.Tests;
 
 /// <summary><see cref="LostSettingsTests"/> has the rule's other cases.</summary>

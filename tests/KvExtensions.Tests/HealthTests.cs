@@ -1,5 +1,3 @@
-using Microsoft.Extensions.Diagnostics.HealthChecks;
-
 namespace KvExtensions.Tests;
 
 /// <summary>The states that need no dead node; <see cref="OutageTests"/> has the others.</summary>

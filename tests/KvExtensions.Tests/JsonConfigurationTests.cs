@@ -1,7 +1,5 @@
-using System.Collections.Concurrent;
 using System.Text;
 using Akka.Kv.Extensions;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Primitives;
 
 namespace KvExtensions.Tests;

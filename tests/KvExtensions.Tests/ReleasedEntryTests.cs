@@ -1,6 +1,5 @@
 using System.Text;
 using KvTesting.Releases;
-using Microsoft.AspNetCore.DataProtection;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.Caching.Distributed;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using Released.Peers;
 using Side = System.Func<string, System.Threading.Tasks.Task<string>>;
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory;
 
 /// <summary>What an <see cref="OperationKind.Expire"/> asks for, unless it removes the expiry.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory;
 
 /// <summary>What a key's value must be for a write to apply. Deleted and expired values are absent.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory;
 
 /// <summary>A client reads the entries of a part of the key space, in the order of the keys. Keys are ASCII.</summary>

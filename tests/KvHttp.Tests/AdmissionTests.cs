@@ -1,6 +1,4 @@
 using KvHttp.Load;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 

@@ -1,6 +1,4 @@
 using KvHttp.Tests.OpenApi;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 

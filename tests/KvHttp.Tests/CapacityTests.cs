@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 public sealed class CapacityTests

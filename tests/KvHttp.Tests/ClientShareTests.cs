@@ -1,6 +1,4 @@
 using System.Net;
-using Akka.Actor;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

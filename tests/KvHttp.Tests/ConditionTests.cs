@@ -1,6 +1,4 @@
 using KvHttp.Tests.Batches;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

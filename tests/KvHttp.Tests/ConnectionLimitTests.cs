@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
-
 namespace KvHttp.Tests;
 
 public sealed class ConnectionLimitTests

@@ -1,7 +1,4 @@
 using System.Net;
-using System.Text;
-using Akka.Actor;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

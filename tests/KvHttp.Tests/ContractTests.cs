@@ -1,7 +1,3 @@
-using System.Text;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 /// <summary>Promises of the API's description that no other test covers.</summary>

@@ -1,7 +1,3 @@
-using System.Text;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 /// <summary>The answers of <c>/v0/entity</c> when all is well.</summary>

@@ -1,9 +1,7 @@
 using System.Net;
-using System.Text;
 using FsCheck;
 using FsCheck.Fluent;
 using KvHttp.Queries;
-using KvMessages;
 
 namespace KvHttp.Tests;
 

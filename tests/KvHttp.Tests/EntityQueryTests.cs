@@ -1,6 +1,4 @@
-using System.Text;
 using KvHttp.Queries;
-using KvMessages;
 
 namespace KvHttp.Tests;
 

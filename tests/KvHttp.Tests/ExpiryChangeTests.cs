@@ -1,6 +1,5 @@
 using KvHttp.Tests.Batches;
 using KvHttp.Traffic;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

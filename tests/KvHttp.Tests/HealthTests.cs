@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 public sealed class HealthTests : IAsyncLifetime

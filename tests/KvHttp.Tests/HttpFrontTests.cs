@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using Akka.TestKit.Xunit2;
 using KvHttp.Front;
 using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
 using KvTesting.Telemetry;
 
 namespace KvHttp.Tests;

@@ -1,7 +1,4 @@
-using System.Text;
 using KvHttp.Tests.Batches;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

@@ -1,5 +1,4 @@
 using KvHttp.Tests.Batches;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 public sealed class KeysTests : IAsyncLifetime

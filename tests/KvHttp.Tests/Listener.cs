@@ -1,10 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Net;
-using Akka.Actor;
-using KvHttp.Settings;
 using KvHttp.Tests.Access;
 using KvHttp.Traffic;
-using KvMessages.Client;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 

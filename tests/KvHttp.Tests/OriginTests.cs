@@ -1,6 +1,5 @@
 using System.Net;
 using KvHttp.Requests;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Tests;

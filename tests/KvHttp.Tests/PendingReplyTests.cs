@@ -1,8 +1,4 @@
-using Akka.Actor;
 using KvHttp.Store;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests;
 

@@ -1,7 +1,5 @@
 using System.Net;
 using KvHttp.Tests.OpenApi;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

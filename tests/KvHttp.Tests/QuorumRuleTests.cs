@@ -1,5 +1,4 @@
 using KvHttp.Queries;
-using KvMessages;
 
 namespace KvHttp.Tests;
 

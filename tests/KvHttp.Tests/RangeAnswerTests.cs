@@ -1,7 +1,4 @@
-using System.Text;
 using System.Text.Json;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

@@ -1,8 +1,3 @@
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
-
 namespace KvHttp.Tests;
 
 /// <summary>Clients and ranges that are slow, or end early.</summary>

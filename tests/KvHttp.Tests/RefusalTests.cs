@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvHttp.Tests;
 
 /// <summary>Requests that are refused before they reach the front actor.</summary>

@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 /// <summary>What becomes of a coordinator's reply, of a failure, and of silence.</summary>

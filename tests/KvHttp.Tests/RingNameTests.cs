@@ -1,5 +1,4 @@
 using KvHttp.Responses;
-using KvHttp.Settings;
 using KvHttp.Tests.Access;
 
 namespace KvHttp.Tests;

@@ -1,7 +1,4 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests;
 

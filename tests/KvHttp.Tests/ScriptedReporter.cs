@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using KvMessages.Admin;
 
 namespace KvHttp.Tests;

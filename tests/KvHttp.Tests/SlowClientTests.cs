@@ -1,5 +1,3 @@
-using KvHttp.Settings;
-
 namespace KvHttp.Tests;
 
 /// <summary>Clients that hold a connection without using it.</summary>

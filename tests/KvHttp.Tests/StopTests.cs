@@ -1,6 +1,4 @@
 using System.Net.Sockets;
-using Akka.Actor;
-using KvMessages.Client;
 using KvTesting.Processes;
 using Microsoft.Extensions.Logging;
 

@@ -1,6 +1,3 @@
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
-
 namespace KvHttp.Tests;
 
 public sealed class TimeToLiveTests

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Tests;
 
 /// <summary>Plain writes with <c>If-Match: "between-AFTER-UNTIL"</c>.</summary>

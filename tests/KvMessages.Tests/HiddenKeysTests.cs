@@ -1,6 +1,3 @@
-using System.Runtime.Serialization;
-using KvMessages.Wire;
-
 namespace KvMessages.Tests;
 
 public sealed class HiddenKeysTests

@@ -1,4 +1,3 @@
-using KvMessages.Wire;
 using static KvMessages.Tests.Entries;
 
 namespace KvMessages.Tests;

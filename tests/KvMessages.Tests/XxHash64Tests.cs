@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvMessages.Tests;
 
 public sealed class XxHash64Tests

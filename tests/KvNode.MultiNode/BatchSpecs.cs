@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>The nodes' wall clocks differ.</summary>

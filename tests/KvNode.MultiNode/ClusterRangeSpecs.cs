@@ -1,5 +1,4 @@
 using System.Net;
-using KvNode.MultiNode.Support;
 using KvTesting.Network;
 
 namespace KvNode.MultiNode;

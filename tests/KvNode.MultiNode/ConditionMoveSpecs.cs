@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>Clients increment a counter through two of three nodes, while the third is refilled.</summary>

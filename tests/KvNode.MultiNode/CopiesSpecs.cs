@@ -1,6 +1,4 @@
 using KvNode.Hints;
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-using KvNode.Settings;
 using KvTesting.Postgres;
 using Npgsql;
 

@@ -1,9 +1,6 @@
 using System.Net.Http.Json;
 using KvNode.Backup;
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
 using KvNode.Ring;
-using KvNode.Settings;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;

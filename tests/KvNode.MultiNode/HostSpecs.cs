@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using KvNode.Files;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

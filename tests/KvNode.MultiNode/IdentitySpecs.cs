@@ -1,5 +1,3 @@
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode;

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

@@ -1,6 +1,5 @@
 using System.Net.Http.Json;
 using KvMessages.Admin;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

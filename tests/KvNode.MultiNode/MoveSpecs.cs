@@ -1,8 +1,5 @@
-using Akka.Actor;
 using KvMessages;
 using KvMessages.Client;
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Cluster;
 using KvNode.Clustering;
-using KvNode.MultiNode.Support;
 using KvNode.Remoting;
 using KvTesting.Network;
 using KvTesting.Telemetry;

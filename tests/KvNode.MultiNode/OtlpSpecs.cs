@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>What a node sends to an OpenTelemetry collector.</summary>

@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>A node that has a ring of its own, and two that count it as a member of theirs.</summary>

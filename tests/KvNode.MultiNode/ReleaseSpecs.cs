@@ -1,6 +1,5 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using KvNode.MultiNode.Support;
 using KvTesting.Network;
 
 namespace KvNode.MultiNode;

@@ -4,9 +4,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using KvNode.Files;
 using KvNode.Hosting;
-using KvNode.MultiNode.Support;
 using KvNode.Ring;
-using KvNode.Settings;
 using KvTesting.Releases;
 using Microsoft.Extensions.Logging.Abstractions;
 

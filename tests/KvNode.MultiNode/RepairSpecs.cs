@@ -1,4 +1,3 @@
-using KvNode.MultiNode.Support;
 using KvNode.Repair.Rounds;
 
 namespace KvNode.MultiNode;

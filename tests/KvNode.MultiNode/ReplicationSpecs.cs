@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>All nodes run and reach one another.</summary>

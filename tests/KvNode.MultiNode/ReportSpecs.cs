@@ -1,7 +1,6 @@
 using System.Text.Json;
 using KvMessages;
 using KvMessages.Admin;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

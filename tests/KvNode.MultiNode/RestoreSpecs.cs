@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
 using KvNode.Backup;
 using KvNode.Lifecycle;
-using KvNode.MultiNode.Support;
 using KvNode.Repair.Moves;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;

@@ -1,7 +1,5 @@
 using KvNode.Backup;
-using KvNode.MultiNode.Support;
 using KvNode.Restore;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;

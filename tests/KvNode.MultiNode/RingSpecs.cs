@@ -1,6 +1,3 @@
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>Three nodes keep one ring, whoever changes it.</summary>

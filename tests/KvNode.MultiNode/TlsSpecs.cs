@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using KvNode.MultiNode.Support;
-using KvNode.Settings;
 using KvTesting.Secure;
 
 namespace KvNode.MultiNode;

@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 public sealed class TopSpecs

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using KvMessages;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode;
 

@@ -1,8 +1,6 @@
 using KvNode.Backup;
 using KvNode.Files;
-using KvNode.MultiNode.Support;
 using KvNode.Ring;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;

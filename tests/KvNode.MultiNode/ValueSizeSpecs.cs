@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>The largest values that clients may send, or could send once, pass between the nodes.</summary>

@@ -1,6 +1,4 @@
 using System.Net;
-using KvNode.MultiNode.Support;
-using KvNode.Settings;
 using KvTesting.Postgres;
 
 namespace KvNode.MultiNode;

@@ -1,5 +1,3 @@
-using KvNode.MultiNode.Support;
-
 namespace KvNode.MultiNode;
 
 /// <summary>An operator gives zones to a running ring.</summary>

@@ -1,7 +1,4 @@
 using KvNode.Backup;
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace KvNode.MultiNode;

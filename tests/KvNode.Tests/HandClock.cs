@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Tests;
 
 /// <summary>The clock that deadlines belong to; it stands still until it is set.</summary>

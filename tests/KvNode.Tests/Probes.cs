@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Health;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;

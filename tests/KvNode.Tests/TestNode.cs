@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvHttp.Traffic;
 using KvNode.Lifecycle;
 using KvNode.Telemetry;

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace KvTesting;
 
 /// <summary>Waiting for a condition with a deadline, never for a fixed time.</summary>

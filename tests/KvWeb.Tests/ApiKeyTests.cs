@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using KvTesting.Secure;
-using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;

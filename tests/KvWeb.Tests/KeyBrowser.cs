@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;

@@ -1,7 +1,6 @@
 using System.Net.ServerSentEvents;
 using System.Text;
 using KvTesting.Load;
-using Microsoft.Playwright;
 
 namespace KvWeb.Tests;
 

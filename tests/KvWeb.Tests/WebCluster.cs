@@ -1,5 +1,3 @@
-using Microsoft.Playwright;
-
 namespace KvWeb.Tests;
 
 /// <summary>Three nodes as processes, and a browser to look at them; shared by all tests.</summary>

@@ -2,7 +2,6 @@ using System.Net;
 using System.Net.Http.Json;
 using KvNode.Access;
 using KvTesting.Secure;
-using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
 

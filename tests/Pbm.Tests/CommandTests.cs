@@ -1,5 +1,3 @@
-using Pbm.Tests.Support;
-
 namespace Pbm.Tests;
 
 /// <summary>Commands that a node carries out for <c>pbm</c>.</summary>

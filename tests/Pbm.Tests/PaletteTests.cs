@@ -5,7 +5,6 @@ using KvNode.Admin.Pbm.Palettes;
 using KvNode.Coordination;
 using KvNode.Peers;
 using KvNode.Ring;
-using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
 

@@ -1,6 +1,5 @@
 using CliWrap;
 using KvTesting.Processes;
-using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
 

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Pbm.Tests.Support;
 
 namespace Pbm.Tests;
 

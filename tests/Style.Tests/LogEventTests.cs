@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static Style.Tests.Finding;
 
 namespace Style.Tests;

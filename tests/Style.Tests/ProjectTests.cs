@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 using static Style.Tests.Finding;
 
 namespace Style.Tests;

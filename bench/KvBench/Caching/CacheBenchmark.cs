@@ -1,7 +1,4 @@
 using Akka.Kv.Client;
-using KvBench.Clients;
-using KvBench.Loads;
-using KvBench.Rings;
 using KvTesting.Needs;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,4 @@
 using Akka.Kv.Client;
-using KvBench.Clients;
 using Microsoft.Extensions.Caching.Distributed;
 using StackExchange.Redis;
 

@@ -1,7 +1,3 @@
-using KvBench.Clients;
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Caching;
 
 /// <summary>One kind of call through one library, and what its turns have measured.</summary>

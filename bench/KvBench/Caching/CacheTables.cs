@@ -1,5 +1,3 @@
-using KvBench.Loads;
-
 namespace KvBench.Caching;
 
 /// <summary>The report of <see cref="CacheBenchmark"/>, in Markdown.</summary>

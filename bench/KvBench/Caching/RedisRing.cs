@@ -1,5 +1,3 @@
-using KvBench.Clients;
-using KvBench.Rings;
 using Microsoft.Extensions.Caching.StackExchangeRedis;
 using StackExchange.Redis;
 

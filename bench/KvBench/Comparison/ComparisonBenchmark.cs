@@ -1,6 +1,3 @@
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Comparison;
 
 /// <summary>Measures the rings in turn. Only the ring whose turn it is runs: the others are paused.</summary>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using KvBench.Rings;
 
 namespace KvBench.Comparison;
 

@@ -1,6 +1,3 @@
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Comparison;
 
 /// <param name="Rings">Their names, ours first. The lists in a row have the same order.</param>

@@ -1,6 +1,3 @@
-using KvBench.Clients;
-using KvBench.Loads;
-using KvBench.Rings;
 using KvTesting.Platform;
 
 namespace KvBench.Comparison;

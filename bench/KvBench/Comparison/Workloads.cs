@@ -1,6 +1,3 @@
-using KvBench.Clients;
-using KvBench.Loads;
-
 namespace KvBench.Comparison;
 
 /// <summary>The loads of the comparison.</summary>

@@ -1,6 +1,4 @@
 using Akka.Kv.Client;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Conditions;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Akka.Kv.Client;
-using KvBench.Clients;
 
 namespace KvBench.Loads;
 

@@ -1,5 +1,4 @@
 using HdrHistogram;
-using KvBench.Clients;
 
 namespace KvBench.Loads;
 

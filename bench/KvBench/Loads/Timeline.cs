@@ -1,5 +1,3 @@
-using KvBench.Clients;
-
 namespace KvBench.Loads;
 
 /// <summary>The requests of one phase of a paced load.</summary>

@@ -1,5 +1,3 @@
-using KvBench.Clients;
-
 namespace KvBench.Loads;
 
 /// <summary>Moves an amount between two accounts. In either store, an attempt takes two round trips.</summary>

@@ -1,5 +1,3 @@
-using KvBench.Clients;
-
 namespace KvBench.Loads;
 
 /// <summary>What each caller of a load asks.</summary>

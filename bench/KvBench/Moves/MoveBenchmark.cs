@@ -1,6 +1,3 @@
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Moves;
 
 /// <summary>The latency of a steady load, half PUT and half GET, while a fourth node joins and leaves again.</summary>

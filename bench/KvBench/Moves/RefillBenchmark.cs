@@ -2,8 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using ConsoleTables;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Moves;
 

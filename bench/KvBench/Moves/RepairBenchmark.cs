@@ -1,6 +1,4 @@
 using System.Net.NetworkInformation;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Moves;
 

@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using ConsoleTables;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Outage;
 

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Overload;
 

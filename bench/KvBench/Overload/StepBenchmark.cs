@@ -1,6 +1,4 @@
 using CliWrap;
-using KvBench.Loads;
-using KvBench.Rings;
 using KvTesting.Platform;
 
 namespace KvBench.Overload;

@@ -1,6 +1,3 @@
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Profiling;
 
 /// <summary>

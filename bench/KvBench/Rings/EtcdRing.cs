@@ -1,5 +1,3 @@
-using KvBench.Clients;
-
 namespace KvBench.Rings;
 
 /// <summary>A cluster of etcd with its default timers.</summary>

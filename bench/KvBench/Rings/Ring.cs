@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using KvBench.Clients;
-using KvBench.Loads;
 using KvTesting.Platform;
 
 namespace KvBench.Rings;

@@ -1,5 +1,3 @@
-using KvBench.Loads;
-
 namespace KvBench.Rings;
 
 /// <summary>Puts loads on a ring.</summary>

@@ -1,7 +1,5 @@
 using System.Net.Http.Json;
 using Akka.Kv.Client;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Routing;
 

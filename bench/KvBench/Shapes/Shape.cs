@@ -1,5 +1,3 @@
-using KvBench.Loads;
-
 namespace KvBench.Shapes;
 
 /// <summary>A ring, and the numbers of connections with which it is measured.</summary>

@@ -1,6 +1,4 @@
 using ConsoleTables;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Storage;
 

@@ -1,7 +1,3 @@
-using KvBench.Clients;
-using KvBench.Loads;
-using KvBench.Rings;
-
 namespace KvBench.Transfers;
 
 /// <summary>Accounts, and a load of transfers between them.</summary>

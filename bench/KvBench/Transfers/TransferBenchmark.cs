@@ -1,6 +1,4 @@
 using KvBench.Comparison;
-using KvBench.Loads;
-using KvBench.Rings;
 
 namespace KvBench.Transfers;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using KvBench.Comparison;
-using KvBench.Rings;
 
 namespace KvBench.Transfers;
 

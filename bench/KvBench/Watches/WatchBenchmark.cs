@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using ConsoleTables;
-using KvBench.Rings;
 
 namespace KvBench.Watches;
 

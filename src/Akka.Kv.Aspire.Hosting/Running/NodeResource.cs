@@ -1,5 +1,3 @@
-using Aspire.Hosting.ApplicationModel;
-
 namespace Akka.Kv.Aspire.Hosting;
 
 /// <summary>One node. It keeps its port when it is restarted, since applications hold the connection string.</summary>

@@ -1,5 +1,3 @@
-using Aspire.Hosting.ApplicationModel;
-
 namespace Akka.Kv.Aspire.Hosting;
 
 /// <summary>The configuration of a node: defaults for development, then the user's keys, then the fixed ones.</summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Akka.Kv.Testing;
-using Aspire.Hosting.ApplicationModel;
 
 namespace Akka.Kv.Aspire.Hosting;
 

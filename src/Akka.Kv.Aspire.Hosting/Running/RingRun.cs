@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Akka.Kv.Testing;
-using Aspire.Hosting.ApplicationModel;
 
 namespace Akka.Kv.Aspire.Hosting;
 

@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Transport;
-
 namespace Akka.Kv.Client.Batches;
 
 /// <summary>Cuts any number of operations into requests that a node takes, and runs a few of them at a time.</summary>

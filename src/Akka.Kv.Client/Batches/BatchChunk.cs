@@ -1,9 +1,3 @@
-using System.Net;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Batches;
 
 /// <summary>

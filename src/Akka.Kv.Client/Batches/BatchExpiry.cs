@@ -1,7 +1,3 @@
-using System.Globalization;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Batches;
 
 /// <summary>Tells a node, by its own clock, when the client gives up on a batch. It starts nothing later.</summary>

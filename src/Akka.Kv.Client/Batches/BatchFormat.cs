@@ -1,8 +1,4 @@
 using System.Buffers;
-using System.Net;
-using System.Text.Json;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Batches;
 

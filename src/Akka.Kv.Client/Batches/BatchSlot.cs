@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Transport.Messages;
-
 namespace Akka.Kv.Client.Batches;
 
 /// <summary>One operation, and what its attempts have brought so far.</summary>

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Akka.Kv.Client;
 
 /// <summary>A call failed. The derived type says what became of a write.</summary>

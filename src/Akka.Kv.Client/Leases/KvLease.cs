@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Akka.Kv.Client.Leases;
-using Akka.Kv.Client.Transport;
 
 namespace Akka.Kv.Client;
 

@@ -1,7 +1,4 @@
-using System.Globalization;
 using System.Security.Cryptography;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
 
 namespace Akka.Kv.Client.Leases;
 

@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Transport;
-
 namespace Akka.Kv.Client.Leases;
 
 /// <summary>

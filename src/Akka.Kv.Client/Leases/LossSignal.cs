@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Akka.Kv.Client.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Client.Leases;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Akka.Kv.Client.Transport;
 
 namespace Akka.Kv.Client.Leases;
 

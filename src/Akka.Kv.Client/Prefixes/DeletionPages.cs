@@ -1,10 +1,4 @@
-using System.Net;
-using System.Text.Json;
 using Akka.Kv.Client.Batches;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Prefixes;
 

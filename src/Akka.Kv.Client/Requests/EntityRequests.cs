@@ -1,8 +1,3 @@
-using System.Globalization;
-using System.Net;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
-
 namespace Akka.Kv.Client;
 
 /// <summary>The requests for a single key, and the meaning of their answers.</summary>

@@ -1,7 +1,4 @@
 using System.Runtime.CompilerServices;
-using System.Text.Json;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client;
 

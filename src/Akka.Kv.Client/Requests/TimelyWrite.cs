@@ -1,8 +1,3 @@
-using System.Globalization;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 using Akka.Kv.Client.Transport.Updates;
 
 namespace Akka.Kv.Client;

@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-
 namespace Akka.Kv.Client;
 
 /// <summary>Read, change, and write if nobody else has; again until that succeeds.</summary>

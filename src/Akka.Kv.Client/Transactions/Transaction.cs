@@ -1,8 +1,4 @@
-using System.Net;
 using Akka.Kv.Client.Batches;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Transactions;
 

@@ -1,9 +1,4 @@
-using System.Globalization;
-using System.Net;
-using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.Http;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 using Akka.Kv.Client.Transport.Updates;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Transport;
 

@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
-
 namespace Akka.Kv.Client.Views;
 
 /// <summary>An open view: a cut between transactions. It renews itself until it is closed.</summary>

@@ -1,8 +1,4 @@
-using System.Text.Json;
 using Akka.Kv.Client.Transactions;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Views;
 

@@ -1,9 +1,4 @@
-using System.Net;
 using System.Net.ServerSentEvents;
-using System.Text.Json;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Watches;
 

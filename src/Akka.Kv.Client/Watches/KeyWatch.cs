@@ -1,7 +1,4 @@
-using System.Net;
 using System.Runtime.CompilerServices;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Watches;
 

@@ -1,6 +1,4 @@
 using System.Runtime.CompilerServices;
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Watches;
 

@@ -1,8 +1,3 @@
-using Akka.Kv.Client.Transport;
-using Akka.Kv.Client.Transport.Calls;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Watches;
 
 /// <summary>

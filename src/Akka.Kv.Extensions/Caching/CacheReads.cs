@@ -1,6 +1,4 @@
 using System.Globalization;
-using Akka.Kv.Client;
-using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Extensions.Caching;
 

@@ -1,6 +1,3 @@
-using Akka.Kv.Client;
-using Microsoft.Extensions.Logging;
-
 namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>Sends Sets and Removes, and sees to it that a failed one leaves no old value to be served.</summary>

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>One Set or Remove where <see cref="KvCondition.Timely"/> does not hold. It outlives its node.</summary>

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Akka.Kv.Client;
-using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Extensions.Caching;
 

@@ -1,4 +1,3 @@
-using Akka.Kv.Client;
 using Microsoft.Extensions.Configuration;
 
 namespace Akka.Kv.Extensions.Configuration;

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Unicode;
-using Akka.Kv.Client;
 using Microsoft.Extensions.Configuration;
 
 namespace Akka.Kv.Extensions.Configuration;

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace Akka.Kv.Extensions.Configuration;
 
 /// <summary>Follows a source until it is disposed of, and hands over each complete state.</summary>

@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Kv.Client;
 
 namespace Akka.Kv.Extensions.Configuration;
 

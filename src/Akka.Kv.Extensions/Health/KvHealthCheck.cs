@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Kv.Client;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Akka.Kv.Extensions.Health;

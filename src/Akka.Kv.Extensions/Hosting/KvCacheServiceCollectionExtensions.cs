@@ -1,10 +1,8 @@
-using Akka.Kv.Client;
 using Akka.Kv.Extensions;
 using Akka.Kv.Extensions.Caching;
 using Akka.Kv.Extensions.Hosting;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace Microsoft.Extensions.DependencyInjection;

@@ -1,4 +1,3 @@
-using Akka.Kv.Client;
 using Akka.Kv.Extensions;
 using Akka.Kv.Extensions.Configuration;
 

@@ -2,7 +2,6 @@ using Akka.Kv.Extensions.DataProtection;
 using Akka.Kv.Extensions.Hosting;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace Microsoft.AspNetCore.DataProtection;
 

@@ -1,4 +1,3 @@
-using Akka.Kv.Client;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Akka.Kv.Extensions.Hosting;

@@ -1,9 +1,3 @@
-using System.CommandLine;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk;
 
 /// <summary>

@@ -1,5 +1,3 @@
-using KvCommands.Data;
-
 namespace KvCommands.Bulk;
 
 /// <summary>What a bulk command says on standard error: notes, and on a terminal a bar below them.</summary>

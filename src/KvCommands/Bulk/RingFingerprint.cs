@@ -1,5 +1,3 @@
-using KvCommands.Data;
-
 namespace KvCommands.Bulk;
 
 /// <summary>What a bulk command knows of its ring, so that it is not resumed with another one.</summary>

@@ -1,7 +1,3 @@
-using System.Text.Json;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk;
 
 /// <summary>Records how far a bulk command has come, for <c>--resume</c>.</summary>

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using KvPlatform;
-
 namespace KvCommands.Completion;
 
 /// <summary><c>akka-kv completion</c>, and the hidden command that its scripts call.</summary>

@@ -1,6 +1,4 @@
 using System.Net;
-using Akka.Kv.Client;
-using KvPlatform;
 
 namespace KvCommands.Data;
 

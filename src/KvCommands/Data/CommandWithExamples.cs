@@ -1,5 +1,3 @@
-using System.CommandLine;
-
 namespace KvCommands.Data;
 
 /// <summary>A command for which <see cref="DataHelp"/> shows examples.</summary>

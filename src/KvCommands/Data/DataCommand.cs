@@ -1,7 +1,3 @@
-using System.CommandLine;
-using System.Text;
-using Akka.Kv.Client;
-using KvPlatform;
 using Microsoft.Extensions.Logging;
 
 namespace KvCommands.Data;

@@ -1,6 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
-
 namespace KvCommands.Data;
 
 /// <summary>A length of time. It needs a unit: the HTTP API counts milliseconds, most tools seconds.</summary>

@@ -1,9 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
-using System.Text;
-using Akka.Kv.Client;
-using KvPlatform;
-
 namespace KvCommands.Data;
 
 /// <summary><c>akka-kv increment</c>.</summary>

@@ -1,8 +1,3 @@
-using System.CommandLine;
-using System.Text;
-using Akka.Kv.Client;
-using KvPlatform;
-
 namespace KvCommands.Data;
 
 /// <summary><c>akka-kv list</c>.</summary>

@@ -1,8 +1,4 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
-using System.Globalization;
-using System.Text;
-using KvPlatform;
 
 namespace KvCommands.Data;
 

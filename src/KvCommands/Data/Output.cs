@@ -1,6 +1,3 @@
-using System.Text;
-using KvPlatform;
-
 namespace KvCommands.Data;
 
 /// <summary>Standard output as bytes, whatever the locale. Disposing of it writes what is left.</summary>

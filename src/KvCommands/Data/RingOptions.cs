@@ -1,5 +1,3 @@
-using System.CommandLine;
-using Akka.Kv.Client;
 using KvPlatform.Text;
 
 namespace KvCommands.Data;

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-using Akka.Kv.Client;
 using Utf8 = System.Text.Unicode.Utf8;
 
 namespace KvCommands.Data;

@@ -1,6 +1,3 @@
-using System.Text;
-using KvPlatform;
-
 namespace KvCommands.Data;
 
 /// <summary>Reads the value of a put, or a transaction, from an argument, a file or standard input.</summary>

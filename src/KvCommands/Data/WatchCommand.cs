@@ -1,7 +1,3 @@
-using System.CommandLine;
-using Akka.Kv.Client;
-using KvPlatform;
-
 namespace KvCommands.Data;
 
 /// <summary><c>akka-kv watch</c>.</summary>

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace KvCommands.Data;
 
 /// <summary>Turns what a watch delivers into the events <c>put</c>, <c>delete</c> and <c>synced</c>.</summary>

@@ -1,7 +1,4 @@
-using System.CommandLine;
 using System.CommandLine.Completions;
-using Akka.Kv.Client;
-using KvPlatform;
 
 namespace KvCommands.Data;
 

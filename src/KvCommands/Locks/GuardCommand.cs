@@ -1,7 +1,3 @@
-using System.CommandLine;
-using System.Globalization;
-using KvCommands.Data;
-using KvPlatform;
 using KvPlatform.Processes;
 
 namespace KvCommands.Locks;

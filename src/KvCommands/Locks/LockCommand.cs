@@ -1,7 +1,4 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
-using KvCommands.Data;
-using KvPlatform;
 using KvPlatform.Processes;
 
 namespace KvCommands.Locks;

@@ -1,10 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Reflection;
-using System.Text;
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvPlatform;
 using KvPlatform.Processes;
 
 namespace KvCommands.Locks;

@@ -1,6 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvPlatform;
 using KvPlatform.Processes;
 
 namespace KvCommands.Locks;

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-
 namespace KvCommands.Locks;
 
 /// <param name="Command">A program and its arguments.</param>

@@ -1,9 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Globalization;
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvPlatform;
 using KvPlatform.Processes;
 
 namespace KvCommands.Locks;

@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk;
-using KvCommands.Data;
-
 namespace KvCommands.Prefixes;
 
 /// <summary><c>akka-kv delete</c>, of a key or of a prefix.</summary>

@@ -1,9 +1,3 @@
-using System.Globalization;
-using Akka.Kv.Client;
-using KvCommands.Bulk;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Prefixes;
 
 /// <summary>Deletes the keys under a prefix, or lists them for a dry run.</summary>

@@ -1,5 +1,3 @@
-using System.Text.Json;
-using KvCommands.Data;
 using KvPlatform.Text;
 
 namespace KvCommands.Prefixes;

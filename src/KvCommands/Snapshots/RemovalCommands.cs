@@ -1,9 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk;
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
-using KvPlatform;
-
 namespace KvCommands.Snapshots;
 
 /// <summary><c>akka-kv snapshot delete</c> and <c>prune</c>.</summary>

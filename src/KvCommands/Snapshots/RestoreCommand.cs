@@ -1,9 +1,5 @@
-using System.CommandLine;
-using KvCommands.Bulk;
 using KvCommands.Bulk.Import;
-using KvCommands.Data;
 using KvCommands.Snapshots.Stores;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

@@ -1,5 +1,3 @@
-using KvCommands.Bulk;
-
 namespace KvCommands.Snapshots;
 
 /// <summary>What the user has chosen for a restore.</summary>

@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
-
 namespace KvCommands.Snapshots;
 
 /// <summary>The limits by which <c>save</c> and <c>prune</c> keep snapshots.</summary>

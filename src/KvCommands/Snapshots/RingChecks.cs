@@ -1,9 +1,4 @@
 using System.Net;
-using Akka.Kv.Client;
-using KvCommands.Bulk;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

@@ -1,8 +1,4 @@
-using System.CommandLine;
 using System.Security.Cryptography;
-using KvCommands.Bulk;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

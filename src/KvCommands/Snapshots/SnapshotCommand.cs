@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk;
-using KvCommands.Data;
-
 namespace KvCommands.Snapshots;
 
 /// <summary><c>akka-kv snapshot</c>, and its commands <c>list</c> and <c>verify</c>.</summary>

@@ -1,8 +1,4 @@
-using KvCommands.Bulk;
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
 using KvCommands.Snapshots.Stores;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

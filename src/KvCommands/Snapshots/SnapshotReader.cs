@@ -1,7 +1,4 @@
 using System.IO.Compression;
-using KvCommands.Bulk;
-using KvCommands.Bulk.Formats;
-using KvCommands.Snapshots.Layout;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots;

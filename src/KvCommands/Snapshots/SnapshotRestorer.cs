@@ -1,9 +1,4 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk;
-using KvCommands.Bulk.Formats;
 using KvCommands.Bulk.Import;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

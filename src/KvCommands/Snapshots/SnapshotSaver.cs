@@ -1,7 +1,4 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk;
 using KvCommands.Bulk.Export;
-using KvCommands.Snapshots.Layout;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots;

@@ -1,8 +1,5 @@
 using System.IO.Compression;
-using System.Text.Json;
 using KvCommands.Bulk.Export;
-using KvCommands.Bulk.Formats;
-using KvCommands.Snapshots.Layout;
 
 namespace KvCommands.Snapshots;
 

@@ -1,8 +1,3 @@
-using System.Text.Json;
-using KvCommands.Bulk;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
 using KvPlatform.Text;
 
 namespace KvCommands.Snapshots;

@@ -1,8 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots;

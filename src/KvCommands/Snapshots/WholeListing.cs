@@ -1,7 +1,4 @@
-using Akka.Kv.Client;
 using Akka.Kv.Client.Views;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Snapshots;
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace KvCommands.Status;
 
 /// <summary>The ring as one node sees it: what <c>akka-kv status</c> needs of <c>/v0/cluster</c>.</summary>

@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Status;
 
 /// <summary><c>akka-kv status</c>.</summary>

@@ -1,4 +1,3 @@
-using Akka.Kv.Client;
 using Akka.Kv.Client.Transport;
 using Akka.Kv.Client.Transport.Messages;
 using Akka.Kv.Client.Transport.Nodes;

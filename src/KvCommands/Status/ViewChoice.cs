@@ -1,6 +1,4 @@
 using Akka.Kv.Client.Transport.Messages;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Status;
 

@@ -1,9 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-
 namespace KvCommands.Transactions;
 
 /// <summary>Reads one operation of a transaction. A <see cref="FormatException"/> is for the user.</summary>

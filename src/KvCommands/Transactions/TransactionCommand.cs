@@ -1,8 +1,3 @@
-using System.CommandLine;
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Transactions;
 
 /// <summary><c>akka-kv transaction</c>.</summary>

@@ -1,9 +1,3 @@
-using System.Text.Json;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Transactions;
 
 /// <summary>Reads the JSON of a transaction, in any Unicode encoding.</summary>

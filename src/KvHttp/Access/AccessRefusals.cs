@@ -1,13 +1,7 @@
 using System.Diagnostics.Metrics;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Routing;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Access;
 

@@ -1,7 +1,5 @@
-using KvHttp.Responses;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Authentication;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Access;
 

@@ -1,5 +1,4 @@
 using System.Security.Claims;
-using KvHttp.Traffic;
 using KvMessages.Access;
 
 namespace KvHttp.Access;

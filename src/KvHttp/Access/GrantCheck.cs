@@ -1,8 +1,4 @@
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages;
 using KvMessages.Access;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Access;
 

@@ -1,6 +1,4 @@
-using KvHttp.Requests;
 using KvMessages.Access;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace KvHttp.Access;

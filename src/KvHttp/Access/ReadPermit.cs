@@ -1,4 +1,3 @@
-using KvHttp.Responses;
 using KvMessages.Access;
 
 namespace KvHttp.Access;

@@ -1,10 +1,7 @@
-using KvHttp.Responses;
-using KvHttp.Settings;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
 using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace KvHttp.Access;

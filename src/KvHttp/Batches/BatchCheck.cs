@@ -1,11 +1,4 @@
 using System.Text;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Batches;
 

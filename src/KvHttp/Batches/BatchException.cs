@@ -1,5 +1,3 @@
-using KvHttp.Responses;
-
 namespace KvHttp.Batches;
 
 /// <summary>Ends the parsing of a batch at its first fault.</summary>

@@ -1,7 +1,3 @@
-using KvHttp.Requests;
-using KvHttp.Traffic;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Batches;
 
 /// <summary>Adds a batch's operations to the samples of the load, if any are being taken.</summary>

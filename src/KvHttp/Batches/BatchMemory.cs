@@ -1,7 +1,3 @@
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages.Client;
-
 namespace KvHttp.Batches;
 
 /// <summary>

@@ -1,7 +1,3 @@
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages.Client;
-
 namespace KvHttp.Batches;
 
 /// <summary>

@@ -1,9 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvMessages;
 
 namespace KvHttp.Batches;
 

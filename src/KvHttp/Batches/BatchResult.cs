@@ -1,8 +1,4 @@
 using System.Text.Json;
-using KvHttp.Responses;
-using KvHttp.Store;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Batches;
 

@@ -1,12 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using KvHttp.Access;
-using KvHttp.Load;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Batches;
 

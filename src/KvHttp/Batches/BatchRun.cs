@@ -1,14 +1,5 @@
 using System.Threading.Channels;
-using Akka.Actor;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages.Client;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Batches;
 

@@ -1,11 +1,4 @@
 using System.Diagnostics.Metrics;
-using KvHttp.Load;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Batches;
 

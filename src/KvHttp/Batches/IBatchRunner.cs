@@ -1,6 +1,3 @@
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Batches;
 
 /// <summary>Admits and runs the operations that a <see cref="BatchRoute"/> has checked.</summary>

@@ -1,5 +1,4 @@
 using System.Text;
-using KvHttp.Responses;
 using Microsoft.Net.Http.Headers;
 
 namespace KvHttp.Batches;

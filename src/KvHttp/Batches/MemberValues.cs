@@ -1,10 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Batches;
 

@@ -1,8 +1,4 @@
 using System.Text.Json;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Batches;
 

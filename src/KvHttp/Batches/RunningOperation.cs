@@ -1,9 +1,4 @@
 using System.Threading.Channels;
-using Akka.Actor;
-using KvHttp.Load;
-using KvHttp.Store;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Batches;
 

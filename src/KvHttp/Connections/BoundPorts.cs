@@ -1,6 +1,4 @@
 using System.Net.Sockets;
-using KvHttp.Settings;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Connections;
 

@@ -1,12 +1,8 @@
 using System.Diagnostics.Metrics;
 using KvHttp.Logging;
-using KvHttp.Responses;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Connections;
 

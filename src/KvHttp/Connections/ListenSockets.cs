@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using KvHttp.Logging;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Connections;
 

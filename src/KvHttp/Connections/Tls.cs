@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Security;
-using KvHttp.Settings;
 using KvMessages.Access;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvHttp.Front;
 
 /// <param name="MaxInFlight">Maximum number of running coordinators, including those that only wait for late

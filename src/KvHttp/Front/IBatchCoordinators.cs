@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvHttp.Front;
 
 /// <summary>Coordinators that can run many requests in one actor.</summary>

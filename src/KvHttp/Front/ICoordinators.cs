@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvHttp.Front;
 
 /// <summary>The actors that carry out what the <see cref="HttpFront"/> admits.</summary>

@@ -1,7 +1,4 @@
 using KvHttp.Connections;
-using KvHttp.Settings;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Load;
 

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvHttp.Load;
 
 /// <summary>Counts each key's unanswered conditional writes and increments. Thread-safe.</summary>

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Load;
 
 /// <summary>What a request needs before it may go on. It gets all of it or nothing.</summary>

@@ -1,8 +1,3 @@
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Load;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using KvHttp.Settings;
-using KvMessages.Client;
-
 namespace KvHttp.Load;
 
 /// <summary>

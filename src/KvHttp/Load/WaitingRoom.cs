@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Load;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Metrics;
 
 /// <summary><c>/metrics</c>: what the node measures, for Prometheus.</summary>

@@ -3,16 +3,6 @@ using System.Diagnostics.Metrics;
 using System.Text.Json;
 using KvHttp.Access;
 using KvHttp.Batches;
-using KvHttp.Load;
-using KvHttp.Queries;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Prefixes;
 

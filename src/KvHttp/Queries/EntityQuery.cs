@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvHttp.Queries;
 
 /// <summary>

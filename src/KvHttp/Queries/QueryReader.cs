@@ -1,5 +1,4 @@
 using System.Text;
-using KvMessages;
 
 namespace KvHttp.Queries;
 

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvHttp.Queries;
 
 /// <summary>The parameters of <c>/v0/view</c>.</summary>

@@ -1,14 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using Akka.Actor;
 using KvHttp.Access;
 using KvHttp.Logging;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
 using KvMessages.Admin;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Reports;
 

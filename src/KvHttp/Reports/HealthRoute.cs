@@ -1,7 +1,3 @@
-using KvHttp.Responses;
-using KvHttp.Settings;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Reports;
 
 /// <summary><c>/health/live</c> and <c>/health/ready</c>: 200, or 503 with the reason.</summary>

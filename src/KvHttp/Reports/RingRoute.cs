@@ -1,7 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Reports;
 

@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Reports;
 

@@ -1,5 +1,4 @@
 using System.Reflection;
-using KvHttp.Responses;
 
 namespace KvHttp.Reports;
 

@@ -1,8 +1,5 @@
 using System.Net;
 using System.Threading.RateLimiting;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Requests;
 

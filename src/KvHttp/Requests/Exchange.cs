@@ -1,12 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using KvHttp.Connections;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Traffic;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
 namespace KvHttp.Requests;

@@ -1,7 +1,4 @@
 using System.Net;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Requests;
 

@@ -1,9 +1,6 @@
 using System.Diagnostics.Metrics;
-using KvHttp.Responses;
-using KvHttp.Traffic;
 using KvMessages.Admin;
 using KvMessages.Sampling;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Requests;
 

@@ -1,10 +1,6 @@
 using System.Net.Sockets;
 using KvHttp.Logging;
-using KvHttp.Responses;
-using KvHttp.Settings;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Requests;
 

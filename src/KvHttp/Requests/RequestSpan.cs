@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using KvMessages;
 
 namespace KvHttp.Requests;
 

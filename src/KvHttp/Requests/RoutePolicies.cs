@@ -1,6 +1,3 @@
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Requests;
 
 /// <summary>Checks that a request must pass before it reaches its route.</summary>

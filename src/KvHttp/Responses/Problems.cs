@@ -1,7 +1,4 @@
 using System.Globalization;
-using KvHttp.Queries;
-using KvHttp.Settings;
-using KvMessages.Client;
 
 namespace KvHttp.Responses;
 

@@ -1,5 +1,3 @@
-using KvHttp.Settings;
-using Microsoft.AspNetCore.Http;
 using static KvHttp.Responses.Problems;
 
 namespace KvHttp.Responses;

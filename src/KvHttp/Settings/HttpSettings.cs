@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Settings;
 
 /// <summary>The HTTP listener's settings; the defaults match <c>kv.http</c>.</summary>

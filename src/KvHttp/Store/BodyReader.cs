@@ -1,12 +1,7 @@
 using System.Buffers;
 using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
-using KvHttp.Load;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages.Client;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 

@@ -1,9 +1,4 @@
-using Akka.Actor;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Settings;
-using KvMessages.Client;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Store;
 

@@ -1,10 +1,3 @@
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace KvHttp.Store;

@@ -1,12 +1,5 @@
 using System.Runtime.CompilerServices;
-using Akka.Actor;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Store;
 

@@ -1,7 +1,3 @@
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Store;
 
 /// <summary>A validated entity request, without its body.</summary>

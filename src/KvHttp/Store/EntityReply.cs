@@ -1,9 +1,5 @@
 using System.Globalization;
 using System.Text;
-using KvHttp.Responses;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 

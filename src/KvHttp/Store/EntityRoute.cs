@@ -1,13 +1,5 @@
 using System.Runtime.CompilerServices;
 using KvHttp.Access;
-using KvHttp.Load;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 

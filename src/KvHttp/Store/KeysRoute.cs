@@ -1,13 +1,6 @@
 using System.Buffers;
 using System.Text.Json;
 using KvHttp.Access;
-using KvHttp.Load;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 

@@ -1,6 +1,3 @@
-using KvHttp.Settings;
-using KvMessages.Client;
-
 namespace KvHttp.Store;
 
 /// <summary>A coordinator knows only which of its replicas failed, not that the ring lacks members.</summary>

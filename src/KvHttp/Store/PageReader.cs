@@ -1,11 +1,3 @@
-using Akka.Actor;
-using KvHttp.Load;
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
-
 namespace KvHttp.Store;
 
 /// <summary>Admits one page of a listing, and fetches all its chunks.</summary>

@@ -1,8 +1,3 @@
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Traffic;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Store;
 
 /// <summary>The forms of a PATCH: <c>add</c>, <c>by</c> with a bound, or only <c>ttl</c>.</summary>

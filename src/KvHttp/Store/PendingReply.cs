@@ -1,7 +1,4 @@
 using System.Threading.Tasks.Sources;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Store;
 

@@ -1,10 +1,3 @@
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Store;
 
 /// <summary>Validates a range request before it goes to the front actor.</summary>

@@ -1,18 +1,10 @@
 using System.Net.Sockets;
-using Akka.Actor;
 using KvHttp.Access;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
 using KvMessages.Access;
-using KvMessages.Client;
 using KvMessages.Replica;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Store;
 

@@ -1,5 +1,3 @@
-using KvHttp.Responses;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 using Microsoft.Net.Http.Headers;
 

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Store;
 
 /// <summary>The one table from a coordinator's reply to a status code.</summary>

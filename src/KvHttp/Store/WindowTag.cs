@@ -1,7 +1,4 @@
 using System.Globalization;
-using KvHttp.Responses;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Store;
 

@@ -1,7 +1,3 @@
-using KvHttp.Responses;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-
 namespace KvHttp.Store;
 
 /// <summary>

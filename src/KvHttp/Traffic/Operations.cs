@@ -1,5 +1,3 @@
-using KvHttp.Queries;
-
 namespace KvHttp.Traffic;
 
 /// <summary>Which request means which operation.</summary>

@@ -1,8 +1,4 @@
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvMessages;
 using KvMessages.Sampling;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Traffic;
 

@@ -1,9 +1,4 @@
 using KvHttp.Batches;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvHttp.Traffic;
 
 namespace KvHttp.Transactions;
 

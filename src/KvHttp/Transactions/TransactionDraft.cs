@@ -1,9 +1,5 @@
 using System.Text.Json;
 using KvHttp.Batches;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Transactions;
 

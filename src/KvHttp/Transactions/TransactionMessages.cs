@@ -1,9 +1,4 @@
 using KvHttp.Batches;
-using KvHttp.Responses;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Transactions;
 

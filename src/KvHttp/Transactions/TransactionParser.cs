@@ -1,9 +1,5 @@
 using System.Text.Json;
 using KvHttp.Batches;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvMessages.Client;
 
 namespace KvHttp.Transactions;
 

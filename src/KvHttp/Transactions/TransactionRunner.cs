@@ -1,11 +1,4 @@
 using KvHttp.Batches;
-using KvHttp.Load;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Transactions;
 

@@ -1,15 +1,6 @@
 using System.Text;
 using KvHttp.Access;
 using KvHttp.Batches;
-using KvHttp.Load;
-using KvHttp.Queries;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvHttp.Traffic;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
 
 namespace KvHttp.Transactions;
 

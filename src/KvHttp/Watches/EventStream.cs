@@ -1,15 +1,7 @@
 using System.Net.Sockets;
-using Akka.Actor;
 using KvHttp.Logging;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvMessages.Client;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core.Features;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Watches;
 

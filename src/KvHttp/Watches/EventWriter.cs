@@ -1,8 +1,5 @@
 using System.Buffers;
 using System.Text.Json;
-using KvHttp.Queries;
-using KvHttp.Responses;
-using KvMessages.Client;
 
 namespace KvHttp.Watches;
 

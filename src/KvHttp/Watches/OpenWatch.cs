@@ -1,12 +1,5 @@
-using Akka.Actor;
 using KvHttp.Access;
-using KvHttp.Load;
 using KvHttp.Logging;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Watches;
 

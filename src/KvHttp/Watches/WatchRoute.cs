@@ -1,16 +1,5 @@
-using Akka.Actor;
 using KvHttp.Access;
-using KvHttp.Load;
-using KvHttp.Queries;
-using KvHttp.Requests;
-using KvHttp.Responses;
-using KvHttp.Settings;
-using KvHttp.Store;
-using KvMessages;
 using KvMessages.Access;
-using KvMessages.Client;
-using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace KvHttp.Watches;
 

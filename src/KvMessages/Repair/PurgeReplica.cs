@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvMessages.Repair;
 
 /// <summary>

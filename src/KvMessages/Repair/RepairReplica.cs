@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvMessages.Repair;
 
 /// <summary>Gives a replica an entry of another one, however old. It is answered like a write-back.</summary>

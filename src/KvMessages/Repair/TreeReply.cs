@@ -1,5 +1,4 @@
 using KvMessages.Admin;
-using KvMessages.Replica;
 
 namespace KvMessages.Repair;
 

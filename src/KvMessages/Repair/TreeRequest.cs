@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvMessages.Repair;
 
 /// <summary>A request about a node's hash trees. Each may be answered with <see cref="ReplicaFailed"/>.</summary>

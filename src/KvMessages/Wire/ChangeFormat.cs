@@ -1,7 +1,5 @@
 using System.Buffers;
-using System.Runtime.Serialization;
 using Google.Protobuf;
-using KvMessages.Replica;
 using static KvMessages.Wire.RepairFields;
 
 namespace KvMessages.Wire;

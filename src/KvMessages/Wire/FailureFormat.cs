@@ -1,5 +1,4 @@
 using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

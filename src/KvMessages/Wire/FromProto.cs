@@ -1,8 +1,6 @@
-using System.Runtime.Serialization;
 using System.Text.Json;
 using KvMessages.Admin;
 using KvMessages.Peer;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

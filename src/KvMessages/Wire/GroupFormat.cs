@@ -1,6 +1,4 @@
 using System.Buffers.Binary;
-using System.Runtime.Serialization;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

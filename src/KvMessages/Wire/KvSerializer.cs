@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Serialization;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

@@ -1,4 +1,3 @@
-using System.Runtime.Serialization;
 using KvMessages.Admin;
 using KvMessages.Sampling;
 

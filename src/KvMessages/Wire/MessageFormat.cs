@@ -1,10 +1,8 @@
 using System.Runtime.InteropServices;
-using System.Runtime.Serialization;
 using Google.Protobuf;
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using static KvMessages.Wire.ProtoParser;
 
 namespace KvMessages.Wire;

@@ -1,4 +1,3 @@
-using System.Runtime.Serialization;
 using KvMessages.Peer;
 
 namespace KvMessages.Wire;

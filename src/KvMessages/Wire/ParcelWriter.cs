@@ -1,7 +1,5 @@
-using System.Runtime.Serialization;
 using Google.Protobuf;
 using KvMessages.Peer;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

@@ -1,4 +1,3 @@
-using System.Runtime.Serialization;
 using Google.Protobuf;
 
 namespace KvMessages.Wire;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Runtime.Serialization;
 
 namespace KvMessages.Wire;
 

@@ -1,6 +1,4 @@
-using System.Runtime.Serialization;
 using Google.Protobuf;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Google.Protobuf;
 using KvMessages.Admin;
 using KvMessages.Peer;
-using KvMessages.Replica;
 
 namespace KvMessages.Wire;
 

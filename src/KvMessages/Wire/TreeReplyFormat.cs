@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Runtime.Serialization;
 using Google.Protobuf;
 using KvMessages.Admin;
 using KvMessages.Repair;

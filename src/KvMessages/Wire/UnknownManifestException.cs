@@ -1,5 +1,3 @@
-using System.Runtime.Serialization;
-
 namespace KvMessages.Wire;
 
 /// <summary>The bytes may be sound, but this release has no message with their manifest.</summary>

@@ -1,6 +1,4 @@
 using System.Globalization;
-using KvMessages;
-using KvNode.Settings;
 using KvNode.Settings.Hocon;
 
 namespace KvNode.Access;

@@ -1,5 +1,4 @@
 using KvMessages.Access;
-using KvNode.Settings;
 using KvNode.Settings.Hocon;
 
 namespace KvNode.Access;

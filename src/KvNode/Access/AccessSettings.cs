@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Access;
 
 /// <summary>The section <c>kv.access</c>.</summary>

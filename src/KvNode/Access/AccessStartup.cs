@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using KvNode.Lifecycle;
 using Microsoft.Extensions.Logging;
 

@@ -1,10 +1,7 @@
 using System.Net.Security;
 using System.Security.Cryptography;
-using Akka.Actor;
 using Akka.Actor.Setup;
-using KvMessages;
 using KvMessages.Access;
-using KvNode.Settings;
 using KvNode.Settings.Hocon;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Access;
 
 /// <summary>The last good value of files that may change. Polls must not overlap; any thread may read.</summary>

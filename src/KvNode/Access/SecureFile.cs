@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Access;
 
 /// <summary>One reading of a file. Readings compare by content, since a copy may keep the old size and time.</summary>

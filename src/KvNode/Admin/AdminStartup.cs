@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Akka.Actor;
 using KvNode.Access;
 using KvNode.Admin.Pbm;
 using KvNode.Admin.Pbm.Palettes;
@@ -9,7 +8,6 @@ using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Admin;

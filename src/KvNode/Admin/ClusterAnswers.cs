@@ -1,9 +1,7 @@
-using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Admin.Moves;
 using KvNode.Health;
-using KvNode.Ring;
 using KvNode.Telemetry;
 
 namespace KvNode.Admin;

@@ -1,11 +1,9 @@
-using Akka.Actor;
 using KvMessages.Admin;
 using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Settings;
 
 namespace KvNode.Admin;
 

@@ -1,8 +1,5 @@
-using KvMessages;
 using KvMessages.Admin;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Admin;
 

@@ -1,8 +1,4 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Settings;
 
 namespace KvNode.Admin;
 

@@ -1,6 +1,5 @@
 using KvNode.Repair;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvPlatform.Text;
 
 namespace KvNode.Admin;

@@ -1,9 +1,7 @@
-using Akka.Actor;
 using KvMessages.Admin;
 using KvNode.Admin.Top;
 using KvNode.Lifecycle;
 using KvNode.Requests;
-using KvNode.Settings;
 
 namespace KvNode.Admin;
 

@@ -1,11 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using KvMessages;
 using KvNode.Files;
 using KvNode.History;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvPlatform;
 
 namespace KvNode.Backup;

@@ -1,7 +1,6 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
-using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvPlatform;
 

@@ -2,7 +2,6 @@ using KvNode.Files;
 using KvNode.Membership;
 using KvNode.Repair.Watermarks;
 using KvNode.Restore;
-using KvNode.Ring;
 
 namespace KvNode.Backup;
 

@@ -1,5 +1,4 @@
 using System.Runtime.Serialization;
-using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.History;
 using KvNode.Replica.Journaling;

@@ -2,7 +2,6 @@ using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
 using KvNode.Restore;
-using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvPlatform;
 

@@ -1,7 +1,5 @@
-using KvMessages;
 using KvNode.Files;
 using KvNode.History;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Sqlite;

@@ -1,7 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-using KvNode.Settings;
-
 namespace KvNode.Ballots;
 
 /// <summary>

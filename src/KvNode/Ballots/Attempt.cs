@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Ballots;
 
 /// <summary>An entry that a request has sent without getting a majority, and that a replica may hold.</summary>

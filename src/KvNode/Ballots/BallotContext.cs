@@ -1,9 +1,6 @@
-using Akka.Actor;
-using KvMessages;
 using KvNode.Peers.Health;
 using KvNode.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Storage;
 using KvNode.Storage.State;
 

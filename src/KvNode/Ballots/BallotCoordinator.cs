@@ -1,12 +1,7 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

@@ -1,11 +1,6 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Runtime;
-using KvNode.Settings;
 
 namespace KvNode.Ballots;
 

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
 
 namespace KvNode.Ballots;

@@ -1,6 +1,4 @@
-using KvMessages.Client;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

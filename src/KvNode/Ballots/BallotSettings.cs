@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Ballots;
 
 /// <summary>The keys of <c>kv.conditions</c>, which hocon/reference.conf explains.</summary>

@@ -1,8 +1,6 @@
-using Akka.Actor;
 using KvNode.Lifecycle;
 using KvNode.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

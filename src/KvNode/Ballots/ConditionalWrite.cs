@@ -1,7 +1,4 @@
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvNode.Ballots;
 

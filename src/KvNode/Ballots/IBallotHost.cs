@@ -1,6 +1,3 @@
-using KvMessages.Client;
-using KvMessages.Replica;
-
 namespace KvNode.Ballots;
 
 /// <summary>

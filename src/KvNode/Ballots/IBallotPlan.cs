@@ -1,8 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvNode.Ring;
-using KvNode.Settings;
-
 namespace KvNode.Ballots;
 
 /// <summary>A <see cref="ConditionalWrite"/>'s request, and what its node knows about the key and the ring.</summary>

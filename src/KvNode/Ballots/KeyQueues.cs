@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Ballots;
 
 /// <summary>

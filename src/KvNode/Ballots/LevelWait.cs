@@ -1,8 +1,5 @@
-using Akka.Actor;
-using KvMessages.Client;
 using KvNode.Membership;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

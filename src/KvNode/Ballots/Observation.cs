@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Ballots;
 
 /// <summary>

@@ -1,10 +1,6 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Replica;
 using KvNode.Replica.Partitions;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Ballots;
 

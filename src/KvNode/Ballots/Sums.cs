@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Ballots;
 
 /// <summary>Increments, added to one value in order. One that is refused leaves the sum as it is.</summary>

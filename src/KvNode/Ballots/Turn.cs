@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Ballots;
 
 /// <summary>A request's place in its key's queue. Only <see cref="KeyQueues"/> changes it, under its lock.</summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 using KvPlatform;
 using Microsoft.Win32.SafeHandles;
 

@@ -1,5 +1,4 @@
 using Akka;
-using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Clustering.Sharding;
 using KvNode.Lifecycle;

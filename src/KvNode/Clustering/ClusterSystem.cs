@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Remote;
@@ -7,7 +6,6 @@ using KvNode.Logging;
 using KvNode.Membership;
 using KvNode.Remoting;
 using KvNode.Remoting.Tls;
-using KvNode.Settings;
 
 namespace KvNode.Clustering;
 

@@ -1,6 +1,4 @@
-using KvMessages;
 using KvNode.Remoting;
-using KvNode.Settings;
 
 namespace KvNode.Membership;
 

@@ -1,7 +1,6 @@
 using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Logging;
-using KvNode.Settings;
 using KvPlatform;
 using Microsoft.Extensions.Logging;
 

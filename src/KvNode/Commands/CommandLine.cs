@@ -4,7 +4,6 @@ using KvCommands;
 using KvCommands.Data;
 using KvNode.Access;
 using KvNode.Commands.Secure;
-using KvNode.Settings;
 using KvPlatform.Text;
 
 namespace KvNode.Commands;

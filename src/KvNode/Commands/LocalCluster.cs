@@ -1,6 +1,5 @@
 using KvNode.Access;
 using KvNode.Hosting;
-using KvNode.Settings;
 
 namespace KvNode.Commands;
 

@@ -1,4 +1,3 @@
-using KvNode.Settings;
 using KvPlatform;
 
 namespace KvNode.Commands;

@@ -3,7 +3,6 @@ using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
-using KvNode.Settings;
 using KvPlatform;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

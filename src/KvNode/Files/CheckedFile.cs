@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using KvMessages;
 using KvPlatform;
 
 namespace KvNode.Files;

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Repair;
 using KvNode.Replica;

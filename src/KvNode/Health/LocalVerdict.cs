@@ -1,9 +1,7 @@
-using KvMessages;
 using KvMessages.Peer;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Telemetry;
 
 namespace KvNode.Health;

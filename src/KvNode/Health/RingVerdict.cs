@@ -1,4 +1,3 @@
-using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Peer;
 

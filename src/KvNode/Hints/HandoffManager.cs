@@ -1,11 +1,9 @@
-using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Settings;
 
 namespace KvNode.Hints;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Peers;
 using KvNode.Storage;
 

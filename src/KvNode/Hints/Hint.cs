@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Hints;
 
 /// <summary>An entry that a replica has missed.</summary>

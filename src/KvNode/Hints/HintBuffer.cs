@@ -1,7 +1,4 @@
-using Akka.Actor;
-using KvMessages;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Hints;
 

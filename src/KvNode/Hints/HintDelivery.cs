@@ -1,9 +1,6 @@
-using Akka.Actor;
-using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Settings;
 
 namespace KvNode.Hints;
 

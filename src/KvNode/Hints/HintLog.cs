@@ -1,5 +1,4 @@
 using System.Globalization;
-using KvNode.Ring;
 
 namespace KvNode.Hints;
 

@@ -1,11 +1,8 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Hints;
 

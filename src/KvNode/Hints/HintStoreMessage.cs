@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Hints;
 
 /// <summary>What is asked of a <see cref="HintStore"/>.</summary>

@@ -1,12 +1,9 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages.Replica;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Repair;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.History;

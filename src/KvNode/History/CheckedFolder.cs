@@ -2,8 +2,6 @@ using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Repair.Moves;
 using KvNode.Restore;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.History;

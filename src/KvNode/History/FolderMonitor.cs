@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Files;
 using KvNode.Lifecycle;

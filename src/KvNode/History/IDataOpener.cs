@@ -1,6 +1,5 @@
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.History;

@@ -1,7 +1,5 @@
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Repair;
-using KvNode.Ring;
 
 namespace KvNode.History;
 

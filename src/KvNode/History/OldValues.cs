@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Repair.Rounds;
 using KvNode.Storage;
 using KvNode.Storage.Trees;

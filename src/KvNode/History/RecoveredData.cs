@@ -2,7 +2,6 @@ using System.Diagnostics;
 using KvNode.Membership;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.History;

@@ -1,6 +1,4 @@
-using KvMessages;
 using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.History;

@@ -1,7 +1,6 @@
 using KvMessages.Peer;
 using KvNode.Peers;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 
 namespace KvNode.History;
 

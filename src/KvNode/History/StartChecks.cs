@@ -1,7 +1,5 @@
-using KvMessages;
 using KvNode.Membership;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using Check = System.Func<KvNode.History.StartFacts, KvNode.History.Verdict?>;

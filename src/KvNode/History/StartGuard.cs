@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Akka.Actor;
 using KvNode.Membership;
 using KvNode.Storage;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using KvNode.Access;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;

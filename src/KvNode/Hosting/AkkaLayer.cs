@@ -2,7 +2,6 @@ using Akka.Configuration;
 using KvNode.Files;
 using KvNode.Lifecycle;
 using KvNode.Remoting;
-using KvNode.Settings;
 using KvNode.Storage.Journals;
 
 namespace KvNode.Hosting;

@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Hosting;
 
 /// <summary>Checks that all data is in the data folder; a database server has its own backup tools.</summary>

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using KvHttp.Front;
-using KvMessages.Client;
 using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;

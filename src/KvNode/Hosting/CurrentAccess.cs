@@ -1,5 +1,4 @@
 using KvNode.Access;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Persistence;
 using KvNode.Files;
 using KvNode.History;
@@ -7,8 +6,6 @@ using KvNode.Migration;
 using KvNode.Remoting;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;

@@ -1,5 +1,4 @@
 using KvNode.Files;
-using KvNode.Ring;
 using KvNode.Storage.Postgres;
 
 namespace KvNode.Hosting;

@@ -6,8 +6,6 @@ using KvNode.History;
 using KvNode.Migration;
 using KvNode.Repair.Watermarks;
 using KvNode.Restore;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;

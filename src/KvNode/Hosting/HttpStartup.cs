@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Actor;
 using Akka.Event;
 using KvHttp;
 using KvHttp.Front;
@@ -13,9 +12,7 @@ using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Runtime;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Watches;
 using Microsoft.Extensions.Logging;

@@ -2,7 +2,6 @@ using System.Net;
 using KvHttp.Settings;
 using KvNode.Hosting;
 using KvNode.Remoting;
-using KvNode.Ring;
 
 namespace KvNode.Settings;
 

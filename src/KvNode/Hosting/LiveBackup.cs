@@ -2,7 +2,6 @@ using System.Text.Json;
 using KvNode.Admin.Pbm;
 using KvNode.Backup;
 using KvNode.Lifecycle;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Rocks;
 using Microsoft.Extensions.Logging;

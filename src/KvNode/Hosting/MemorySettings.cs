@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Hosting;
 
 /// <summary>The section <c>kv.memory</c>, and the limits that follow from it. Sizes are in bytes.</summary>

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvHttp;
 using KvNode.Access;
 using KvNode.Hosting;
@@ -6,7 +5,6 @@ using KvNode.Lifecycle;
 using KvNode.Logging;
 using KvNode.Remoting;
 using KvNode.Requests;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using Microsoft.Extensions.Logging;

@@ -1,5 +1,4 @@
 using KvNode.Lifecycle;
-using KvNode.Settings;
 using KvPlatform;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvHttp.Traffic;
 using KvNode.Access;
 using KvNode.Admin;
@@ -17,7 +16,6 @@ using KvNode.Repair;
 using KvNode.Repair.Watermarks;
 using KvNode.Replica;
 using KvNode.Requests;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Telemetry;
 using KvNode.Transactions;

@@ -1,6 +1,5 @@
 using System.Reflection;
 using System.Runtime.ExceptionServices;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvPlatform;
 

@@ -1,6 +1,4 @@
 using KvNode.Backup;
-using KvNode.Ring;
-using KvNode.Settings;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 

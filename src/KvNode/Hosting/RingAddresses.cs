@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Hosting;
 

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Lifecycle;
 
 /// <summary>How a node reaches actors by name. Nodes are given as <c>host:port</c>.</summary>

@@ -1,6 +1,4 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
-using KvMessages.Client;
 using KvMessages.Sampling;
 using Microsoft.Extensions.Logging;
 

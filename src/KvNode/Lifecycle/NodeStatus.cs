@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using KvMessages.Admin;
-using KvMessages.Client;
 
 namespace KvNode.Lifecycle;
 

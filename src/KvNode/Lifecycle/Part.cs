@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Lifecycle;
 
 /// <summary>A kind of actor in the node's supervision tree, and what follows when one throws.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using Akka.Event;
 
 namespace KvNode.Lifecycle;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Actor.Internal;
 
 namespace KvNode.Lifecycle;

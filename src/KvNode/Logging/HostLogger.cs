@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Event;
 using Microsoft.Extensions.Logging;
 using LogLevel = Microsoft.Extensions.Logging.LogLevel;

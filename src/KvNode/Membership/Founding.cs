@@ -1,10 +1,7 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Remoting;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Membership;
 

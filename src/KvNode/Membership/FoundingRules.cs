@@ -1,5 +1,4 @@
 using KvMessages.Peer;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

@@ -1,8 +1,6 @@
-using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Membership;
 
 /// <summary>Decides whether a node gives up its ring for another ring that lists it as a member or a joiner.</summary>

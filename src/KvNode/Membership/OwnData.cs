@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.Membership;

@@ -1,6 +1,5 @@
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

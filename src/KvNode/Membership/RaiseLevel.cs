@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvNode.Ring;
-
 namespace KvNode.Membership;
 
 /// <summary>

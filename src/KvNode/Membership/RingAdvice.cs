@@ -1,5 +1,4 @@
 using Akka.Event;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

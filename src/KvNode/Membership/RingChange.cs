@@ -1,7 +1,4 @@
 using System.Text;
-using Akka.Actor;
-using KvMessages;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

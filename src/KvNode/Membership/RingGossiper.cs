@@ -1,10 +1,7 @@
-using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Membership;

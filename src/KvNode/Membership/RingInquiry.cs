@@ -1,9 +1,7 @@
-using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Remoting;
-using KvNode.Ring;
 
 namespace KvNode.Membership;
 

@@ -1,9 +1,6 @@
-using Akka.Actor;
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Membership;
 

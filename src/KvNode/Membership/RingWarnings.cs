@@ -1,8 +1,6 @@
 using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Membership;
 

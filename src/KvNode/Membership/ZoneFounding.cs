@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Membership;
 
 /// <summary>The rules for nodes that have a zone while their ring has no identity yet.</summary>

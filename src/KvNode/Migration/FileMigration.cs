@@ -2,7 +2,6 @@ using System.Globalization;
 using Akka.Configuration;
 using Akka.Event;
 using KvNode.Files;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Tables;

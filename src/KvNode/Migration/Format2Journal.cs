@@ -1,7 +1,4 @@
-using Akka.Actor;
 using Akka.Persistence;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Storage;
 
 namespace KvNode.Migration;

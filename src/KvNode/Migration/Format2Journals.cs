@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Tables;
 

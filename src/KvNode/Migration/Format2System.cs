@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
-using KvNode.Settings;
 using KvNode.Storage.Journals;
 using Microsoft.Data.Sqlite;
 

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Sqlite;
 using KvNode.Storage.Tables;

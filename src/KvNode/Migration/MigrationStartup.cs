@@ -1,6 +1,5 @@
 using KvNode.Files;
 using KvNode.Lifecycle;
-using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Migration;

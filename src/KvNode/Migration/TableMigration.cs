@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Files;
-using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Migration;

@@ -2,7 +2,6 @@ using Akka.Event;
 using KvMessages.Peer;
 using KvNode.Clock;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Peers;
 

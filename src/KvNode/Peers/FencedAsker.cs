@@ -1,8 +1,4 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvMessages.Wire;
-using KvNode.Ring;
 
 namespace KvNode.Peers;
 

@@ -1,9 +1,7 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.Coordination;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Peers;
 

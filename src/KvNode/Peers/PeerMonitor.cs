@@ -1,10 +1,8 @@
-using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers.Health;
-using KvNode.Settings;
 
 namespace KvNode.Peers;
 

@@ -1,13 +1,9 @@
-using Akka.Actor;
 using KvMessages.Admin;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Coordination;
 using KvNode.Lifecycle;
 using KvNode.Peers.Links;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Peers;
 

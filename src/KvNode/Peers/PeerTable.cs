@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using KvNode.Ring;
 
 namespace KvNode.Peers;
 

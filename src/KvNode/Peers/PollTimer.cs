@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvNode.Settings;
-
 namespace KvNode.Peers;
 
 /// <summary>

@@ -1,8 +1,4 @@
-using Akka.Actor;
-using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
-using KvNode.Ring;
 
 namespace KvNode.Peers;
 

@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Ranges;
 
 /// <summary>The section <c>kv.listing</c>.</summary>

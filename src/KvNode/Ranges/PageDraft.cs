@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Ranges;
 
 /// <summary>Makes one page of a node's rows: decides which are sent, and when the page is full.</summary>

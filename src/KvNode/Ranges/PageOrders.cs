@@ -1,8 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-using KvNode.Settings;
-
 namespace KvNode.Ranges;
 
 /// <summary>What a range asks of each node, and what it takes from the answers.</summary>

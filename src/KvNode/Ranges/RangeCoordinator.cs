@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
 
 namespace KvNode.Ranges;

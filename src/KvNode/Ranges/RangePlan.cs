@@ -1,9 +1,5 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Runtime;
 
 namespace KvNode.Ranges;

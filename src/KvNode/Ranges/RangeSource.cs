@@ -1,5 +1,4 @@
 using KvNode.Replica.Partitions;
-using KvNode.Settings;
 
 namespace KvNode.Ranges;
 

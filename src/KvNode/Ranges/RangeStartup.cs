@@ -1,7 +1,5 @@
-using Akka.Actor;
 using KvNode.Lifecycle;
 using KvNode.Replica;
-using KvNode.Settings;
 
 namespace KvNode.Ranges;
 

@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Tables;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Net.Sockets;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Remoting;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Remoting.Sockets;
 using KvNode.Remoting.Tls;

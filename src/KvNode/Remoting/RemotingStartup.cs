@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using KvNode.Access;

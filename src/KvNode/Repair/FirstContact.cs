@@ -1,9 +1,7 @@
-using Akka.Actor;
 using Akka.Remote;
 using KvMessages.Peer;
 using KvNode.Membership;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Repair;
 

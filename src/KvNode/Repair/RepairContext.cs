@@ -2,7 +2,6 @@ using KvNode.Lifecycle;
 using KvNode.Repair.Watermarks;
 using KvNode.Requests;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvNode.Storage.State;
 
 namespace KvNode.Repair;

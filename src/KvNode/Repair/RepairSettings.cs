@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Repair;
 
 /// <summary>The sections <c>kv.repair</c> and <c>kv.tombstones</c>.</summary>

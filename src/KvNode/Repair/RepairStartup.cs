@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Repair.Rounds;

@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Repair;
 
 /// <summary>What this node's repairs and moves are doing, and have done since its start. Thread-safe.</summary>

@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Replica;
 
 /// <summary>The <see cref="Claim"/> of each key that has one. They are kept in memory only. Thread-safe.</summary>

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-
 namespace KvNode.Replica;
 
 /// <summary>The keys that the <see cref="Sweeper"/> must leave alone until a read has settled them.</summary>

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;

@@ -1,13 +1,10 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Replica.Restamping;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;

@@ -1,7 +1,4 @@
-using Akka.Actor;
-using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Replica.Partitions;

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Replica;
 
 /// <summary>A trial commit or read, by which a node finds out whether its storage works.</summary>

@@ -1,9 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Clock;
-using KvNode.Settings;
 using KvNode.Storage;
 
 namespace KvNode.Replica;

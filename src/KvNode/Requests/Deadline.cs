@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Requests;
 
 /// <summary>A coordinator's time is up.</summary>

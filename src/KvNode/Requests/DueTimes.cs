@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Requests;
 
 internal static class DueTimes

@@ -1,8 +1,5 @@
-using KvMessages;
 using KvNode.Clock;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Requests;
 

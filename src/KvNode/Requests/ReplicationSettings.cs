@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Coordination;
 
 namespace KvNode.Settings;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvNode.Requests;
 
 /// <summary>An actor that runs one request, and stops with it.</summary>

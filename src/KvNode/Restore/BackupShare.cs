@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Restore;
 
 /// <summary>The part of its ring that a backup holds.</summary>

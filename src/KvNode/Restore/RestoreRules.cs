@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Restore;
 
 /// <summary>

@@ -1,8 +1,5 @@
-using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Repair;
-using KvMessages.Replica;
-using KvNode.Ring;
 using KvNode.Storage.Stores;
 
 namespace KvNode.Restore;

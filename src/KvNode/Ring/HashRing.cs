@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using KvMessages;
 
 namespace KvNode.Ring;
 

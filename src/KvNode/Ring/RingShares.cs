@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Ring;
 
 /// <summary>How a placement loads its members.</summary>

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Dispatch.SysMsg;
-using KvMessages;
 using KvNode.Runtime;
 
 // Its full name is a category in the log, so it keeps its namespace.

@@ -1,6 +1,5 @@
 using KvNode.Clock;
 using KvNode.Hints;
-using KvNode.Ring;
 using KvNode.Storage.Stores;
 
 namespace KvNode.Storage;

@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Telemetry;
 
 /// <summary>The names that reports and metrics have for a node's state in the ring.</summary>

@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using Microsoft.Extensions.Logging;

@@ -1,5 +1,4 @@
 using System.Text;
-using KvNode.Settings;
 
 namespace KvNode.Telemetry;
 

@@ -1,7 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Repair;
 using KvNode.Restore;
-using KvNode.Ring;
 
 namespace KvNode.Telemetry;
 

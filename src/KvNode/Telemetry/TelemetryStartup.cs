@@ -1,10 +1,8 @@
 using System.Diagnostics.Metrics;
-using Akka.Actor;
 using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Replica;
-using KvNode.Settings;
 
 namespace KvNode.Telemetry;
 

@@ -2,7 +2,6 @@ using System.Diagnostics.Metrics;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Telemetry;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Requests;
 using KvNode.Runtime;
 

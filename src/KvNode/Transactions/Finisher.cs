@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Replica;
-using KvNode.Ring;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;

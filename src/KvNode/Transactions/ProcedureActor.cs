@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Runtime;
 
 namespace KvNode.Transactions;

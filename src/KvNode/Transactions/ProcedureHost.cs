@@ -1,10 +1,5 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;

@@ -1,11 +1,8 @@
 using System.Collections.Concurrent;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Ballots;
 using KvNode.Lifecycle;
 using KvNode.Ranges;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Transactions;
 

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages;
 using KvNode.Requests;
 
 namespace KvNode.Transactions;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Ballots;
 using KvNode.Lifecycle;
 using KvNode.Membership;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Ballots;
 using KvNode.Lifecycle;
 using KvNode.Membership;

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
 using KvNode.Requests;
 using KvNode.Transactions.Rules;
 

@@ -1,8 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-using KvNode.Ring;
-
 namespace KvNode.Watches;
 
 /// <summary>What a <see cref="Backfill"/> needs of its stream.</summary>

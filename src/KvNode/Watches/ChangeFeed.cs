@@ -1,6 +1,3 @@
-using KvMessages.Replica;
-using KvNode.Ring;
-
 namespace KvNode.Watches;
 
 /// <summary>How far this node has read one member's change log. One poll is open at a time.</summary>

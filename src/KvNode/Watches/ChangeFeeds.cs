@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Watches;
 
 /// <summary>The feeds of all members, which a node's watches share while the keys keep their owners.</summary>

@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvNode.Watches;
 
 /// <summary>A moment at which a client's copy is complete.</summary>

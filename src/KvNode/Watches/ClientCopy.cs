@@ -1,7 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-using KvNode.Ring;
-
 namespace KvNode.Watches;
 
 /// <summary>

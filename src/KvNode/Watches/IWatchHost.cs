@@ -1,8 +1,4 @@
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Watches;
 

@@ -1,9 +1,5 @@
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ranges;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Watches;
 

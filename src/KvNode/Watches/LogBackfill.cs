@@ -1,6 +1,3 @@
-using KvMessages.Replica;
-using KvNode.Ring;
-
 namespace KvNode.Watches;
 
 /// <summary>Reads the next page of each member's <see cref="WatchSource.Backlog"/>.</summary>

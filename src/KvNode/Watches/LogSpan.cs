@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvNode.Watches;
 
 /// <summary>Stands for any number of changes in one member's log.</summary>

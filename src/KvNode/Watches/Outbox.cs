@@ -1,6 +1,3 @@
-using KvMessages.Client;
-using KvMessages.Replica;
-
 namespace KvNode.Watches;
 
 /// <summary>The events that wait for a stream's client, and the size of those that it is still reading.</summary>

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Watches;
 
 /// <summary>Finds the watches of a key with one lookup for each length of prefix that is in use.</summary>

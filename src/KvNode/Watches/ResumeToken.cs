@@ -1,10 +1,7 @@
 using System.Buffers;
 using System.Buffers.Text;
 using System.Text;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 using static System.Buffers.Binary.BinaryPrimitives;
 
 namespace KvNode.Watches;

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Watches;
 
 /// <summary>Keeps a node's watches to about a third of its budget, so that they cannot crowd out requests.</summary>

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages.Client;
 using KvNode.Lifecycle;
 using KvNode.Requests;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using KvMessages.Client;
 
 namespace KvNode.Watches;
 

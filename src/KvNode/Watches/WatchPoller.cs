@@ -1,8 +1,5 @@
 using Akka.Event;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Watches;
 

@@ -1,8 +1,4 @@
-using Akka.Actor;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Watches;
 

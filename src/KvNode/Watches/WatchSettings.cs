@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Watches;
 
 /// <summary>The section <c>kv.watch</c>; reference.conf explains each key.</summary>

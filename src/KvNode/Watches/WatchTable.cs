@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvNode.Watches;
 
 /// <summary>A node's open watches, and which of them have something to do. An idle poll touches none.</summary>

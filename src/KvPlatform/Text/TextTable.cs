@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvPlatform.Text;
 
 /// <summary>Formats rows as text with aligned columns.</summary>

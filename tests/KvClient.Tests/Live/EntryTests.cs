@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Akka.Kv.Client.Tests.Support;
 
 namespace Akka.Kv.Client.Tests.Live;
 

@@ -1,4 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
 using KvHistory;
 using Xunit.Abstractions;
 

@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Live;
 
 /// <summary>The leases last an hour, so no turn here comes by expiry.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using KvHistory;
 
 namespace Akka.Kv.Client.Tests.Live;

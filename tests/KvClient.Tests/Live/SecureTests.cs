@@ -1,4 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
 using KvTesting.Secure;
 
 namespace Akka.Kv.Client.Tests.Live;

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Akka.Kv.Testing;
 using KvTesting.Platform;
 

@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 /// <summary>Time stands unless a test moves it, so a call that waited behind a silent one would never end.</summary>

@@ -1,7 +1,4 @@
-using System.Diagnostics;
 using System.Net;
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 

@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 /// <summary>Listings of folders and sizes, also where the node or the client knows neither.</summary>

@@ -1,4 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
 

@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 public sealed class LeaseLoadTests

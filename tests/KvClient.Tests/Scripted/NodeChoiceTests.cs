@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 /// <summary>Which of three nodes gets an increment or a conditional write.</summary>

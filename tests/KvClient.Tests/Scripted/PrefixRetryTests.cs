@@ -1,5 +1,4 @@
 using System.Globalization;
-using Akka.Kv.Client.Tests.Support;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 

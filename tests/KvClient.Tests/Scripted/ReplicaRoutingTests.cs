@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 

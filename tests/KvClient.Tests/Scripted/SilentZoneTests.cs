@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 /// <summary>The first three of five nodes fall silent together, under a client that has been using them.</summary>

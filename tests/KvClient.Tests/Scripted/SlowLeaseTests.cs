@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 /// <summary>A node that applies each write, and answers late by the test's clock.</summary>

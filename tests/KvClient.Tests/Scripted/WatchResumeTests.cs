@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-using Microsoft.Extensions.Time.Testing;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 public sealed class WatchResumeTests

@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Tests.Support;
-
 namespace Akka.Kv.Client.Tests.Scripted;
 
 public sealed class WriteRetryTests

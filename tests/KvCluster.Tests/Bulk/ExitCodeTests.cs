@@ -1,5 +1,3 @@
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Bulk;
 
 /// <summary>How export and import end early. Nothing listens at their <c>KV_URL</c>.</summary>

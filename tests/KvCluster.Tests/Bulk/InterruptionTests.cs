@@ -1,8 +1,3 @@
-using System.Text;
-using System.Text.Json.Nodes;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Bulk;
 
 /// <summary>No test races the command: a pipe that stays open or a limit on files stops it halfway.</summary>

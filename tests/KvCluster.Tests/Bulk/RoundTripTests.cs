@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using System.Text;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Bulk;
 

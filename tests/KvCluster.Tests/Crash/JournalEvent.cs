@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvCluster.Tests.Crash;
 
 /// <summary>An event of the journal as kv.proto describes it, read without the node's code.</summary>

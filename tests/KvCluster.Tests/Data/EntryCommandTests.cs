@@ -1,5 +1,3 @@
-using KvCluster.Tests.Conditions;
-
 namespace KvCluster.Tests.Data;
 
 /// <summary>get, put, delete, increment and list, as a script uses them.</summary>

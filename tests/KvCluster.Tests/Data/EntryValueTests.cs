@@ -1,6 +1,4 @@
-using System.Text.Json.Nodes;
 using CliWrap;
-using KvCluster.Tests.Conditions;
 
 namespace KvCluster.Tests.Data;
 

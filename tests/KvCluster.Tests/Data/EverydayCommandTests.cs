@@ -1,6 +1,3 @@
-using System.Text.Json.Nodes;
-using KvCluster.Tests.Conditions;
-
 namespace KvCluster.Tests.Data;
 
 /// <summary>Prefixes, folders, sizes, expiry changes and bounds, on every system.</summary>

@@ -1,4 +1,3 @@
-using KvCluster.Tests.Conditions;
 using KvTesting.Platform;
 
 namespace KvCluster.Tests.Data;

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Conditions;
-
 namespace KvCluster.Tests.Generated;
 
 /// <summary>The OpenAPI description, as a generator of clients reads it.</summary>

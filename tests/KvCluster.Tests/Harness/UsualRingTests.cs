@@ -1,5 +1,3 @@
-using KvCluster.Tests.Conditions;
-
 namespace KvCluster.Tests.Harness;
 
 [Collection(nameof(SharedRing))]

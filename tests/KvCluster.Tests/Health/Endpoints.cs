@@ -1,5 +1,4 @@
 using System.Net;
-using System.Text.Json.Nodes;
 using KvTesting.Telemetry;
 
 namespace KvCluster.Tests.Health;

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Health;
 
 /// <summary>What the commands answer. Each starts a process, so they are called once the ring has noticed.</summary>

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 using KvTesting.Platform;
 
 namespace KvCluster.Tests.Locks;

@@ -1,6 +1,4 @@
 using System.Globalization;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Locks;
 

@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-
 namespace KvCluster.Tests.Releases;
 
 /// <summary><c>/v0/keys</c> in a ring of three that still has a node of a release without it.</summary>

@@ -1,7 +1,4 @@
-using System.Text;
 using KvCluster.Tests.Bulk;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Releases;
 

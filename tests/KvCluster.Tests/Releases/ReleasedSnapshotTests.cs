@@ -1,8 +1,6 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using System.Text;
 using KvCluster.Tests.Bulk;
-using KvCluster.Tests.Data;
 using KvTesting.Releases;
 
 namespace KvCluster.Tests.Releases;

@@ -1,6 +1,4 @@
 using System.Text.RegularExpressions;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 
 namespace KvCluster.Tests.Samples;
 

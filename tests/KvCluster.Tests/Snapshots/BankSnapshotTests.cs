@@ -1,6 +1,3 @@
-using System.Text;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 using KvTesting.Banking;
 using KvTesting.Platform;
 

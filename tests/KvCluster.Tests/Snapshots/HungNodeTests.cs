@@ -1,6 +1,3 @@
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Snapshots;
 
 [Collection(nameof(SharedRing))]

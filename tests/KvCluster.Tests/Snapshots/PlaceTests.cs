@@ -1,5 +1,3 @@
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Snapshots;
 
 /// <summary>Wrong options and awkward stores. Nothing listens at <c>KV_URL</c>.</summary>

@@ -1,5 +1,3 @@
-using KvCluster.Tests.Data;
-
 namespace KvCluster.Tests.Snapshots;
 
 /// <summary>A real S3 server on loopback, which checks signatures.</summary>

@@ -1,4 +1,3 @@
-using KvCluster.Tests.Data;
 using KvTesting.Secure;
 
 namespace KvCluster.Tests.Snapshots;

@@ -1,6 +1,4 @@
 using KvCluster.Tests.Bulk;
-using KvCluster.Tests.Conditions;
-using KvCluster.Tests.Data;
 using KvTesting.Platform;
 
 namespace KvCluster.Tests.Snapshots;

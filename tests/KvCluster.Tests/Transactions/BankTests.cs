@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Text.Json.Nodes;
 using KvTesting.Banking;
 using KvTesting.Telemetry;
 using Xunit.Abstractions;

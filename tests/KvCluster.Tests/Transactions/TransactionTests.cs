@@ -1,5 +1,3 @@
-using System.Text.Json.Nodes;
-using KvCluster.Tests.Conditions;
 using static KvCluster.Tests.Transactions.TransactionCalls;
 
 namespace KvCluster.Tests.Transactions;

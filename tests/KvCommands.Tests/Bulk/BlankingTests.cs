@@ -1,6 +1,4 @@
-using KvCommands.Bulk;
 using KvCommands.Bulk.Import;
-using KvCommands.Data;
 
 namespace KvCommands.Tests.Bulk;
 

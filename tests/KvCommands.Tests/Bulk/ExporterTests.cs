@@ -1,8 +1,4 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk;
 using KvCommands.Bulk.Export;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
 using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,11 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
-using System.Text;
 using System.Text.Json.Nodes;
 using System.Web;
-using Akka.Kv.Client;
-using KvCommands.Bulk;
 
 namespace KvCommands.Tests.Bulk;
 

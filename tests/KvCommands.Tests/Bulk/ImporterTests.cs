@@ -1,8 +1,5 @@
 using System.Net.Sockets;
-using Akka.Kv.Client;
-using KvCommands.Bulk;
 using KvCommands.Bulk.Import;
-using KvCommands.Data;
 using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,6 +1,3 @@
-using System.Text;
-using KvCommands.Bulk.Formats;
-
 namespace KvCommands.Tests.Bulk;
 
 public sealed class InputTests

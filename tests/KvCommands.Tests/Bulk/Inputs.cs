@@ -1,6 +1,3 @@
-using System.Text;
-using KvCommands.Bulk.Formats;
-
 namespace KvCommands.Tests.Bulk;
 
 /// <summary>Reads inputs as import does.</summary>

@@ -1,6 +1,3 @@
-using KvCommands.Bulk;
-using KvCommands.Data;
-
 namespace KvCommands.Tests.Bulk;
 
 public sealed class RingFingerprintTests

@@ -1,8 +1,4 @@
-using System.Text;
 using System.Text.RegularExpressions;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
 
 namespace KvCommands.Tests.Bulk;
 

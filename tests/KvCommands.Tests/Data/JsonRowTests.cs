@@ -1,8 +1,3 @@
-using System.Text;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-
 namespace KvCommands.Tests.Data;
 
 /// <summary>Where the released output of <c>--json</c> differs from that of an export.</summary>

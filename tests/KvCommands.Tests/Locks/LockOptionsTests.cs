@@ -1,4 +1,3 @@
-using KvCommands.Data;
 using KvCommands.Locks;
 
 namespace KvCommands.Tests.Locks;

@@ -1,4 +1,3 @@
-using KvCommands.Data;
 using KvCommands.Prefixes;
 
 namespace KvCommands.Tests.Prefixes;

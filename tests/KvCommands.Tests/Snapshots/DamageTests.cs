@@ -1,8 +1,4 @@
 using System.IO.Compression;
-using System.Text;
-using KvCommands.Data;
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Layout;
 
 namespace KvCommands.Tests.Snapshots;
 

@@ -1,6 +1,3 @@
-using System.Text;
-using KvCommands.Snapshots.Layout;
-
 namespace KvCommands.Tests.Snapshots;
 
 public sealed class ManifestTests

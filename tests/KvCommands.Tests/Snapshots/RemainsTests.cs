@@ -1,6 +1,3 @@
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Layout;
-
 namespace KvCommands.Tests.Snapshots;
 
 /// <summary>What killed saves leave behind, and saves that are taken for such.</summary>

@@ -1,6 +1,3 @@
-using KvCommands.Data;
-using KvCommands.Snapshots;
-
 namespace KvCommands.Tests.Snapshots;
 
 public sealed class RestoreTests : SnapshotTest

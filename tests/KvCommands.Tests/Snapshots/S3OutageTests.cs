@@ -1,6 +1,3 @@
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Layout;
-using KvCommands.Snapshots.Stores;
 using Microsoft.AspNetCore.Http;
 
 namespace KvCommands.Tests.Snapshots;

@@ -1,5 +1,3 @@
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Stores;
 using KvTesting.Processes;
 using KvTesting.Secure;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using Amazon.Runtime;
-using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Tests.Snapshots;
 

@@ -1,5 +1,3 @@
-using KvCommands.Snapshots.Layout;
-
 namespace KvCommands.Tests.Snapshots;
 
 internal static class Samples

@@ -1,7 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvCommands.Snapshots;
-
 namespace KvCommands.Tests.Snapshots;
 
 public sealed class SaveTests : SnapshotTest

@@ -1,6 +1,3 @@
-using KvCommands.Data;
-using KvCommands.Snapshots.Layout;
-
 namespace KvCommands.Tests.Snapshots;
 
 /// <summary>Snapshots are written as in <see cref="Samples.Snapshots"/>.</summary>

@@ -1,8 +1,4 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk;
 using KvCommands.Bulk.Import;
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Stores;
 using KvCommands.Tests.Bulk;
 using KvTesting.Platform;
 

@@ -1,4 +1,3 @@
-using Akka.Kv.Client;
 using static KvCommands.Tests.Snapshots.FakeViews;
 
 namespace KvCommands.Tests.Snapshots;

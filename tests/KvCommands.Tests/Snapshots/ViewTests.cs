@@ -1,7 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Data;
-using KvCommands.Snapshots;
-using KvCommands.Snapshots.Layout;
 using static KvCommands.Tests.Snapshots.FakeViews;
 
 namespace KvCommands.Tests.Snapshots;

@@ -1,6 +1,3 @@
-using KvCommands.Snapshots.Layout;
-using KvCommands.Snapshots.Stores;
-
 namespace KvCommands.Tests.Snapshots;
 
 /// <summary>A folder of limited size whose files bear the test's time. A test can act before each call.</summary>

@@ -1,5 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Data;
 using KvCommands.Status;
 using KvCommands.Tests.Snapshots;
 using KvPlatform;

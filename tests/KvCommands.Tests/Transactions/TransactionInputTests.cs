@@ -1,6 +1,3 @@
-using System.Text;
-using Akka.Kv.Client;
-using KvCommands.Data;
 using KvCommands.Transactions;
 
 namespace KvCommands.Tests.Transactions;

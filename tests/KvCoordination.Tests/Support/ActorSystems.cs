@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Configuration;
-using Akka.Coordination;
 
 namespace KvCoordination.Tests.Support;
 

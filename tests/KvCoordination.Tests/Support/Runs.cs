@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvCoordination.Tests.Support;
 
 /// <summary>The starts and ends of an actor that must never run twice, in the order in which they happened.</summary>

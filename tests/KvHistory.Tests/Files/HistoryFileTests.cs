@@ -2,7 +2,6 @@ using System.Security.Cryptography;
 using System.Text;
 using KvHistory.Files;
 using KvHistory.Tests.Transactions;
-using KvHistory.Transactions;
 
 namespace KvHistory.Tests.Files;
 

@@ -1,5 +1,3 @@
-using KvHistory.Linearizability;
-
 namespace KvHistory.Tests.Linearizability;
 
 /// <summary>The checker against the definition, on small histories of all sorts.</summary>

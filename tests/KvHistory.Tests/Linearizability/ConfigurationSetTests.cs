@@ -1,5 +1,3 @@
-using KvHistory.Linearizability;
-
 namespace KvHistory.Tests.Linearizability;
 
 public sealed class ConfigurationSetTests

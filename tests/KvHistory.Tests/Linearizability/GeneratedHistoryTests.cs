@@ -1,5 +1,3 @@
-using KvHistory.Linearizability;
-
 namespace KvHistory.Tests.Linearizability;
 
 /// <summary>Histories of registers that are right, and the same with one thing changed.</summary>

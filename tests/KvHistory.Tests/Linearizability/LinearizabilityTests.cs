@@ -1,4 +1,3 @@
-using KvHistory.Linearizability;
 using static KvHistory.Tests.Ops;
 
 namespace KvHistory.Tests.Linearizability;

@@ -1,5 +1,3 @@
-using KvHistory.Linearizability;
-using KvHistory.Promises;
 using static KvHistory.Tests.Ops;
 
 namespace KvHistory.Tests.Promises;

@@ -1,5 +1,3 @@
-using KvHistory.Promises;
-
 namespace KvHistory.Tests.Promises;
 
 /// <summary>Snapshots in a line. The replicas of every key but "alien" are the nodes 0, 1 and 2.</summary>

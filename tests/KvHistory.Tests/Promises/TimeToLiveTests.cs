@@ -1,4 +1,3 @@
-using KvHistory.Promises;
 using static KvHistory.Tests.Ops;
 
 namespace KvHistory.Tests.Promises;

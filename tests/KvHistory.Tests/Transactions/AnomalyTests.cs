@@ -1,5 +1,3 @@
-using KvHistory.Promises;
-using KvHistory.Transactions;
 using static KvHistory.Tests.Transactions.Calls;
 using static KvHistory.Transactions.KeyPart;
 

@@ -1,5 +1,3 @@
-using KvHistory.Transactions;
-
 namespace KvHistory.Tests.Transactions;
 
 /// <summary>Calls in a line. Each begins at the given tick, and lasts for five unless it says otherwise.</summary>

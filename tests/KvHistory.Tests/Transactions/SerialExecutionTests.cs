@@ -1,5 +1,3 @@
-using KvHistory.Transactions;
-
 namespace KvHistory.Tests.Transactions;
 
 public sealed class SerialExecutionTests

@@ -1,5 +1,3 @@
-using KvHistory.Transactions;
-
 namespace KvHistory.Tests.Transactions;
 
 /// <summary>Carries out random calls one after the other, and then blurs their times and hides some outcomes.</summary>

@@ -1,4 +1,3 @@
-using KvHistory.Promises;
 using KvHistory.Watches;
 
 namespace KvHistory.Tests.Watches;

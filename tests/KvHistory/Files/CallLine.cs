@@ -1,4 +1,3 @@
-using System.Globalization;
 using KvHistory.Transactions;
 
 namespace KvHistory.Files;

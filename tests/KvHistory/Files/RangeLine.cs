@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Files;
 
 /// <summary>A range as a line of a history file, as <see cref="HistoryFile"/> describes it.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Promises;
 
 /// <summary>What a replica holds of a key.</summary>

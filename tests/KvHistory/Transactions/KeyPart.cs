@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Transactions;
 
 /// <summary>What a <see cref="RecordedCall"/> does with one key. A check is a get with a condition.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Transactions;
 
 /// <summary>What is known of a key at one point of an order.</summary>

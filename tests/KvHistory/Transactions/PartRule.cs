@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Transactions;
 
 /// <summary>What one part of a call must have found, given its answer, and what it leaves.</summary>

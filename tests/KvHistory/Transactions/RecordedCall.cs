@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace KvHistory.Transactions;
 
 /// <summary>A client's call on one or several keys, with a quorum, and what the client knows of it.</summary>

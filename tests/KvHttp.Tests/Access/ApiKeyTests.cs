@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using KvMessages.Client;
 using Microsoft.Extensions.Logging;
 using static KvHttp.Tests.Access.FakeAccess;
 

@@ -1,7 +1,4 @@
 using System.Net.Security;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using static KvHttp.Tests.Access.FakeAccess;
 
 namespace KvHttp.Tests.Access;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using static KvHttp.Tests.Access.FakeAccess;
 
 namespace KvHttp.Tests.Access;

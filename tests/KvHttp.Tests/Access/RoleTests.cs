@@ -1,5 +1,4 @@
 using KvHttp.Tests.OpenApi;
-using KvMessages.Client;
 using static KvHttp.Tests.Access.FakeAccess;
 
 namespace KvHttp.Tests.Access;

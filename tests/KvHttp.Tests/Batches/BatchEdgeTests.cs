@@ -1,7 +1,3 @@
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests.Batches;
 
 /// <summary>The manual's limits, exactly and one past, with the least memory that leaves them uncapped.</summary>

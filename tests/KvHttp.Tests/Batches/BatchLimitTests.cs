@@ -1,9 +1,3 @@
-using Akka.Actor;
-using KvHttp.Settings;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
-
 namespace KvHttp.Tests.Batches;
 
 public sealed class BatchLimitTests

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvHttp.Tests.Batches;
 
 public sealed class BatchTests : IAsyncLifetime

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using System.Text;
 using KvHttp.Metrics;
 using KvMessages.Admin;
 using KvTesting.Telemetry;

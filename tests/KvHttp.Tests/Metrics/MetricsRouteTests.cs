@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KvMessages.Client;
 using KvTesting.Telemetry;
 
 namespace KvHttp.Tests.Metrics;

@@ -1,4 +1,3 @@
-using KvHttp.Settings;
 using KvHttp.Tests.Batches;
 
 namespace KvHttp.Tests.OpenApi;

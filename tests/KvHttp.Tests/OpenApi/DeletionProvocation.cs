@@ -1,6 +1,3 @@
-using KvHttp.Settings;
-using KvMessages.Client;
-
 namespace KvHttp.Tests.OpenApi;
 
 /// <summary>Makes a listener give any answer of <c>DELETE /v0/keys</c>.</summary>

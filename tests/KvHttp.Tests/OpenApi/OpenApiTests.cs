@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using KvMessages;
 using KvMessages.Admin;
 
 namespace KvHttp.Tests.OpenApi;

@@ -1,8 +1,5 @@
-using Akka.Actor;
-using KvHttp.Settings;
 using KvHttp.Tests.Access;
 using KvMessages.Admin;
-using KvMessages.Client;
 
 namespace KvHttp.Tests.OpenApi;
 

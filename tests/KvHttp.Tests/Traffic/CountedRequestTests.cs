@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Tests.Traffic;
 
 /// <summary>What a real listener counts.</summary>

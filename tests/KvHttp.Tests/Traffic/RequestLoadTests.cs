@@ -1,4 +1,3 @@
-using KvHttp.Settings;
 using KvHttp.Tests.Access;
 using KvHttp.Tests.Batches;
 using KvMessages.Sampling;

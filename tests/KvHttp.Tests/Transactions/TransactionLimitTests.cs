@@ -1,9 +1,5 @@
-using Akka.Actor;
 using KvHttp.Load;
 using KvHttp.Tests.Batches;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests.Transactions;
 

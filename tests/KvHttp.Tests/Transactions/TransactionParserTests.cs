@@ -1,4 +1,3 @@
-using System.Text;
 using KvHttp.Batches;
 using KvHttp.Responses;
 using KvHttp.Tests.Batches;

@@ -1,8 +1,5 @@
 using System.Text.Json.Nodes;
 using KvHttp.Tests.Batches;
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
 
 namespace KvHttp.Tests.Transactions;
 

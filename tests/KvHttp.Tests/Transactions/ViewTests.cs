@@ -1,6 +1,4 @@
 using KvHttp.Tests.Access;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests.Transactions;
 

@@ -1,8 +1,5 @@
 using System.Net.ServerSentEvents;
-using System.Text;
 using System.Text.Json.Nodes;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvHttp.Tests.Watches;
 

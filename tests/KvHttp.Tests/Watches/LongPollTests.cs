@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
 using KvTesting.Telemetry;
 
 namespace KvHttp.Tests.Watches;

@@ -1,7 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using Microsoft.Extensions.Time.Testing;
-
 namespace KvHttp.Tests.Watches;
 
 /// <summary>Streams whose client is stuck or gone, or whose node stops.</summary>

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvHttp.Tests.Watches;
 
 /// <summary>The limits of a watch's request: at each, and one past it.</summary>

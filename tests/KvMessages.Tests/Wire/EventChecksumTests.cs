@@ -1,7 +1,3 @@
-using System.Runtime.Serialization;
-using KvMessages.Replica;
-using KvMessages.Wire;
-
 namespace KvMessages.Tests.Wire;
 
 public sealed class EventChecksumTests

@@ -1,7 +1,5 @@
 using Google.Protobuf;
 using KvMessages.Client;
-using KvMessages.Replica;
-using KvMessages.Wire;
 using Proto = KvMessages.Wire.Proto;
 
 namespace KvMessages.Tests.Wire;

@@ -1,6 +1,3 @@
-using System.Text;
-using KvMessages.Wire;
-
 namespace KvMessages.Tests.Wire;
 
 /// <summary>

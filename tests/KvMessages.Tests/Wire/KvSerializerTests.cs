@@ -1,7 +1,5 @@
 using Akka.Actor;
 using Akka.Configuration;
-using KvMessages.Replica;
-using KvMessages.Wire;
 
 namespace KvMessages.Tests.Wire;
 

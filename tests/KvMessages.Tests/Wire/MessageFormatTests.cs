@@ -1,10 +1,7 @@
-using System.Runtime.Serialization;
 using Google.Protobuf;
 using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Repair;
-using KvMessages.Replica;
-using KvMessages.Wire;
 using Proto = KvMessages.Wire.Proto;
 
 namespace KvMessages.Tests.Wire;

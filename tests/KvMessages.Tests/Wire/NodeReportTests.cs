@@ -1,10 +1,7 @@
-using System.Runtime.Serialization;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using KvMessages.Admin;
-using KvMessages.Wire;
 using Proto = KvMessages.Wire.Proto;
 
 namespace KvMessages.Tests.Wire;

@@ -1,7 +1,4 @@
-using System.Runtime.Serialization;
 using KvMessages.Peer;
-using KvMessages.Replica;
-using KvMessages.Wire;
 
 namespace KvMessages.Tests.Wire;
 

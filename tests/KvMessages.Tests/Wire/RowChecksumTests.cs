@@ -1,5 +1,3 @@
-using KvMessages.Wire;
-
 namespace KvMessages.Tests.Wire;
 
 public sealed class RowChecksumTests

@@ -2,9 +2,7 @@ using System.Text.Json;
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvMessages.Sampling;
-using KvMessages.Wire;
 
 namespace KvMessages.Tests.Wire;
 

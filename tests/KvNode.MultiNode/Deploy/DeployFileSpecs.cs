@@ -3,7 +3,6 @@ using CliWrap.Buffered;
 using CliWrap.Exceptions;
 using k8s;
 using k8s.Models;
-using KvNode.Settings;
 
 namespace KvNode.MultiNode.Deploy;
 

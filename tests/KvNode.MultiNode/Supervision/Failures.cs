@@ -1,7 +1,5 @@
-using Akka.Actor;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
-using KvNode.MultiNode.Support;
 
 namespace KvNode.MultiNode.Supervision;
 

@@ -1,12 +1,9 @@
 using System.Net;
-using Akka.Actor;
 using Akka.Cluster;
 using KvMessages;
 using KvNode.Admin.Pbm.Palettes;
 using KvNode.Clustering;
 using KvNode.Hints;
-using KvNode.Membership;
-using KvNode.MultiNode.Support;
 using KvNode.Repair;
 using KvNode.Replica;
 using KvTesting.Telemetry;

@@ -1,8 +1,5 @@
-using Akka.Actor;
 using KvNode.Lifecycle;
 using KvNode.Logging;
-using KvNode.MultiNode.Support;
-using KvNode.Settings;
 using KvTesting.Postgres;
 using KvTesting.Secure;
 using KvTesting.Telemetry;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvHttp.Front;
 
 namespace KvNode.MultiNode.Supervision;

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;
 using KvNode.Remoting.Sockets;

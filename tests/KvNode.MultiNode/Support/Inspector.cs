@@ -1,8 +1,6 @@
-using Akka.Actor;
 using Akka.Configuration;
 using KvMessages;
 using KvMessages.Replica;
-using KvNode.Settings;
 
 namespace KvNode.MultiNode.Support;
 

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using KvMessages.Peer;
-using KvNode.Membership;
 using KvNode.Peers.Health;
 using KvNode.Ring;
 

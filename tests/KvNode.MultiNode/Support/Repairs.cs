@@ -1,10 +1,8 @@
-using Akka.Actor;
 using KvMessages;
 using KvMessages.Repair;
 using KvMessages.Replica;
 using KvNode.Repair;
 using KvNode.Repair.Rounds;
-using KvNode.Settings;
 
 namespace KvNode.MultiNode.Support;
 

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvNode.Membership;
 using KvNode.Ring;
 
 namespace KvNode.MultiNode.Support;

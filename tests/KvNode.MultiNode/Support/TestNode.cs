@@ -1,4 +1,3 @@
-using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.MultiNode.Support;

@@ -1,7 +1,6 @@
 using System.Text;
 using KvMessages.Access;
 using KvNode.Access;
-using KvNode.Settings;
 using KvNode.Settings.Hocon;
 
 namespace KvNode.Tests.Access;

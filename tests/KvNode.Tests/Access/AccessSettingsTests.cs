@@ -1,6 +1,5 @@
 using KvNode.Commands;
 using KvNode.Hosting;
-using KvNode.Settings;
 using KvTesting.Secure;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging.Testing;

@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
-using KvNode.Settings;
 using KvTesting.Secure;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging.Testing;

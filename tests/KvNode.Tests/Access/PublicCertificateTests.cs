@@ -1,6 +1,5 @@
 using System.Net;
 using KvNode.Access;
-using KvNode.Settings;
 using KvTesting.Secure;
 
 namespace KvNode.Tests.Access;

@@ -1,7 +1,6 @@
 using KvMessages;
 using KvMessages.Admin;
 using KvNode.Admin;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Admin;
 

@@ -1,8 +1,6 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Admin;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Admin;
 

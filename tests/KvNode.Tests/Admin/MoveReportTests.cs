@@ -2,8 +2,6 @@ using KvMessages.Admin;
 using KvNode.Admin;
 using KvNode.Admin.Pbm;
 using KvNode.Admin.Moves;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Admin;

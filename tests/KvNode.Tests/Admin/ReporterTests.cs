@@ -1,16 +1,12 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Peer;
-using KvMessages.Replica;
 using KvNode.Admin;
 using KvNode.Health;
 using KvNode.Repair;
 using KvNode.Repair.Watermarks;
-using KvNode.Settings;
 using KvNode.Tests.Replica;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Restore;
 
 namespace KvNode.Tests.Admin;

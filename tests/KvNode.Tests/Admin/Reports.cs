@@ -1,6 +1,5 @@
 using KvMessages.Admin;
 using KvNode.Admin;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Admin;
 

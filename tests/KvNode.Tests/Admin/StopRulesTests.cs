@@ -1,8 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
-using KvNode.Membership;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 using KvNode.Tests.Repair;
 using KvNode.Tests.Ring;
 

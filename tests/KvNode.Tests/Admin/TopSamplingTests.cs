@@ -1,12 +1,9 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Admin;
 using KvMessages.Sampling;
 using KvNode.Admin;
 using KvNode.Admin.Top;
 using KvNode.Lifecycle;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Admin;

@@ -1,6 +1,4 @@
 using KvNode.Admin.Moves;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Admin.ZonedReports;
 

@@ -1,7 +1,5 @@
 using KvNode.Admin.Pbm;
 using KvNode.Admin.Moves;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Repair;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Admin.ZonedReports;

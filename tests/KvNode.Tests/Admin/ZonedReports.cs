@@ -1,7 +1,5 @@
 using KvMessages.Admin;
 using KvNode.Admin;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Admin;

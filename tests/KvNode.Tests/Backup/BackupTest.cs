@@ -1,6 +1,5 @@
 using KvNode.Backup;
 using KvNode.Clock;
-using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvNode.Tests.Storage;
 using KvTesting.Platform;

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Clock;
 using KvNode.Files;

@@ -1,4 +1,3 @@
-using KvMessages.Replica;
 using KvNode.Ballots;
 using static KvNode.Tests.Ballots.BallotSamples;
 

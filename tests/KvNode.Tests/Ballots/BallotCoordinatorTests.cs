@@ -1,12 +1,7 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
-using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Ballots.BallotSamples;
 

@@ -1,11 +1,5 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
-using KvNode.Membership;
-using KvNode.Ring;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Ballots.BallotSamples;
 

@@ -1,8 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Ballots;

@@ -1,12 +1,7 @@
 using System.Globalization;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;

@@ -1,13 +1,8 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Replica;
-using KvNode.Ring;
 using KvNode.Tests.Replica;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Ballots;
 

@@ -1,7 +1,4 @@
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
-using KvNode.Tests.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;

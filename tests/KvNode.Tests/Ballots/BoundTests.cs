@@ -1,4 +1,3 @@
-using KvMessages.Client;
 using KvNode.Ballots;
 using static KvNode.Tests.Ballots.BallotSamples;
 

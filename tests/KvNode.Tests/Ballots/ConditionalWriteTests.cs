@@ -1,6 +1,4 @@
 using KvNode.Ballots;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;

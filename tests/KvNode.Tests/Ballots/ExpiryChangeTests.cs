@@ -1,6 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
-using KvNode.Tests.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;

@@ -1,7 +1,5 @@
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Ballots;
-using KvNode.Tests.Requests;
 using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;

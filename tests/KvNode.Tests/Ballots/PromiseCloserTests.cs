@@ -1,11 +1,6 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ballots;
-using KvNode.Membership;
 using KvNode.Replica.Partitions;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Ballots.BallotSamples;
 

@@ -1,16 +1,11 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using Akka.Cluster;
 using Akka.Configuration;
 using Akka.Remote;
 using KvMessages;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
-using KvNode.Membership;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Clustering;
 

@@ -1,5 +1,4 @@
 using KvNode.Commands;
-using KvNode.Settings;
 using KvNode.Tests.Commands.Secure;
 
 namespace KvNode.Tests.Commands;

@@ -1,8 +1,6 @@
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Health;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Admin;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Ring.ZonedRings;

@@ -1,8 +1,6 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Hints;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Hints;
 

@@ -1,11 +1,7 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
-using KvMessages.Replica;
 using KvNode.Hints;
 using KvNode.Peers;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Hints;

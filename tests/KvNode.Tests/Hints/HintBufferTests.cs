@@ -1,5 +1,4 @@
 using KvNode.Hints;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Hints;
 

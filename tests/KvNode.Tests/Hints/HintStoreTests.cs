@@ -1,6 +1,5 @@
 using Akka.TestKit;
 using KvNode.Hints;
-using KvNode.Ring;
 using KvTesting.Platform;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,5 +1,4 @@
 using KvNode.History;
-using KvNode.Ring;
 using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.History;

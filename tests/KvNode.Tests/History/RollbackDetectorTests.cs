@@ -1,10 +1,7 @@
-using Akka.Actor;
 using KvMessages.Peer;
 using KvNode.History;
 using KvNode.Peers;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Tests.History;
 

@@ -1,6 +1,5 @@
 using KvNode.History;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 
 namespace KvNode.Tests.History;
 

@@ -1,7 +1,6 @@
 using KvMessages;
 using KvNode.History;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
 using KvNode.Storage;
 using KvNode.Tests.Storage;
 

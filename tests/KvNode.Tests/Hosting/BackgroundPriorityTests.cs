@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Storage;
 using KvTesting.Platform;

@@ -1,5 +1,4 @@
 using KvNode.Hosting;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Hosting;
 

@@ -1,5 +1,4 @@
 using KvNode.Hosting;
-using KvNode.Settings;
 using KvNode.Storage.Postgres;
 using Npgsql;
 

@@ -1,10 +1,5 @@
 using System.Net;
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Replica;
-using KvNode.Membership;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage.Postgres;
 using KvTesting.Load;
 using KvTesting.Platform;

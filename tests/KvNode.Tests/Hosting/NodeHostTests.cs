@@ -1,8 +1,5 @@
 using System.Text;
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Client;
-using KvNode.Settings;
 using KvNode.Tests.Storage;
 
 namespace KvNode.Tests.Hosting;

@@ -1,5 +1,4 @@
 using KvNode.Hosting;
-using KvNode.Settings;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Tests.Hosting;

@@ -1,6 +1,5 @@
 using System.Net;
 using KvMessages;
-using KvNode.Settings;
 using KvNode.Storage.Rocks;
 using KvNode.Tests.Storage.Damage;
 using KvTesting.Platform;

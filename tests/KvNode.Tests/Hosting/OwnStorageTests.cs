@@ -1,6 +1,5 @@
 using System.Net;
 using KvNode.Migration;
-using KvNode.Settings;
 using KvTesting.Platform;
 using KvTesting.Releases;
 using ReleasedStorage;

@@ -1,6 +1,5 @@
 using KvHttp.Traffic;
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Lifecycle;
 
 namespace KvNode.Tests.Lifecycle;

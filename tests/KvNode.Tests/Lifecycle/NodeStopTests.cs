@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using Akka.Configuration;
 using KvNode.Lifecycle;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Lifecycle;
 

@@ -1,8 +1,6 @@
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 using KvNode.Logging;
-using KvNode.Settings;
 using KvTesting.Telemetry;
 
 namespace KvNode.Tests.Logging;

@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using Akka.Event;
 using KvNode.Logging;
-using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Replica;
 using KvNode.Storage;

@@ -1,6 +1,4 @@
 using KvMessages.Peer;
-using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Membership;
 

@@ -1,5 +1,3 @@
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;

@@ -1,12 +1,7 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
-using KvNode.Membership;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 

@@ -1,6 +1,4 @@
 using KvMessages.Peer;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;

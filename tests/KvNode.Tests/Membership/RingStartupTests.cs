@@ -1,6 +1,4 @@
 using KvNode.History;
-using KvNode.Membership;
-using KvNode.Ring;
 using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 

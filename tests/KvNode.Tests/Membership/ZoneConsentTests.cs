@@ -1,6 +1,4 @@
 using KvMessages.Peer;
-using KvNode.Membership;
-using KvNode.Ring;
 using static KvNode.Tests.Ring.ZonedRings;
 
 namespace KvNode.Tests.Membership;

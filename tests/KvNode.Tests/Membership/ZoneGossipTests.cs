@@ -1,10 +1,5 @@
-using Akka.Actor;
 using KvMessages.Peer;
-using KvNode.Membership;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Restore;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Ring.ZonedRings;

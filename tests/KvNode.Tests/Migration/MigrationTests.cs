@@ -1,4 +1,3 @@
-using KvNode.Settings;
 using KvNode.Storage.Sqlite;
 using KvTesting.Network;
 using KvTesting.Platform;

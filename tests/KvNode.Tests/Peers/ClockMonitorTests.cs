@@ -1,7 +1,6 @@
 using KvMessages.Peer;
 using KvNode.Clock;
 using KvNode.Peers;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
 

@@ -1,8 +1,5 @@
 using System.Runtime.CompilerServices;
-using Akka.Actor;
-using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
 

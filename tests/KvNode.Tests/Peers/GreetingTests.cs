@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Peers;
-using KvNode.Tests.Requests;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Peers;

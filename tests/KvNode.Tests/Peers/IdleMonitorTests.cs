@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Clock;
@@ -6,10 +5,7 @@ using KvNode.History;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Replica.Journaling;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Tests.Clock;
-using KvNode.Tests.Requests;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Peers;

@@ -1,7 +1,4 @@
-using Akka.Actor;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
 

@@ -1,15 +1,12 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Akka.Actor;
 using Akka.Remote;
 using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Settings;
 using KvNode.Tests.History;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
 

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvNode.Tests.Requests;
-
 namespace KvNode.Tests.Peers;
 
 public sealed class PeerTableTests : ActorTest

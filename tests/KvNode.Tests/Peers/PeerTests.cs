@@ -1,7 +1,5 @@
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers;
 

@@ -1,6 +1,5 @@
 using KvMessages.Peer;
 using KvNode.Peers;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Peers;
 

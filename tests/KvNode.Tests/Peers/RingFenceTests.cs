@@ -1,11 +1,7 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Ring;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Peers;

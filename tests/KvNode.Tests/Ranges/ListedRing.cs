@@ -1,9 +1,6 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Ranges;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Ranges;
 

@@ -1,6 +1,5 @@
 using FsCheck.Fluent;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
 
 namespace KvNode.Tests.Ranges;

@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
 using static KvNode.Tests.Requests.ProbeResolver;
 

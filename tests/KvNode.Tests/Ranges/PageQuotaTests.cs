@@ -1,8 +1,5 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Ranges;
 

@@ -1,12 +1,7 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ranges;
 using KvNode.Replica.Partitions;
-using KvNode.Settings;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Ranges;
 

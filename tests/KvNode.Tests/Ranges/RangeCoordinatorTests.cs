@@ -1,7 +1,4 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvNode.Tests.Ranges;
 

@@ -1,6 +1,5 @@
 using KvMessages;
 using KvNode.Ranges;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Ranges;
 

@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
 
 namespace KvNode.Tests.Ranges;

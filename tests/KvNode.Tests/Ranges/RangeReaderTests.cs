@@ -1,9 +1,6 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
 using KvNode.Replica.Partitions;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Ranges;
 

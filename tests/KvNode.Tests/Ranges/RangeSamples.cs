@@ -1,7 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
-using KvMessages.Replica;
 
 namespace KvNode.Tests.Ranges;
 

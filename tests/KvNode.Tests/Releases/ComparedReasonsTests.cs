@@ -1,4 +1,3 @@
-using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Links;
 

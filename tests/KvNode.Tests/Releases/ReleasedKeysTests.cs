@@ -1,6 +1,4 @@
-using Akka.Actor;
 using KvNode.Hosting;
-using KvNode.Settings;
 using KvNode.Tests.Settings;
 
 namespace KvNode.Tests.Releases;

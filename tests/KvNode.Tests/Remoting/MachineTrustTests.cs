@@ -4,7 +4,6 @@ using Akka.Configuration;
 using Akka.Event;
 using KvNode.Remoting;
 using KvNode.Remoting.Tls;
-using KvNode.Settings;
 using KvTesting.Platform;
 using static KvTesting.Secure.TestCertificate;
 

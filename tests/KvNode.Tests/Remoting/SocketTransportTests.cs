@@ -1,12 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.Remote.Transport;
 using Google.Protobuf;
 using KvNode.Remoting;
 using KvNode.Remoting.Sockets;
-using KvNode.Settings;
 using KvTesting.Processes;
 
 namespace KvNode.Tests.Remoting;

@@ -1,11 +1,9 @@
 using System.Net;
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.Event;
 using Akka.Remote.Transport;
 using KvNode.Remoting.Sockets;
 using KvNode.Remoting.Tls;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Remoting;
 

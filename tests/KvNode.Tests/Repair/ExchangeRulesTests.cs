@@ -1,7 +1,6 @@
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Repair;
 

@@ -1,7 +1,6 @@
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Rounds;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Repair;
 

@@ -1,8 +1,6 @@
 using KvMessages;
-using KvNode.Membership;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
-using KvNode.Ring;
 using KvNode.Tests.Admin;
 using KvNode.Tests.Ring;
 

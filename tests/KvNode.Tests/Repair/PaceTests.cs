@@ -1,8 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Repair;
 

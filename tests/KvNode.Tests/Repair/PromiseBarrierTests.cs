@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Repair;
@@ -6,10 +5,8 @@ using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Repair.Watermarks;
 using KvNode.Replica;
-using KvNode.Ring;
 using KvNode.Storage.State;
 using KvNode.Tests.Replica;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Restore;
 using KvNode.Tests.Storage;
 

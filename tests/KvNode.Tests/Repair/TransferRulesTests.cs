@@ -1,10 +1,7 @@
 using KvMessages.Repair;
-using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Repair;

@@ -1,7 +1,5 @@
-using Akka.Actor;
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;

@@ -1,14 +1,9 @@
-using Akka.Actor;
 using Akka.Event;
 using Akka.TestKit;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Tests.Clock;
-using KvNode.Tests.Requests;
-using KvNode.Tests.Storage;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Replica;

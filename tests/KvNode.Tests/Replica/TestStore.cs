@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;

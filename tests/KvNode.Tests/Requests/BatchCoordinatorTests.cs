@@ -1,8 +1,5 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Peers.Health;
 using KvNode.Requests;
 using KvNode.Runtime;

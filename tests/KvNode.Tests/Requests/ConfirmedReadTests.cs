@@ -1,7 +1,5 @@
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvNode.Tests.Requests;
 

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;

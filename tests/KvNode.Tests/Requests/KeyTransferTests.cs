@@ -1,10 +1,6 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Requests;

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Replica;
 
 namespace KvNode.Tests.Requests;
 

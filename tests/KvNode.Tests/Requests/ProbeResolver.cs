@@ -1,6 +1,4 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;

@@ -1,8 +1,6 @@
-using Akka.Actor;
 using KvMessages;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Requests;
 

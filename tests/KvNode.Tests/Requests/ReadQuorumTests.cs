@@ -1,7 +1,5 @@
 using FsCheck.Fluent;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
 
 namespace KvNode.Tests.Requests;

@@ -1,14 +1,10 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Clock;
 using KvNode.Coordination;
 using KvNode.Hints;
 using KvNode.Peers;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Tests.Clock;
 
 namespace KvNode.Tests.Requests;

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Tests.Requests;
 
 /// <summary>What a core has done, as one line for a table. A number stands for a version.</summary>

@@ -1,6 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvNode.Tests.Requests;
 

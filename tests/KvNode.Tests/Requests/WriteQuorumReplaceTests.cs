@@ -1,6 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
 using static KvNode.Tests.Requests.WriteAnswers;
 

@@ -1,10 +1,7 @@
-using Akka.Actor;
 using KvMessages;
-using KvNode.Membership;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 using Microsoft.Extensions.Time.Testing;
 

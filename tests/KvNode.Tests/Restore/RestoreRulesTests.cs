@@ -1,7 +1,5 @@
 using KvNode.Backup;
-using KvNode.Membership;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvNode.Tests.Ring;
 using static KvNode.Tests.Restore.Restores;
 

@@ -1,5 +1,4 @@
 using KvNode.Restore;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Restore;
 

@@ -1,10 +1,8 @@
 using KvMessages;
 using KvMessages.Peer;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Repair.Moves;
 using KvNode.Restore;
-using KvNode.Ring;
 using KvNode.Storage.Stores;
 using static KvNode.Tests.Restore.Restores;
 

@@ -1,8 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using KvMessages;
-using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;
 

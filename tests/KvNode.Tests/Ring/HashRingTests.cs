@@ -1,6 +1,5 @@
 using FsCheck.Fluent;
 using KvMessages;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;
 

@@ -1,5 +1,3 @@
-using KvNode.Ring;
-
 namespace KvNode.Tests.Ring;
 
 /// <summary>A ring in memory, on a disk that may be full.</summary>

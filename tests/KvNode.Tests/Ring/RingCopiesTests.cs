@@ -1,8 +1,5 @@
 using KvMessages;
-using KvNode.Membership;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Ring;
 

@@ -1,4 +1,3 @@
-using KvNode.Ring;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Ring;

@@ -1,6 +1,3 @@
-using KvNode.Membership;
-using KvNode.Ring;
-
 namespace KvNode.Tests.Ring;
 
 public sealed class RingMoveTests

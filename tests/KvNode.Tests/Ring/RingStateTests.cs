@@ -1,7 +1,5 @@
 using FsCheck;
 using FsCheck.Fluent;
-using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;
 

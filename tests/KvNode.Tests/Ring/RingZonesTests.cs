@@ -1,5 +1,3 @@
-using KvNode.Membership;
-using KvNode.Ring;
 using static KvNode.Tests.Ring.ZonedRings;
 
 namespace KvNode.Tests.Ring;

@@ -1,6 +1,3 @@
-using KvNode.Membership;
-using KvNode.Ring;
-
 namespace KvNode.Tests.Ring;
 
 /// <summary>Takes ring states through the stages of a move.</summary>

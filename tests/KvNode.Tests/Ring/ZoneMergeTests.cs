@@ -1,7 +1,5 @@
 using FsCheck;
 using FsCheck.Fluent;
-using KvNode.Membership;
-using KvNode.Ring;
 using static KvNode.Tests.Ring.ZonedRings;
 
 namespace KvNode.Tests.Ring;

@@ -1,8 +1,6 @@
 using FsCheck;
 using FsCheck.Fluent;
 using KvMessages;
-using KvNode.Membership;
-using KvNode.Ring;
 using static KvNode.Tests.Ring.ZonedRings;
 
 namespace KvNode.Tests.Ring;

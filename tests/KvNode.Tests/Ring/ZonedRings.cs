@@ -1,6 +1,4 @@
 using KvMessages;
-using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Ring;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Akka.Actor;
 using KvNode.Hosting;
 using KvNode.Requests;
 

@@ -4,7 +4,6 @@ using KvCommands.Data;
 using KvHttp.Settings;
 using KvNode.Commands;
 using KvNode.Hosting;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Settings;
 

@@ -1,5 +1,4 @@
 using Akka.Configuration;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Settings;
 

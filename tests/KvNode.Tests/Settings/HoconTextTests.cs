@@ -1,5 +1,4 @@
 using Akka.Configuration;
-using KvNode.Settings;
 using KvNode.Settings.Hocon;
 
 namespace KvNode.Tests.Settings;

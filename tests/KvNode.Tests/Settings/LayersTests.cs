@@ -1,6 +1,5 @@
 using System.Text;
 using KvNode.Hosting;
-using KvNode.Settings;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Settings;

@@ -1,5 +1,3 @@
-using KvNode.Settings;
-
 namespace KvNode.Tests.Settings;
 
 public sealed class VariablesTests

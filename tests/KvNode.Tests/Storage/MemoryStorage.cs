@@ -1,7 +1,5 @@
 using KvNode.Clock;
 using KvNode.Hints;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Tests.Clock;
 using KvNode.Tests.Ring;

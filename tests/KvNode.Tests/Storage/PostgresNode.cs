@@ -1,5 +1,4 @@
 using System.Net;
-using KvNode.Settings;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 

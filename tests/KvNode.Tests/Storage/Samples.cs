@@ -1,6 +1,5 @@
 using KvMessages;
 using KvNode.Replica.Journaling;
-using KvNode.Settings;
 
 namespace KvNode.Tests.Storage;
 

@@ -1,5 +1,4 @@
 using System.Net;
-using KvNode.Settings;
 using KvNode.Telemetry;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging.Testing;

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Tests.Transactions;
 
 /// <summary>A view divides all transactions, and its pages show only those before it.</summary>

@@ -1,16 +1,10 @@
-using Akka.Actor;
 using Akka.Event;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Replica;
-using KvNode.Membership;
 using KvNode.Ranges;
 using KvNode.Replica;
 using KvNode.Replica.Partitions;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Tests.Ballots;
-using KvNode.Tests.Requests;
 using KvNode.Transactions;
 
 namespace KvNode.Tests.Transactions;

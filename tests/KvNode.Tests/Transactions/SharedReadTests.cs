@@ -1,4 +1,3 @@
-using KvMessages.Client;
 using KvNode.Transactions;
 
 namespace KvNode.Tests.Transactions;

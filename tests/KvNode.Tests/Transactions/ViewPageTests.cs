@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 
 namespace KvNode.Tests.Transactions;
 

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;

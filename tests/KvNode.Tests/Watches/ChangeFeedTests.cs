@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Watches;
 
 namespace KvNode.Tests.Watches;

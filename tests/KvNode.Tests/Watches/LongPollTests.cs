@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Watches;

@@ -1,9 +1,5 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Requests;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvNode.Watches;
 
 namespace KvNode.Tests.Watches;

@@ -1,9 +1,6 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Watches;
 

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-using KvMessages.Replica;
 using static KvNode.Tests.Storage.Samples;
 
 namespace KvNode.Tests.Watches;

@@ -1,6 +1,5 @@
 using System.Buffers.Text;
 using KvMessages;
-using KvNode.Ring;
 using KvNode.Watches;
 
 namespace KvNode.Tests.Watches;

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
 using KvNode.Watches;
 using static KvNode.Tests.Storage.Samples;
 

@@ -1,9 +1,5 @@
-using Akka.Actor;
 using Akka.TestKit;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Lifecycle;
-using KvNode.Tests.Requests;
 using KvNode.Tests.Storage;
 using KvNode.Watches;
 

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace KvTesting.Load;
 
 /// <summary>The one monotonic clock of all clients of a run.</summary>

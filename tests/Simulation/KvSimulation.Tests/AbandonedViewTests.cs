@@ -1,8 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvSimulation.Running;
-using KvSimulation.Storage;
-
 namespace KvSimulation.Tests;
 
 public sealed class AbandonedViewTests

@@ -1,11 +1,7 @@
-using Akka.Actor;
-using KvMessages;
 using KvMessages.Admin;
-using KvMessages.Client;
 using KvNode.Admin;
 using KvNode.Membership;
 using KvNode.Ring;
-using KvSimulation.Running;
 using static KvSimulation.Tests.ScriptedRing;
 
 namespace KvSimulation.Tests;

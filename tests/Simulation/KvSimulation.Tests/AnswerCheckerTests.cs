@@ -1,9 +1,4 @@
-using Simulator;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Hints;
 using KvNode.Replica;

@@ -1,5 +1,4 @@
 using KvHistory;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

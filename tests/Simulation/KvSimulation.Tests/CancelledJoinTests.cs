@@ -2,7 +2,6 @@ using KvHistory;
 using KvNode.Membership;
 using KvNode.Ring;
 using KvSimulation.Faults;
-using KvSimulation.Running;
 using static KvSimulation.Tests.ScriptedRing;
 
 namespace KvSimulation.Tests;

@@ -1,7 +1,4 @@
 using KvHistory;
-using KvMessages;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

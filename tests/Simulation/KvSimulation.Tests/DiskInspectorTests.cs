@@ -1,12 +1,6 @@
 using System.Text;
-using Simulator;
 using KvHistory;
 using KvHistory.Promises;
-using KvMessages;
-using KvMessages.Client;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using KvSimulation.Storage;
 
 namespace KvSimulation.Tests;
 

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvSimulation.Tests;
 
 public sealed class FlatCostTests

@@ -1,6 +1,3 @@
-using KvSimulation.Plans;
-using KvSimulation.Running;
-
 namespace KvSimulation.Tests;
 
 /// <summary>Runs in which a disk stays broken, so that the checks of health have something to judge.</summary>

@@ -1,5 +1,4 @@
 using KvNode.Membership;
-using KvSimulation.Running;
 using static KvSimulation.Tests.ScriptedRing;
 
 namespace KvSimulation.Tests;

@@ -1,5 +1,3 @@
-using KvSimulation.Plans;
-using KvSimulation.Running;
 using static KvSimulation.Plans.MemberStep;
 
 namespace KvSimulation.Tests;

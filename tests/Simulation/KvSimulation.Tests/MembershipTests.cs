@@ -1,9 +1,5 @@
-using Akka.Actor;
 using KvHistory;
 using KvNode.Clustering;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Tests;
 

@@ -1,13 +1,7 @@
-using Akka.Actor;
 using KvHistory;
 using KvHistory.Promises;
-using KvMessages;
-using KvMessages.Client;
 using KvMessages.Replica;
 using KvNode.Ring;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Tests;
 

@@ -1,5 +1,3 @@
-using KvSimulation.Plans;
-
 namespace KvSimulation.Tests;
 
 public sealed class PlanTests

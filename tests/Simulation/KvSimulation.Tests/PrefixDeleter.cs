@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvSimulation.Tests;
 
 /// <summary>Deletes a prefix as the HTTP route and its client do, with <see cref="PrefixPage"/>.</summary>

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvSimulation.Tests;
 
 /// <summary>Every key that was acknowledged before is gone, and none outside the prefix is touched.</summary>

@@ -1,8 +1,4 @@
-using Simulator;
 using KvHistory;
-using KvMessages;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

@@ -1,8 +1,5 @@
-using Simulator;
 using KvHistory;
 using KvNode.Ring;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

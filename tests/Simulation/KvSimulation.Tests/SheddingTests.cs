@@ -1,7 +1,4 @@
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Membership;
-using KvSimulation.Storage;
 
 namespace KvSimulation.Tests;
 

@@ -1,6 +1,3 @@
-using Simulator;
-using KvSimulation.Running;
-
 namespace KvSimulation.Tests;
 
 /// <summary>Makes a machine sick, and well again.</summary>

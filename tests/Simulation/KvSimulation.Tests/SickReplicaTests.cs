@@ -1,11 +1,5 @@
-using Akka.Actor;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Peers.Health;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Tests;
 

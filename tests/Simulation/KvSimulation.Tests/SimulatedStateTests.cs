@@ -1,8 +1,5 @@
 using System.Text;
-using Simulator;
-using KvMessages;
 using KvNode.Storage;
-using KvSimulation.Storage;
 using Version = KvMessages.Version;
 
 namespace KvSimulation.Tests;

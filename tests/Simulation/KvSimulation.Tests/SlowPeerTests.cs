@@ -1,10 +1,5 @@
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Peers.Health;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Tests;
 

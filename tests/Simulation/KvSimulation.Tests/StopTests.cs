@@ -1,6 +1,4 @@
 using KvHistory;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

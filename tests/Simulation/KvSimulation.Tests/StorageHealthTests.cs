@@ -3,9 +3,6 @@ using KvMessages.Admin;
 using KvNode.Health;
 using KvSimulation.Faults;
 using KvSimulation.Health;
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Tests;
 

@@ -1,8 +1,5 @@
 using KvHistory;
 using KvHistory.Transactions;
-using KvMessages;
-using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Tests;
 

@@ -1,6 +1,3 @@
-using KvSimulation.Plans;
-using KvSimulation.Running;
-
 namespace KvSimulation.Tests;
 
 /// <summary>

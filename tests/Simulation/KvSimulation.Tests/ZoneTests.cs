@@ -1,6 +1,3 @@
-using KvSimulation.Plans;
-using KvSimulation.Running;
-using KvSimulation.Storage;
 using static KvSimulation.Plans.MemberStep;
 
 namespace KvSimulation.Tests;

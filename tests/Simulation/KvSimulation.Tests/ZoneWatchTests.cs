@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Membership;
 using KvNode.Ranges;
 

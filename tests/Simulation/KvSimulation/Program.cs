@@ -1,5 +1,4 @@
 using KvSimulation.Commands;
-using Simulator;
 
 HostProcess.Prepare();
 return CommandLine.Create(args).Parse(args).Invoke();

@@ -1,5 +1,3 @@
-using Mono.Cecil;
-
 namespace Simulator.Weaver;
 
 /// <summary>Names members so that a hook and what it replaces have the same name.</summary>

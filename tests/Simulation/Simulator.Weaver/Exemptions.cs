@@ -1,5 +1,3 @@
-using Mono.Cecil;
-
 namespace Simulator.Weaver;
 
 /// <summary>Code of Akka.NET that may touch the real clock or real threads, and why that does no harm.</summary>

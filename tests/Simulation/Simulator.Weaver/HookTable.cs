@@ -1,5 +1,3 @@
-using Mono.Cecil;
-
 namespace Simulator.Weaver;
 
 /// <summary>The hooks by what they replace.</summary>

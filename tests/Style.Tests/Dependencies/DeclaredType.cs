@@ -1,6 +1,5 @@
-using Microsoft.CodeAnalysis;
+using System.Xml.Linq;
 using Microsoft.CodeAnalysis.CSharp;
-using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Style.Tests.Dependencies;
 
@@ -28,14 +27,19 @@ internal sealed record DeclaredType(TypeName Name, string Path, IReadOnlyList<Ty
             .Select(path => MetadataReference.CreateFromFile(path)),
     ];
 
-    public static IEnumerable<DeclaredType> AllOf(string project) =>
-        AllOf(project, [.. SourceTree.CSharp($"src/{project}")]);
+    public static IEnumerable<DeclaredType> AllOf(string project) => AllOf(
+        project, [.. SourceTree.CSharp($"src/{project}")], SourceTree.File($"src/{project}/{project}.csproj").Text);
 
-    public static IEnumerable<DeclaredType> AllOf(string project, IReadOnlyList<SourceFile> files)
+    /// <param name="projectFile">The text of the project, whose <c>Using</c> items apply to all files.</param>
+    public static IEnumerable<DeclaredType> AllOf(string project, IReadOnlyList<SourceFile> files, string projectFile)
     {
+        var usings = GlobalUsings + string.Concat(
+            from item in XDocument.Parse(projectFile).Descendants("Using")
+            where item.Attribute("Alias") is null
+            select $"global using {item.Attribute("Include")!.Value};");
         var compilation = CSharpCompilation.Create(
             project,
-            files.Select(file => file.Syntax.SyntaxTree).Append(CSharpSyntaxTree.ParseText(GlobalUsings)),
+            files.Select(file => file.Syntax.SyntaxTree).Append(CSharpSyntaxTree.ParseText(usings)),
             Libraries.Where(library => System.IO.Path.GetFileNameWithoutExtension(library.FilePath) != project));
         return
             from file in files

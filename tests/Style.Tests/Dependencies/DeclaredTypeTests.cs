@@ -23,6 +23,15 @@ public sealed class DeclaredTypeTests
             }
             """);
 
-        Assert.Contains(new TypeName("P", "N.B"), DeclaredType.AllOf("P", [file]).First().Uses);
+        Assert.Contains(new TypeName("P", "N.B"), DeclaredType.AllOf("P", [file], "<Project />").First().Uses);
+    }
+
+    [Fact]
+    public void A_use_counts_if_only_the_project_imports_its_namespace()
+    {
+        const string Project = """<Project><ItemGroup><Using Include="M" /></ItemGroup></Project>""";
+        var file = new SourceFile("src/P/A.cs", "namespace N { class A : B; } namespace M { class B; }");
+
+        Assert.Contains(new TypeName("P", "M.B"), DeclaredType.AllOf("P", [file], Project).First().Uses);
     }
 }

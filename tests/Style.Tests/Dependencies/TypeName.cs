@@ -1,5 +1,3 @@
-using Microsoft.CodeAnalysis;
-
 namespace Style.Tests.Dependencies;
 
 /// <param name="FullName">As ArchUnitNET writes it: <c>Namespace.Outer`1+Inner</c>.</param>

@@ -1,6 +1,3 @@
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Transport.Calls;
 
 /// <summary>The attempts of one call: which node is next, and when.</summary>

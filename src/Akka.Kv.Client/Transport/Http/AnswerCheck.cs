@@ -1,7 +1,3 @@
-using System.Net;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>Decides whether a response is the answer of the client's ring to the one request that was sent.</summary>

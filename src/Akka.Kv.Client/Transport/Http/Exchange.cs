@@ -1,4 +1,3 @@
-using Akka.Kv.Client.Transport.Nodes;
 using Akka.Kv.Client.Transport.SendOnce;
 
 namespace Akka.Kv.Client.Transport.Http;

@@ -1,9 +1,5 @@
-using System.Globalization;
 using System.Net.Http.Headers;
 using System.Security.Authentication;
-using System.Text.Json;
-using Akka.Kv.Client.Transport.Messages;
-using Akka.Kv.Client.Transport.Nodes;
 using Akka.Kv.Client.Transport.SendOnce;
 
 namespace Akka.Kv.Client.Transport.Http;

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Akka.Kv.Client.Transport.Nodes;
 
 namespace Akka.Kv.Client.Transport.Http;
 

@@ -1,6 +1,3 @@
-using System.Net;
-using Akka.Kv.Client.Transport.Nodes;
-
 namespace Akka.Kv.Client.Transport.Messages;
 
 /// <summary>Why one attempt, or one operation of a batch, did not succeed.</summary>

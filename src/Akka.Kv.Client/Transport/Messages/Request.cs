@@ -1,5 +1,3 @@
-using System.Net;
-using Akka.Kv.Client.Transport.Nodes;
 using Akka.Kv.Client.Transport.SendOnce;
 
 namespace Akka.Kv.Client.Transport.Messages;

@@ -1,10 +1,7 @@
 using System.Buffers.Binary;
-using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Akka.Kv.Client.Transport.Calls;
 using Akka.Kv.Client.Transport.Http;
-using Akka.Kv.Client.Transport.Messages;
 using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Client.Transport.Nodes;

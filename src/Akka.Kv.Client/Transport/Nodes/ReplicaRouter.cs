@@ -1,7 +1,5 @@
 using System.IO.Hashing;
 using System.Text;
-using System.Text.Json;
-using Akka.Kv.Client.Transport.Messages;
 
 namespace Akka.Kv.Client.Transport.Nodes;
 

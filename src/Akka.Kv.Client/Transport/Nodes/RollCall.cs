@@ -1,5 +1,3 @@
-using Akka.Kv.Client.Transport.Messages;
-
 namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>

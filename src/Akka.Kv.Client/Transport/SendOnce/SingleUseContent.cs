@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>

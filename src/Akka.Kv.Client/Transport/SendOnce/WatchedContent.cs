@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace Akka.Kv.Client.Transport.SendOnce;
 
 /// <summary>Tells the ticket when a body is sent that a handler has put in place of the original.</summary>

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace Akka.Kv.Client.Transport.Updates;
 
 /// <summary>

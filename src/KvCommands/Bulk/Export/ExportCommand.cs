@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-
 namespace KvCommands.Bulk.Export;
 
 /// <summary><c>akka-kv export</c>.</summary>

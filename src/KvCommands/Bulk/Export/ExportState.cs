@@ -1,6 +1,4 @@
 using System.Text.Json.Serialization;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
 
 namespace KvCommands.Bulk.Export;
 

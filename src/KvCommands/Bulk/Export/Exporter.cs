@@ -1,6 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-
 namespace KvCommands.Bulk.Export;
 
 /// <summary>Copies a listing to a target, a block at a time.</summary>

@@ -1,7 +1,3 @@
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk.Export;
 
 /// <summary>Writes FILE.partial, and renames it to FILE once it is complete and on disk.</summary>

@@ -1,8 +1,3 @@
-using System.Text;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk.Export;
 
 /// <summary>

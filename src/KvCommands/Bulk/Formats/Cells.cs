@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>How all formats spell bytes and times. A <see cref="FormatException"/> is for the user.</summary>

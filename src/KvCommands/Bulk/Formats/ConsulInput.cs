@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>Reads what <c>consul kv export</c> writes: an array of keys as text, flags, and values in Base64.</summary>

@@ -1,7 +1,4 @@
-using System.Globalization;
-using Akka.Kv.Client;
 using CsvHelper;
-using KvCommands.Data;
 
 namespace KvCommands.Bulk.Formats;
 

@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>

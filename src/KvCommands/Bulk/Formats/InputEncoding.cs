@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>Finds the encoding of an input.</summary>

@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>The decoded text of a file or pipe. It ends with a line break, and its start can be previewed.</summary>

@@ -1,5 +1,3 @@
-using KvCommands.Data;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>One record of an input: an entry, or the reason why it is none.</summary>

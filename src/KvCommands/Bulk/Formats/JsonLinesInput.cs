@@ -1,5 +1,3 @@
-using System.Text.Json;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>Reads one JSON object a line.</summary>

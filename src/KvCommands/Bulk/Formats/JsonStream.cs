@@ -1,6 +1,3 @@
-using System.Text;
-using System.Text.Json;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>Walks a JSON document of any size, and holds only one entry of it.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text;
-
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>Percent-encodes the characters of a CSV cell that a spreadsheet or a terminal would act on.</summary>

@@ -1,8 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk.Import;
 
 /// <summary>

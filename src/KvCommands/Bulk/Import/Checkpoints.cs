@@ -2,9 +2,6 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-using KvPlatform;
 
 namespace KvCommands.Bulk.Import;
 

@@ -1,6 +1,4 @@
 using System.Net;
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
 
 namespace KvCommands.Bulk.Import;
 

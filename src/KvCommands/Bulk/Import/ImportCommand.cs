@@ -1,7 +1,3 @@
-using System.CommandLine;
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-
 namespace KvCommands.Bulk.Import;
 
 /// <summary><c>akka-kv import</c>.</summary>

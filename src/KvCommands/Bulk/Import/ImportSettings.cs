@@ -1,5 +1,3 @@
-using KvCommands.Bulk.Formats;
-
 namespace KvCommands.Bulk.Import;
 
 /// <summary>What the user has chosen for an import.</summary>

@@ -1,6 +1,3 @@
-using Akka.Kv.Client;
-using KvCommands.Bulk.Formats;
-
 namespace KvCommands.Bulk.Import;
 
 /// <summary>Reads on while a few batches are written. Two batches that share a key never run at once.</summary>

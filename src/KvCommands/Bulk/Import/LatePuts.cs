@@ -1,6 +1,3 @@
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Bulk.Import;
 
 /// <summary>

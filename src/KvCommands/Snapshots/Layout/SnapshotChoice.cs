@@ -1,6 +1,3 @@
-using KvCommands.Data;
-using KvPlatform;
-
 namespace KvCommands.Snapshots.Layout;
 
 /// <summary>Decides which snapshot is meant when the user names none.</summary>

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Text.Json;
-
 namespace KvCommands.Snapshots.Layout;
 
 /// <summary>The content of <c>snapshot.json</c>. It is written last, and makes a snapshot complete.</summary>

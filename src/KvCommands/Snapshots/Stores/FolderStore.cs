@@ -1,6 +1,3 @@
-using KvCommands.Snapshots.Layout;
-using KvPlatform;
-
 namespace KvCommands.Snapshots.Stores;
 
 /// <summary>Snapshots in a folder. Only their owner can read them.</summary>

@@ -1,6 +1,3 @@
-using KvCommands.Bulk.Formats;
-using KvCommands.Data;
-
 namespace KvCommands.Snapshots.Stores;
 
 /// <summary>Where in S3 the snapshots lie.</summary>

@@ -4,7 +4,6 @@ using Amazon;
 using Amazon.Runtime;
 using Amazon.Runtime.Credentials;
 using Amazon.S3;
-using KvCommands.Data;
 
 namespace KvCommands.Snapshots.Stores;
 

@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using Amazon.S3;
 using Amazon.S3.Model;
-using KvCommands.Snapshots.Layout;
 
 namespace KvCommands.Snapshots.Stores;
 

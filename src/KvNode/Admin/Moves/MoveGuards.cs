@@ -1,8 +1,6 @@
-using KvMessages;
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Health;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Moves;
 

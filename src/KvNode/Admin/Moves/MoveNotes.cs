@@ -1,7 +1,6 @@
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Health;
-using KvNode.Ring;
 using KvNode.Telemetry;
 
 namespace KvNode.Admin.Moves;

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Admin.Moves;
 
 /// <summary>The data that has to move between two placements.</summary>

@@ -1,8 +1,6 @@
-using KvMessages;
 using KvMessages.Admin;
 using KvNode.Health;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Moves;
 

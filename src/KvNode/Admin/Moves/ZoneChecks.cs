@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Admin.Moves;
 
 /// <summary>Finds the flaws of a placement's zones: a likely typo, an overloaded node, an indispensable zone.</summary>

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Storage;
 
 namespace KvNode.Admin.Pbm;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KvMessages.Admin;
-using KvNode.Ring;
 using KvPlatform.Text;
 
 namespace KvNode.Admin.Pbm;

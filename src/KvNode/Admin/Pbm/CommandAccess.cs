@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using KvMessages;
 using KvMessages.Access;
 using KvNode.Access;
 using Microsoft.AspNetCore.Http;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using KvMessages;
 using KvMessages.Admin;
 using KvPlatform.Text;
 

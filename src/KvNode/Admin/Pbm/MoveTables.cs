@@ -1,6 +1,5 @@
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
-using KvNode.Ring;
 using KvNode.Telemetry;
 using KvPlatform.Text;
 

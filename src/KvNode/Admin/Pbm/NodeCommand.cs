@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
-using KvMessages;
 using KvMessages.Access;
 
 namespace KvNode.Admin.Pbm;

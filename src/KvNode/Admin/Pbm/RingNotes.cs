@@ -1,6 +1,5 @@
 using KvMessages.Admin;
 using KvNode.Health;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm;
 

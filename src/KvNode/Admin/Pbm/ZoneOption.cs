@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvMessages.Admin;
 using KvMessages.Sampling;
 using KvNode.Lifecycle;

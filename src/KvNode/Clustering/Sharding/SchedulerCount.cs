@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Clustering.Sharding;
 
 /// <summary>How many schedulers run on this node, as its <see cref="SchedulerHost"/> says.</summary>

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Clustering.Sharding;
 
 /// <summary>Where schedulers belong: each on the first reachable node of its partition's preference list.</summary>

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Clustering.Sharding;
 
 /// <summary>Tells a partition's scheduler to see whether work is due. It never leaves the process.</summary>

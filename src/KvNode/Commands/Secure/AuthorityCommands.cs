@@ -1,6 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
 using KvNode.Access;
-using KvNode.Settings;
 using KvPlatform;
 
 namespace KvNode.Commands.Secure;

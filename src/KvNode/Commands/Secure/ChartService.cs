@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using KvNode.Settings;
 
 namespace KvNode.Commands.Secure;
 

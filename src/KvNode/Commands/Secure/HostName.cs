@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.RegularExpressions;
-using KvNode.Settings;
 using KvPlatform;
 
 namespace KvNode.Commands.Secure;

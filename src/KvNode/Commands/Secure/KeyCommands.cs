@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using KvMessages.Access;
 using KvNode.Access;
-using KvNode.Settings;
 
 namespace KvNode.Commands.Secure;
 

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Security.Cryptography;
-using KvNode.Settings;
 using KvPlatform;
 
 namespace KvNode.Commands.Secure;

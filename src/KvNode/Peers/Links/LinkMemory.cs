@@ -1,6 +1,3 @@
-using KvMessages.Client;
-using KvMessages.Replica;
-
 namespace KvNode.Peers.Links;
 
 /// <summary>Charges the large values that one peer has sent, until the replica has answered or dropped them.</summary>

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvMessages.Peer;
 
 namespace KvNode.Peers.Links;

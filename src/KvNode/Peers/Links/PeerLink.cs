@@ -1,9 +1,6 @@
 using System.Runtime.Serialization;
-using Akka.Actor;
 using Akka.Event;
-using KvMessages.Client;
 using KvMessages.Peer;
-using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Lifecycle;
 using KvNode.Remoting;

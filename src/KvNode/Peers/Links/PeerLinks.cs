@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using KvNode.Lifecycle;
 
 namespace KvNode.Peers.Links;

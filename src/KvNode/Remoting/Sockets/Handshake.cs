@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
-using Akka.Actor;
 using Google.Protobuf;
 using KvNode.Remoting.Tls;
-using KvNode.Ring;
 
 namespace KvNode.Remoting.Sockets;
 

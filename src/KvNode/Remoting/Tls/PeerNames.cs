@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Configuration;
-using KvNode.Settings;
 
 namespace KvNode.Remoting.Tls;
 

@@ -1,8 +1,6 @@
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Peers.Health;
 using KvNode.Requests;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 

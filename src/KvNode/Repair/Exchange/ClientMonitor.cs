@@ -1,6 +1,5 @@
 using KvMessages.Repair;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 

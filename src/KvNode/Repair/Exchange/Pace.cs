@@ -1,5 +1,4 @@
 using KvMessages.Admin;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 

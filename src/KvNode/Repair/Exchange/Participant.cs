@@ -1,5 +1,4 @@
 using KvMessages.Repair;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 

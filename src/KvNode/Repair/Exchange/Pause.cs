@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Lifecycle;
 
 namespace KvNode.Repair.Exchange;

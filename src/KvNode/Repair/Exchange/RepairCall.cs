@@ -1,8 +1,4 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Exchange;
 

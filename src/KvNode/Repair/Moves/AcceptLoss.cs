@@ -1,6 +1,5 @@
 using KvNode.Membership;
 using KvNode.Restore;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

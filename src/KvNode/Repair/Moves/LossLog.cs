@@ -1,6 +1,5 @@
 using Akka.Event;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

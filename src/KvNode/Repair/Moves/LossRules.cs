@@ -1,6 +1,4 @@
-using KvMessages;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

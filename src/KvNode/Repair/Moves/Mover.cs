@@ -1,10 +1,7 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 using KvNode.Membership;
 using KvNode.Repair.Exchange;
 using KvNode.Replica;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.Repair.Moves;

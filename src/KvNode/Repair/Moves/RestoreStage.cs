@@ -3,7 +3,6 @@ using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
 using KvNode.Restore;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

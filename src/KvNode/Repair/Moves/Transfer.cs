@@ -1,7 +1,6 @@
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

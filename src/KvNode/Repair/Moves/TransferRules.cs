@@ -1,5 +1,4 @@
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Moves;
 

@@ -1,7 +1,5 @@
-using Akka.Actor;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Rounds;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Clustering.Sharding;
 
 namespace KvNode.Repair.Rounds;

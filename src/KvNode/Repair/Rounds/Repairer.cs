@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 
 namespace KvNode.Repair.Rounds;
 

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 

@@ -1,7 +1,4 @@
-using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
-using KvNode.Ring;
 using KvNode.Storage;
 
 namespace KvNode.Repair.Watermarks;

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
-using KvMessages;
 using KvMessages.Repair;
-using KvNode.Ring;
 
 namespace KvNode.Repair.Watermarks;
 

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Replica.Journaling;
 
 /// <summary>The latest commits of this node, without their values. The oldest go when it is full.</summary>

@@ -1,8 +1,5 @@
 using System.Text;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Lifecycle;
-using KvNode.Settings;
 
 namespace KvNode.Replica.Journaling;
 

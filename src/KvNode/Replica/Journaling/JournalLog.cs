@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
 using Akka.Persistence;
-using KvMessages.Replica;
 using KvNode.Storage;
 using KvNode.Storage.State;
 

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Replica.Journaling;
 
 /// <summary>

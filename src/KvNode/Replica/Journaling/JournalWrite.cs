@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Replica.Partitions;
 
 namespace KvNode.Replica.Journaling;

@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.State;
 

@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
 using KvMessages.Wire;
 
 namespace KvNode.Replica.Journaling;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Replica;
-
 namespace KvNode.Replica.Partitions;
 
 /// <summary>

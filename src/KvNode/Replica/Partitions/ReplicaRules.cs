@@ -1,6 +1,4 @@
-using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 
 namespace KvNode.Replica.Partitions;
 

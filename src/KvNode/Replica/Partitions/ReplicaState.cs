@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Replica.Partitions;
 
 /// <summary>

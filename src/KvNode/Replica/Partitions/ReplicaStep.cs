@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 
 namespace KvNode.Replica.Partitions;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-
 namespace KvNode.Replica.Partitions;
 
 /// <summary>

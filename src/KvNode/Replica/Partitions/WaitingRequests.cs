@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Replica.Partitions;
 
 /// <summary>Requests that wait for a journal write of their key to end, or for its promise to be closed.</summary>

@@ -1,7 +1,4 @@
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Storage;
 

@@ -1,10 +1,6 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;

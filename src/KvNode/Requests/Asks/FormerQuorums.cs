@@ -1,7 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-using KvNode.Settings;
-
 namespace KvNode.Requests;
 
 /// <summary>The replicas from before a switch that must be read, so that a request misses no earlier write.</summary>

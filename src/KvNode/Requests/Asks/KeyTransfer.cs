@@ -1,8 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-using KvNode.Ring;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;

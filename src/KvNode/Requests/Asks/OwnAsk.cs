@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 

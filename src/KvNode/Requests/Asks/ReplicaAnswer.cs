@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Replica;
-
 namespace KvNode.Requests;
 
 /// <summary>What a <see cref="ReplicaAsk"/> tells its coordinator, once.</summary>

@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages.Replica;
-using KvNode.Ring;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 

@@ -1,9 +1,5 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Ring;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;

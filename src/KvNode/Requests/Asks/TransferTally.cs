@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Requests;
 
 /// <summary>Counts the answers to one request by position, as in a <see cref="KeyTransfer"/>.</summary>

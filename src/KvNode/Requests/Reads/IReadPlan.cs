@@ -1,7 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvNode.Settings;
-
 namespace KvNode.Requests;
 
 /// <summary>

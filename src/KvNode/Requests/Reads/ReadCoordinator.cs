@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages.Client;
-
 namespace KvNode.Requests;
 
 /// <summary>The actor of one GET. It carries messages, and <see cref="PlainRead"/> decides.</summary>

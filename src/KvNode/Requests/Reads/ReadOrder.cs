@@ -1,6 +1,5 @@
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Requests;
 

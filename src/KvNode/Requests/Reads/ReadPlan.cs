@@ -1,12 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Peers;
-using KvNode.Ring;
 using KvNode.Runtime;
-using KvNode.Settings;
 
 namespace KvNode.Requests;
 

@@ -1,7 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
-
 namespace KvNode.Requests;
 
 /// <summary>

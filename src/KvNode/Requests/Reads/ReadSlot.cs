@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Requests;
 
 /// <summary>The progress of a read at one replica.</summary>

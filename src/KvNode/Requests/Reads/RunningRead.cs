@@ -1,8 +1,4 @@
 using System.Diagnostics;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvNode.Requests;
 

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Requests;
 
 /// <summary>Takes the entries that replicas have missed, to deliver them later. Safe to use from all threads.</summary>

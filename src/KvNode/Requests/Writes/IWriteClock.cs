@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Requests;
 
 /// <summary>The node's clock, as the cores of plain and conditional writes use it.</summary>

@@ -1,6 +1,3 @@
-using KvMessages.Client;
-using KvMessages.Replica;
-
 namespace KvNode.Requests;
 
 /// <summary>Carries the messages of a <see cref="PlainWrite"/>. No method calls back before it has returned.</summary>

@@ -1,7 +1,4 @@
 using System.Diagnostics;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 
 namespace KvNode.Requests;
 

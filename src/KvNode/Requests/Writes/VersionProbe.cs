@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages.Replica;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;

@@ -1,5 +1,3 @@
-using KvMessages.Replica;
-
 namespace KvNode.Requests;
 
 /// <summary>The replicas' answers to one round of a write, by position in the preference list. Immutable.</summary>

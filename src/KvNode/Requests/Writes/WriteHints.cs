@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Ring;
-
 namespace KvNode.Requests;
 
 /// <summary>The hints that a write leaves when it ends.</summary>

@@ -1,11 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;

@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Storage.Tables;
 
 namespace KvNode.Storage.Buffered;

@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
 using KvNode.Storage.Cache;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.State;

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvNode.Settings;
 using KvNode.Storage.Cache;
 using KvNode.Storage.Scrub;
 

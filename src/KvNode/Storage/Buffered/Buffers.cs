@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Buffered;
 
 /// <summary>The entries that may not be in the table yet. One buffer fills while the other is flushed.</summary>

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Buffered;
 
 /// <summary>A key's slot in a <see cref="RowCache"/>. Only the cache modifies it.</summary>

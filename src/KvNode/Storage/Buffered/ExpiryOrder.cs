@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Buffered;
 
 /// <summary>Orders expiring entries by expiry time, then by key.</summary>

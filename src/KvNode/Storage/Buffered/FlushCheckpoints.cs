@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Buffered;
 
 /// <summary>Caches the table's checkpoints. A flush raises their ceilings; lookups read them from any thread.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using KvMessages;
 
 namespace KvNode.Storage.Buffered;
 

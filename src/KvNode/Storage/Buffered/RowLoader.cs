@@ -1,7 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
-using Akka.Actor;
 using Akka.Event;
-using KvMessages;
 using KvMessages.Repair;
 
 namespace KvNode.Storage.Buffered;

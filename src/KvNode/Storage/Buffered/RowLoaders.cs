@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace KvNode.Storage.Buffered;
 
 /// <summary>

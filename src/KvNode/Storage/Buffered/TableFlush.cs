@@ -1,4 +1,3 @@
-using KvNode.Settings;
 using KvNode.Storage.Tables;
 
 namespace KvNode.Storage.Buffered;

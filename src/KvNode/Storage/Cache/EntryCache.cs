@@ -1,5 +1,3 @@
-using KvMessages;
-using KvNode.Settings;
 using KvNode.Storage.State;
 
 namespace KvNode.Storage.Cache;

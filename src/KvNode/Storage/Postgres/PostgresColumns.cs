@@ -1,4 +1,3 @@
-using KvMessages;
 using KvMessages.Wire;
 using Npgsql;
 using NpgsqlTypes;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.Tables;
 using KvNode.Storage.Trees;

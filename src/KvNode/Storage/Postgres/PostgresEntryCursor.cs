@@ -1,5 +1,4 @@
 using System.Data;
-using KvMessages;
 using KvNode.Storage.Tables;
 using Npgsql;
 using static KvNode.Storage.Postgres.PostgresSession;

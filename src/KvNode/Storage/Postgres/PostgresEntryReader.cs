@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Storage.Tables;
 using Npgsql;
 using NpgsqlTypes;

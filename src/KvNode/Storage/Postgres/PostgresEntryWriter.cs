@@ -1,4 +1,3 @@
-using KvMessages;
 using Npgsql;
 using NpgsqlTypes;
 using static KvNode.Storage.Postgres.PostgresSession;

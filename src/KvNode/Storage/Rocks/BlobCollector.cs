@@ -1,5 +1,4 @@
 using Akka.Event;
-using KvMessages;
 using KvPlatform;
 
 namespace KvNode.Storage.Rocks;

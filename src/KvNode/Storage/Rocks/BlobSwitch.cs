@@ -1,5 +1,4 @@
 using Akka.Event;
-using KvMessages;
 
 namespace KvNode.Storage.Rocks;
 

@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.Trees;
 using RocksDbSharp;

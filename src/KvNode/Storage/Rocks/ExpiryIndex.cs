@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 
 namespace KvNode.Storage.Rocks;
 

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Storage.Scrub;
 
 namespace KvNode.Storage.Rocks;

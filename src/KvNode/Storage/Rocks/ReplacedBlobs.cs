@@ -1,4 +1,3 @@
-using KvMessages;
 using RocksDbSharp;
 
 namespace KvNode.Storage.Rocks;

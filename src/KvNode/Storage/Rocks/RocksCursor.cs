@@ -1,4 +1,3 @@
-using KvMessages;
 using KvMessages.Wire;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Tables;

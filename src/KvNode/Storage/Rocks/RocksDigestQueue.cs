@@ -1,5 +1,4 @@
 using System.Buffers;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.Trees;
 

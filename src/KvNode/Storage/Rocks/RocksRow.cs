@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Runtime.Serialization;
-using KvMessages;
 using KvMessages.Wire;
 
 namespace KvNode.Storage.Rocks;

@@ -1,5 +1,4 @@
 using Akka.Event;
-using KvMessages;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Trees;
 

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Scrub;
 
 /// <summary>A reader of a <see cref="GuardedTable"/>.</summary>

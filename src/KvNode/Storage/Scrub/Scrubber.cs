@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Event;
-using KvNode.Settings;
 
 namespace KvNode.Storage.Scrub;
 

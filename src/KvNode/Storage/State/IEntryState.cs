@@ -1,7 +1,3 @@
-using Akka.Actor;
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Storage.State;
 
 /// <summary>

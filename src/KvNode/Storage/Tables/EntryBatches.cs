@@ -1,6 +1,3 @@
-using KvMessages;
-using KvNode.Settings;
-
 namespace KvNode.Storage.Tables;
 
 /// <summary>Writes entries to a table in transactions of the configured flush batch size.</summary>

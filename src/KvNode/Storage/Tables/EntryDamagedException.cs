@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage;
 
 /// <summary>The row of one key is damaged; all other rows may be fine.</summary>

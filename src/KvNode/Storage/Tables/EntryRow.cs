@@ -1,5 +1,4 @@
 using System.Runtime.Serialization;
-using KvMessages;
 using KvMessages.Wire;
 
 namespace KvNode.Storage.Tables;

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage;
 
 /// <summary>A scan in progress. Its reader must not be used for anything else until the scan is disposed.</summary>

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage;
 
 /// <summary>Writes to an <see cref="IEntryTable"/>. A flush calls Mark, Merge per batch, Mark, then Sync.</summary>

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Tables;
 
 /// <summary>A scan that can pass rows for less than it costs to read them.</summary>

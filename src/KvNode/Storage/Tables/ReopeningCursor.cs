@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Storage.Tables;
 
 /// <summary>Seeks in a user's storage class by beginning another scan, which may see later rows.</summary>

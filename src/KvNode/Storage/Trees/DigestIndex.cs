@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.State;
 

@@ -1,4 +1,3 @@
-using KvMessages;
 using KvMessages.Repair;
 using KvNode.Storage.State;
 

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 using KvMessages.Repair;
 
 namespace KvNode.Storage.Trees;

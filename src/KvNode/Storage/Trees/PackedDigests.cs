@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Buffers.Binary;
-using KvMessages;
 using KvMessages.Repair;
 
 namespace KvNode.Storage.Trees;

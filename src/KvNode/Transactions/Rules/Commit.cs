@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using KvMessages;
 using KvMessages.Wire;
 
 namespace KvNode.Transactions.Rules;

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Replaces this node's copies of the images of closed views by tombstones of the same version.</summary>

@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
 using KvMessages.Wire;
 
 namespace KvNode.Transactions.Rules;

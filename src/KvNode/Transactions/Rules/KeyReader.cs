@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Reads keys, and resolves the intents that it meets. No entry that it returns has an intent.</summary>

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Finds out the outcomes of the transactions that one request meets, and remembers them.</summary>

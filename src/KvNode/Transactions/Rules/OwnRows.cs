@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Replica;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Goes through this node's own live rows in a range of hidden keys, without their values.</summary>

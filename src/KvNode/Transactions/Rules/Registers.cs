@@ -1,5 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Ballots;
 
 namespace KvNode.Transactions.Rules;

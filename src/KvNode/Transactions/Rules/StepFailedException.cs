@@ -1,5 +1,3 @@
-using KvMessages.Client;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>A step has failed, and so has its procedure.</summary>

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>

@@ -1,6 +1,3 @@
-using KvMessages;
-using KvMessages.Client;
-
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Opens, renews and closes views, each by a compare-and-set of their list.</summary>

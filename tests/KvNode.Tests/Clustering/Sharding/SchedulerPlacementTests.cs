@@ -1,6 +1,5 @@
 using KvMessages;
 using KvNode.Clustering.Sharding;
-using KvNode.Ring;
 
 namespace KvNode.Tests.Clustering.Sharding;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Coordination;
 using KvNode.Peers.Health;
 

@@ -1,5 +1,4 @@
 using KvNode.Peers.Health;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers.Health;
 

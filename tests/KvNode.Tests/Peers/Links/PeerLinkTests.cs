@@ -1,13 +1,9 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Client;
 using KvMessages.Peer;
-using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Peers;
 using KvNode.Peers.Links;
-using KvNode.Tests.Requests;
 
 namespace KvNode.Tests.Peers.Links;
 

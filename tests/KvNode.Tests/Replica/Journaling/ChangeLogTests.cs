@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 using static KvNode.Tests.Storage.Samples;
 

@@ -1,9 +1,7 @@
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.TestKit;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Settings;
 using KvNode.Storage.State;
 using KvNode.Tests.Storage;
 using KvNode.Tests.Storage.Rocks;

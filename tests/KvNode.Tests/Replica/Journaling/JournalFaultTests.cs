@@ -1,10 +1,7 @@
-using Akka.Actor;
 using Akka.Configuration;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.State;
 using KvNode.Tests.Storage;

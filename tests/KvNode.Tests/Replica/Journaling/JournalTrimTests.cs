@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Configuration;
 using Akka.TestKit;
-using KvMessages.Replica;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Tests.Storage;

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvMessages.Replica;
 using KvNode.Replica;
 using KvNode.Replica.Partitions;
 using KvNode.Storage.Cache;

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.TestKit;
-using KvMessages.Replica;
 using KvNode.Replica.Partitions;
 
 namespace KvNode.Tests.Replica.Partitions;

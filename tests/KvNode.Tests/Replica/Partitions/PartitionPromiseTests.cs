@@ -1,8 +1,6 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 

@@ -1,6 +1,5 @@
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;

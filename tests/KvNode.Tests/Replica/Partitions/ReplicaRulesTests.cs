@@ -1,6 +1,5 @@
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Replica.Partitions;
 
 namespace KvNode.Tests.Replica.Partitions;

@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica.Restamping;
 using KvNode.Tests.Clock;

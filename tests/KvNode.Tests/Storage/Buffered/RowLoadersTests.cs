@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.TestKit;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Storage.Buffered;
 
 namespace KvNode.Tests.Storage.Buffered;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Clock;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;

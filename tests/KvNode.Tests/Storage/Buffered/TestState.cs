@@ -1,5 +1,3 @@
-using Akka.Actor;
-using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;

@@ -1,5 +1,4 @@
 using System.Net;
-using KvNode.Settings;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Damage;

@@ -1,9 +1,7 @@
-using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Persistence;
 using Akka.TestKit;
-using KvNode.Settings;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
 using KvTesting.Platform;

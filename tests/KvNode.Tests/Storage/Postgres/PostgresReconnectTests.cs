@@ -1,5 +1,4 @@
 using System.Net;
-using Akka.Actor;
 using KvNode.Replica.Journaling;
 using KvNode.Storage.Postgres;
 using KvTesting.Postgres;

@@ -1,6 +1,5 @@
 using KvMessages;
 using KvMessages.Repair;
-using KvMessages.Replica;
 using KvNode.Storage.Space;
 
 namespace KvNode.Tests.Storage.Space;

@@ -1,5 +1,4 @@
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Ranges;
 using KvNode.Storage;
 using static KvNode.Tests.Storage.Samples;

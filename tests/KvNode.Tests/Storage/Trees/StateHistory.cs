@@ -1,6 +1,4 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;

@@ -1,5 +1,4 @@
 using System.Runtime.ExceptionServices;
-using KvMessages.Client;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;

@@ -2,7 +2,6 @@ using System.Text;
 using KvHistory;
 using KvHistory.Transactions;
 using KvMessages;
-using KvMessages.Client;
 
 namespace KvNode.Tests.Transactions;
 

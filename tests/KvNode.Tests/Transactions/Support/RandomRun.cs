@@ -1,6 +1,5 @@
 using KvHistory.Transactions;
 using KvMessages;
-using KvMessages.Client;
 
 namespace KvNode.Tests.Transactions;
 

@@ -1,7 +1,4 @@
-using Akka.Actor;
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;

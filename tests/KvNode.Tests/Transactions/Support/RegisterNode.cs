@@ -1,4 +1,3 @@
-using KvMessages.Client;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;

@@ -1,6 +1,4 @@
 using KvMessages;
-using KvMessages.Client;
-using KvMessages.Replica;
 using KvNode.Ballots;
 using KvNode.Ranges;
 using KvNode.Requests;

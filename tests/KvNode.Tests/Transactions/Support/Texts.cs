@@ -1,6 +1,5 @@
 using System.Text;
 using KvMessages;
-using KvMessages.Client;
 
 namespace KvNode.Tests.Transactions;
 

@@ -1,8 +1,6 @@
 using System.Globalization;
 using System.Text;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
 
 namespace KvSimulation.Clients;
 

@@ -1,4 +1,3 @@
-using Simulator;
 using KvHistory;
 
 namespace KvSimulation.Clients;

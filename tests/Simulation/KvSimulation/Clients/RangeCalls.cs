@@ -1,7 +1,5 @@
 using System.Text;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Clients;

@@ -2,7 +2,6 @@ using System.Text.Json;
 using KvHistory.Files;
 using KvHistory.Timelines;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Commands;
 

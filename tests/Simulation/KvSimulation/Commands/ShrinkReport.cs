@@ -1,7 +1,6 @@
 using KvHistory.Shrinking;
 using KvHistory.Timelines;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Commands;
 

@@ -2,8 +2,6 @@ using Akka.Actor;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Faults;
 

@@ -1,6 +1,3 @@
-using Simulator;
-using KvSimulation.Running;
-
 namespace KvSimulation.Faults;
 
 /// <summary>

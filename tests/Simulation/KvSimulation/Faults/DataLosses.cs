@@ -1,9 +1,6 @@
-using KvMessages;
 using KvNode.Backup;
 using KvNode.History;
 using KvNode.Restore;
-using KvNode.Ring;
-using KvSimulation.Running;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Faults;

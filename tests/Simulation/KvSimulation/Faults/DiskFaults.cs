@@ -1,6 +1,4 @@
-using Simulator;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
 

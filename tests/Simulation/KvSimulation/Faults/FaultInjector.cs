@@ -1,7 +1,5 @@
-using Simulator;
 using KvHistory;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
 

@@ -1,10 +1,7 @@
-using Simulator;
 using KvHistory;
 using KvHistory.Promises;
 using KvNode.Membership;
-using KvNode.Ring;
 using KvSimulation.Health;
-using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
 

@@ -1,10 +1,7 @@
-using Simulator;
 using KvHistory;
 using KvNode.Membership;
-using KvNode.Ring;
 using KvSimulation.Plans;
 using KvSimulation.Routines;
-using KvSimulation.Running;
 using RingChange = KvNode.Membership.RingChange;
 
 namespace KvSimulation.Faults;

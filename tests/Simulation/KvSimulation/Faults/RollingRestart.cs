@@ -1,5 +1,3 @@
-using KvSimulation.Running;
-
 namespace KvSimulation.Faults;
 
 /// <summary>Stops one node after the other, each when the one before serves again.</summary>

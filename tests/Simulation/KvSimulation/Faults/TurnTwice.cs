@@ -1,5 +1,4 @@
 using KvNode.Membership;
-using KvNode.Ring;
 
 namespace KvSimulation.Faults;
 

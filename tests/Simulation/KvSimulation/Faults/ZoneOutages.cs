@@ -1,7 +1,4 @@
-using Simulator;
-using KvNode.Ring;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Faults;
 

@@ -1,7 +1,3 @@
-using KvMessages;
-using KvSimulation.Running;
-using Simulator;
-
 namespace KvSimulation.Health;
 
 /// <summary>

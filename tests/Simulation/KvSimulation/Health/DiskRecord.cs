@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Health;
 
 /// <summary>How long a machine's disk has been broken or well. It never asks the node.</summary>

@@ -1,8 +1,6 @@
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Health;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Health;
 

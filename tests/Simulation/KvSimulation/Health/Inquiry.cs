@@ -4,7 +4,6 @@ using KvNode.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
-using KvSimulation.Running;
 
 namespace KvSimulation.Health;
 

@@ -1,6 +1,4 @@
 using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Health;
 

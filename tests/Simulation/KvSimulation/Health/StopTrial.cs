@@ -1,8 +1,5 @@
 using KvHistory;
-using KvMessages;
 using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Health;
 

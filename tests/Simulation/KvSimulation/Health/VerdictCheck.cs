@@ -1,6 +1,5 @@
 using KvMessages.Admin;
 using KvNode.Health;
-using KvSimulation.Running;
 
 namespace KvSimulation.Health;
 

@@ -1,5 +1,4 @@
 using KvHistory;
-using Simulator;
 
 namespace KvSimulation.Plans;
 

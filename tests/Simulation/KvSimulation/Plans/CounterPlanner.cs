@@ -1,6 +1,5 @@
 using System.Globalization;
 using KvHistory;
-using KvMessages;
 
 namespace KvSimulation.Plans;
 

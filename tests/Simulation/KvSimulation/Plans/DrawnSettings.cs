@@ -1,5 +1,4 @@
 using KvSimulation.Storage;
-using Simulator;
 
 namespace KvSimulation.Plans;
 

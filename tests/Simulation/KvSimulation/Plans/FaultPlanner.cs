@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Plans;
 
 /// <summary>Draws what goes wrong, when, and for how long. Faults overlap.</summary>

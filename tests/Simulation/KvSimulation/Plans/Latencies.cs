@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Plans;
 
 /// <summary>How slow links and disks are throughout a run, and what time that leaves a healthy ring.</summary>

@@ -1,6 +1,5 @@
 using System.Globalization;
 using KvSimulation.Storage;
-using Simulator;
 
 namespace KvSimulation.Plans;
 

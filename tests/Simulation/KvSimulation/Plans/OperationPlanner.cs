@@ -1,6 +1,4 @@
-using Simulator;
 using KvHistory;
-using KvMessages;
 
 namespace KvSimulation.Plans;
 

@@ -1,5 +1,4 @@
 using KvHistory;
-using KvMessages;
 
 namespace KvSimulation.Plans;
 

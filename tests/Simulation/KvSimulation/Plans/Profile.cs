@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Plans;
 
 /// <summary>

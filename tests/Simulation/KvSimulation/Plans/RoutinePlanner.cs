@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Plans;
 
 /// <summary>Draws the operator's routines and mistakes: about two in a run of the usual length.</summary>

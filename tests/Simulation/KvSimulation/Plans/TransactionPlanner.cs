@@ -1,8 +1,5 @@
 using System.Globalization;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
-using Simulator;
 
 namespace KvSimulation.Plans;
 

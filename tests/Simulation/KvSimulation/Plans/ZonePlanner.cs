@@ -1,4 +1,3 @@
-using Simulator;
 using static KvSimulation.Plans.MemberStep;
 
 namespace KvSimulation.Plans;

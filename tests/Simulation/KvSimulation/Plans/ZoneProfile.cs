@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Plans;
 
 /// <summary>Gives a run of any other profile zones, and more nodes than copies.</summary>

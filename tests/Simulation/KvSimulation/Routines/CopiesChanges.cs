@@ -1,8 +1,6 @@
 using KvNode.Membership;
-using KvNode.Ring;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

@@ -1,11 +1,8 @@
-using Simulator;
 using KvHistory.Promises;
-using KvMessages;
 using KvNode.Repair;
 using KvNode.Repair.Moves;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

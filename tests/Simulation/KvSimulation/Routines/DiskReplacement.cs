@@ -1,8 +1,6 @@
-using Simulator;
 using KvSimulation.Faults;
 using KvSimulation.Health;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

@@ -1,9 +1,5 @@
 using System.Text;
-using Simulator;
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Membership;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

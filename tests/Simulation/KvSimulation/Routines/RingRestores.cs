@@ -1,9 +1,7 @@
-using Simulator;
 using KvHistory.Promises;
 using KvNode.Restore;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Routines;

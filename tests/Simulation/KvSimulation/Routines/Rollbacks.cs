@@ -1,9 +1,6 @@
-using Simulator;
 using KvNode.History;
-using KvNode.Ring;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Routines;

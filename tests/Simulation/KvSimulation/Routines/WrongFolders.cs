@@ -1,7 +1,5 @@
-using Simulator;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

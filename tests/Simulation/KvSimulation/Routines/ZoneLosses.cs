@@ -1,6 +1,5 @@
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Routines;
 

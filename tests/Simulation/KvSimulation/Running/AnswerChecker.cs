@@ -1,6 +1,4 @@
 using Akka.Actor;
-using Simulator;
-using KvMessages.Client;
 
 namespace KvSimulation.Running;
 

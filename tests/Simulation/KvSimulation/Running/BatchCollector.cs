@@ -1,5 +1,4 @@
 using Akka.Actor;
-using KvMessages.Client;
 
 namespace KvSimulation.Running;
 

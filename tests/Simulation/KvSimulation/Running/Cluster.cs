@@ -1,9 +1,5 @@
-using Simulator;
 using KvHistory;
 using KvHistory.Transactions;
-using KvMessages;
-using KvMessages.Client;
-using KvNode.Ring;
 using KvSimulation.Clients;
 using KvSimulation.Health;
 using KvSimulation.Plans;

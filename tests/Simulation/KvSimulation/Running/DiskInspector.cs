@@ -1,4 +1,3 @@
-using Simulator;
 using KvHistory.Promises;
 using KvSimulation.Storage;
 

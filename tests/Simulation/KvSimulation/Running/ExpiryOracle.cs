@@ -1,4 +1,3 @@
-using Simulator;
 using KvHistory;
 using KvNode.Clock;
 using KvSimulation.Clients;

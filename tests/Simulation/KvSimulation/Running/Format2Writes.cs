@@ -1,7 +1,5 @@
 using System.Text;
-using Simulator;
 using KvHistory;
-using KvMessages;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
 

@@ -1,6 +1,5 @@
 using System.Text;
 using KvHistory.Promises;
-using KvMessages;
 
 namespace KvSimulation.Running;
 

@@ -1,6 +1,5 @@
 using KvMessages.Repair;
 using KvMessages.Replica;
-using Simulator;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvSimulation.Running;
 
 /// <summary>The judges know keys as text. A hidden key is none, so its name ends with its bytes.</summary>

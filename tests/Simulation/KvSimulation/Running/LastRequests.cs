@@ -1,5 +1,4 @@
 using KvHistory;
-using KvMessages;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

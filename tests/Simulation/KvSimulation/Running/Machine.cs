@@ -1,12 +1,10 @@
 using Akka.Actor;
-using KvMessages.Client;
 using KvNode;
 using KvNode.Hints;
 using KvNode.Membership;
 using KvNode.Requests;
 using KvNode.Watches;
 using KvSimulation.Health;
-using Simulator;
 
 namespace KvSimulation.Running;
 

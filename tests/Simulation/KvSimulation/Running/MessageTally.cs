@@ -1,11 +1,8 @@
-using KvMessages;
-using KvMessages.Client;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Peers;
 using KvNode.Ranges;
-using Simulator;
 
 namespace KvSimulation.Running;
 

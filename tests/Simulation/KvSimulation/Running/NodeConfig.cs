@@ -1,6 +1,4 @@
 using Akka.Configuration;
-using Simulator;
-using KvNode.Ring;
 using KvNode.Settings;
 using KvSimulation.Storage;
 

@@ -1,4 +1,3 @@
-using Simulator;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

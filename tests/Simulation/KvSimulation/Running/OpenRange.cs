@@ -1,7 +1,5 @@
 using Akka.Actor;
-using Simulator;
 using KvHistory;
-using KvMessages.Client;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
 

@@ -1,9 +1,6 @@
 using System.Text;
 using Akka.Actor;
-using Simulator;
 using KvHistory;
-using KvMessages;
-using KvMessages.Client;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
 

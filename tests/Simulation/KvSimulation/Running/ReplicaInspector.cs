@@ -1,7 +1,5 @@
 using Akka.Actor;
-using Simulator;
 using KvHistory.Promises;
-using KvMessages;
 using KvMessages.Replica;
 using KvNode.Replica;
 

@@ -1,5 +1,3 @@
-using KvMessages.Client;
-using KvNode.Ring;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

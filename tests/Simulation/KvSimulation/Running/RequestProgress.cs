@@ -1,11 +1,8 @@
 using KvHistory;
-using KvMessages.Client;
 using KvMessages.Replica;
-using KvNode.Ring;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
-using Simulator;
 
 namespace KvSimulation.Running;
 

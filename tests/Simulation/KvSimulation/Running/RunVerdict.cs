@@ -1,4 +1,3 @@
-using Simulator;
 using KvHistory;
 using KvHistory.Promises;
 using KvHistory.Watches;

@@ -1,8 +1,6 @@
 using Akka.Actor;
-using Simulator;
 using KvHistory.Promises;
 using KvNode.Repair.Rounds;
-using KvNode.Ring;
 using KvSimulation.Routines;
 
 namespace KvSimulation.Running;

@@ -1,5 +1,4 @@
 using KvNode.Repair.Watermarks;
-using KvNode.Ring;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Running;

@@ -1,7 +1,5 @@
-using Simulator;
 using KvMessages.Peer;
 using KvMessages.Wire;
-using KvNode.Ring;
 
 namespace KvSimulation.Running;
 

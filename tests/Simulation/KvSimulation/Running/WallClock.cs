@@ -1,5 +1,3 @@
-using Simulator;
-
 namespace KvSimulation.Running;
 
 /// <summary>A machine's wall clock, which remembers its jumps. Milliseconds since the Unix epoch.</summary>

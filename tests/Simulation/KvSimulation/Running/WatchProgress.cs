@@ -1,5 +1,3 @@
-using KvMessages.Client;
-using Simulator;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

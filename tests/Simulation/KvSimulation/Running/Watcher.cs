@@ -1,8 +1,5 @@
-using Simulator;
 using KvHistory;
 using KvHistory.Watches;
-using KvMessages;
-using KvMessages.Client;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;

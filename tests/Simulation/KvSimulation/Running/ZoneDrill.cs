@@ -1,4 +1,3 @@
-using Simulator;
 using KvHistory;
 using KvSimulation.Faults;
 using KvSimulation.Plans;

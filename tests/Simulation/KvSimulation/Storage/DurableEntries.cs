@@ -1,5 +1,3 @@
-using Simulator;
-using KvMessages;
 using KvMessages.Replica;
 using KvMessages.Wire;
 

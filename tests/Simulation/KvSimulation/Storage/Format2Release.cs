@@ -1,6 +1,4 @@
 using Akka.Persistence;
-using Simulator;
-using KvMessages;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Storage;

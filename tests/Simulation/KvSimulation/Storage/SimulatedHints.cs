@@ -1,4 +1,3 @@
-using Simulator;
 using KvNode.Hints;
 
 namespace KvSimulation.Storage;

@@ -1,7 +1,5 @@
-using KvMessages;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
-using Simulator;
 
 namespace KvSimulation.Storage;
 

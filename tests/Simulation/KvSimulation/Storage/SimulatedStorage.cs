@@ -1,10 +1,8 @@
 using KvNode.Clock;
 using KvNode.Hints;
-using KvNode.Ring;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Stores;
-using Simulator;
 
 namespace KvSimulation.Storage;
 

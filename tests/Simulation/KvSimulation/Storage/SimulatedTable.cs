@@ -1,5 +1,3 @@
-using Simulator;
-using KvMessages;
 using KvNode.Storage;
 
 namespace KvSimulation.Storage;

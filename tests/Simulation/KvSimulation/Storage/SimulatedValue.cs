@@ -1,8 +1,6 @@
 using KvNode.Clock;
-using KvNode.Ring;
 using KvNode.Storage;
 using KvNode.Storage.Stores;
-using Simulator;
 
 namespace KvSimulation.Storage;
 

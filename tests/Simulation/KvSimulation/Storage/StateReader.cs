@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.Storage;
 
 namespace KvSimulation.Storage;

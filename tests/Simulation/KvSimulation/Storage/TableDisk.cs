@@ -1,4 +1,3 @@
-using Simulator;
 using KvNode.Storage;
 
 namespace KvSimulation.Storage;

@@ -1,5 +1,3 @@
-using KvMessages;
-using KvSimulation.Running;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Transactions;

@@ -1,8 +1,6 @@
 using KvHistory;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Transactions;
 

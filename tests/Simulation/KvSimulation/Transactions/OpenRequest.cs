@@ -1,7 +1,3 @@
-using KvMessages.Client;
-using KvSimulation.Running;
-using Simulator;
-
 namespace KvSimulation.Transactions;
 
 /// <summary>One request on its way: the first of reply, broken connection and lost patience ends it.</summary>

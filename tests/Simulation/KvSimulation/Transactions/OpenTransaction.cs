@@ -1,12 +1,8 @@
 using System.Text;
 using KvHistory;
 using KvHistory.Transactions;
-using KvMessages;
-using KvMessages.Client;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Transactions;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics.Metrics;
-using KvSimulation.Running;
 
 namespace KvSimulation.Transactions;
 

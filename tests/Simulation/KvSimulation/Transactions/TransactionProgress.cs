@@ -1,8 +1,6 @@
 using KvHistory;
 using KvHistory.Transactions;
-using KvNode.Ring;
 using KvSimulation.Plans;
-using KvSimulation.Running;
 
 namespace KvSimulation.Transactions;
 

@@ -1,8 +1,4 @@
-using KvMessages;
-using KvMessages.Client;
 using KvNode.Transactions.Rules;
-using KvSimulation.Running;
-using Simulator;
 
 namespace KvSimulation.Transactions;
 

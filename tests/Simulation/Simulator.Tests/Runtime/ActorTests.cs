@@ -1,6 +1,4 @@
 using Akka;
-using Akka.Actor;
-using Simulator.Tests.Support;
 
 namespace Simulator.Tests.Runtime;
 

@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Remote;
-using Simulator.Tests.Support;
 
 namespace Simulator.Tests.Runtime;
 

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator.Tests.Support;
 
 /// <summary>Actors of three nodes that pass balls on to actors of their names, after pauses that they draw.</summary>

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator.Tests.Support;
 
 /// <summary>

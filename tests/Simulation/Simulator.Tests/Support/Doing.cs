@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator.Tests.Support;
 
 /// <summary>An actor that calls a function with what it gets, and answers with what that returns.</summary>

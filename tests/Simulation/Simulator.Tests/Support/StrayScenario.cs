@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator.Tests.Support;
 
 /// <summary>An actor on a thread of its own, because its dispatcher was forgotten.</summary>

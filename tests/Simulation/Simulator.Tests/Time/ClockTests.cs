@@ -1,6 +1,3 @@
-using Akka.Actor;
-using Simulator.Tests.Support;
-
 namespace Simulator.Tests.Time;
 
 public class ClockTests

@@ -1,5 +1,3 @@
-using Simulator.Tests.Support;
-
 namespace Simulator.Tests.World;
 
 public class DeterminismTests

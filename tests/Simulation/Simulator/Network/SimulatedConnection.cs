@@ -1,4 +1,3 @@
-using Akka.Dispatch;
 using Akka.Remote.Transport;
 using Google.Protobuf;
 

@@ -1,5 +1,3 @@
-using Akka.Actor;
-using Akka.Dispatch;
 using Akka.Remote.Transport;
 
 namespace Simulator;

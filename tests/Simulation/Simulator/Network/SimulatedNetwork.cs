@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator;
 
 /// <summary>The network between the nodes: who listens where, the links, and the connections that stand.</summary>

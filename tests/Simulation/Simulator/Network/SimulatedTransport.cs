@@ -1,6 +1,4 @@
-using Akka.Actor;
 using Akka.Configuration;
-using Akka.Dispatch;
 using Akka.Remote.Transport;
 
 namespace Simulator;

@@ -1,5 +1,3 @@
-using Akka.Actor;
-
 namespace Simulator;
 
 /// <summary>The database of a simulated system: its journal and its snapshot store share it.</summary>

@@ -1,5 +1,3 @@
-using Akka.Dispatch;
-
 namespace Simulator;
 
 /// <summary>A dispatcher whose actors run in the world's thread, one message a turn.</summary>

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using KvMessages;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Replica;

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text;
-using Akka.Actor;
 
 namespace KvNode.Admin.Pbm.Palettes;
 

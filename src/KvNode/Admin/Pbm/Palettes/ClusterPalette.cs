@@ -1,13 +1,11 @@
 using System.CommandLine;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Akka.Actor;
 using Akka.Cluster;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm.Palettes;
 

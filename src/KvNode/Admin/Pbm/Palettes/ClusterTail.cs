@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Akka.Actor;
 using Akka.Cluster;
 
 namespace KvNode.Admin.Pbm.Palettes;

@@ -1,7 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Akka.Actor;
-using KvMessages;
 using KvMessages.Admin;
 using KvPlatform.Text;
 

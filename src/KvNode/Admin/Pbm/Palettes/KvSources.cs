@@ -1,6 +1,3 @@
-using Akka.Actor;
-using KvNode.Settings;
-
 namespace KvNode.Admin.Pbm.Palettes;
 
 /// <summary>The parts of the node that <see cref="KvPalette"/> uses.</summary>

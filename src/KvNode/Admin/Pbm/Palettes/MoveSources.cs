@@ -1,12 +1,9 @@
-using Akka.Actor;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Rounds;
-using KvNode.Ring;
-using KvNode.Settings;
 using KvPlatform.Text;
 
 namespace KvNode.Admin.Pbm.Palettes;

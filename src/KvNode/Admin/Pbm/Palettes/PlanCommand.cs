@@ -1,11 +1,9 @@
 using System.CommandLine;
 using System.Text.Json;
-using KvMessages;
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
 using KvNode.Membership;
 using KvNode.Repair.Exchange;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm.Palettes;
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Akka.Actor;
 
 namespace KvNode.Admin.Pbm.Palettes;
 

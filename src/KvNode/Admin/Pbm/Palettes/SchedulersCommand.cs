@@ -1,7 +1,5 @@
-using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
-using KvMessages;
 using KvNode.Clustering;
 using KvNode.Clustering.Sharding;
 

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
 using KvNode.Admin.Moves;
-using KvNode.Ring;
 
 namespace KvNode.Admin.Pbm.Palettes;
 
