@@ -1,9 +1,6 @@
 namespace KvNode.MultiNode;
 
 /// <summary>What a node sends to an OpenTelemetry collector.</summary>
-/// <remarks>Runs alone, since its exporter would get the spans of every node in this process.</remarks>
-[Collection(nameof(OtlpSpecs))]
-[CollectionDefinition(nameof(OtlpSpecs), DisableParallelization = true)]
 public sealed class OtlpSpecs
 {
     [Fact]
