@@ -29,9 +29,11 @@ public sealed class RestoreSpecs : IAsyncLifetime
         await Found(_cluster.Add(), _cluster.Add());
         await Node.Fill(Keys);
         await StopAll();
+        // One time for both, since backups that are further apart than the grace are not merged.
+        var now = DateTimeOffset.UtcNow;
         foreach (var node in _cluster.Nodes)
         {
-            new BackupRun(node.DataFolder, BackupOf(node), Defaults.Storage, Progress).Take(DateTimeOffset.UtcNow);
+            new BackupRun(node.DataFolder, BackupOf(node), Defaults.Storage, Progress).Take(now);
             node.ClockOffset = TimeSpan.FromSeconds(5);
         }
     }
