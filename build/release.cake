@@ -19,7 +19,7 @@ string ReleaseVersion()
     if (Git("status", "--porcelain") is [var first, ..] changes)
     {
         Refuse($"The checkout differs from {tags[0]} in {changes.Count} of its files, such as {first[3..]}. "
-            + "Commit or remove the changes.");
+            + "Remove the changes, or commit them and move the tag.");
     }
 
     return tags[0][1..];
