@@ -64,7 +64,10 @@ public sealed class RefillSpecs : IAsyncLifetime
         await first.Join(survivor);
         await second.Join(survivor);
 
-        await _pbm.Says("status", $"DATA LOSS: {first.Address} cannot refill 256 partitions");
+        // The verdict names the nodes in the order of their addresses.
+        var losses = new[] { first.Address, second.Address }.Order(StringComparer.Ordinal)
+            .Select(node => $"{node} cannot refill 256 partitions: a majority of the copies is lost");
+        await _pbm.Says("status", $"DATA LOSS: {string.Join("; ", losses)}");
         await _cluster.Nodes.Hold(3 * Keys);
         using var metrics = new MetricsClient();
         Assert.Equal(256, (await metrics.Read(first)).Samples["kv_transfer_lost_partitions"]);

@@ -42,9 +42,11 @@ public static class FreePorts
         }
     }
 
+    /// <summary>Prefers a higher block, so that a ring's addresses sort in the same order in every run.</summary>
     private static void ClaimBlock()
     {
-        for (var first = First; first < End; first += BlockSize)
+        var blocks = Enumerable.Range(0, (End - First) / BlockSize).Select(block => First + block * BlockSize);
+        foreach (var first in blocks.OrderBy(first => first < _blockEnd))
         {
             if (TryBind(first, SocketType.Dgram) is { } claim)
             {
