@@ -91,7 +91,8 @@ public sealed class SyncTests
     [Fact]
     public async Task A_lack_of_descriptors_is_no_failed_sync_and_passes_without_a_loss()
     {
-        NodeErrors.Expect(2302, 2311, 2403);
+        // The fault and the journal's pauses can add up to the 15 s after which a node says that it cannot write.
+        NodeErrors.Expect(2302, 2311, 2403, 2481);
         using var cluster = await Cluster.Start(
             1, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.durability=async"]);
         var node = cluster[0];
