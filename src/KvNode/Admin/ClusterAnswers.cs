@@ -86,7 +86,7 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         return
         [
             .. Enumerable.Range(0, Key.Partitions).Select(partition =>
-                (IReadOnlyList<int>)[.. ring.PreferenceList(partition).First(from).AsSpan().ToArray()
+                (IReadOnlyList<int>)[.. ring.Owners(partition, from).AsSpan().ToArray()
                     .Select(member => indexes[member])]),
         ];
     }

@@ -33,6 +33,9 @@ internal sealed class BoundedPlacement
     private readonly int[] _before;
     private readonly int[] _mover;
 
+    /// <summary>Whether the chain that ends at a node has become cheaper since it was last lengthened.</summary>
+    private readonly bool[] _isFresh;
+
     /// <summary>
     /// For two nodes (from, to): the cheapest move of one partition between them, and which one that is.
     /// </summary>
@@ -58,6 +61,7 @@ internal sealed class BoundedPlacement
         _chain = new long[_nodes];
         _before = new int[_nodes];
         _mover = new int[_nodes];
+        _isFresh = new bool[_nodes];
         _move = new long[_nodes * _nodes];
         _moved = new int[_nodes * _nodes];
         _node = [];
@@ -137,25 +141,29 @@ internal sealed class BoundedPlacement
             _chain[node] = _used[partition][node] ? Unreachable : _distance[node][partition];
             _before[node] = Nobody;
             _mover[node] = partition;
+            _isFresh[node] = _chain[node] < Unreachable;
         }
 
         for (var changed = true; changed;)
         {
             changed = false;
             for (var from = 0; from < _nodes; from++)
-                changed |= _chain[from] < Unreachable && Lengthen(from);
+                changed |= _isFresh[from] && _load[from] > 0 && Lengthen(from);
         }
     }
 
     private bool Lengthen(int from)
     {
+        _isFresh[from] = false;
         var changed = false;
-        for (var to = 0; to < _nodes; to++)
+        var (chain, reached) = (_chain, _chain[from]);
+        var moves = _move.AsSpan(from * _nodes, _nodes);
+        for (var to = 0; to < moves.Length; to++)
         {
-            var move = _move[from * _nodes + to];
-            if (move >= Unreachable || _chain[from] + move >= _chain[to])
+            if (reached + moves[to] >= chain[to] || moves[to] >= Unreachable)
                 continue;
-            _chain[to] = _chain[from] + move;
+            chain[to] = reached + moves[to];
+            _isFresh[to] = true;
             _before[to] = from;
             _mover[to] = _moved[from * _nodes + to];
             changed = true;

@@ -14,10 +14,8 @@ public sealed class HashRing
     /// <summary>As many nodes as a version has room for.</summary>
     public const int MaxMembers = KvMessages.Version.MaxField + 1;
 
-    private readonly RingMember[][] _lists;
-
-    private HashRing(RingLayout layout, RingMember[][] lists) =>
-        (Layout, Members, _lists) = (layout, layout.Members, lists);
+    private HashRing(RingLayout layout, PreferenceLists lists) =>
+        (Layout, Members, Lists) = (layout, layout.Members, lists);
 
     /// <summary>Sorted by address.</summary>
     public ImmutableArray<RingMember> Members { get; }
@@ -41,6 +39,8 @@ public sealed class HashRing
     internal HashRing? Former { get; private init; }
 
     internal RingLayout Layout { get; }
+
+    internal PreferenceLists Lists { get; }
 
     internal bool IsZoned => !Layout.Places.IsEmpty;
 
@@ -66,8 +66,9 @@ public sealed class HashRing
     /// <param name="former">A ring whose placement is taken over if it has the same members and zones.</param>
     public static HashRing Of(RingState state, HashRing? former = null)
     {
-        var (placed, copies) = (Place(RingMove.ServingLayout(state), null, former)!, state.Header.Copies);
-        return new HashRing(placed.Layout, placed._lists)
+        var copies = state.Header.Copies;
+        var placed = Place(RingMove.ServingLayout(state), copies?.Current, former)!;
+        return new HashRing(placed.Layout, placed.Lists)
         {
             Id = state.Id,
             Version = state.Version,
@@ -81,7 +82,7 @@ public sealed class HashRing
     }
 
     /// <summary>A placement alone, without an id or a version.</summary>
-    internal static HashRing Of(RingLayout layout) => new(layout, layout.Lists());
+    internal static HashRing Of(RingLayout layout) => new(layout, new PreferenceLists(layout));
 
     /// <summary>Sorts the addresses, and gives each its index as its ordinal.</summary>
     /// <exception cref="ArgumentException">No member, one twice, or more than <see cref="MaxMembers"/>.</exception>
@@ -100,10 +101,11 @@ public sealed class HashRing
         return [.. sorted.Select((address, ordinal) => new RingMember(address, ordinal))];
     }
 
-    public PreferenceList PreferenceList(int partition) => new(_lists[partition], Members.Length);
+    /// <summary>All members. The first call is slow in a large ring; <see cref="Replicas"/> is not.</summary>
+    public PreferenceList PreferenceList(int partition) => Owners(partition, Members.Length);
 
     /// <summary>The nodes that hold the key, best first.</summary>
-    public PreferenceList Replicas(Key key, int from) => PreferenceList(key.Partition).First(from);
+    public PreferenceList Replicas(Key key, int from) => Owners(key.Partition, from).First(from);
 
     /// <summary>The member with this address, or null.</summary>
     public RingMember? Find(string address)
@@ -119,14 +121,14 @@ public sealed class HashRing
 
     /// <summary>True when every key has the same replicas in both, and none lost its data in between.</summary>
     public bool HasPlacesOf(HashRing other) =>
-        Era == other.Era && (_lists == other._lists || Layout.IsSameAs(other.Layout));
+        Era == other.Era && (Lists == other.Lists || Layout.IsSameAs(other.Layout));
 
     /// <summary>The zone by which this placement places the member; null without zones, and for other nodes.</summary>
     internal string? ZoneOf(RingMember member) => Layout.PlaceOf(member)?.Zone;
 
     /// <summary>The first nodes of a preference list; all of them if the ring has fewer.</summary>
     internal PreferenceList Owners(int partition, int copies) =>
-        new(_lists[partition], Math.Min(copies, Members.Length));
+        new(Lists.Reaching(copies)[partition], Math.Min(copies, Members.Length));
 
     /// <inheritdoc cref="RingState.Allows"/>
     internal bool Allows(RingLevel level) => State?.Allows(level) == true;
@@ -144,6 +146,9 @@ public sealed class HashRing
             return null;
         HashRing?[] placed = [known, known?.Next, known?.Former];
         var same = Array.Find(placed, ring => ring?.Layout.IsSameAs(layout) == true);
-        return new HashRing(layout, same?._lists ?? layout.Lists()) { Copies = copies };
+        var lists = same?.Lists ?? new PreferenceLists(layout);
+        // Computed here, once, rather than by each of the requests that find the new ring.
+        lists.Reaching(copies ?? RingCopies.Usual);
+        return new HashRing(layout, lists) { Copies = copies };
     }
 }

@@ -27,18 +27,22 @@ internal sealed class RingLayout(ImmutableArray<RingMember> members, ImmutableAr
         members.SequenceEqual(other.Members) && places.SequenceEqual(other.Places);
 
     /// <summary>
-    /// The preference list of each partition. With zones, a partition ranks the zones and each zone's nodes, and takes
-    /// one node from each zone in turn. So every prefix of its list is spread over the zones as evenly as can be.
+    /// The first <paramref name="length"/> positions of each partition's preference list; none depends on a later one.
+    /// With zones, a partition ranks the zones and each zone's nodes, and takes one node from each zone in turn. So
+    /// every prefix of its list is spread over the zones as evenly as can be.
     /// </summary>
-    public RingMember[][] Lists()
+    public RingMember[][] Lists(int length)
     {
         if (places.IsEmpty)
-            return Rank(members, member => member.PlacedAs);
+            return Rank(members, member => member.PlacedAs, length);
         var zones = members.OrderBy(NameOf, StringComparer.Ordinal).GroupBy(member => PlaceOf(member)!.Zone)
-            .Select(zone => (Name: zone.Key, Lists: Rank(zone.ToArray(), NameOf)))
+            .Select(zone => (Name: zone.Key, Lists: Rank(zone.ToArray(), NameOf, length)))
             .OrderBy(zone => zone.Name, StringComparer.Ordinal).ToArray();
-        var turns = Rank(zones, zone => zone.Name);
-        return [.. turns.Select((ranked, partition) => Interleave(ranked.Select(zone => zone.Lists[partition])))];
+        var turns = Rank(zones, zone => zone.Name, length);
+        return
+        [
+            .. turns.Select((ranked, partition) => Interleave(ranked.Select(zone => zone.Lists[partition]))[..length]),
+        ];
 
         string NameOf(RingMember member) => PlaceOf(member)!.Name;
     }
@@ -47,15 +51,16 @@ internal sealed class RingLayout(ImmutableArray<RingMember> members, ImmutableAr
     private static RingMember[] Interleave(IEnumerable<RingMember[]> lists) =>
         [.. lists.SelectMany(list => list.Index()).OrderBy(one => one.Index).Select(one => one.Item)];
 
-    /// <summary>For each partition, all items in the order of its preference.</summary>
-    private static T[][] Rank<T>(IReadOnlyList<T> items, Func<T, string> nameOf)
+    /// <summary>For each partition, the items in the order of its preference, up to the most.</summary>
+    private static T[][] Rank<T>(IReadOnlyList<T> items, Func<T, string> nameOf, int most)
     {
+        var length = Math.Min(most, items.Count);
         var lists = new T[Key.Partitions][];
         for (var partition = 0; partition < lists.Length; partition++)
-            lists[partition] = new T[items.Count];
+            lists[partition] = new T[length];
 
         var placement = new BoundedPlacement(VirtualNodes.Distances(items.Select(nameOf)));
-        for (var position = 0; position < items.Count; position++)
+        for (var position = 0; position < length; position++)
         {
             var chosen = placement.NextPosition();
             for (var partition = 0; partition < lists.Length; partition++)

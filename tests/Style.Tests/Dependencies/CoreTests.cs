@@ -20,7 +20,7 @@ public sealed class CoreTests
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
         "StartChecks", "StartFacts", "Verdict",
-        "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
+        "RingLayout", "PreferenceLists", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons",
         "ReadWindow", "PrefixPage",

@@ -7,8 +7,10 @@ internal sealed record SchedulerPlacement(HashRing Ring, IReadOnlySet<string> Re
     /// <summary>Null when no node of the list is reachable.</summary>
     public string? NodeOf(int partition)
     {
-        foreach (var member in Ring.PreferenceList(partition).AsSpan())
+        for (var position = 0; position < Ring.Members.Length; position++)
         {
+            // Asks for no more of the list than it needs, since the list is computed on demand.
+            var member = Ring.Owners(partition, position + 1)[position];
             if (Reachable.Contains(member.Address))
                 return member.Address;
         }
