@@ -1,13 +1,16 @@
 namespace KvMessages.Replica;
 
 /// <summary>
-/// Asks a node which keys it has committed since a cursor. It answers at once, with <see cref="Changes"/>, and keeps a
-/// log from then on. A node of an earlier release answers <see cref="ReplicaFailed"/>.
+/// Asks a node which keys it has committed since a cursor. It answers with <see cref="Changes"/>, and keeps a log
+/// from then on. A node of an earlier release answers <see cref="ReplicaFailed"/>.
 /// </summary>
 /// <param name="After">The default is in no log, and so fetches a first cursor.</param>
 public sealed record ReadChanges(ChangeFilter Filter, ChangeCursor After) : ReplicaRequest
 {
     public override Key Key => KeyPrefix.Empty.Start;
+
+    /// <summary>How long the node may wait for a change before it sends an empty page.</summary>
+    internal TimeSpan Hold { get; init; }
 }
 
 /// <param name="Entries">In the order of their commits.</param>
@@ -18,6 +21,9 @@ public sealed record Changes(IReadOnlyList<Change> Entries, ChangeCursor Next) :
     public bool IsGap { get; init; }
 
     public bool HasMore { get; init; }
+
+    /// <summary>How long the node has waited before it read the page; null = its release never waits.</summary>
+    internal TimeSpan? HeldFor { get; init; }
 }
 
 /// <param name="Log">The id of a node's change log; never 0.</param>

@@ -15,6 +15,7 @@ internal static class ChangeFormat
             Hashes = { read.Filter.Hashes },
             Log = read.After.Log,
             Position = read.After.Position,
+            HoldMs = (uint)read.Hold.TotalMilliseconds,
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -25,6 +26,7 @@ internal static class ChangeFormat
     public static ReadChanges Read(Proto.ReadChanges proto, TimeSpan now) => new(
         new ChangeFilter(Sorted(proto.Lengths), Sorted(proto.Hashes)), new ChangeCursor(proto.Log, proto.Position))
     {
+        Hold = TimeSpan.FromMilliseconds(proto.HoldMs),
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };
@@ -33,6 +35,8 @@ internal static class ChangeFormat
     {
         var proto = new Proto.Changes { IsGap = changes.IsGap, HasMore = changes.HasMore };
         (proto.Log, proto.Position) = changes.Next;
+        if (changes.HeldFor is { } held)
+            proto.HeldMs = (uint)held.TotalMilliseconds;
         var keys = new ArrayBufferWriter<byte>();
         foreach (var change in changes.Entries)
         {
@@ -60,9 +64,14 @@ internal static class ChangeFormat
             keys = keys[key.Utf8.Length..];
         }
 
-        return proto.Log != 0
-            ? new Changes(changes, new(proto.Log, proto.Position)) { IsGap = proto.IsGap, HasMore = proto.HasMore }
-            : throw new SerializationException("a page of changes names no log");
+        if (proto.Log == 0)
+            throw new SerializationException("a page of changes names no log");
+        return new Changes(changes, new(proto.Log, proto.Position))
+        {
+            IsGap = proto.IsGap,
+            HasMore = proto.HasMore,
+            HeldFor = proto.HasHeldMs ? TimeSpan.FromMilliseconds(proto.HeldMs) : null,
+        };
     }
 
     private static uint[] Sorted(IEnumerable<uint> field)

@@ -1,6 +1,5 @@
 using Akka.Event;
 using KvNode.Lifecycle;
-using KvNode.Membership;
 using KvNode.Storage;
 
 namespace KvNode.History;

@@ -180,7 +180,3 @@ internal sealed record Renew : RingChange
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
         ring.With(self.Renew(Math.Max(now, self.Incarnation + 1)));
 }
-
-/// <summary>The node has saved the changed ring, and works with it. Also sent to the event stream.</summary>
-/// <param name="Version">The ring's version.</param>
-internal sealed record RingChanged(ulong Version);

@@ -251,7 +251,8 @@ public sealed class Peer
     {
         if (!ListOf(request).Remove(request))
             return false;
-        _health.End(request.Bytes);
+        if (!request.IsPoll)
+            _health.End(request.Bytes);
         if (request.IsOfRead)
             _speed.Wait(_reads.Oldest);
         return true;

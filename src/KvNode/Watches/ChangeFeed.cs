@@ -1,10 +1,13 @@
 namespace KvNode.Watches;
 
-/// <summary>How far this node has read one member's change log. One poll is open at a time.</summary>
+/// <summary>How far this node has read one member's change log. Only the reply to the last poll counts.</summary>
 internal sealed class ChangeFeed(RingMember member)
 {
     private long _polledAt;
     private int _subscribers;
+
+    /// <summary>The last poll found nothing, and the member can hold one. A busy log is not waited for.</summary>
+    private bool _isQuiet;
 
     public RingMember Member => member;
 
@@ -23,6 +26,12 @@ internal sealed class ChangeFeed(RingMember member)
 
     public bool IsPolling { get; private set; }
 
+    /// <summary>The member may keep the open poll until it has a change.</summary>
+    public bool IsHeld { get; private set; }
+
+    /// <summary>A watch has subscribed since the last poll began, and needs the answer to another.</summary>
+    public bool IsAwaited { get; private set; }
+
     /// <summary>The number of the last poll; 0 = none since the feed was idle.</summary>
     public long Polled { get; private set; }
 
@@ -32,7 +41,7 @@ internal sealed class ChangeFeed(RingMember member)
     /// <summary>The number of the last poll that reached the log's end.</summary>
     public long CaughtUp { get; private set; }
 
-    /// <summary>The ring's time when that poll began.</summary>
+    /// <summary>A time of the ring before that poll read the log.</summary>
     public long CaughtUpAt { get; private set; }
 
     /// <summary>An idle feed starts afresh: no watch needs the changes since, and its fault may be long over.</summary>
@@ -41,30 +50,41 @@ internal sealed class ChangeFeed(RingMember member)
         if (!HasSubscribers && !IsPolling)
             (Cursor, Fault, Polled) = (default, null, 0);
         _subscribers++;
+        IsAwaited = true;
     }
 
     public void Unsubscribe() => _subscribers--;
 
-    public void Begin(long poll, long ringTime) => (Polled, _polledAt, IsPolling) = (poll, ringTime, true);
+    /// <summary>Takes the place of a poll that is held.</summary>
+    public void Begin(long poll, long ringTime, bool isHurried)
+    {
+        IsHeld = _isQuiet && !IsAwaited && !isHurried;
+        (Polled, _polledAt, IsPolling, IsAwaited, _isQuiet) = (poll, ringTime, true, false, false);
+    }
 
     /// <returns>Whether this concerns every watch: there is a gap, or the member is back.</returns>
     public bool Take(Changes page)
     {
         var isNews = page.IsGap || Fault is not null;
         (PageStart, Cursor) = (Cursor, page.Next);
-        (Answered, Fault, IsPolling) = (Polled, null, false);
+        (Answered, Fault, IsPolling, IsHeld) = (Polled, null, false, false);
+        _isQuiet = page is { Entries.Count: 0, IsGap: false, HasMore: false, HeldFor: not null };
         if (page.IsGap)
             Gaps++;
         if (!page.HasMore)
-            (CaughtUp, CaughtUpAt) = (Polled, _polledAt);
+            (CaughtUp, CaughtUpAt) = (Polled, _polledAt + (long)page.HeldFor.GetValueOrDefault().TotalMilliseconds);
         return isNews;
     }
 
     /// <returns>Whether the member was up until now.</returns>
     public bool Fail(ReplicaFailed failure)
     {
+        // A new ring ends all held polls, and says nothing against their members.
+        var isRepeated = IsHeld && failure.Kind == FailureKind.RingChanged;
+        (IsPolling, IsHeld) = (false, false);
+        if (isRepeated)
+            return false;
         var isNews = Fault is null;
-        IsPolling = false;
         Fault = failure.Kind == FailureKind.UnknownMessage
             ? "runs an earlier release, which cannot report changes; upgrade it"
             : failure.Reason;

@@ -14,16 +14,20 @@ internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
     /// <summary>The polls so far. One with a higher number begins after now.</summary>
     public long Polls { get; private set; }
 
-    /// <summary>Has each feed with subscribers polled once more without waiting for the interval.</summary>
+    /// <summary>Has each feed with subscribers polled once more without waiting for the interval or a change.</summary>
     public void Hurry() => _hurriedAt = Polls;
 
     public bool IsPollDue(ChangeFeed feed, bool hasIntervalPassed)
     {
+        if (!feed.HasSubscribers)
+            return false;
+        if (feed.IsPolling)
+            return feed.IsHeld && (IsHurried(feed) || (hasIntervalPassed && feed.IsAwaited));
         var isBehind = feed.Fault is null && feed.CaughtUp < feed.Polled;
-        return feed.HasSubscribers && !feed.IsPolling && (hasIntervalPassed || isBehind || feed.Polled <= _hurriedAt);
+        return hasIntervalPassed || isBehind || IsHurried(feed);
     }
 
-    public void BeginPoll(ChangeFeed feed, long ringTime) => feed.Begin(++Polls, ringTime);
+    public void BeginPoll(ChangeFeed feed, long ringTime) => feed.Begin(++Polls, ringTime, IsHurried(feed));
 
     public bool Owns(int node, Key key)
     {
@@ -35,4 +39,6 @@ internal sealed class ChangeFeeds(HashRing ring, Quorum quorum)
 
         return false;
     }
+
+    private bool IsHurried(ChangeFeed feed) => feed.Polled <= _hurriedAt;
 }

@@ -19,10 +19,12 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
 
     public abstract KeyPrefix Prefix { get; }
 
+    public TimeSpan Timeout => timeout;
+
     /// <summary>When to call <see cref="Advance"/> if nothing happens.</summary>
     public TimeSpan Due { get; private set; }
 
-    /// <summary>Whether to call <see cref="Advance"/> after every poll, even an empty one.</summary>
+    /// <summary>Whether to call <see cref="Advance"/> after every interval and poll, even an empty one.</summary>
     public bool AwaitsPoll { get; protected set; }
 
     protected IWatchHost Host => host;

@@ -6,7 +6,11 @@ namespace KvNode.Watches;
 /// <summary>Talks to the members for all watches of a node: polls their logs, and queues reads and pages.</summary>
 internal sealed class WatchPoller
 {
+    /// <summary>The part of a poll's time for which it may be held. The rest is for its way there and back.</summary>
+    private const double HeldShare = 0.6;
+
     private readonly Replication _replication;
+    private readonly TimeSpan _heartbeat;
     private readonly ReplicaCalls _calls;
     private readonly ILoggingAdapter _log;
     private readonly HashSet<ulong> _warnedOf = [];
@@ -16,6 +20,7 @@ internal sealed class WatchPoller
         Replication replication, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
     {
         (_replication, _calls, _log, Ring) = (replication, calls, log, replication.Ring);
+        _heartbeat = limits.Watch.Heartbeat;
         Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
         Reads = new(limits.Watch.MaxReads, (read, then) =>
         {
@@ -56,17 +61,28 @@ internal sealed class WatchPoller
             if (!feeds.IsPollDue(feed, hasIntervalPassed))
                 continue;
             feeds.BeginPoll(feed, _replication.Clock.Expiry.Now);
-            var poll = new ReadChanges(Watches.Filter, feed.Cursor);
-            _calls.Ask(
-                feeds.Ring, feed.Member, poll, _replication.Settings.Deadline, reply => Take(feeds, feed, reply));
+            var (hold, timeout) = feed.IsHeld ? TimesOfHeldPoll() : (TimeSpan.Zero, _replication.Settings.Deadline);
+            var (poll, number) = (new ReadChanges(Watches.Filter, feed.Cursor) { Hold = hold }, feed.Polled);
+            _calls.Ask(feeds.Ring, feed.Member, poll, timeout, reply => Take(feeds, feed, number, reply));
         }
+    }
+
+    /// <summary>
+    /// A poll that is lost unnoticed must not leave a watch deaf for longer than its timeout. And a token may be only a
+    /// heartbeat older than its event, or a client that returns in time could be reset.
+    /// </summary>
+    private (TimeSpan Hold, TimeSpan Timeout) TimesOfHeldPoll()
+    {
+        var (deadline, shortest) = (_replication.Settings.Deadline, Watches.ShortestTimeout);
+        var timeout = shortest > deadline ? shortest : deadline;
+        return (HeldShare * timeout < _heartbeat ? HeldShare * timeout : _heartbeat, timeout);
     }
 
     private ChangeFeeds FeedsOf(HashRing ring) => new(ring, Quorum.Majority(_replication.Settings.ReplicasIn(ring)));
 
-    private void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)
+    private void Take(ChangeFeeds feeds, ChangeFeed feed, long poll, ReplicaReply reply)
     {
-        if (feeds != _feeds)
+        if (feeds != _feeds || poll != feed.Polled)
             return;
         if (reply is Changes { IsGap: true } gap && gap.Next.Log == feed.Cursor.Log && _warnedOf.Add(gap.Next.Log))
             _log.Warning(WatchLogEvents.LogOverrun, feed.Member.Address, gap.Next.Position - feed.Cursor.Position);

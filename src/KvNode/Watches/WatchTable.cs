@@ -14,6 +14,9 @@ internal sealed class WatchTable
 
     public ChangeFilter Filter => _index.Filter;
 
+    /// <summary>Needs an open watch.</summary>
+    public TimeSpan ShortestTimeout => _open.Keys.Min(static watch => watch.Timeout);
+
     public void Add(Watch watch)
     {
         _open.Add(watch, new Alarm(TimeSpan.MaxValue, ++_added, watch));
@@ -34,8 +37,11 @@ internal sealed class WatchTable
 
     public void WakeAll() => _awake.UnionWith(_open.Keys);
 
-    public void WakeDue(TimeSpan now) =>
+    public void WakeDue(TimeSpan now)
+    {
         _awake.UnionWith(_alarms.TakeWhile(alarm => alarm.Due <= now).Select(alarm => alarm.Watch));
+        _awake.UnionWith(_awaitingPoll);
+    }
 
     /// <summary>Takes the reply to a poll. Copies on other nodes than a key's owners count in no quorum.</summary>
     public void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)

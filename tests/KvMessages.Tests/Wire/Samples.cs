@@ -125,6 +125,8 @@ internal static class Samples
             Ring = Ring,
             Deadline = Soon,
         },
+        ["ReadChanges.held"] = new ReadChanges(ChangeFilter.Of(), new(7, 300)) { Hold = TimeSpan.FromSeconds(3) },
+        ["Changes.held"] = new Changes([], new(7, 300)) { HeldFor = TimeSpan.Zero },
         ["Changes"] = new Changes([new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true)], new(7, 302))
         {
             HasMore = true,
@@ -217,7 +219,12 @@ internal static class Samples
         }
         else if (expected is EntryGroup group)
             Assert.Equal(group.Entries, Assert.IsType<EntryGroup>(actual).Entries);
-        else if (expected is TreeRequest or TreeReply or Changes)
+        else if (expected is Changes changes && actual is Changes taken)
+        {
+            Assert.Equal(changes.Entries, taken.Entries);
+            Assert.Equal(changes, taken with { Entries = changes.Entries });
+        }
+        else if (expected is TreeRequest or TreeReply)
             Assert.Equal(JsonSerializer.Serialize(expected), JsonSerializer.Serialize(actual));
         else if (expected is ReadChanges poll && actual is ReadChanges read)
         {

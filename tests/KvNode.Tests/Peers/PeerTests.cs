@@ -53,8 +53,10 @@ public sealed class PeerTests : ActorTest
         _peer.RecordProbe();
 
         Assert.True(_peer.TryBegin(poll, out _));
+        Assert.Equal(0, _peer.Condition.InFlight);
         _peer.Answered(poll, wasRead: false);
 
+        Assert.Equal(0, _peer.Condition.InFlight);
         Assert.Equal(HealthState.HalfOpen, _peer.State);
         Assert.True(_peer.TryBegin(new PendingRequest(TestActor), out _));
     }

@@ -6,7 +6,7 @@ public sealed class FlatCostTests
     public void Pages_and_long_polls_cost_nine_nodes_at_most_half_as_much_again_as_three() =>
         Assert.All(CostsOn(3).Zip(CostsOn(9), (three, nine) => 1.0 * nine / three), by => Assert.InRange(by, 1, 1.5));
 
-    /// <returns>The bytes of two pages, and the polls in a second.</returns>
+    /// <returns>The bytes of two pages, and the polls in seven seconds.</returns>
     private static int[] CostsOn(int nodes)
     {
         using var ring = new MeteredRing(nodes);
@@ -28,8 +28,9 @@ public sealed class FlatCostTests
         var poll = ring.Poll(key);
         ring.Await<WatchEvents>(ring.Ask(stream));
         ring.Machines[0].Node!.Front.Tell(new CancelWatch(stream), sender: null);
+        ring.World.RunFor(TimeSpan.FromSeconds(1));
 
-        var idle = ring.Measure(() => ring.World.RunFor(TimeSpan.FromSeconds(1)));
+        var idle = ring.Measure(() => ring.World.RunFor(TimeSpan.FromSeconds(7)));
 
         ring.Put(ack: 2, key);
         ring.Await<Found>(poll);

@@ -46,12 +46,13 @@ public sealed class ReplicaHealth(HealthSettings settings)
         return true;
     }
 
-    /// <summary>Like <see cref="TryBegin"/>, but leaves the trial of a half-open breaker to a real request.</summary>
+    /// <summary>
+    /// Like <see cref="TryBegin"/>, but leaves the trial of a half-open breaker to a real request. A poll may be held
+    /// for seconds, so it is not in flight, and needs no <see cref="End"/>.
+    /// </summary>
     internal bool TryPoll(out string? refusal)
     {
         refusal = State == HealthState.Open ? Reason : null;
-        if (refusal is null)
-            InFlight++;
         return refusal is null;
     }
 

@@ -19,7 +19,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
     /// <summary>The slots at the list's start that are no longer in use.</summary>
     private int _dropped;
 
-    private long _end;
+    /// <summary>The number of changes so far.</summary>
+    public long End { get; private set; }
 
     public long Bytes { get; private set; }
 
@@ -35,7 +36,7 @@ internal sealed class ChangeLog(ulong id, int capacity)
         {
             _changes.Add(Change.Of(entry));
             Bytes += entry.Key.Utf8.Length + Overhead;
-            _end++;
+            End++;
         }
 
         while (Bytes > capacity)
@@ -50,14 +51,33 @@ internal sealed class ChangeLog(ulong id, int capacity)
         _dropped = 0;
     }
 
+    /// <summary>
+    /// Whether a reader that has found nothing up to this cursor can go on waiting. It must not fall far behind even if
+    /// it wants none of the changes: its next poll would take several pages, or meet a gap.
+    /// </summary>
+    /// <param name="seen">The position up to which the changes are known not to pass the filter.</param>
+    public bool IsQuiet(ChangeFilter filter, ChangeCursor after, long seen)
+    {
+        var first = End - _changes.Count;
+        if (after.Position < first + _dropped || End - after.Position > Math.Min(PageScan / 2, capacity / Overhead / 8))
+            return false;
+        for (var position = seen; position < End; position++)
+        {
+            if (filter.Passes(_changes[(int)(position - first)].Key))
+                return false;
+        }
+
+        return true;
+    }
+
     public Changes Read(ChangeFilter filter, ChangeCursor after)
     {
-        var first = _end - _changes.Count;
-        if (after.Log != id || after.Position < first + _dropped || after.Position > _end)
-            return new Changes([], new ChangeCursor(id, _end)) { IsGap = true };
+        var first = End - _changes.Count;
+        if (after.Log != id || after.Position < first + _dropped || after.Position > End)
+            return new Changes([], new ChangeCursor(id, End)) { IsGap = true };
 
         var (page, position) = (new List<Change>(), after.Position);
-        for (var bytes = 0; position < Math.Min(_end, after.Position + PageScan) && bytes < PageBytes; position++)
+        for (var bytes = 0; position < Math.Min(End, after.Position + PageScan) && bytes < PageBytes; position++)
         {
             var change = _changes[(int)(position - first)];
             if (!filter.Passes(change.Key))
@@ -66,6 +86,6 @@ internal sealed class ChangeLog(ulong id, int capacity)
             bytes += change.Key.Utf8.Length + WireOverhead;
         }
 
-        return new Changes(page, new ChangeCursor(id, position)) { HasMore = position < _end };
+        return new Changes(page, new ChangeCursor(id, position)) { HasMore = position < End };
     }
 }

@@ -5,12 +5,14 @@ namespace KvNode.Replica.Journaling;
 
 /// <summary>
 /// Keeps a <see cref="ChangeLog"/> while some node asks for it. It runs inside the <see cref="Journal"/>, so no reader
-/// comes between a commit reaching the state and reaching the log.
+/// comes between a commit reaching the state and reaching the log. It holds at most one poll of each node, until the
+/// log has something for it.
 /// </summary>
 internal sealed class ChangeRecorder
 {
     private readonly NodeContext _node;
     private readonly StorageSettings _settings;
+    private readonly Dictionary<Address, HeldPoll> _held = [];
     private ChangeLog? _log;
     private bool _isSuspended;
     private long _askedAt;
@@ -27,26 +29,72 @@ internal sealed class ChangeRecorder
     {
         if (_log is null)
             return;
-        if (_node.Time.GetElapsedTime(_askedAt) > _settings.ChangeLog.Linger)
+        if (_held.Count == 0 && _node.Time.GetElapsedTime(_askedAt) > _settings.ChangeLog.Linger)
+        {
             _log = null;
-        else
-            _log.Append(committed);
+            return;
+        }
+
+        var seen = _log.End;
+        _log.Append(committed);
+        foreach (var (node, poll) in _held)
+        {
+            if (!_log.IsQuiet(poll.Request.Filter, poll.Request.After, seen))
+                Release(node);
+        }
     }
 
-    public ReplicaReply Read(ReadChanges request)
+    /// <returns>True if the poll is held. The caller must <see cref="Release"/> it when its time is over.</returns>
+    public bool Take(ReadChanges request, IActorRef asker)
+    {
+        var reply = Read(request);
+        if (request.Hold <= TimeSpan.Zero || reply is not Changes { Entries.Count: 0, IsGap: false, HasMore: false })
+        {
+            asker.Tell(reply, ActorRefs.NoSender);
+            return false;
+        }
+
+        Release(asker.Path.Address);
+        _held.Add(asker.Path.Address, new HeldPoll(request, asker, _askedAt));
+        return true;
+    }
+
+    /// <summary>Answers that node's held poll, if there is one.</summary>
+    public void Release(Address node)
+    {
+        if (!_held.Remove(node, out var poll))
+            return;
+        var heldFor = _node.Time.GetElapsedTime(poll.Since);
+        poll.Asker.Tell(Read(poll.Request, heldFor), ActorRefs.NoSender);
+    }
+
+    public void ReleaseAll()
+    {
+        foreach (var node in _held.Keys.ToList())
+            Release(node);
+    }
+
+    public ReplicaReply Read(ReadChanges request, TimeSpan heldFor = default)
     {
         if (_isSuspended)
             return new ReplicaFailed("the journal is being reopened");
         _askedAt = _node.Time.GetTimestamp();
         _log ??= new ChangeLog(NewId(), _settings.ChangeLog.Size);
-        return _log.Read(request.Filter, request.After);
+        return _log.Read(request.Filter, request.After) with { HeldFor = heldFor };
     }
 
     /// <summary>Ends the log, because a replay of the journal changes the state without a record.</summary>
-    public void Suspend() => (_log, _isSuspended) = (null, true);
+    public void Suspend()
+    {
+        (_log, _isSuspended) = (null, true);
+        ReleaseAll();
+    }
 
     public void Resume() => _isSuspended = false;
 
     private ulong NewId() => ChangeLog.IdOf(XxHash64.Hash(Encoding.UTF8.GetBytes(
         $"{_node.Remoting.Address} {_node.Remoting.Run} {_node.Time.GetUtcNow().UtcTicks} {++_logs}")));
+
+    /// <param name="Since">A timestamp.</param>
+    private sealed record HeldPoll(ReadChanges Request, IActorRef Asker, long Since);
 }

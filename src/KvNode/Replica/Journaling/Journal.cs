@@ -38,6 +38,7 @@ internal sealed class Journal(
         var self = Self;
         var flusher = Props.Create(() => new StateFlusher(node, state, settings, _metrics, self));
         _flusher = Context.ActorOf(flusher.WithDispatcher(StorageDispatchers.Blocking), StateFlusher.Name);
+        Context.System.EventStream.Subscribe(self, typeof(RingChanged));
         OpenLog();
     }
 
@@ -45,6 +46,7 @@ internal sealed class Journal(
     protected override void PostStop()
     {
         _groupDelay.Clear();
+        _changes.Suspend();
         Refuse(_rules.Abandon(_groups.GiveUp(), "the journal has stopped"));
     }
 
@@ -68,7 +70,15 @@ internal sealed class Journal(
                 Take(probe);
                 break;
             case ReadChanges read:
-                Sender.Tell(_changes.Read(read), Self);
+                if (_changes.Take(read, Sender))
+                    Timers.StartSingleTimer(Sender.Path.Address, new HoldOver(Sender.Path.Address), read.Hold);
+                break;
+            case HoldOver over:
+                _changes.Release(over.Node);
+                break;
+            // The next poll of a node that has missed the change makes the two exchange their rings.
+            case RingChanged:
+                _changes.ReleaseAll();
                 break;
             case FlushNow:
                 _events.Tell(message, Self);
@@ -269,4 +279,6 @@ internal sealed class Journal(
         refusals.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
 
     private sealed record OpenAgain;
+
+    private sealed record HoldOver(Address Node);
 }

@@ -21,4 +21,57 @@ public sealed class ChangeRecorderTests : ActorTest
 
         Assert.Equal(isGap, Assert.IsType<Changes>(recorder.Read(poll)).IsGap);
     }
+
+    [Fact]
+    public void A_held_poll_outlasts_other_keys_and_linger_and_ends_with_a_wanted_change()
+    {
+        var time = new ManualTime();
+        var (recorder, _) = Holding(time);
+
+        time.Milliseconds += 70_000;
+        recorder.Record([Samples.Put("other", 1)]);
+        recorder.Record([Samples.Put("k", 2)]);
+
+        var page = ExpectMsg<Changes>();
+        Assert.Equal(Key.Of("k"), Assert.Single(page.Entries).Key);
+        Assert.Equal(TimeSpan.FromSeconds(70), page.HeldFor);
+    }
+
+    [Fact]
+    public void A_held_poll_ends_before_its_cursor_is_a_page_behind()
+    {
+        var (recorder, _) = Holding(new ManualTime());
+
+        for (var i = 0; i < ChangeLog.PageScan; i++)
+            recorder.Record([Samples.Put("other", 1)]);
+
+        var page = ExpectMsg<Changes>();
+        Assert.Equal((0, false, false), (page.Entries.Count, page.IsGap, page.HasMore));
+        Assert.Equal(ChangeLog.PageScan / 2 + 1, page.Next.Position);
+    }
+
+    [Fact]
+    public void A_node_has_one_held_poll_which_fails_when_the_log_ends()
+    {
+        var (recorder, poll) = Holding(new ManualTime());
+        var next = CreateTestProbe();
+
+        Assert.True(recorder.Take(poll, next));
+        Assert.False(recorder.Take(poll with { Hold = TimeSpan.Zero }, TestActor));
+        recorder.Suspend();
+
+        ExpectMsg<Changes>();
+        ExpectMsg<Changes>();
+        next.ExpectMsg<ReplicaFailed>();
+    }
+
+    private (ChangeRecorder Recorder, ReadChanges Poll) Holding(ManualTime time)
+    {
+        var recorder = new ChangeRecorder(TestNode.In(Sys) with { Time = time }, Samples.Settings);
+        var poll = new ReadChanges(ChangeFilter.Of(KeyPrefix.Of("k")), default) { Hold = TimeSpan.FromMinutes(2) };
+        Assert.False(recorder.Take(poll, TestActor));
+        poll = poll with { After = ExpectMsg<Changes>().Next };
+        Assert.True(recorder.Take(poll, TestActor));
+        return (recorder, poll);
+    }
 }
