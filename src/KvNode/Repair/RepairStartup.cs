@@ -35,7 +35,11 @@ internal sealed class RepairStartup(RepairContext repair, OpenPromises promises)
         var system = Context.Node.System;
         Context.Node.Status.AddGate(request => Context.Restore.WhyRefused(Context.Ring, request));
         if (Context.Settings.Grace is { } grace && Context.State.CanPurge)
-            system.ActorOf(Props.Create<TombstoneCollector>(Context, grace), TombstoneCollector.Name);
+        {
+            var collector = Props.Create<TombstoneCollector>(Context, grace);
+            system.ActorOf(collector.WithDispatcher(StorageDispatchers.Background), TombstoneCollector.Name);
+        }
+
         var mover = system.ActorOf(
             Props.Create<Mover>(Context, gossiper).WithDispatcher(StorageDispatchers.Background), Mover.Name);
         var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

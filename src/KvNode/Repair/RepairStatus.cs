@@ -10,6 +10,8 @@ internal sealed class RepairStatus
     private long _copied;
     private long _bytes;
     private long _purged;
+    private long _backlog;
+    private long _unsettled;
 
     /// <summary>The node's part in a move or a refill; null = it has none.</summary>
     public TransferProgress? Transfer { get => _transfer; set => _transfer = value; }
@@ -34,6 +36,16 @@ internal sealed class RepairStatus
 
     /// <summary>Rows that it has had removed: old tombstones, deleted values, and the rows of a cleanup.</summary>
     public long Purged => Volatile.Read(ref _purged);
+
+    /// <summary>This node's tombstones that are past their grace, at the collector's last look.</summary>
+    public long TombstoneBacklog { get => Volatile.Read(ref _backlog); set => Volatile.Write(ref _backlog, value); }
+
+    /// <summary>At least so many of them wait for repairs with all members, and not just for the collector.</summary>
+    public long UnsettledTombstones
+    {
+        get => Volatile.Read(ref _unsettled);
+        set => Volatile.Write(ref _unsettled, value);
+    }
 
     public void CountCopied(long entries, long bytes)
     {

@@ -18,6 +18,9 @@ internal static class AntiEntropyMetrics
             "kv.repair.purged_rows", () => status.Purged, "{row}",
             "Rows purged: old tombstones, deleted values, and copies that moved to other nodes.");
         meter.CreateObservableGauge(
+            "kv.tombstones.backlog", () => status.TombstoneBacklog, "{tombstone}",
+            "Tombstones of this node that are past their grace period and not yet purged.");
+        meter.CreateObservableGauge(
             "kv.repair.oldest.age", () => OldestAge(repair), "s",
             "Longest time since a partition's last complete repair; the node's uptime before the first one.");
     }

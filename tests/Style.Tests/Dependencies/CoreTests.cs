@@ -22,7 +22,7 @@ public sealed class CoreTests
         "StartChecks", "StartFacts", "Verdict",
         "RingLayout", "PreferenceLists", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",
-        "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons",
+        "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
         "ReadWindow", "PrefixPage",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",

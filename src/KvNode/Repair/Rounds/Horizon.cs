@@ -18,8 +18,15 @@ internal static class Horizon
     {
         if (grace is not { } age || highest == Version.None)
             return Version.None;
-        var (old, step) = (Math.Max(0, now - (long)age.TotalMilliseconds), (long)Step(age).TotalMilliseconds);
-        return Version.Of(Math.Min(old - (old % step), highest.Milliseconds + 1), 0, 0);
+        return Version.Of(Math.Min(EndOfGrace(now, age), highest.Milliseconds + 1), 0, 0);
+    }
+
+    /// <summary>Tombstones from before this time are past their grace. It is a multiple of the step.</summary>
+    /// <param name="now">Milliseconds since the Unix epoch, like the result.</param>
+    public static long EndOfGrace(long now, TimeSpan grace)
+    {
+        var (old, step) = (Math.Max(0, now - (long)grace.TotalMilliseconds), (long)Step(grace).TotalMilliseconds);
+        return old - (old % step);
     }
 
     /// <summary>

@@ -1,18 +1,29 @@
 using Akka.Event;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
+using KvNode.Storage.State;
 
 namespace KvNode.Repair.Rounds;
 
-/// <summary>Removes this node's tombstones below <see cref="RepairMark.Settled"/>.</summary>
+/// <summary>
+/// Removes this node's tombstones below <see cref="RepairMark.Settled"/>, and keeps the counts of those that wait in
+/// the <see cref="RepairStatus"/>. It blocks on the index, so it has a background thread.
+/// </summary>
 internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) : UntypedActor, IWithTimers
 {
     public const string Name = "tombstones";
 
+    /// <summary>Purges are tiny, so many share a commit. A client's write waits behind at most one batch.</summary>
+    private const int Batch = 1024;
+
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly (Version Below, long At)[] _collected = new (Version, long)[Key.Partitions];
+    private long _surveyedAt;
+    private bool _isFailing;
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    private TimeSpan Interval =>
+        TimeSpan.FromTicks(Math.Min(Horizon.Step(grace).Ticks, repair.Settings.RetryAfter.Ticks));
 
     protected override void PreStart() => PollAgain();
 
@@ -20,54 +31,75 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
     {
         try
         {
-            await CollectAsync([.. Enumerable.Range(0, Key.Partitions).Where(IsDue)]);
+            await CollectAsync();
+            _isFailing = false;
         }
-        catch (RepairException e)
+        catch (Exception e) when (e is RepairException or IOException)
         {
-            _log.Warning(RepairEvents.TombstonesStay, e.Message);
+            if (!_isFailing)
+                _log.Warning(RepairEvents.TombstonesStay, e.Message);
+            _isFailing = true;
         }
 
         PollAgain();
     });
 
-    private void PollAgain() => Timers.StartSingleTimer(
-        Name, new Poll(), TimeSpan.FromTicks(Math.Min(Horizon.Step(grace).Ticks, repair.Settings.RetryAfter.Ticks)));
+    private void PollAgain() => Timers.StartSingleTimer(Name, new Poll(), Interval);
 
-    /// <summary>A value that expires leaves a tombstone of its own age, so time alone makes a partition due.</summary>
-    private bool IsDue(int partition)
+    private async Task CollectAsync()
     {
-        var (settled, (below, at)) = (repair.Marks.Of(partition).Settled, _collected[partition]);
-        return settled > Version.None && (settled > below || repair.Node.Time.GetElapsedTime(at) >= grace);
-    }
-
-    private async Task CollectAsync(int[] partitions)
-    {
-        if (partitions.Length == 0)
-            return;
-        var caller = new Caller(repair, repair.Ring);
+        // The ring is taken before the watermarks, so that no purge passes after a change that has reset them.
+        var copier = new EntryCopier(repair, new Caller(repair, repair.Ring));
         var throttle = new Throttle(long.MaxValue, repair.Settings.TimeShare, repair.Node);
-        var roots = await caller.AskAsync<Roots>([new RepairCall(repair.Self, new ReadRoots(partitions))]);
-        foreach (var (partition, summary) in partitions.Zip(roots[0].Partitions))
+        var (due, size) = (Survey(), repair.Settings.FixedBatch ?? Batch);
+        var (waiting, isBehind) = (new Queue<EntryStamp>(), false);
+        foreach (var (index, run) in due.Index())
         {
-            if (summary.Root.Tombstones > 0)
-                await CollectAsync(caller, throttle, partition, summary.Mark.Settled);
-            _collected[partition] = (summary.Mark.Settled, repair.Node.Time.GetTimestamp());
+            foreach (var tombstone in repair.State.Index.OldTombstones(run))
+                waiting.Enqueue(tombstone);
+            isBehind |= IsOvertaken(run);
+            while (waiting.Count >= (index < due.Count - 1 ? size : 1))
+            {
+                await copier.PurgeAsync(Purges(waiting, size));
+                await RestAsync();
+            }
+
+            // A collection can take hours, in which the counts must not stand still.
+            if (repair.Node.Time.GetElapsedTime(_surveyedAt) >= Interval)
+                Survey();
+            await RestAsync();
         }
+
+        if (due.Count > 0)
+            Survey();
+
+        Task RestAsync() => isBehind ? Task.CompletedTask : throttle.PayAsync(0);
     }
 
-    private async Task CollectAsync(Caller caller, Throttle throttle, int partition, Version below)
+    /// <summary>
+    /// The next tombstones are settled before these are gone, so pauses would let the backlog grow for ever. A share of
+    /// the time that the operator has fixed still holds.
+    /// </summary>
+    private bool IsOvertaken(BranchRun run) =>
+        repair.Settings.FixedTimeShare is null && repair.Marks.Of(run.Partition).Settled > run.Below;
+
+    private List<RepairCall> Purges(Queue<EntryStamp> tombstones, int most)
     {
-        var copier = new EntryCopier(repair, caller);
-        for (Stamps? page = null; page?.IsLast != true;)
-        {
-            var next = new ReadStamps(partition, PartitionExchange.AllBuckets, page?.Entries[^1].Key);
-            page = (await caller.AskAsync<Stamps>([new RepairCall(repair.Self, next)]))[0];
-            var purges = page.Entries.Where(digest => digest.IsTombstone && digest.Version < below)
-                .Select(digest => new RepairCall(repair.Self, new PurgeReplica(digest.Key, digest.Version)));
-            foreach (var batch in purges.Chunk(repair.Settings.Batch))
-                await copier.PurgeAsync(batch);
-            await throttle.PayAsync(0);
-        }
+        var purges = new List<RepairCall>();
+        while (purges.Count < most && tombstones.TryDequeue(out var tombstone))
+            purges.Add(new RepairCall(repair.Self, new PurgeReplica(tombstone.Key, tombstone.Version)));
+        return purges;
+    }
+
+    /// <summary>Publishes the counts, and returns what has to be listed.</summary>
+    private IReadOnlyList<BranchRun> Survey()
+    {
+        var settled = Enumerable.Range(0, Key.Partitions).Select(partition => repair.Marks.Of(partition).Settled);
+        var survey = repair.State.Index.SurveyTombstones(
+            Horizon.Step(grace), Horizon.EndOfGrace(repair.Replication.Clock.Now, grace), [.. settled]);
+        (repair.Status.TombstoneBacklog, repair.Status.UnsettledTombstones) = (survey.Backlog, survey.Unsettled);
+        _surveyedAt = repair.Node.Time.GetTimestamp();
+        return survey.Due;
     }
 
     private sealed record Poll;

@@ -18,4 +18,13 @@ internal interface IEntryIndex
     /// <param name="buckets">Ascending.</param>
     /// <param name="after">The last key of the previous page; null for the first page.</param>
     IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit);
+
+    /// <summary>Reads no digest. The first call begins to keep track of the tombstones' ages.</summary>
+    /// <param name="step">How finely ages are counted; the same in every call.</param>
+    /// <param name="cutoff">In Unix milliseconds, and a multiple of the step.</param>
+    /// <param name="settled">Of each partition.</param>
+    TombstoneSurvey SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled);
+
+    /// <summary>Lists a run of a survey for its tombstones below <see cref="BranchRun.Below"/>.</summary>
+    IReadOnlyList<EntryStamp> OldTombstones(BranchRun run);
 }

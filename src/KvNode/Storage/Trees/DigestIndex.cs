@@ -45,6 +45,18 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
             return page;
         });
 
+    public TombstoneSurvey SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled) => Answer(() =>
+    {
+        // The cutoff falls when a clock is put right, and all tombstones are then counted again.
+        if (Trees.Census is not { } census || cutoff < census.Cutoff)
+            Trees.Census = census = new TombstoneCensus((long)step.TotalMilliseconds, Trees.Totals);
+        return census.Survey(cutoff, settled);
+    });
+
+    /// <remarks>A failed fold drops the census with the trees. The next survey then finds the run again.</remarks>
+    public IReadOnlyList<EntryStamp> OldTombstones(BranchRun run) =>
+        Answer(() => Trees.Census?.Recount(run, DigestsOf(run)) ?? []);
+
     /// <inheritdoc cref="IDigestStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
@@ -99,6 +111,21 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
             if (!_suspects.IsEmpty)
                 DropDamaged();
             return read();
+        }
+    }
+
+    private IEnumerable<EntryStamp> DigestsOf(BranchRun run)
+    {
+        const int PageSize = 1024;
+        var range = new DigestRange(TreeBranch.StartOf(run.First), After: null, TreeBranch.EndOf(run.Last));
+        while (true)
+        {
+            var page = store.List(range, PageSize);
+            foreach (var digest in page)
+                yield return digest;
+            if (page.Count < PageSize)
+                yield break;
+            range = range with { First = page[^1].Key.Hash, After = page[^1].Key };
         }
     }
 

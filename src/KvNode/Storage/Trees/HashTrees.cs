@@ -13,6 +13,11 @@ internal sealed class HashTrees
             _branches[branch.Number] = branch;
     }
 
+    /// <summary>Hears of every change of the trees; null while nobody collects tombstones.</summary>
+    public TombstoneCensus? Census { get; set; }
+
+    public TreeRoot Totals(int branch) => _branches[branch]?.AddTo(default) ?? default;
+
     public TreeRoot Root(int partition)
     {
         var root = default(TreeRoot);
@@ -36,6 +41,7 @@ internal sealed class HashTrees
         var number = TreeBranch.NumberOf(digest.Key.Hash);
         var branch = _branches[number] ??= new TreeBranch(number, new byte[TreeBranch.Size]);
         branch.Replace(former, digest);
+        Census?.Replace(former, digest);
         return branch;
     }
 

@@ -15,6 +15,7 @@ internal sealed class TreeBranch(int number, byte[] row)
     public const int PerTree = EntryStamp.Buckets / Leaves;
     public const int Size = (Bytes + 1) * sizeof(long);
 
+    private const int BitsInBranch = 52;
     private const int Entries = Leaves;
     private const int Tombstones = Leaves + 1;
     private const int Bytes = Leaves + 2;
@@ -29,7 +30,13 @@ internal sealed class TreeBranch(int number, byte[] row)
         set => BinaryPrimitives.WriteInt64LittleEndian(row.AsSpan(field * sizeof(long)), value);
     }
 
-    public static int NumberOf(ulong hash) => (int)(hash >> 52);
+    public static int NumberOf(ulong hash) => (int)(hash >> BitsInBranch);
+
+    /// <summary>The lowest hash of that branch.</summary>
+    public static ulong StartOf(int branch) => (ulong)branch << BitsInBranch;
+
+    /// <summary>The highest hash of that branch.</summary>
+    public static ulong EndOf(int branch) => StartOf(branch) | ((1UL << BitsInBranch) - 1);
 
     public ulong Leaf(int leaf) => (ulong)this[leaf];
 

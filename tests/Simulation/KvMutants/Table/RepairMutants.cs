@@ -15,11 +15,10 @@ internal static class RepairMutants
         new(
             "tombstone-dropped-before-the-repair",
             "A tombstone is purged by age alone, although a replica has missed it",
-            new Edit(Collector, "settled > Version.None && (", "("),
             new Edit(
                 Collector,
-                "digest.Version < below",
-                "digest.Version.Milliseconds < repair.Replication.Clock.Now - grace.TotalMilliseconds"))
+                "partition => repair.Marks.Of(partition).Settled",
+                "_ => Version.Of(repair.Replication.Clock.Now - (long)grace.TotalMilliseconds, 0, 0)"))
         {
             ChangesMembers = true,
             Options = Stale + " --faults crash",
