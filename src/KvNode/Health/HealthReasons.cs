@@ -19,6 +19,10 @@ internal static class HealthReasons
 
     private const string MendThem = "Mend the faults of those nodes, and stop no other node meanwhile";
 
+    private const string ReturnOrRemove =
+        "Tombstones take up space until every member is back or removed. Restart what is down, and remove a machine "
+        + "that is lost for good. See 'Tombstones pile up' in docs/operate/troubleshoot.md";
+
     /// <returns>Null if no node has such a fault.</returns>
     public static HealthReason? Of(FaultKind kind, IEnumerable<MemberHealth> nodes)
     {
@@ -45,7 +49,7 @@ internal static class HealthReasons
     public static HealthReason OfOutage(IReadOnlyList<MemberHealth> members, int partitions)
     {
         var lacking = members.Where(member => member.Impact >= FaultImpact.OnlyReads).ToList();
-        var areAbsent = lacking.TrueForAll(member => member.Faults.Any(one => one.Kind == FaultKind.Unreachable));
+        var areAbsent = lacking.TrueForAll(IsAbsent);
         var (cause, failing) = areAbsent ? ("cannot be reached", "requests")
             : lacking.TrueForAll(member => member.Impact == FaultImpact.OnlyReads) ? ("cannot store", "writes")
             : ("cannot do their job", "requests");
@@ -63,6 +67,22 @@ internal static class HealthReasons
             + $"{Key.Partitions} partitions have no majority, and their {failing} fail",
             areAbsent ? BringThemBack : MendThem);
     }
+
+    /// <param name="tombstones">How many wait for repairs with all members, counted once for each copy.</param>
+    /// <returns>Null unless some wait and a member is down.</returns>
+    public static HealthReason? OfCollection(IEnumerable<MemberHealth> nodes, long tombstones)
+    {
+        string[] names = [.. nodes.Where(node => node.IsMember && IsAbsent(node)).Select(node => node.Address)];
+        if (tombstones == 0 || names.Length == 0)
+            return null;
+        return new HealthReason(
+            RingVerdict.BlocksCollection, names,
+            $"the collection of tombstones waits for {Listed(names)}: the other nodes hold {tombstones} that "
+            + $"{(tombstones == 1 ? "is past its" : "are past their")} grace period",
+            ReturnOrRemove);
+    }
+
+    private static bool IsAbsent(MemberHealth node) => node.Faults.Any(fault => fault.Kind == FaultKind.Unreachable);
 
     private static string Some(IEnumerable<string> details) => string.Join("; ", details.Take(MostDetails));
 

@@ -16,6 +16,9 @@ internal sealed class RingVerdict
     /// <summary>The code of the <see cref="Outage"/>.</summary>
     public const string NoMajority = "no-majority";
 
+    /// <summary>The code of the reason that old tombstones wait for a member that is down.</summary>
+    public const string BlocksCollection = "blocks-collection";
+
     private readonly IReadOnlyList<MemberHealth> _nodes;
     private readonly Dictionary<string, MemberHealth> _faulty;
 
@@ -52,19 +55,26 @@ internal sealed class RingVerdict
         ? null
         : HealthReasons.OfOutage([.. _nodes.Where(node => node.IsMember)], PartitionsWithoutMajority);
 
+    /// <summary>The sum of the nodes' <see cref="AntiEntropyReport.UnsettledTombstones"/>; only reports tell.</summary>
+    private long UnsettledTombstones { get; init; }
+
     /// <param name="stopping">Nodes that are about to stop, so that it is no fault to be cut off from them.</param>
     public static RingVerdict Of(ClusterReport cluster, IEnumerable<string>? stopping = null)
     {
         var running = cluster.Members.Where(member => member.Report is { State: not ("starting" or "stopping") })
             .Select(member => member.Address).Except(stopping ?? []).ToHashSet();
-        return new([.. cluster.Members.Select(member => MemberHealth.Of(member, running))], cluster.Ring.Owners);
+        return new([.. cluster.Members.Select(member => MemberHealth.Of(member, running))], cluster.Ring.Owners)
+        {
+            UnsettledTombstones = cluster.Members.Sum(member => member.Report?.AntiEntropy?.UnsettledTombstones ?? 0),
+        };
     }
 
     public static string TextOf(HealthReason reason) => $"{reason.Message}. {reason.Remedy}";
 
     public HealthReport Report()
     {
-        var reasons = FaultKind.All.Select(kind => HealthReasons.Of(kind, _nodes)).Prepend(Outage);
+        var reasons = FaultKind.All.Select(kind => HealthReasons.Of(kind, _nodes)).Prepend(Outage)
+            .Append(HealthReasons.OfCollection(_nodes, UnsettledTombstones));
         return new HealthReport(Status, PartitionsWithoutMajority, [.. reasons.OfType<HealthReason>()]);
     }
 

@@ -45,7 +45,10 @@ internal static class RepairReadings
     public static AntiEntropyReport AntiEntropy(RepairContext repair)
     {
         var (status, oldest) = (repair.Status, repair.Marks.Sheet.Marks.Min(mark => mark.RepairedAt));
-        return new AntiEntropyReport(status.Copied, status.Bytes, status.Purged, oldest > 0 ? oldest : null);
+        return new AntiEntropyReport(status.Copied, status.Bytes, status.Purged, oldest > 0 ? oldest : null)
+        {
+            UnsettledTombstones = status.UnsettledTombstones is > 0 and var unsettled ? unsettled : null,
+        };
     }
 
     /// <summary>Only in the run that founds the ring: the operator may have meant to change the number.</summary>

@@ -183,6 +183,39 @@ public sealed class RingVerdictTests
         Assert.EndsWith("h:1 and 4 more do not answer", reason.Message);
     }
 
+    [Fact]
+    public void A_member_that_is_down_is_named_as_holding_up_the_tombstones_that_wait()
+    {
+        var cluster = Without(Three, "c").With("a:1", Waiting(20)).With("b:1", Waiting(7));
+
+        var health = RingVerdict.Of(cluster).Report();
+
+        Assert.Equal("degraded", health.Status);
+        Assert.Equal(["unreachable", "blocks-collection"], health.Reasons.Select(reason => reason.Code));
+        Assert.Equal(["c:1"], health.Reasons[1].Nodes);
+        Assert.Equal(
+            "the collection of tombstones waits for c:1: the other nodes hold 27 that are past their grace period",
+            health.Reasons[1].Message);
+    }
+
+    [Fact]
+    public void Nobody_blocks_the_collection_unless_tombstones_wait_and_a_member_is_down()
+    {
+        ClusterReport[] clusters =
+        [
+            Without(Three, "c").With("a:1", Waiting(null)),
+            Without(Three, "").With("a:1", Waiting(5)),
+            Without(Three.Moved(new TakeOut("c:1")), "c").With("a:1", Waiting(5)),
+            Without(Three.Copying(new DeclareDead("c:1")), "c").With("a:1", Waiting(5)),
+        ];
+
+        Assert.All(clusters, cluster => Assert.DoesNotContain(
+            RingVerdict.Of(cluster).Report().Reasons, reason => reason.Code == RingVerdict.BlocksCollection));
+    }
+
+    private static Func<NodeReport, NodeReport> Waiting(long? tombstones) =>
+        report => report with { AntiEntropy = new(0, 0, 0, null) { UnsettledTombstones = tombstones } };
+
     private static ClusterReport Without(RingState ring, string absent) =>
         ring.Report(copies: 3, [.. absent.Select(name => $"{name}:1")]);
 }
