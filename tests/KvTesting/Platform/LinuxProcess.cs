@@ -33,6 +33,10 @@ public sealed class LinuxProcess
 
     public int Nice => Number(StatField(19));
 
+    /// <summary>The bytes that it has caused to be written to disks so far.</summary>
+    public long BytesWritten =>
+        long.Parse(Read("io").Split("\nwrite_bytes: ")[1].Split('\n')[0], CultureInfo.InvariantCulture);
+
     /// <summary>The ids of the processes that its first thread has started.</summary>
     public int[] Children =>
         [.. Read($"task/{Id}/children").Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Number)];

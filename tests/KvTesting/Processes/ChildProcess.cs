@@ -57,6 +57,9 @@ public sealed class ChildProcess : IDisposable
     /// <summary>Resident memory, in bytes.</summary>
     public long Memory => Refreshed().WorkingSet64;
 
+    /// <summary>The most resident memory so far, in bytes.</summary>
+    public long PeakMemory => Refreshed().PeakWorkingSet64;
+
     /// <summary>Processor time used so far.</summary>
     public TimeSpan Processor => Refreshed().TotalProcessorTime;
 

@@ -21,7 +21,8 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     /// <summary>Used only in a secured ring.</summary>
     public int HttpsPort { get; } = FreePorts.Next();
 
-    public int RemotePort { get; } = FreePorts.Next();
+    /// <summary>A data folder that is used again needs its former one.</summary>
+    public int RemotePort { get; init; } = FreePorts.Next();
 
     public int PbmPort { get; } = FreePorts.Next();
 
