@@ -49,6 +49,15 @@ internal sealed class CommandOptions(Command command)
     public Func<string[]> Settings(string description = "key=value for the nodes") =>
         Add(new Option<string[]>("--set"), description)!;
 
+    /// <summary>The path of the <c>KvNode.dll</c> to measure.</summary>
+    public Func<string> Build()
+    {
+        var file = Add(
+            new Option<FileInfo>("--build").AcceptExistingOnly(),
+            "a published KvNode.dll to measure instead of this repository's");
+        return () => file()?.FullName ?? NodeRing.OwnBuild;
+    }
+
     /// <param name="measure">Returns a report in Markdown.</param>
     public Command Runs(Func<Task<string>> measure)
     {

@@ -1,17 +1,21 @@
+using System.CommandLine;
 using System.Net;
 using KvBench;
 using KvBench.Comparison;
+using KvBench.Growth;
 using KvBench.Transfers;
+using KvBench.Volume;
 
 // The nodes are on this machine, whatever http_proxy says.
 HttpClient.DefaultProxy = new WebProxy();
 Wire.UseOneThread();
 
-var (root, transfers) = (ComparisonCommand.Create(), TransferCommand.Create());
-foreach (var command in Subcommands.All.Prepend(transfers))
+var root = ComparisonCommand.Create();
+Command[] careful = [TransferCommand.Create(), GrowthCommand.Create(), VolumeCommand.Create()];
+foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);
 var invocation = root.Parse(args);
-// After Ctrl+C a comparison needs time to end its servers: a paused one does not act on the signal.
-if (invocation.CommandResult.Command == root || invocation.CommandResult.Command == transfers)
+// After Ctrl+C these need time to end their servers, of which a paused one does not act on the signal.
+if (careful.Append(root).Contains(invocation.CommandResult.Command))
     invocation.InvocationConfiguration.ProcessTerminationTimeout = TimeSpan.FromSeconds(30);
 return await invocation.InvokeAsync();

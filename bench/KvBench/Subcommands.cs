@@ -13,7 +13,7 @@ using KvBench.Watches;
 
 namespace KvBench;
 
-/// <summary>The command lines of all benchmarks but the comparisons with etcd.</summary>
+/// <summary>The command lines of the benchmarks that have no class for theirs.</summary>
 internal static class Subcommands
 {
     public static IEnumerable<Command> All =>

@@ -73,6 +73,10 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             _tag = Encoding.ASCII.GetString(response.Tag);
         if (request is ReadAccounts read)
             return TransactionJson.AnswerOf(read, response.Body);
+        if (request is Verify verify && !response.Body.SequenceEqual(verify.Put.Value.Span))
+            return new Answer("a key has the wrong value");
+        if (request is Page page && response.Body.Count("\"key\":"u8) != page.Limit)
+            return new Answer("a page is not full");
 
         // A batch gets 200 even if its puts fail.
         return request is Batch batch && response.Body.Count("\"status\":201"u8) != batch.Puts.Count
@@ -83,6 +87,9 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
     private ReadOnlyMemory<byte> Encode(Request request) => request switch
     {
         Get get => Encode($"GET /v0/entity?id={get.Key}{query}{_head}\r\n", []),
+        Verify verify => Encode(new Get(verify.Put.Key)),
+        Page page => Encode(
+            $"GET /v0/keys?prefix={page.Prefix}&after={page.After}&limit={page.Limit}&values=1{_head}\r\n", []),
         Put put => Encode(put, ""),
         PutIfUnchanged write => Encode(write.Put, $"If-Match: {_tag}\r\n"),
         Batch batch => Encode(batch.Puts),

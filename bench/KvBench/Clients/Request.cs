@@ -6,6 +6,12 @@ internal abstract record Request;
 /// <summary>Succeeds only if the key has a value.</summary>
 internal sealed record Get(string Key) : Request;
 
+/// <summary>Succeeds only if the key has the value of this write.</summary>
+internal sealed record Verify(Put Put) : Request;
+
+/// <summary>A page of a listing, with its values. Succeeds only if it is full.</summary>
+internal sealed record Page(string Prefix, string After, int Limit) : Request;
+
 internal sealed record Put(string Key, ReadOnlyMemory<byte> Value) : Request;
 
 /// <summary>Succeeds only if the key is as the last write of the same client left it.</summary>

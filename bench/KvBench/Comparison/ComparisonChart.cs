@@ -1,81 +1,12 @@
-using System.Xml.Linq;
-
 namespace KvBench.Comparison;
 
-/// <summary>
-/// The first two rings as an SVG bar chart. Each row has its own scale. The colours are mid-tones without a background,
-/// since an embedded image cannot know whether its page is light or dark.
-/// </summary>
+/// <summary>The first two rings as a bar chart.</summary>
 internal static class ComparisonChart
 {
-    // In pixels.
-    private const int Width = 760;
-    private const int BarsLeft = 330;
-    private const int LongestBar = 300;
-    private const int BarHeight = 13;
-    private const int BarPitch = 15;
-    private const int RowHeight = 42;
-    private const int HeadingHeight = 24;
-    private const int LegendHeight = 36;
+    public static string Draw(ComparisonResult result) => BarChart.Draw(
+        $"{result.Rings[0]} beside {result.Rings[1]}", [.. result.Rings.Take(2)], [.. result.Rows.Select(BarsOf)]);
 
-    private const string Ink = "#747d88";
-
-    private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
-    private static readonly string[] Colours = ["#2f81f7", "#c9852b"];
-
-    public static string Draw(ComparisonResult result)
-    {
-        var groups = result.Rows.ToLookup(row => row.Runs is null ? "Less is better" : "More is better");
-        var height = LegendHeight + groups.Count * HeadingHeight + result.Rows.Count * RowHeight;
-        var chart = Element(
-            "svg", ("width", Width), ("height", height), ("viewBox", $"0 0 {Width} {height}"), ("role", "img"),
-            ("font-family", "system-ui, sans-serif"), ("font-size", 13), ("fill", Ink));
-        chart.Add(new XElement(Svg + "title", $"{result.Rings[0]} beside {result.Rings[1]}"));
-        chart.Add(Legend(result.Rings.Take(Colours.Length)));
-        var top = LegendHeight;
-        foreach (var rows in groups)
-        {
-            chart.Add(Text(rows.Key, BarsLeft, top));
-            chart.Add(rows.Select((row, index) => Draw(row, top + HeadingHeight + index * RowHeight)));
-            top += HeadingHeight + rows.Count() * RowHeight;
-        }
-
-        return chart + "\n";
-    }
-
-    private static IEnumerable<XElement> Legend(IEnumerable<string> sides)
-    {
-        foreach (var (side, name) in sides.Index())
-        {
-            var left = BarsLeft + side * 100;
-            yield return Bar(side, left, top: 6, BarHeight);
-            yield return Text(name, left + BarHeight + 6, top: 6);
-        }
-    }
-
-    private static IEnumerable<XElement> Draw(Row row, int top)
-    {
-        var means = row.Samples.Take(Colours.Length).Select(samples => samples.Average()).ToList();
-        yield return Text(row.Title, BarsLeft - 10, top + BarPitch / 2, anchor: "end");
-        foreach (var (side, value) in means.Index())
-        {
-            var length = value > 0 ? (int)Math.Round(LongestBar * value / means.Max()) : 0;
-            yield return Bar(side, BarsLeft, top + side * BarPitch, length);
-            yield return Text(row.Show(value), BarsLeft + length + 6, top + side * BarPitch);
-        }
-    }
-
-    private static XElement Bar(int side, int left, int top, int length) => Element(
-        "rect", ("x", left), ("y", top), ("width", length), ("height", BarHeight), ("rx", 2), ("fill", Colours[side]));
-
-    /// <param name="top">That of a bar on the same line.</param>
-    private static XElement Text(string text, int x, int top, string anchor = "start")
-    {
-        var element = Element("text", ("x", x), ("y", top + BarHeight - 2), ("text-anchor", anchor));
-        element.Add(text);
-        return element;
-    }
-
-    private static XElement Element(string name, params (string Name, object Value)[] attributes) =>
-        new(Svg + name, attributes.Select(attribute => new XAttribute(attribute.Name, attribute.Value)));
+    private static Bars BarsOf(Row row) => new(
+        row.Runs is null ? "Less is better" : "More is better", row.Title,
+        [.. row.Samples.Take(2).Select(samples => samples.Average())], row.Show);
 }

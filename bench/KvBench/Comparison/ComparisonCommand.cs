@@ -38,14 +38,14 @@ internal static class ComparisonCommand
     public static Func<List<Ring>> Rings(CommandOptions options)
     {
         var nodes = options.Number("--nodes", "nodes in each ring", 3, least: 3);
-        var build = options.Add(Existing("--build"), "a published KvNode.dll to measure instead of this repository's");
+        var build = options.Build();
         var baseline = options.Add(Existing("--baseline"), "a variant: the published KvNode.dll of another build");
         var variants = options.Settings("a variant with these settings, as 'key=value;key=value'; may be repeated");
         var secure = options.Add(new Option<bool>("--secure"), "a variant whose nodes run with --secure");
         var etcd = options.Add(new Option<bool>("--etcd"), "measure etcd even if there are variants");
         return () =>
         {
-            var (usual, ours) = (new RingOptions { Nodes = nodes() }, build()?.FullName ?? NodeRing.OwnBuild);
+            var (usual, ours) = (new RingOptions { Nodes = nodes() }, build());
             List<Ring> others =
                 [.. variants().Select(set => new NodeRing(set, usual with { Settings = set.Split(';') }, ours))];
             if (baseline() is { } other)

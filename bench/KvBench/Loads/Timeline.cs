@@ -12,6 +12,10 @@ internal sealed class Timeline(IReadOnlyCollection<Exchange> exchanges, TimeSpan
     /// <summary>Those of the failed ones that got 503.</summary>
     public int Refused => exchanges.Count(exchange => exchange.Answer.IsRefusal);
 
+    /// <inheritdoc cref="Tally.Failures"/>
+    public IEnumerable<KeyValuePair<string, int>> Failures =>
+        exchanges.Select(exchange => exchange.Answer.Failure).OfType<string>().CountBy(reason => reason);
+
     public Timeline Between(TimeSpan from, TimeSpan to) =>
         new([.. exchanges.Where(exchange => exchange.Due >= from && exchange.Due < to)], to - from);
 

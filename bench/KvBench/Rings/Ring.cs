@@ -38,10 +38,13 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     public static async Task<double> Metric(Uri server, string series)
     {
         using var http = new HttpClient();
-        return (await http.GetStringAsync(new Uri(server, "/metrics"))).Split('\n')
-            .Where(line => line.StartsWith(series + " ", StringComparison.Ordinal))
-            .Sum(line => double.Parse(line[series.Length..]));
+        return Sum(await http.GetStringAsync(new Uri(server, "/metrics")), series);
     }
+
+    /// <summary>A series in the text of some metrics. A name without labels stands for all its series.</summary>
+    public static double Sum(string metrics, string series) => metrics.Split('\n')
+        .Where(line => line.StartsWith(series, StringComparison.Ordinal) && line[series.Length] is ' ' or '{')
+        .Sum(line => double.Parse(line[line.LastIndexOf(' ')..]));
 
     public abstract ChildProcess ProcessOf(int server);
 

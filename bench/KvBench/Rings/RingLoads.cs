@@ -27,6 +27,16 @@ internal static class RingLoads
         return tally;
     }
 
+    /// <summary>Sends so many requests a second until a task ends. Its failure is left to the caller.</summary>
+    /// <param name="servers">The first so many are asked, in turn.</param>
+    public static async Task<Timeline> Pace(this Ring ring, int servers, Workload load, double rate, Task end)
+    {
+        using var paced = new PacedLoad(servers, ring.Connect, load);
+        var timeline = await paced.Run(rate, Task.WhenAny(end));
+        await paced.Finish();
+        return timeline;
+    }
+
     /// <summary>Adds a turn to the tally, on connections that are already in use.</summary>
     public static Task Measure(this Ring ring, Workload load, TimeSpan length, Tally tally, Way? way = null) =>
         ring.WithCallers(load, way, seed: tally.Turns.Count, async loop =>

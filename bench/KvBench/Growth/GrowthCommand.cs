@@ -1,0 +1,47 @@
+using System.CommandLine;
+using KvBench.Phases;
+
+namespace KvBench.Growth;
+
+/// <summary>Measures rings of several sizes, one after the other.</summary>
+internal static class GrowthCommand
+{
+    public static Command Create()
+    {
+        var options = new CommandOptions(new Command(
+            "growth", "what idling, a PUT, a page, a join and a kill cost as the ring grows; needs Linux and ss"));
+        var sizes = options.Numbers("--nodes", "the sizes of the rings", [3, 9, 24], least: 3);
+        var window = options.Seconds(8, description: "length of each measurement");
+        var puts = options.Number("--puts", "PUTs a second, while they are measured", 100);
+        var pages = options.Number("--pages", "pages a second, while they are measured", 20);
+        var (build, settings) = (options.Build(), options.Settings());
+        var chart = options.Add(new Option<string>("--chart"), "also draw the chart in this SVG file");
+        return options.Runs(async () =>
+        {
+            var (report, plan) = (new Report("growth"), new GrowthPlan(window(), puts(), pages()));
+            var figures = new GrowthFigures(report, sizes());
+            report.Note(
+                "The nodes count no messages, so these are TCP packets with data between nodes; one may carry several "
+                + $"messages. {puts()} PUTs or {pages()} pages a second go to all nodes in turn. What they add is "
+                + "counted above idling, without the packets of Akka.Cluster.");
+            foreach (var size in sizes())
+            {
+                using var folder = new TestFolder();
+                int[] ports = [.. Enumerable.Range(0, size + 1).Select(_ => FreePorts.Next())];
+                var nodes = LoggedRing.NewNodes(folder.Path, ports, build());
+                var logs = new NodeLogs(report, prefix: $"{size}-");
+                await using var ring = new LoggedRing(nodes, settings(), report, logs);
+                await new GrowthBenchmark(ring, logs, plan, report, figures).Run(options.Cancellation);
+            }
+
+            if (chart() is { } file)
+                await File.WriteAllTextAsync(file, figures.Chart());
+            return report.ToMarkdown();
+        });
+    }
+}
+
+/// <param name="Window">The length of each measurement.</param>
+/// <param name="Puts">A second.</param>
+/// <param name="Pages">A second.</param>
+internal sealed record GrowthPlan(TimeSpan Window, int Puts, int Pages);
