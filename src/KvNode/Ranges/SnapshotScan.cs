@@ -28,8 +28,11 @@ internal sealed class SnapshotScan : IDisposable
     /// <param name="reader">Is used for nothing else until the scan is disposed.</param>
     /// <param name="first">The page that will be read first.</param>
     /// <exception cref="EntryTableException">The table fails.</exception>
-    public static SnapshotScan Begin(IEntryReader reader, ScanPage first) =>
-        new(ReopeningCursor.Scan(reader, first.Start, first.End), first);
+    public static SnapshotScan Begin(IEntryReader reader, ScanPage first)
+    {
+        var end = first.End ?? (first.Start.IsHidden ? null : reader.EndOfClientKeys);
+        return new(ReopeningCursor.Scan(reader, first.Start, end), first);
+    }
 
     /// <param name="page">What is asked for; its start has to be where the page before ended.</param>
     /// <param name="maxRows">The page ends after examining this many entries, however few it returns.</param>

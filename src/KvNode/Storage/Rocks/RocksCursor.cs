@@ -18,7 +18,9 @@ internal sealed class RocksCursor : ISeekingCursor
 {
     private readonly RocksDatabase _database;
     private readonly RocksHandles _handles;
-    private readonly Key? _end;
+
+    /// <summary>Holds the bounds, which RocksDB reads for as long as an iterator lives.</summary>
+    private readonly ReadOptions _options;
 
     /// <summary>The lost ranges that have not been reported yet, in key order.</summary>
     private readonly Queue<DamagedRange> _lost;
@@ -37,7 +39,7 @@ internal sealed class RocksCursor : ISeekingCursor
     /// <exception cref="EntryTableException">The database is closed.</exception>
     public RocksCursor(RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost)
     {
-        (_database, _last, _end) = (database, from, to);
+        (_database, _last, _options) = (database, from, OptionsOf(from, to));
         _lost = new Queue<DamagedRange>(lost.Where(range => range.Meets(from, to)));
         _handles = database.Enter();
         _rows = Open().Seek(from.Utf8.Span);
@@ -62,8 +64,6 @@ internal sealed class RocksCursor : ISeekingCursor
         if (!TryMove())
             return null;
         var key = Key.FromUtf8(_rows.GetKeySpan());
-        if (_end is not null && key.CompareTo(_end) >= 0)
-            return End();
         ThrowIfLost(key);
         (_last, _position) = (key, Position.BehindRow);
         return RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
@@ -112,12 +112,22 @@ internal sealed class RocksCursor : ISeekingCursor
             return;
         _isDisposed = true;
         _rows.Dispose();
+        GC.KeepAlive(_options);
         _database.Leave();
     }
 
-    private bool MayPass(ReadOnlySpan<byte> key) =>
-        key is { Length: <= Key.MaxBytes } and [not HiddenKeys.Marker, ..]
-        && (_end is null || key.SequenceCompareTo(_end.Utf8.Span) < 0);
+    /// <summary>
+    /// Without bounds, an iterator steps over all purged rows up to the next one that exists, however far away. It does
+    /// not fill the block cache: a scan reads each block once and would evict hot blocks.
+    /// </summary>
+    private static ReadOptions OptionsOf(Key from, Key? to)
+    {
+        var options = new ReadOptions().SetFillCache(false).SetIterateLowerBound(from.Utf8.ToArray());
+        return to is null ? options : options.SetIterateUpperBound(to.Utf8.ToArray());
+    }
+
+    private static bool MayPass(ReadOnlySpan<byte> key) =>
+        key is { Length: <= Key.MaxBytes } and [not HiddenKeys.Marker, ..];
 
     /// <returns>False at the end.</returns>
     private bool TryMove()
@@ -130,7 +140,8 @@ internal sealed class RocksCursor : ISeekingCursor
             return true;
         if (canRead)
             ThrowIfDamaged();
-        End();
+        _position = Position.AtEnd;
+        ThrowIfLost(next: null);
         return false;
     }
 
@@ -143,16 +154,7 @@ internal sealed class RocksCursor : ISeekingCursor
         return true;
     }
 
-    /// <summary>Does not fill the block cache: a scan reads each block once and would evict hot blocks.</summary>
-    private Iterator Open() =>
-        _handles.Db.NewIterator(_handles[RocksFamily.Entries], new ReadOptions().SetFillCache(false));
-
-    private Entry? End()
-    {
-        _position = Position.AtEnd;
-        ThrowIfLost(next: null);
-        return null;
-    }
+    private Iterator Open() => _handles.Db.NewIterator(_handles[RocksFamily.Entries], _options);
 
     /// <summary>Reports a lost range before the first row past its start, or at the end of the scan.</summary>
     private void ThrowIfLost(Key? next)

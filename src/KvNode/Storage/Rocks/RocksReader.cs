@@ -5,6 +5,10 @@ namespace KvNode.Storage.Rocks;
 /// <summary>Reads a <see cref="RocksTable"/>, from any thread.</summary>
 internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IEntryReader
 {
+    private static readonly Key BeforeHiddenKeys = Key.FromUtf8([HiddenKeys.Marker]);
+
+    Key? IEntryReader.EndOfClientKeys => BeforeHiddenKeys;
+
     public void Find(IReadOnlyList<Key> keys, Entry?[] found)
     {
         for (var i = 0; i < keys.Count; i++)
@@ -18,16 +22,15 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
         var expired = new List<Entry>();
         var former = new List<byte[]>();
         var start = after is null ? [] : ExpiryIndex.RowOf(after.Key, after.ExpiresAt!.Value);
+        var options = new ReadOptions().SetIterateUpperBound(ExpiryIndex.RowOf(null, now + 1));
         var handles = database.Enter();
         try
         {
-            using var rows = handles.Db.NewIterator(handles[RocksFamily.Expiry]);
+            using var rows = handles.Db.NewIterator(handles[RocksFamily.Expiry], options);
             for (rows.Seek(start); rows.Valid() && expired.Count < limit; rows.Next())
             {
                 var row = rows.GetKeySpan();
                 var (key, expiresAt) = ExpiryIndex.Read(row);
-                if (expiresAt > now)
-                    break;
                 if (after is not null && row.SequenceEqual(start))
                     continue;
                 try
@@ -50,6 +53,7 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
             }
 
             Native.Instance.rocksdb_iter_get_error(rows.Handle);
+            GC.KeepAlive(options);
         }
         catch (RocksDbException e)
         {

@@ -6,6 +6,12 @@ namespace KvNode.Storage;
 public interface IEntryReader : IDisposable
 {
     /// <summary>
+    /// An end for scans that leaves out just the <see cref="HiddenKeys"/>. It is not UTF-8, which a user's class need
+    /// not accept, so by default there is none.
+    /// </summary>
+    internal Key? EndOfClientKeys => null;
+
+    /// <summary>
     /// Looks up a batch of keys; <paramref name="found"/> gets each one's entry, or null, at the same index. It is at
     /// least as long as <paramref name="keys"/>.
     /// </summary>

@@ -30,6 +30,25 @@ public sealed class RocksDamageTests : IDisposable
     }
 
     [Fact]
+    public void A_scan_that_ends_in_a_damaged_block_reports_it_and_one_that_begins_there_goes_on_behind_it()
+    {
+        _folder.Fill(Rows);
+        RocksFolder.Damage(_folder.Rows(), 0.5);
+        using var table = _folder.Open();
+        var lost = Enumerable.Range(0, Rows).Where(row => !IsFound(table, row)).ToList();
+        using var reader = table.OpenReader();
+        using var into = reader.Scan(RocksFolder.Row(lost[0] - 1).Key, RocksFolder.Row(lost[1]).Key);
+        using var outOf = reader.Scan(RocksFolder.Row(lost[1]).Key, RocksFolder.Row(lost[^1] + 2).Key);
+
+        Assert.Equal(RocksFolder.Row(lost[0] - 1), into.Next());
+        Assert.Throws<EntryDamagedException>(into.Next);
+        Assert.Null(into.Next());
+        Assert.Throws<EntryDamagedException>(outOf.Next);
+        Assert.Equal(RocksFolder.Row(lost[^1] + 1), outOf.Next());
+        Assert.Null(outOf.Next());
+    }
+
+    [Fact]
     public void A_scan_gives_RocksDB_no_reason_to_merge_files_which_would_end_the_writes()
     {
         _folder.Fill(Rows);
