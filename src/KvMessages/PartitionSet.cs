@@ -15,5 +15,11 @@ internal sealed class PartitionSet(byte[] bits)
 
     public void Add(int partition) => bits[partition >> 3] |= (byte)(1 << (partition & 7));
 
+    public void Add(PartitionSet others)
+    {
+        for (var i = 0; i < Size; i++)
+            bits[i] |= others.Bits.Span[i];
+    }
+
     public bool Contains(int partition) => (bits[partition >> 3] & (1 << (partition & 7))) != 0;
 }

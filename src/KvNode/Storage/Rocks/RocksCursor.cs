@@ -16,8 +16,12 @@ namespace KvNode.Storage.Rocks;
 /// </remarks>
 internal sealed class RocksCursor : ISeekingCursor
 {
+    /// <summary>Passing a known run costs about as much as reading this many rows.</summary>
+    private const int RowsPerSeek = 32;
+
     private readonly RocksDatabase _database;
     private readonly RocksHandles _handles;
+    private readonly TombstoneRuns.Scan? _runs;
 
     /// <summary>Holds the bounds, which RocksDB reads for as long as an iterator lives.</summary>
     private readonly ReadOptions _options;
@@ -36,12 +40,15 @@ internal sealed class RocksCursor : ISeekingCursor
     /// <param name="from">Included.</param>
     /// <param name="to">Excluded; null = to the end.</param>
     /// <param name="lost">Ranges that have lost rows.</param>
+    /// <param name="runs">Those of the database; null = every tombstone is read.</param>
     /// <exception cref="EntryTableException">The database is closed.</exception>
-    public RocksCursor(RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost)
+    public RocksCursor(
+        RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost, TombstoneRuns? runs = null)
     {
         (_database, _last, _options) = (database, from, OptionsOf(from, to));
         _lost = new Queue<DamagedRange>(lost.Where(range => range.Meets(from, to)));
         _handles = database.Enter();
+        _runs = runs?.Begin(from, to);
         _rows = Open().Seek(from.Utf8.Span);
     }
 
@@ -77,33 +84,23 @@ internal sealed class RocksCursor : ISeekingCursor
         (_last, _position) = (key, Position.AtRow);
     }
 
-    /// <summary>Allocates only for the last one. Whatever is unusual is left to <see cref="Next"/>.</summary>
+    /// <summary>Whatever is unusual is left to <see cref="Next"/>.</summary>
     public (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions)
     {
-        if (_position != Position.BehindRow || _lost.Count > 0)
-            return (0, null);
-        Span<byte> last = stackalloc byte[Key.MaxBytes];
-        var (count, length, version) = (0, 0, Version.None);
-        for (; count < most; count++)
+        var (count, last) = (0, (Entry?)null);
+        while (count < most && _position == Position.BehindRow && _lost.Count == 0)
         {
-            _rows.Next();
-            var key = _rows.Valid() ? _rows.GetKeySpan() : default;
-            var found = MayPass(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
-            if (found == Version.None)
-            {
-                _position = Position.AtRow;
+            var known = _runs?.RunAhead(_last);
+            var isInKnown = known?.After.CompareTo(_last) <= 0;
+            var run = isInKnown ? SeekBehind(known!) : ReadRun(most - count, known?.After);
+            if (run is null)
                 break;
-            }
-
-            key.CopyTo(last);
-            (length, version) = (key.Length, found);
-            partitions.Add(Key.PartitionOf(key));
+            partitions.Add(run.Partitions);
+            count = Math.Min(most, count + (isInKnown ? RowsPerSeek : run.Rows));
+            (last, _last) = (run.Last, run.Last.Key);
         }
 
-        if (count == 0)
-            return (0, null);
-        _last = Key.FromUtf8(last[..length]);
-        return (count, Entry.Tombstone(_last, version));
+        return (count, last);
     }
 
     public void Dispose()
@@ -113,6 +110,7 @@ internal sealed class RocksCursor : ISeekingCursor
         _isDisposed = true;
         _rows.Dispose();
         GC.KeepAlive(_options);
+        _runs?.Dispose();
         _database.Leave();
     }
 
@@ -128,6 +126,47 @@ internal sealed class RocksCursor : ISeekingCursor
 
     private static bool MayPass(ReadOnlySpan<byte> key) =>
         key is { Length: <= Key.MaxBytes } and [not HiddenKeys.Marker, ..];
+
+    private TombstoneRun SeekBehind(TombstoneRun run)
+    {
+        var last = run.Last.Key.Utf8.Span;
+        _rows.Seek(last);
+        if (!_rows.Valid() || !_rows.GetKeySpan().SequenceEqual(last))
+            _position = Position.AtRow;
+        return run;
+    }
+
+    /// <summary>Reads the tombstones that come next, and allocates a key only for the last one.</summary>
+    /// <param name="until">Where a known run begins, if one does.</param>
+    /// <returns>Null if there are none.</returns>
+    private TombstoneRun? ReadRun(int most, Key? until)
+    {
+        Span<byte> last = stackalloc byte[Key.MaxBytes];
+        var (count, length, version, partitions) = (0, 0, Version.None, new PartitionSet());
+        while (count < Math.Min(most, TombstoneRuns.Longest))
+        {
+            _rows.Next();
+            var key = _rows.Valid() ? _rows.GetKeySpan() : default;
+            var found = MayPass(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
+            if (found == Version.None)
+            {
+                _position = Position.AtRow;
+                break;
+            }
+
+            key.CopyTo(last);
+            (count, length, version) = (count + 1, key.Length, found);
+            partitions.Add(Key.PartitionOf(key));
+            if (until is not null && key.SequenceCompareTo(until.Utf8.Span) >= 0)
+                break;
+        }
+
+        if (count == 0)
+            return null;
+        var run = new TombstoneRun(_last, Entry.Tombstone(Key.FromUtf8(last[..length]), version), count, partitions);
+        _runs?.Add(run);
+        return run;
+    }
 
     /// <returns>False at the end.</returns>
     private bool TryMove()

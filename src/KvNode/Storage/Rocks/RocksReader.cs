@@ -3,7 +3,7 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>Reads a <see cref="RocksTable"/>, from any thread.</summary>
-internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IEntryReader
+internal sealed class RocksReader(RocksTable table, RocksDatabase database, TombstoneRuns runs) : IEntryReader
 {
     private static readonly Key BeforeHiddenKeys = Key.FromUtf8([HiddenKeys.Marker]);
 
@@ -15,7 +15,7 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database) : IE
             found[i] = table.Find(keys[i]);
     }
 
-    public IEntryCursor Scan(Key from, Key? to) => new RocksCursor(database, from, to, table.Lost);
+    public IEntryCursor Scan(Key from, Key? to) => new RocksCursor(database, from, to, table.Lost, runs);
 
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit)
     {

@@ -13,6 +13,7 @@ internal sealed class RocksTable : IDirectTable
     private readonly RocksMeta _meta;
     private readonly BlobCollector _blobs;
     private readonly BlobSwitch _blobSwitch;
+    private readonly TombstoneRuns _runs = new();
 
     /// <summary>Allows one writer at a time.</summary>
     private readonly Lock _writing = new();
@@ -116,7 +117,7 @@ internal sealed class RocksTable : IDirectTable
     /// <inheritdoc cref="RocksDatabase.Save"/>
     public void Save(string folder) => _database.Save(folder);
 
-    public IEntryReader OpenReader() => new RocksReader(this, _database);
+    public IEntryReader OpenReader() => new RocksReader(this, _database, _runs);
 
     public IEntryWriter OpenWriter() => new RocksWriter(this);
 
@@ -200,7 +201,7 @@ internal sealed class RocksTable : IDirectTable
 
         _queue?.Add(batch, entries);
         _meta.Add(batch, sequenceNr, highest);
-        batch.Write();
+        _runs.Write(entries, batch.Write);
         _queue?.Written();
         _blobs.OnWritten(entries);
         _meta.Applied(sequenceNr, highest);

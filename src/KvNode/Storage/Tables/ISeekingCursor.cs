@@ -10,7 +10,8 @@ internal interface ISeekingCursor : IEntryCursor
     /// Passes tombstones that come next: any number of them, also none. It passes none of the
     /// <see cref="HiddenKeys"/>, since a client's range ends at the first of those.
     /// </summary>
-    /// <param name="partitions">Gets the partition of each.</param>
-    /// <returns>How many were passed, and the last of them.</returns>
+    /// <param name="most">The most work to do, in rows read.</param>
+    /// <param name="partitions">Gets the partition of each, and perhaps others.</param>
+    /// <returns>The work that was done, and the last tombstone that was passed.</returns>
     (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions) => (0, null);
 }

@@ -1,0 +1,128 @@
+using KvMessages;
+using KvNode.Ranges;
+using KvNode.Storage.Rocks;
+using KvNode.Storage.Tables;
+using static KvNode.Tests.Storage.Samples;
+
+namespace KvNode.Tests.Storage.Rocks;
+
+/// <summary>Scans of a table whose first keys are deleted.</summary>
+public sealed class QueueHeadTests : IDisposable
+{
+    private const int Deleted = 15_000;
+
+    private readonly RocksFolder _folder = new();
+    private readonly SortedDictionary<Key, Entry> _rows = [];
+    private readonly RocksTable _table;
+
+    public QueueHeadTests()
+    {
+        _table = _folder.Open(writeBuffer: 32 << 20);
+        Apply(Enumerable.Range(0, Deleted).Select(i => Tombstone(KeyOf(i), 1)).Append(Put(KeyOf(Deleted), 1)));
+    }
+
+    public void Dispose()
+    {
+        _table.Dispose();
+        _folder.Dispose();
+    }
+
+    [Fact]
+    public void Deletions_are_read_once_while_the_queue_moves_on()
+    {
+        Assert.InRange(RowsBeforeHead(Deleted), Deleted, Deleted + 50);
+
+        Apply([Tombstone(KeyOf(Deleted), 2), Put(KeyOf(Deleted + 1), 2), Purge(KeyOf(100), 1)]);
+
+        Assert.InRange(RowsBeforeHead(Deleted + 1), 1, 50);
+    }
+
+    [Fact]
+    public void A_value_among_known_deletions_is_found_and_costs_one_run()
+    {
+        RowsBeforeHead(Deleted);
+
+        Apply([Put(KeyOf(9_000), 2)]);
+
+        Assert.InRange(RowsBeforeHead(9_000), 1, TombstoneRuns.Longest);
+    }
+
+    [Fact]
+    public void A_scan_misses_nothing_that_it_began_with_whatever_is_written_and_scanned_meanwhile()
+    {
+        var random = new Random(149);
+        using var reader = _table.OpenReader();
+        for (var version = 2; version < 30; version++)
+        {
+            var from = Key.Of(KeyOf(random.Next(Deleted)));
+            var to = Key.Of(KeyOf(Deleted / 2 + random.Next(Deleted)));
+            var before = RowsIn(from, to);
+            using var older = ReopeningCursor.Scan(reader, from, to);
+            var live = _rows.Values.Where(row => !row.IsTombstone).Select(row => row.Key.ToString()).ToList();
+            var (written, purged) = (KeyOf(random.Next(Deleted)), KeyOf(random.Next(Deleted)));
+            Apply([.. live.Select(key => Tombstone(key, version)), Put(written, version), Purge(purged, version)]);
+            using var newer = ReopeningCursor.Scan(reader, from, to);
+
+            AssertShows(RowsIn(from, to), newer, most: random.Next(200, 6_000));
+            AssertShows(before, older, most: random.Next(200, 6_000));
+        }
+    }
+
+    private static string KeyOf(int number) => $"queue/{number:d6}";
+
+    private static void AssertShows(Queue<Entry> expected, ISeekingCursor rows, int most)
+    {
+        while (rows.Next() is { } row)
+        {
+            Assert.Equal(expected.Dequeue(), row);
+            var partitions = new PartitionSet();
+            var (count, last) = rows.PassTombstones(most, partitions);
+            Assert.InRange(count, 0, most);
+            while (last is not null && !row.Equals(last))
+            {
+                row = expected.Dequeue();
+                Assert.True(row.IsTombstone && partitions.Contains(row.Key.Partition));
+            }
+        }
+
+        Assert.Empty(expected);
+    }
+
+    private Queue<Entry> RowsIn(Key from, Key to) =>
+        new(_rows.Values.Where(row => row.Key.CompareTo(from) >= 0 && row.Key.CompareTo(to) < 0));
+
+    private void Apply(IEnumerable<Entry> entries)
+    {
+        var written = entries.ToList();
+        _table.Apply(written, _table.Mark.SequenceNr + 1);
+        foreach (var entry in written)
+        {
+            if (entry.IsPurge)
+                _rows.Remove(entry.Key);
+            else
+                _rows[entry.Key] = entry;
+        }
+    }
+
+    /// <summary>Lists the queue as a ring does, up to its first value.</summary>
+    private long RowsBeforeHead(int head) => RocksSteps.OverRows(() =>
+    {
+        using var reader = _table.OpenReader();
+        var page = new ScanPage(Key.Of("queue/"), false, Key.Of("queue0"), null, MaxEntries: 13, 1 << 20)
+        {
+            ScanFilter = new ScanFilter(Now: 0, DeadKeys: 11, LiveKeys: 2, Folders: null),
+        };
+        while (true)
+        {
+            using var scan = SnapshotScan.Begin(reader, page);
+            var read = scan.Read(page, maxRows: 10_000);
+            if (read.Entries.FirstOrDefault(entry => !entry.IsTombstone) is { } found)
+            {
+                Assert.Equal(Key.Of(KeyOf(head)), found.Key);
+                return;
+            }
+
+            page = page with { Start = read.Next!, AfterStart = true };
+        }
+    });
+}
