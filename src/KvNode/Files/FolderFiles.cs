@@ -12,6 +12,7 @@ internal sealed record FolderFiles(string Folder)
     public const string RepairsName = "repairs";
     public const string HistoryName = "history";
     public const string RestoreName = "restore";
+    public const string ScrubName = "scrub";
     public const string FormatName = "format";
     public const string LockName = "lock";
     public const string AddressName = "address";
@@ -52,6 +53,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>Whose backup the node was restored from, and whether it has merged the others.</summary>
     public string Restore => At(RestoreName);
+
+    /// <summary>How far the scrub has read.</summary>
+    public string Scrub => At(ScrubName);
 
     /// <summary>The version of the folder's format.</summary>
     public string Format => At(FormatName);

@@ -10,6 +10,7 @@ using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
+using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
 using KvNode.Storage.Stores;
 
@@ -115,6 +116,8 @@ internal sealed class FolderStorage : INodeStorage
     IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History) { Held = Held };
 
     IRestoreStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore) { Held = Held };
+
+    IScrubStore INodeStorage.OpenScrub() => new ScrubFile(_folder.Files.Scrub) { Held = Held };
 
     ITableHistory? INodeStorage.OpenTableHistory() =>
         SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);

@@ -82,7 +82,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var history = await announced.StartHistoryAsync(context, settings.Peers.HistoryInterval);
 
         var replicas = ReplicaStartup.Start(
-            node, settings.Storage, store, marks.Of, clock, replication.Provisional, settings.FlushTimeout);
+            node, settings.Storage, store, marks.Of, clock, replication.Provisional, settings.FlushTimeout,
+            storage.OpenScrub());
         return new LocalData(store, history, replicas, handoff, repair);
     }
 

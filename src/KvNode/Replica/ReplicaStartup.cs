@@ -11,6 +11,7 @@ using KvNode.Storage.Cache;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.State;
+using KvNode.Storage.Stores;
 using KvNode.Storage.Trees;
 
 namespace KvNode.Replica;
@@ -68,7 +69,7 @@ internal static class ReplicaStartup
     /// <returns>A function that returns the actor for a partition.</returns>
     public static Func<int, IActorRef> Start(
         NodeContext node, StorageSettings settings, LocalReplica store, Func<int, RepairMark> watermarks,
-        HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout)
+        HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout, IScrubStore? scrub)
     {
         var (system, table, highest) = (node.System, store.State.Table, store.Highest);
         // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.
@@ -86,7 +87,7 @@ internal static class ReplicaStartup
         StartBlocking(
             Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional)), ProvisionalRestamper.Name);
         if (settings.ScrubInterval is not null)
-            system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time), Scrubber.Name);
+            system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time, scrub), Scrubber.Name);
         FlushOnStop.Register(node, store.Journal, flushTimeout);
         // The peers' last probe and the history tell only of commits that are synced by then.
         if (store.Syncer is { } syncer)

@@ -66,6 +66,9 @@ public interface INodeStorage : IDisposable
     /// <summary>Called once. Without a store, a restart ends the node's part in the restore of a ring.</summary>
     internal IRestoreStore? OpenRestore() => null;
 
+    /// <summary>Called once. Without a store, the scrub begins at the first key after each start.</summary>
+    internal IScrubStore? OpenScrub() => null;
+
     /// <summary>
     /// Called once, before <see cref="OpenTable"/>. Null unless the table is kept apart from the other stores.
     /// </summary>

@@ -39,6 +39,10 @@ internal static class StorageEvents
     [LogEvent(2445)]
     public const string IndexFailed = "cannot build the hash trees; retrying in {pause} ms: {reason}";
 
+    [LogEvent(2446)]
+    public const string ScrubPositionLost =
+        "cannot read or save the scrub's position, so after a start it may begin at an earlier key: {reason}";
+
     [LogEvent(2461)]
     public const string ServerUnsafe =
         "the PostgreSQL server runs with {settings}: a power failure on the server can lose acknowledged writes and "

@@ -8,7 +8,8 @@ namespace KvNode.Storage.Scrub;
 /// </summary>
 /// <param name="maxBytes">The page size; a single row may exceed it.</param>
 /// <param name="onDamagedRow">Gets the key of each damaged row whose key is readable.</param>
-internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
+/// <param name="after">The pass begins behind this key, and comes round to it again; null = at the first row.</param>
+internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow, Key? after = null)
 {
     /// <summary>The bytes counted for a damaged spot, whose real size is unknown.</summary>
     private const int DamageSize = 4096;
@@ -17,8 +18,13 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
 
     private readonly List<DamagedRange> _ranges = [];
 
-    /// <summary>The last good row.</summary>
-    private Key? _last;
+    private readonly Key? _began = after;
+
+    /// <summary>The last good row, or where the pass began.</summary>
+    private Key? _last = after;
+
+    /// <summary>Whether the pass has reached the table's end, and gone on at its first row.</summary>
+    private bool _hasWrapped;
 
     /// <summary>The damaged spots found since the last good row.</summary>
     private long _spots;
@@ -35,15 +41,18 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
 
     public bool IsDone { get; private set; }
 
+    /// <summary>Where the next page begins; null = at the first row.</summary>
+    public Key? Position => _last;
+
     /// <summary>Reads the next page.</summary>
     /// <returns>Bytes that were read.</returns>
     /// <exception cref="EntryTableException">The table cannot be read; the page can be tried again.</exception>
     public long Step(IEntryReader reader)
     {
-        var before = Bytes;
+        var (before, hadWrapped) = (Bytes, _hasWrapped);
         using var cursor = reader.Scan(_last ?? First, null);
         // A page ends with a good row, where the next one can begin.
-        while (!IsDone && (Bytes - before < maxBytes || _spots > 0))
+        while (!IsDone && _hasWrapped == hadWrapped && (Bytes - before < maxBytes || _spots > 0))
             TakeNext(cursor);
         return Bytes - before;
     }
@@ -63,8 +72,9 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
             if (_spots > 0)
                 _ranges.Add(new DamagedRange(_last, entry?.Key));
             _spots = 0;
-            IsDone = entry is null;
-            if (entry is not null)
+            if (entry is null)
+                ReachEnd();
+            else
                 Take(entry);
         }
         catch (EntryDamagedException e)
@@ -78,8 +88,16 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
             // A scan cannot continue past this damage.
             CountDamage(1);
             _ranges.Add(new DamagedRange(_last, null));
-            IsDone = true;
+            ReachEnd();
         }
+    }
+
+    private void ReachEnd()
+    {
+        if (_began is null || _hasWrapped)
+            IsDone = true;
+        else
+            (_last, _spots, _hasWrapped) = (null, 0, true);
     }
 
     private void CountDamage(long spots)
@@ -93,6 +111,7 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow)
     private void Take(Entry entry)
     {
         _last = entry.Key;
+        IsDone = _hasWrapped && entry.Key.CompareTo(_began) >= 0;
         Rows++;
         Bytes += entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
     }

@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvNode.Storage.Stores;
 
 namespace KvNode.Storage.Scrub;
 
@@ -9,7 +10,9 @@ namespace KvNode.Storage.Scrub;
 /// </summary>
 /// <param name="table">The underlying table, not the <see cref="GuardedTable"/>.</param>
 /// <param name="damage">Receives the findings.</param>
-internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time)
+/// <param name="store">For the <see cref="ScrubBookmark"/>.</param>
+internal sealed class Scrubber(
+    IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, IScrubStore? store)
     : UntypedActor, IWithTimers
 {
     public const string Name = "scrubber";
@@ -26,6 +29,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ScrubPacing _pacing = new(settings.ScrubRate);
     private readonly Backoff _backoff = settings.NewBackoff();
+    private readonly ScrubBookmark _bookmark = new(store, time, Context.GetLogger());
     private IEntryReader? _reader;
     private ScrubRun _run = new(Page, damage.OnDamagedRow);
     private IReadOnlyList<DamagedRange> _before = [];
@@ -35,11 +39,12 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    public static Props Props(IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time) =>
-        Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time))
+    public static Props Props(
+        IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, IScrubStore? store) =>
+        Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time, store))
             .WithDispatcher(StorageDispatchers.Background);
 
-    protected override void PreStart() => Begin();
+    protected override void PreStart() => Begin(_bookmark.Load());
 
     protected override void PostStop() => Close();
 
@@ -51,7 +56,7 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
                 TakeStep();
                 break;
             case BeginAgain:
-                Begin();
+                Begin(after: null);
                 break;
             default:
                 Unhandled(message);
@@ -59,9 +64,9 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
         }
     }
 
-    private void Begin()
+    private void Begin(Key? after)
     {
-        _run = new ScrubRun(Page, damage.OnDamagedRow);
+        _run = new ScrubRun(Page, damage.OnDamagedRow, after);
         _before = damage.Ranges;
         _reported = 0;
         _beganAt = _restingSince = time.GetTimestamp();
@@ -77,6 +82,8 @@ internal sealed class Scrubber(IEntryTable table, KnownDamage damage, StorageSet
             var bytes = _run.Step(_reader ??= table.OpenScanner());
             _backoff.Reset();
             Report();
+            if (_run is { IsDone: false, Position: { } position })
+                _bookmark.MoveTo(position);
             _restingSince = time.GetTimestamp();
             var rest = _pacing.Read(bytes, time.GetElapsedTime(began, _restingSince));
             if (_run.IsDone)

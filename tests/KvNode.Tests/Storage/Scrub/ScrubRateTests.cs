@@ -1,5 +1,6 @@
 using Akka.Configuration;
 using Akka.TestKit;
+using KvMessages;
 using KvNode.Storage.Scrub;
 using static KvNode.Tests.Storage.Scrub.ScriptedTable;
 
@@ -27,7 +28,7 @@ public sealed class ScrubRateTests : ActorTest
         var table = new ScriptedTable([.. Enumerable.Range(0, 60).Select(i => Good($"k{i:d2}", size: Page / 16))]);
         var settings = Samples.Settings with { ScrubRate = Page / 4, ScrubInterval = TimeSpan.FromHours(1) };
         var scrubber = Sys.ActorOf(
-            Scrubber.Props(table, new KnownDamage(), settings, _time));
+            Scrubber.Props(table, new KnownDamage(), settings, _time, store: null));
         for (var page = 1; page <= 3; page++)
         {
             Settle(scrubber);
@@ -45,7 +46,7 @@ public sealed class ScrubRateTests : ActorTest
         var table = new ScriptedTable(Good("a"));
         var settings = Samples.Settings with { ScrubInterval = TimeSpan.FromHours(1) };
         var scrubber = Sys.ActorOf(
-            Scrubber.Props(table, new KnownDamage(), settings, _time));
+            Scrubber.Props(table, new KnownDamage(), settings, _time, store: null));
         Settle(scrubber);
         Advance(TimeSpan.FromMinutes(59));
         Settle(scrubber);
@@ -55,6 +56,29 @@ public sealed class ScrubRateTests : ActorTest
 
         Settle(scrubber);
         Assert.Equal(2, table.Scans);
+    }
+
+    [Fact]
+    public void A_node_that_restarts_after_every_second_page_still_reaches_its_last_rows()
+    {
+        var rows = Enumerable.Range(0, 6).Select(i => Good($"k{i}", size: Page));
+        var table = new ScriptedTable([.. rows, Damaged("z", "z")]);
+        var settings = Samples.Settings with { ScrubRate = Page / 4 };
+        var (damage, folder) = (new KnownDamage(), Directory.CreateTempSubdirectory("kv-scrub-"));
+        var store = new ScrubFile(Path.Combine(folder.FullName, "scrub"));
+        for (var start = 0; start < 4; start++)
+        {
+            Assert.Empty(damage.Ranges);
+            var scrubber = Watch(Sys.ActorOf(Scrubber.Props(table, damage, settings, _time, store)));
+            Settle(scrubber);
+            Advance(TimeSpan.FromMilliseconds(4_100));
+            Settle(scrubber);
+            Sys.Stop(scrubber);
+            ExpectTerminated(scrubber);
+        }
+
+        Assert.Equal([new DamagedRange(Key.Of("k5"), null)], damage.Ranges);
+        folder.Delete(recursive: true);
     }
 
     /// <summary>Whatever the scrubber has in its mailbox, and sends itself without a rest, is done then.</summary>

@@ -22,6 +22,23 @@ public sealed class ScrubRunTests
         Assert.Equal(8 * (1 + 9 + 1), run.Bytes);
     }
 
+    [Theory]
+    [InlineData("a", 1)]
+    [InlineData("d", 1)]
+    [InlineData("d", 100_000)]
+    [InlineData("h", 40)]
+    [InlineData("z", 40)]
+    public void A_pass_that_begins_behind_a_key_comes_round_to_it_and_reads_each_row_once(string after, int page)
+    {
+        var table = new ScriptedTable([Damaged("0", "0"), .. Healthy, Damaged("i", "i")]);
+        var run = new ScrubRun(page, onDamagedRow: null, Key.Of(after));
+
+        Finish(run, table);
+
+        Assert.Equal((10, 2), (run.Rows, run.DamagedRows));
+        Assert.Equal([new(null, Key.Of("a")), new(Key.Of("h"), null)], run.Ranges.OrderBy(range => range.From));
+    }
+
     [Fact]
     public void An_empty_table_is_healthy() => Assert.Empty(RunOf(new ScriptedTable(), 1).Ranges);
 

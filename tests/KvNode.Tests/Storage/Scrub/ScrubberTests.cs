@@ -68,6 +68,6 @@ public sealed class ScrubberTests : ActorTest
             RestartBackoffMin = TimeSpan.FromMilliseconds(1),
             RestartBackoffMax = TimeSpan.FromMilliseconds(20),
         };
-        return Sys.ActorOf(Scrubber.Props(table, _damage, settings, TimeProvider.System));
+        return Sys.ActorOf(Scrubber.Props(table, _damage, settings, TimeProvider.System, store: null));
     }
 }
