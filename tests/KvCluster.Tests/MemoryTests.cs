@@ -23,6 +23,7 @@ public sealed class MemoryTests(ITestOutputHelper output) : IDisposable
         {
             // The heap limit that the runtime derives from such a container.
             node.Variables["DOTNET_GCHeapHardLimit"] = $"{Limit / 4 * 3:x}";
+            node.Variables["KV_SIZING"] = "machine";
             _cluster.Launch(
                 node, "--set", "kv.http.max-value-size=1GiB", "--set", "kv.replication.deadline=30s",
                 "--set", "kv.replication.slow-after=30s", "--set", "kv.peers.silent-after=30s");

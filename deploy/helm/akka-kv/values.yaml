@@ -101,7 +101,8 @@ persistence:
   # Empty = the cluster's default.
   storageClass: ""
 
-# A node needs at least 512Mi. There is no processor limit, because throttling delays every quorum.
+# A node needs at least 512Mi, and sizes its caches by the memory limit: without one, by the whole machine.
+# There is no processor limit, because throttling delays every quorum.
 resources:
   requests:
     cpu: "1"

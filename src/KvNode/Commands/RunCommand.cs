@@ -25,7 +25,7 @@ internal static class RunCommand
         NodeSettings settings;
         try
         {
-            settings = NodeSettings.Read(ConfigLayers.Load(files, assignments));
+            settings = NodeSettings.Read(ConfigLayers.Load(files, assignments), ProcessLimits.Current);
             // The node loads these files itself, but a restore would have filled the data folder by then.
             _ = NodeAccess.Load(settings.Access, settings.Host, TimeProvider.System);
             if (restore is not null)
@@ -102,6 +102,7 @@ internal static class RunCommand
         try
         {
             LogConfiguration(settings.Config, log);
+            LogSizes(settings, log);
             AccessWarnings.Log(settings, log);
             await host.StartAsync();
             await host.WaitForShutdownAsync();
@@ -132,6 +133,14 @@ internal static class RunCommand
             NodeLog.Retired(log, string.Join('\n', retired));
         if (UnknownKeys.Unused(config, ConfigLayers.Reference) is { Count: > 0 } unused)
             NodeLog.Unused(log, string.Join('\n', unused));
+    }
+
+    private static void LogSizes(NodeSettings settings, ILogger log)
+    {
+        var storage = settings.Storage;
+        NodeLog.Sizes(
+            log, storage.PageCache, storage.IndexCache, storage.EntryCache, storage.VersionCache,
+            settings.Memory.InFlight, storage.CompactionThreads);
     }
 
     /// <summary>

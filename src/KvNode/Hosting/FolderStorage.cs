@@ -175,6 +175,8 @@ internal sealed class FolderStorage : INodeStorage
         return RocksTable.Open(
             new RocksSettings(folder, storage.MemtableSize, storage.PageCache, storage.CheckBelow, mustExist)
             {
+                IndexCache = storage.IndexCache,
+                CompactionThreads = storage.CompactionThreads,
                 CompactionNice = storage.BackgroundNice,
                 Log = Log,
                 Held = Held,

@@ -19,7 +19,8 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
     /// <summary>OpenSSL adds a buffer of one record for each direction.</summary>
     private const int TlsConnectionSize = 64 << 10;
 
-    private static readonly string[] Caches = ["memtable-size", "page-cache", "entry-cache", "version-cache"];
+    /// <summary>Clients' requests, peers' requests and connections each get as much as the budget.</summary>
+    private const int Shares = 3;
 
     public static MemorySettings Default { get; } = WithBudget(AmpleInFlight, SettingsReader.Defaults);
 
@@ -33,26 +34,27 @@ internal sealed record MemorySettings(long InFlight, TimeSpan SlowTransfer, long
 
     private int ConnectionSize { get; init; } = PlainConnectionSize;
 
-    /// <param name="heapLimit">Three quarters of a container's limit, or else the machine's memory.</param>
-    public static MemorySettings Read(SettingsReader reader, ListenerSettings http, bool isSecure, long heapLimit)
+    /// <param name="heap">What the memtables and caches leave of the heap limit.</param>
+    public static MemorySettings Read(SettingsReader reader, ListenerSettings http, bool isSecure, long heap)
     {
         var connectionSize = isSecure ? TlsConnectionSize : PlainConnectionSize;
         var inFlight = reader.Text(InFlightKey).Equals("auto", StringComparison.OrdinalIgnoreCase)
-            ? Derive(reader, http, connectionSize, heapLimit)
+            ? Derive(http, connectionSize, heap)
             : reader.LargeSize(InFlightKey, MinInFlight, 1L << 50);
         return WithBudget(inFlight, reader) with { ConnectionSize = connectionSize };
     }
+
+    /// <summary>What the node and its budgets leave of that heap; negative if they need more.</summary>
+    public long UnclaimedOf(long heap) => heap - Baseline - Shares * InFlight;
 
     private static MemorySettings WithBudget(long inFlight, SettingsReader reader) => new(
         inFlight,
         reader.Duration("kv.memory.slow-transfer", TimeSpan.FromMilliseconds(1), TimeSpan.FromHours(1)),
         reader.LargeSize("kv.memory.discard-rate", 1, long.MaxValue));
 
-    /// <summary>Clients' requests, peers' requests and connections get a third of the spare memory each.</summary>
-    private static long Derive(SettingsReader reader, ListenerSettings http, int connectionSize, long heapLimit)
+    private static long Derive(ListenerSettings http, int connectionSize, long heap)
     {
-        var spare = heapLimit - Baseline - Caches.Sum(key => reader.LargeSize($"kv.storage.{key}", 0, long.MaxValue));
         var wanted = Math.Max(128L * http.MaxValueSize, (long)connectionSize * http.MaxConnections);
-        return Math.Clamp(spare / 3, MinInFlight, Math.Max(AmpleInFlight, wanted));
+        return Math.Clamp((heap - Baseline) / Shares, MinInFlight, Math.Max(AmpleInFlight, wanted));
     }
 }

@@ -41,6 +41,13 @@ internal static partial class NodeLog
         "Ignoring SIGHUP: without --secure there are no certificates or API keys to reload. SIGTERM stops the node")]
     public static partial void NothingToReload(ILogger log);
 
+    [LoggerMessage(12, LogLevel.Information,
+        "Memory in bytes: page cache {PageCache}, index cache {IndexCache}, entry cache {EntryCache}, version cache "
+        + "{VersionCache}, requests in flight {InFlight}. Compaction threads: {CompactionThreads}")]
+    public static partial void Sizes(
+        ILogger log, int pageCache, int indexCache, int entryCache, int versionCache, long inFlight,
+        int compactionThreads);
+
     [LoggerMessage(1021, LogLevel.Warning,
         "kv.http.max-value-size is {Configured} bytes, but kv.memory.in-flight ({Budget} bytes) limits values to "
         + "{Allowed} bytes. Larger values get 413. Give the node more memory, or lower kv.http.max-value-size")]

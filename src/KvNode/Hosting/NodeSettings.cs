@@ -6,6 +6,7 @@ using KvNode.Hosting;
 using KvNode.Membership;
 using KvNode.Remoting;
 using KvNode.Repair;
+using KvNode.Storage;
 using KvNode.Watches;
 
 namespace KvNode.Settings;
@@ -103,8 +104,14 @@ public sealed record NodeSettings
         [FrameSize.Key] = $"{Config.GetByteSize(FrameSize.Key, FrameSize.Default)}b",
     };
 
+    /// <summary>
+    /// For a node that shares its process with a program: caches that are <c>auto</c> get their smallest sizes.
+    /// </summary>
     /// <exception cref="SettingsException">Lists every unknown key or invalid value.</exception>
-    public static NodeSettings Read(Config config)
+    public static NodeSettings Read(Config config) => Read(config, ProcessLimits.Current with { IsShared = true });
+
+    /// <exception cref="SettingsException">Lists every unknown key or invalid value.</exception>
+    internal static NodeSettings Read(Config config, ProcessLimits limits)
     {
         var reader = new SettingsReader(config);
         foreach (var fault in UnknownKeys.Misplaced(config, ConfigLayers.Reference))
@@ -136,7 +143,7 @@ public sealed record NodeSettings
                 reader.Duration("kv.clock.max-drift", TimeSpan.FromMilliseconds(1)),
                 reader.Duration("kv.clock.ceiling-window", TimeSpan.FromMilliseconds(300))),
             Database = DatabaseSettings.Read(reader),
-            Storage = StorageSettings.Read(reader),
+            Storage = StorageSettings.Read(reader, StorageSizes.Smallest),
             Range = RangeSettings.Read(reader),
             Admin = AdminSettings.Read(reader),
             DrainTimeout = reader.Duration("kv.shutdown.drain-timeout", TimeSpan.Zero),
@@ -150,15 +157,25 @@ public sealed record NodeSettings
             reader.Fault(DataKey, $"{DataKey} is empty");
         reader.ThrowIfFaulty();
         RingAddresses.Check(settings, reader);
-        return settings.WithMemory(reader);
+        return settings.WithMemory(reader, limits);
     }
 
-    private NodeSettings WithMemory(SettingsReader reader)
+    private NodeSettings WithMemory(SettingsReader reader, ProcessLimits limits)
     {
-        var memory = MemorySettings.Read(reader, Http, Access.IsOn, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+        var heap = limits.HeapLimit - Storage.Memory;
+        var memory = MemorySettings.Read(reader, Http, Access.IsOn, heap);
+        var isSmall = reader.Choice("kv.storage.sizing", ("machine", false), ("small", true));
         reader.ThrowIfFaulty();
-        // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
-        var storage = Storage with { AdmittedBytes = memory.InFlight, ChangeLog = (Watch.LogSize, Watch.Linger) };
+        var usesRocks = Database is { IsPostgres: false, Class: null };
+        var sizes = isSmall || limits.IsShared
+            ? StorageSizes.Smallest
+            : StorageSizes.Of(limits.HeapLimit, memory.UnclaimedOf(heap), limits.Cores, usesRocks);
+        var storage = StorageSettings.Read(reader, sizes) with
+        {
+            // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
+            AdmittedBytes = memory.InFlight,
+            ChangeLog = (Watch.LogSize, Watch.Linger),
+        };
         return this with { Memory = memory, Storage = storage };
     }
 

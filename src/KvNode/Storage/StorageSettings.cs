@@ -58,6 +58,12 @@ public sealed record StorageSettings
     /// <summary>The size of the cache of recently used values' versions, in bytes.</summary>
     public int VersionCache { get; init; }
 
+    /// <inheritdoc cref="StorageSizes.IndexCache"/>
+    internal int IndexCache { get; init; } = StorageSizes.Smallest.IndexCache;
+
+    /// <summary>The most compactions that RocksDB runs at once.</summary>
+    internal int CompactionThreads { get; init; } = StorageSizes.Smallest.CompactionThreads;
+
     /// <summary>An entry table up to this size, in bytes, is verified in full at startup.</summary>
     public required int CheckBelow { get; init; }
 
@@ -91,7 +97,11 @@ public sealed record StorageSettings
     /// <summary><c>kv.watch.log-size</c> and <c>kv.watch.linger</c>: the journal keeps that log.</summary>
     internal (int Size, TimeSpan Linger) ChangeLog { get; init; }
 
-    internal static StorageSettings Read(SettingsReader reader)
+    /// <summary>The bytes of the memtables and of the caches that have a setting.</summary>
+    internal long Memory => (long)MemtableSize + PageCache + EntryCache + VersionCache;
+
+    /// <param name="auto">For the keys that have this value.</param>
+    internal static StorageSettings Read(SettingsReader reader, StorageSizes auto)
     {
         var settings = new StorageSettings
         {
@@ -107,9 +117,12 @@ public sealed record StorageSettings
             FlushBatchSize = reader.Size("kv.storage.flush-batch-size", 1, int.MaxValue),
             ReadConnections = reader.Number("kv.storage.read-connections", 1, 64),
             LookupsPerConnection = reader.Number("kv.storage.lookups-per-connection", 1, 100_000),
-            PageCache = reader.Size("kv.storage.page-cache", 1024 * 1024, int.MaxValue),
-            EntryCache = reader.Size("kv.storage.entry-cache", 0, int.MaxValue),
-            VersionCache = reader.Size("kv.storage.version-cache", 0, int.MaxValue),
+            PageCache = reader.SizeOr("auto", "kv.storage.page-cache", 1024 * 1024, int.MaxValue) ?? auto.PageCache,
+            EntryCache = reader.SizeOr("auto", "kv.storage.entry-cache", 0, int.MaxValue) ?? auto.EntryCache,
+            VersionCache = reader.SizeOr("auto", "kv.storage.version-cache", 0, int.MaxValue) ?? auto.VersionCache,
+            IndexCache = auto.IndexCache,
+            CompactionThreads =
+                reader.NumberOr("auto", "kv.storage.compaction-threads", 1, 64) ?? auto.CompactionThreads,
             CheckBelow = reader.Size("kv.storage.check-below", 0, int.MaxValue),
             ScrubRate = reader.Size("kv.storage.scrub-rate", 1024, int.MaxValue),
             ScrubInterval = reader.DurationOr("off", "kv.storage.scrub-interval", TimeSpan.FromMilliseconds(1)),

@@ -33,9 +33,13 @@ public sealed class ChildProcess : IDisposable
         start.RedirectStandardInput = hasInput;
         start.RedirectStandardOutput = start.RedirectStandardError = true;
         start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
-        // A node would spend most of its short life recompiling. Now only very hot code is; the number is in hex.
         if (isShortLived)
+        {
+            // A node would spend most of its short life recompiling. Now only very hot code is; the number is in hex.
             start.Environment["DOTNET_TC_CallCountThreshold"] = "4000";
+            start.Environment["KV_SIZING"] = "small";
+        }
+
         foreach (var (name, value) in environment ?? new Dictionary<string, string>())
             start.Environment[name] = value;
 

@@ -52,12 +52,6 @@ internal static class RocksOptions
     private const int TwoLevelIndex = 2;
 
     /// <summary>
-    /// The index's own block cache, in bytes. Folds and listings read in order, so they need little, and would only
-    /// evict entries from a shared one.
-    /// </summary>
-    private const long IndexCache = 1 << 20;
-
-    /// <summary>
     /// The size of the index's first level, in bytes. Every flush covers all hashes, so each compaction rewrites that
     /// whole level, which by default grows to 256 MiB.
     /// </summary>
@@ -74,7 +68,7 @@ internal static class RocksOptions
         var options = new DbOptions()
             .SetCreateIfMissing()
             .SetCreateMissingColumnFamilies()
-            .SetMaxBackgroundCompactions(1)
+            .SetMaxBackgroundCompactions(settings.CompactionThreads)
             .SetMaxBackgroundFlushes(1)
             .SetMaxOpenFiles(settings.MaxOpenFiles ?? -1)
             .SetBytesPerSync(WriteBackStep)
@@ -94,11 +88,13 @@ internal static class RocksOptions
         // With a file manager, RocksDB recovers from a full disk once there is space; without one it never does.
         Native.Instance.rocksdb_options_set_sst_file_manager(
             options.Handle, Native.Instance.rocksdb_sst_file_manager_create(env));
-        // The compaction thread inherits its priority. RocksDB can only set the lowest, which would starve it.
-        BackgroundThread.Start("rocksdb", settings.CompactionNice, StartCompactionThread).Join();
+        // Compaction threads inherit their priority. RocksDB can only set the lowest, which would starve them.
+        BackgroundThread.Start("rocksdb", settings.CompactionNice, StartCompactionThreads).Join();
         return options;
 
-        void StartCompactionThread() => Native.Instance.rocksdb_env_set_background_threads(env, 1);
+        // All states of a process share the threads, so a backup must not take any from its node.
+        void StartCompactionThreads() => Native.Instance.rocksdb_env_set_background_threads(
+            env, Math.Max(settings.CompactionThreads, Native.Instance.rocksdb_env_get_background_threads(env)));
     }
 
     public static ColumnFamilies Families(RocksSettings settings)
@@ -133,7 +129,7 @@ internal static class RocksOptions
 
     private static ColumnFamilyOptions IndexFamily(RocksSettings settings)
     {
-        var index = Family(Table(IndexCache), settings.WriteBuffer / 2)
+        var index = Family(Table(settings.IndexCache), settings.WriteBuffer / 2)
             .SetMaxBytesForLevelBase(IndexLevel)
             .SetTargetFileSizeBase(IndexLevel / 2)
             .SetMemtablePrefixBloomSizeRatio(MemtableFilterShare / 2);

@@ -29,7 +29,16 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>Is asked before the first blob file otherwise; null = never. It may throw I/O errors.</summary>
     public Func<bool>? TryAllowBlobs { get; init; }
 
-    /// <summary>Added to the nice value of the compaction thread, by the first state that the process opens.</summary>
+    /// <summary>
+    /// The index's own block cache, in bytes. Its filters spare a fold the search for a new key's digest, and in a
+    /// shared cache they would evict the blocks that clients wait for.
+    /// </summary>
+    public long IndexCache { get; init; } = StorageSizes.Smallest.IndexCache;
+
+    /// <summary>RocksDB uses more than one only while compactions fall behind.</summary>
+    public int CompactionThreads { get; init; } = 1;
+
+    /// <summary>Added to the nice value of each compaction thread, by the state that starts it.</summary>
     public int CompactionNice { get; init; }
 
     /// <summary>How many files stay open; null = all.</summary>
