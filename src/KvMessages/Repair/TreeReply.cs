@@ -23,7 +23,14 @@ public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copie
 }
 
 /// <param name="Hashes">One for each of the <see cref="EntryStamp.Buckets"/>; 0 for an empty one.</param>
-public sealed record Leaves(IReadOnlyList<ulong> Hashes) : TreeReply;
+public sealed record Leaves(IReadOnlyList<ulong> Hashes) : TreeReply
+{
+    /// <summary>
+    /// Sixteen hashes for each of <see cref="ReadLeaves.Parts"/>; <see cref="Hashes"/> then says nothing. It is empty
+    /// if no parts were named, or if the node's release does not know them.
+    /// </summary>
+    internal IReadOnlyList<ulong> Sixteenths { get; init; } = [];
+}
 
 /// <param name="Entries">In <see cref="EntryStamp.Order"/>. Only the last page may be empty.</param>
 public sealed record Stamps(IReadOnlyList<EntryStamp> Entries, bool IsLast) : TreeReply;

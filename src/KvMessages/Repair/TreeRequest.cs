@@ -20,12 +20,20 @@ public sealed record ReadRoots(IReadOnlyList<int> Partitions) : TreeRequest
 }
 
 /// <summary>The answer is <see cref="Leaves"/>.</summary>
-public sealed record ReadLeaves(int Partition) : TreeRequest;
+public sealed record ReadLeaves(int Partition) : TreeRequest
+{
+    /// <summary>Asks for <see cref="Leaves.Sixteenths"/> instead. An older release ignores it.</summary>
+    internal TreeParts? Parts { get; init; }
+}
 
 /// <summary>Asks for one page of the entries in some buckets. The answer is <see cref="Stamps"/>.</summary>
 /// <param name="Buckets">Ascending.</param>
 /// <param name="After">The last key of the previous page; null for the first page.</param>
-public sealed record ReadStamps(int Partition, IReadOnlyList<int> Buckets, Key? After) : TreeRequest;
+public sealed record ReadStamps(int Partition, IReadOnlyList<int> Buckets, Key? After) : TreeRequest
+{
+    /// <summary>Only these parts of the buckets are wanted. An older release lists the whole buckets.</summary>
+    internal TreeParts? Parts { get; init; }
+}
 
 /// <summary>Merges watermarks into those of the node, durably. The answer is <see cref="MarksRaised"/>.</summary>
 /// <param name="Marks">One for each of the partitions.</param>

@@ -30,6 +30,17 @@ internal static class RepairFields
             ? buckets
             : throw new SerializationException("a list of buckets is not ascending");
 
+    /// <returns>Null if there are no numbers.</returns>
+    public static TreeParts? ReadParts(uint depth, IReadOnlyList<int> numbers)
+    {
+        if (numbers.Count == 0)
+            return null;
+        CheckCount(numbers.Count);
+        if (depth > TreeParts.MaxDepth || numbers[0] < 0 || numbers[^1] >= TreeParts.CountAt((int)depth))
+            throw new SerializationException($"a tree has no parts {numbers[0]} to {numbers[^1]} at depth {depth}");
+        return new TreeParts((int)depth, [.. Ascending(numbers)]);
+    }
+
     public static List<long> WriteMarks(IReadOnlyList<RepairMark> marks, int count)
     {
         CheckLength("marks", marks.Count, count);

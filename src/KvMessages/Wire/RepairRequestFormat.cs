@@ -79,6 +79,8 @@ internal static class RepairRequestFormat
         var proto = new Proto.ReadLeaves
         {
             Partition = Number(read.Partition),
+            Depth = (uint)(read.Parts?.Depth ?? 0),
+            Parts = { read.Parts?.Numbers ?? [] },
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -89,6 +91,7 @@ internal static class RepairRequestFormat
     public static ReadLeaves Read(Proto.ReadLeaves proto, TimeSpan now) => new(
         Number(proto.Partition))
     {
+        Parts = ReadParts(proto.Depth, proto.Parts),
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };
@@ -100,6 +103,8 @@ internal static class RepairRequestFormat
             Partition = Number(read.Partition),
             Buckets = WriteNumbers(Ascending(read.Buckets)),
             After = ToProto.Wrap(read.After),
+            Depth = (uint)(read.Parts?.Depth ?? 0),
+            Parts = { read.Parts?.Numbers ?? [] },
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -111,6 +116,7 @@ internal static class RepairRequestFormat
         Number(proto.Partition), Ascending(ReadNumbers(proto.Buckets)),
         proto.After.IsEmpty ? null : Valid.Key(proto.After.Span))
     {
+        Parts = ReadParts(proto.Depth, proto.Parts),
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

@@ -63,6 +63,7 @@ internal static class TreeReplyFormat
         {
             Buckets = used.Count == EntryStamp.Buckets ? ByteString.Empty : WriteNumbers(used),
             Hashes = { used.Select(bucket => leaves.Hashes[bucket]) },
+            Sixteenths = { leaves.Sixteenths },
         };
     }
 
@@ -75,7 +76,7 @@ internal static class TreeReplyFormat
         var hashes = new ulong[EntryStamp.Buckets];
         for (var i = 0; i < used.Count; i++)
             hashes[used[i]] = proto.Hashes[i];
-        return new Leaves(hashes);
+        return new Leaves(hashes) { Sixteenths = [.. proto.Sixteenths] };
     }
 
     public static Proto.Stamps Write(Stamps digests)

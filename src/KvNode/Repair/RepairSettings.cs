@@ -48,6 +48,12 @@ public sealed record RepairSettings
     /// <summary>Moves and refills slow down when this node's client requests take longer.</summary>
     internal TimeSpan SlowRequest { get; init; } = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>
+    /// The entries of a partition from which its leaves are narrowed down before they are listed. At 16 to a leaf, a
+    /// listing costs over twice as much as the hashes of the sixteenths. Only tests change it.
+    /// </summary>
+    internal int NarrowFrom { get; init; } = 4_096;
+
     internal static RepairSettings Read(SettingsReader reader)
     {
         var (min, max) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));

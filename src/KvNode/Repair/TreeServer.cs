@@ -1,6 +1,7 @@
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Replica;
+using KvNode.Storage.State;
 
 namespace KvNode.Repair;
 
@@ -14,6 +15,33 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
 
     /// <summary>About the time that a ballot takes to close its promises.</summary>
     private static readonly TimeSpan PromiseInterval = TimeSpan.FromMilliseconds(10);
+
+    public static Leaves Hashes(IEntryIndex index, ReadLeaves request) => request.Parts is { } parts
+        ? new Leaves(new ulong[EntryStamp.Buckets]) { Sixteenths = index.Sixteenths(request.Partition, parts) }
+        : new Leaves(index.Leaves(request.Partition));
+
+    public static Stamps Page(IEntryIndex index, ReadStamps request)
+    {
+        var (numbers, depth) = (request.Parts?.Numbers ?? request.Buckets, request.Parts?.Depth ?? 0);
+        var (page, step, size) = (new List<EntryStamp>(), PageSize / Key.MaxBytes, 0L);
+        while (true)
+        {
+            var after = page.Count > 0 ? page[^1].Key : request.After;
+            var listed = index.List(request.Partition, numbers, after, step, depth);
+            foreach (var digest in listed)
+            {
+                size += Throttle.SizeOf(digest);
+                if (size > PageSize)
+                    return new Stamps(page, IsLast: false);
+                page.Add(digest);
+            }
+
+            if (listed.Count < step)
+                return new Stamps(page, IsLast: true);
+            // As many as fill the page, if their keys are as long as those so far.
+            step = (int)((PageSize - size) * page.Count / size) + 1;
+        }
+    }
 
     protected override void OnReceive(object message)
     {
@@ -64,8 +92,8 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             IsRestoring = repair.Restore.IsMerging(repair.Ring),
             Restore = roots.WantsRestore ? repair.Restore.Record?.ToString() : null,
         },
-        ReadLeaves leaves => new Leaves(repair.State.Index.Leaves(leaves.Partition)),
-        ReadStamps digests => Page(digests),
+        ReadLeaves leaves => Hashes(repair.State.Index, leaves),
+        ReadStamps digests => Page(repair.State.Index, digests),
         _ => Raise((RaiseMarks)request),
     };
 
@@ -79,29 +107,6 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
         IsWhole: repair.Marks.IsWhole(repair.Ring, partition),
         Mark: repair.Marks.Of(partition),
         Root: repair.State.Index.Root(partition));
-
-    private Stamps Page(ReadStamps request)
-    {
-        var (index, size) = (repair.State.Index, 0L);
-        var (page, step) = (new List<EntryStamp>(), PageSize / Key.MaxBytes);
-        while (true)
-        {
-            var after = page.Count > 0 ? page[^1].Key : request.After;
-            var listed = index.List(request.Partition, request.Buckets, after, step);
-            foreach (var digest in listed)
-            {
-                size += Throttle.SizeOf(digest);
-                if (size > PageSize)
-                    return new Stamps(page, IsLast: false);
-                page.Add(digest);
-            }
-
-            if (listed.Count < step)
-                return new Stamps(page, IsLast: true);
-            // As many as fill the page, if their keys are as long as those so far.
-            step = (int)((PageSize - size) * page.Count / size) + 1;
-        }
-    }
 
     private MarksRaised Raise(RaiseMarks request)
     {

@@ -162,6 +162,8 @@ public sealed class MessageFormatTests
     [InlineData("PM", "12080000000000000000", "a reply's version is missing or 0")]
     [InlineData("PR", "0A016B", "a ballot is missing or 0")]
     [InlineData("TL", "088002", "partitions and buckets are numbered 0 to 255, not 256")]
+    [InlineData("TL", "1A028002", "a tree has no parts 256 to 256 at depth 0")]
+    [InlineData("TS", "20062A0100", "a tree has no parts 0 to 0 at depth 6")]
     [InlineData("TS", "12020202", "a list of buckets is not ascending")]
     [InlineData("TM", "0A0107", "the field marks has the length 0, not 3")]
     [InlineData("RO", "220101", "the field is_whole has the length 1, not 0")]

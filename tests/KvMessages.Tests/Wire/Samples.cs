@@ -118,6 +118,8 @@ internal static class Samples
         ["ReadLeaves"] = new ReadLeaves(255) { Ring = Ring, Deadline = Soon },
         ["ReadStamps"] = new ReadStamps(7, [0, 255], Key) { Ring = Ring, Deadline = Soon },
         ["ReadStamps.first"] = new ReadStamps(0, [3], After: null),
+        ["ReadLeaves.parts"] = new ReadLeaves(7) { Parts = new TreeParts(1, [0, 4_095]) },
+        ["ReadStamps.parts"] = new ReadStamps(7, [0, 255], After: null) { Parts = new TreeParts(1, [0, 4_095]) },
         ["RaiseMarks"] = new RaiseMarks([9, 0, 255], [Mark, Mark, default]) { Ring = Ring, Deadline = Soon },
         ["MarksRaised"] = new MarksRaised(),
         ["ReadChanges"] = new ReadChanges(ChangeFilter.Of(KeyPrefix.Empty, KeyPrefix.Of("user/")), new(7, 300))
@@ -137,6 +139,7 @@ internal static class Samples
         ["Roots.nothing"] = new Roots([], 3, Version.None, HasMoved: false),
         ["Leaves"] = new Leaves([Ring, .. new ulong[254], 1]),
         ["Leaves.empty"] = new Leaves(new ulong[256]),
+        ["Leaves.sixteenths"] = new Leaves(new ulong[256]) { Sixteenths = [Ring, .. new ulong[15]] },
         ["Stamps"] = new Stamps(
             [.. new[] { Empty, Tombstone }.Select(EntryStamp.Of).OrderBy(stamp => stamp.Key.Hash)], IsLast: false),
         ["Stamps.nothing"] = new Stamps([], IsLast: true),

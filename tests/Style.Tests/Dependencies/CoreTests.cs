@@ -18,7 +18,7 @@ public sealed class CoreTests
         "Horizon", "RingCopies", "JoinRules", "RingConsent", "RingHeader", "RingLineage",
         "RingMove", "FormerQuorums", "TransferTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
-        "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry",
+        "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry", "Narrowing", "TreeParts",
         "StartChecks", "StartFacts", "Verdict",
         "RingLayout", "PreferenceLists", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",

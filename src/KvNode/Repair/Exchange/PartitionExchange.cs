@@ -3,9 +3,10 @@ using KvMessages.Repair;
 namespace KvNode.Repair.Exchange;
 
 /// <summary>
-/// Compares the copies of a partition from the root down, lists the buckets that differ, and has the entries copied.
+/// Compares the copies of a partition from the root down, lists the parts that differ, and has the entries copied.
 /// Afterwards each target holds, for every key, at least what any participant held when its root was read. Repairs,
-/// refills and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> makes the decisions.
+/// refills and moves all use it, with different <see cref="Role"/>s. <see cref="ExchangeRules"/> and
+/// <see cref="Narrowing"/> make the decisions.
 /// </summary>
 internal sealed class PartitionExchange(RepairContext repair, Caller caller, Throttle throttle)
 {
@@ -24,14 +25,50 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         var rules = new ExchangeRules(participants);
         if (!rules.Differ(Array.ConvertAll(participants, participant => participant.Summary.Root.Hash)))
             return;
-        var buckets = IsSmall(participants) ? AllBuckets : await DifferingAsync(partition, rules);
-        var merge = new DigestMerge(participants.Length);
-        while (buckets.Length > 0 && merge.Dry is { Length: > 0 } dry)
+        var narrowing = new Narrowing(rules, repair.Settings.NarrowFrom);
+        var buckets = narrowing.Depth == 0 && IsSmall(participants)
+            ? AllBuckets
+            : await DifferingAsync(partition, rules);
+        await DescendAsync(partition, narrowing, new TreeParts(0, buckets));
+    }
+
+    /// <summary>Goes depth first, so that it holds the hashes of only one request for each level.</summary>
+    private async Task DescendAsync(int partition, Narrowing narrowing, TreeParts differing)
+    {
+        foreach (var parts in narrowing.Portions(differing))
+        {
+            if (parts.Depth < narrowing.Depth && await NarrowAsync(partition, narrowing, parts) is { } sixteenths)
+                await DescendAsync(partition, narrowing, sixteenths);
+            else
+                await ListAsync(partition, narrowing.Rules, parts);
+        }
+    }
+
+    private async Task<TreeParts?> NarrowAsync(int partition, Narrowing narrowing, TreeParts parts)
+    {
+        var request = new ReadLeaves(partition) { Parts = parts };
+        var replies = await caller.AskAsync<Leaves>(
+            narrowing.Rules.Participants.Select(participant => new RepairCall(participant.Node, request)));
+        await throttle.PayAsync(replies.Sum(reply => reply.Sixteenths.Count) * sizeof(ulong));
+        return narrowing.Differing(parts, replies);
+    }
+
+    private async Task ListAsync(int partition, ExchangeRules rules, TreeParts parts)
+    {
+        var request = new ReadStamps(partition, parts.Buckets(), null) { Parts = parts.Depth > 0 ? parts : null };
+        var merge = new DigestMerge(rules.Participants.Length);
+        while (merge.Dry is { Length: > 0 } dry)
         {
             var pages = await caller.AskAsync<Stamps>(dry.Select(index =>
-                new RepairCall(participants[index].Node, new ReadStamps(partition, buckets, merge.PositionOf(index)))));
+                new RepairCall(rules.Participants[index].Node, request with { After = merge.PositionOf(index) })));
             foreach (var (index, page) in dry.Zip(pages))
+            {
+                // A key that the others were not asked for would seem to be missing there, or deleted.
+                if (page.Entries.Any(digest => parts.IndexOf(digest.Key) < 0))
+                    throw new RepairException($"{rules.Participants[index].Node}: has gone back to an older release");
                 merge.Add(index, page);
+            }
+
             await throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
             foreach (var batch in Batches(merge.Take().Select(rules.Judge).OfType<KeyRepair>()))
                 await throttle.PayAsync(await Copier.RunAsync(batch));

@@ -14,10 +14,17 @@ internal interface IEntryIndex
     /// <summary>For each bucket, the XOR of its entries' hashes.</summary>
     ulong[] Leaves(int partition);
 
+    /// <summary>
+    /// For each sixteenth of each part, the XOR of its entries' hashes. It reads the parts' digests page by page, so
+    /// it sees concurrent writes as a listing does.
+    /// </summary>
+    ulong[] Sixteenths(int partition, TreeParts parts);
+
     /// <summary>Lists entries in <see cref="EntryStamp.Order"/>; fewer than the limit only at the end.</summary>
     /// <param name="buckets">Ascending.</param>
     /// <param name="after">The last key of the previous page; null for the first page.</param>
-    IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit);
+    /// <param name="depth">Above 0, the buckets are the numbers of <see cref="TreeParts"/> of that depth.</param>
+    IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit, int depth = 0);
 
     /// <summary>Reads no digest. The first call begins to keep track of the tombstones' ages.</summary>
     /// <param name="step">How finely ages are counted; the same in every call.</param>

@@ -17,6 +17,9 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
     /// <summary>The most damaged rows that wait to leave the index. The next scrub reports the others again.</summary>
     private const int MaxSuspects = 10_000;
 
+    /// <summary>The digests that are hashed at a time, while folds wait.</summary>
+    private const int HashedAtOnce = 2_048;
+
     private readonly ConcurrentDictionary<Key, bool> _suspects = new();
 
     /// <summary>Guards the store and the trees. The journal never takes it.</summary>
@@ -36,11 +39,27 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
 
     public ulong[] Leaves(int partition) => Answer(() => Trees.Leaves(partition));
 
-    public IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit) =>
+    public ulong[] Sixteenths(int partition, TreeParts parts)
+    {
+        var hashes = new ulong[parts.Numbers.Length * TreeParts.Sixteenths];
+        Key? after = null;
+        do
+        {
+            var page = List(partition, parts.Numbers, after, HashedAtOnce, parts.Depth);
+            foreach (var digest in page)
+                hashes[parts.SixteenthOf(digest.Key)] ^= DigestRow.HashOf(digest);
+            after = page.Count == HashedAtOnce ? page[^1].Key : null;
+        }
+        while (after is not null);
+        return hashes;
+    }
+
+    public IReadOnlyList<EntryStamp> List(
+        int partition, IReadOnlyList<int> buckets, Key? after, int limit, int depth = 0) =>
         Answer(() =>
         {
             var page = new List<EntryStamp>();
-            foreach (var range in DigestRange.Of(partition, buckets, after).TakeWhile(_ => page.Count < limit))
+            foreach (var range in DigestRange.Of(partition, buckets, after, depth).TakeWhile(_ => page.Count < limit))
                 page.AddRange(store.List(range, limit - page.Count));
             return page;
         });

@@ -46,6 +46,21 @@ internal static class IndexCheck
         int[] some = [.. AllBuckets.Where(bucket => (bucket + digests.Count) % 100 < 45)];
         Assert.Equal(
             digests.Where(digest => some.Contains(EntryStamp.BucketOf(digest.Key))), Pages(index, partition, some));
+        if (digests.Count > 0)
+            HasSixteenths(index, partition, digests, depth: digests.Count % TreeParts.MaxDepth);
+    }
+
+    /// <summary>Asks for the parts of a few keys.</summary>
+    private static void HasSixteenths(IEntryIndex index, int partition, List<EntryStamp> digests, int depth)
+    {
+        int[] numbers = [.. digests.Take(3).Select(digest => NumberOf(digest, depth)).Distinct()];
+        var sixteenths = digests.ToLookup(digest => NumberOf(digest, depth + 1), DigestRow.HashOf);
+        Assert.Equal(
+            numbers.SelectMany(number => Enumerable.Range(16 * number, 16))
+                .Select(number => sixteenths[number].Aggregate(0UL, (left, right) => left ^ right)),
+            index.Sixteenths(partition, new TreeParts(depth, numbers)));
+
+        static int NumberOf(EntryStamp digest, int level) => (int)((digest.Key.Hash << 8) >> (56 - (4 * level)));
     }
 
     private static List<EntryStamp> Pages(IEntryIndex index, int partition, int[] buckets)

@@ -1,0 +1,107 @@
+using KvMessages;
+using KvMessages.Repair;
+using KvMessages.Wire;
+using KvNode.Repair;
+using KvNode.Storage.Trees;
+
+namespace KvNode.Tests.Repair;
+
+/// <summary>A node's copy of partition 0 with a real index. It answers an exchange, and counts the traffic.</summary>
+internal sealed class IndexedCopy
+{
+    private readonly Dictionary<Key, Entry> _rows = [];
+    private readonly DigestIndex _index = new(new MemoryDigests(), new MemoryTable());
+
+    public IndexedCopy(IReadOnlyList<Entry> entries)
+    {
+        Assert.True(_index.Build(rows: 1));
+        Apply(entries);
+    }
+
+    public TreeRoot Root => _index.Root(0);
+
+    /// <summary>The requests for hashes and digests.</summary>
+    public List<TreeRequest> Asked { get; } = [];
+
+    /// <summary>Of those requests and their answers, on the wire.</summary>
+    public int Bytes { get; private set; }
+
+    /// <summary>The entries that an exchange has written here.</summary>
+    public List<Key> Received { get; } = [];
+
+    public List<Key> Purged { get; } = [];
+
+    /// <summary>From this request on, counted from 0, the node skips the fields that older releases lack.</summary>
+    public int OldFrom { get; set; } = int.MaxValue;
+
+    /// <summary>Runs before each request for hashes or digests is answered.</summary>
+    public Action? Meanwhile { get; set; }
+
+    /// <summary>The first keys of partition 0 among those of eight letters.</summary>
+    public static Key[] Keys(int count)
+    {
+        var (keys, text) = (new List<Key>(count), "aaaaaaaa"u8.ToArray());
+        while (keys.Count < count)
+        {
+            for (var letter = 0; ++text[letter] > 'z'; letter++)
+                text[letter] = (byte)'a';
+            if (Key.PartitionOf(text) == 0)
+                keys.Add(Key.FromUtf8(text));
+        }
+
+        return [.. keys];
+    }
+
+    public EntryStamp? DigestOf(Key key) => _rows.TryGetValue(key, out var row) ? EntryStamp.Of(row) : null;
+
+    public void Apply(IReadOnlyList<Entry> entries)
+    {
+        foreach (var entry in entries)
+        {
+            if (entry.IsPurge)
+                _rows.Remove(entry.Key);
+            else
+                _rows[entry.Key] = entry;
+        }
+
+        _index.Enqueue(entries);
+    }
+
+    public ReplicaReply Answer(object request)
+    {
+        switch (request)
+        {
+            case ReadReplica read:
+                return new Held(_rows.GetValueOrDefault(read.Key));
+            case RepairReplica repair:
+                Received.Add(repair.Key);
+                Apply([Entry.Merge(repair.Entry, _rows.GetValueOrDefault(repair.Key))!]);
+                return new Journaled(repair.Entry.Version);
+            case PurgeReplica purge:
+                Purged.Add(purge.Key);
+                Apply([Entry.Purge(purge.Key, purge.Version)]);
+                return new Journaled(purge.Version);
+            default:
+                Meanwhile?.Invoke();
+                return OverTheWire(AnswerFromIndex(OverTheWire((TreeRequest)request)));
+        }
+    }
+
+    private TreeReply AnswerFromIndex(TreeRequest request)
+    {
+        var isOld = Asked.Count >= OldFrom;
+        Asked.Add(request);
+        if (request is ReadLeaves leaves)
+            return TreeServer.Hashes(_index, isOld ? leaves with { Parts = null } : leaves);
+        var digests = (ReadStamps)request;
+        return TreeServer.Page(_index, isOld ? digests with { Parts = null } : digests);
+    }
+
+    private T OverTheWire<T>(T message)
+        where T : class
+    {
+        var bytes = MessageFormat.Write(message);
+        Bytes += bytes.Length;
+        return (T)MessageFormat.Read(bytes, MessageFormat.ManifestOf(message));
+    }
+}
