@@ -73,5 +73,24 @@ internal static class RepairMutants
                 + "--set kv.hints.min-rate=1 --set kv.hints.max-rate=1 --set kv.hints.catch-up-timeout=0s",
             Limit = 40,
         },
+        new(
+            "sixteenths-ignore-versions",
+            "Narrowing calls two copies equal that hold the same keys in different versions",
+            new Edit("src/KvNode/Storage/Trees/DigestIndex.cs", "^= DigestRow.HashOf(digest)", "^= digest.Key.Hash"))
+        {
+            ChangesMembers = true,
+            Options = Stale + " --faults crash --set akka.simulation.narrow-from=1",
+            Limit = 40,
+        },
+        new(
+            "whole-leaves-meet-parts",
+            "An older node's listing of whole leaves is compared with the others' listings of parts",
+            new Edit(
+                "src/KvNode/Repair/Exchange/PartitionExchange.cs",
+                "parts.IndexOf(digest.Key) < 0",
+                "digest.Size < 0"))
+        {
+            Test = "NarrowingTests.A_node_that_goes_back_to_an_older_release_midway_fails_the_exchange",
+        },
     ];
 }

@@ -5,6 +5,9 @@ namespace KvSimulation.Plans;
 /// <summary>Keys of the nodes' configuration that differ from run to run.</summary>
 internal static class DrawnSettings
 {
+    /// <summary>Sets the repairs' threshold for narrowing, which a node's configuration has no key for.</summary>
+    public const string NarrowFromKey = "akka.simulation.narrow-from";
+
     /// <summary>
     /// Expired values become tombstones after seconds. By default that takes longer than a run; but then nodes whose
     /// clocks are wrong by more than a second are refused, which would keep other faults from doing harm.
@@ -31,6 +34,9 @@ internal static class DrawnSettings
     /// <summary>Every PUT takes the path of a large value.</summary>
     private static readonly IReadOnlyList<string> AskingFirst = ["kv.replication.ask-version-from = 0"];
 
+    /// <summary>An exchange narrows its leaves down, although a partition has only a key or two.</summary>
+    private static readonly IReadOnlyList<string> Narrowing = [$"{NarrowFromKey} = 1"];
+
     /// <summary>As with PostgreSQL. The nodes begin with what the release before has stored.</summary>
     private static readonly IReadOnlyList<string> SlowTable = [$"{SimulatedStorage.BufferedKey} = on"];
 
@@ -52,6 +58,7 @@ internal static class DrawnSettings
         .. new SimulationRandom(seed, "sweep settings").Chance(0.25) ? QuickSweeps : [],
         .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : ShortRuns,
         .. new SimulationRandom(seed, "version probes").Chance(0.2) ? AskingFirst : [],
+        .. new SimulationRandom(seed, "narrowing").Chance(0.3) ? Narrowing : [],
     ];
 
     /// <summary>A node's own reads, as for watches, must have the time to abort a transaction.</summary>

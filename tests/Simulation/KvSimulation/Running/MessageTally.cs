@@ -1,4 +1,5 @@
 using KvMessages.Peer;
+using KvMessages.Repair;
 using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Peers;
@@ -80,11 +81,11 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
                 break;
         }
 
-        CountScan(message);
+        CountPaging(message);
         reached.Add(message.GetType().Name);
     }
 
-    private void CountScan(object message)
+    private void CountPaging(object message)
     {
         switch (message)
         {
@@ -94,6 +95,9 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
                 break;
             case ScanPage { ScanFilter.LiveKeys: > PageOrders.LiveKeysOfFolder }:
                 reached.Add("scan: asked again");
+                break;
+            case ReadStamps { Parts: not null }:
+                reached.Add("repair: narrowed listing");
                 break;
         }
     }

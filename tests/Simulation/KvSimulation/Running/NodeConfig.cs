@@ -1,5 +1,6 @@
 using Akka.Configuration;
 using KvNode.Settings;
+using KvSimulation.Plans;
 using KvSimulation.Storage;
 
 namespace KvSimulation.Running;
@@ -67,7 +68,12 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             .WithFallback(hardware.Configuration(Dispatchers))
             .WithFallback(ConfigurationFactory.ParseString($"akka.simulation.fsync = {fsync}"))
             .WithFallback(config));
-        return settings with { Admin = settings.Admin with { ResidentMemory = () => 0 } };
+        var narrowFrom = config.GetInt(DrawnSettings.NarrowFromKey, settings.Repair.NarrowFrom);
+        return settings with
+        {
+            Admin = settings.Admin with { ResidentMemory = () => 0 },
+            Repair = settings.Repair with { NarrowFrom = narrowFrom },
+        };
     }
 
     private Config Assigned(Config below) => Assignments
