@@ -8,6 +8,15 @@ namespace KvNode.Tests.Repair;
 
 public sealed class TransferRulesTests
 {
+    [Theory]
+    [InlineData(0, 0, false)]
+    [InlineData(0, 1000, false)]
+    [InlineData(99, 1000, false)]
+    [InlineData(100, 1000, true)]
+    [InlineData(1000, 1000, true)]
+    public void A_cleanup_compacts_only_if_it_purges_a_tenth_of_the_state(long purged, long held, bool compacts) =>
+        Assert.Equal(compacts, TransferRules.CallsForReclaim(purged, held));
+
     /// <param name="list">The preference list: S = the emptied node, w = whole, e = emptied too, - = down.</param>
     [Theory]
     [InlineData("S", true)]

@@ -18,6 +18,16 @@ public sealed class WatermarkSheetTests
         Assert.Equal(default, WatermarkSheet.Read(_sheet.ToString(), ring: 8).Marks[255]);
     }
 
+    [Theory]
+    [InlineData(4, WatermarkSheet.CleanupDue)]
+    [InlineData(WatermarkSheet.ReclaimDue, WatermarkSheet.ReclaimDue)]
+    public void A_compaction_that_is_due_outlasts_a_restart_and_another_move(long before, long after)
+    {
+        var read = WatermarkSheet.Read((_sheet with { CleanedAt = before }).ToString(), ring: 7);
+
+        Assert.Equal(after, read.WithCleanupDue().CleanedAt);
+    }
+
     [Fact]
     public void A_late_message_lowers_no_watermark() => Assert.Equal(Mark, _sheet.Raise(255, default).Marks[255]);
 

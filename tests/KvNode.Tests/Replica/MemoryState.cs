@@ -105,5 +105,7 @@ internal sealed class MemoryState : IEntryState
 
     public void ForgetLost() => Table.ForgetLost();
 
-    public void Reclaim() => Table.Reclaim(CancellationToken.None);
+    public void Persist() => Flush();
+
+    public bool Reclaim() => true;
 }

@@ -1,6 +1,7 @@
 using Akka.Event;
 using KvNode.Membership;
 using KvNode.Repair.Exchange;
+using KvNode.Repair.Watermarks;
 using KvNode.Replica;
 using KvNode.Storage;
 
@@ -124,11 +125,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
         else if (transfer.Stage == TransferStage.CleaningUp)
         {
-            // What was purged before a crash counts as 0 bytes here, and still takes space.
-            if (done.Partitions > 0)
-                repair.State.Reclaim();
-            repair.Marks.Change(sheet => sheet with { CleanedAt = ring.State!.Changes });
-            _log.Info(RepairEvents.CleanedUp, done.BytesDone);
+            EndCleanup(ring, done.BytesDone);
         }
         else
         {
@@ -145,6 +142,17 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             else if (TransferRules.MayEndStage(ring, repair.Self))
                 gossiper.Tell(new EndStage(ring.Version), Self);
         }
+    }
+
+    private void EndCleanup(HashRing ring, long purged)
+    {
+        // Both ways flush: a journal that is not synced could lose purges that the watermarks already vouch for.
+        if (repair.Marks.Sheet.CleanedAt != WatermarkSheet.ReclaimDue)
+            repair.State.Persist();
+        else if (!repair.State.Reclaim())
+            return;
+        repair.Marks.Change(sheet => sheet with { CleanedAt = ring.State!.Changes });
+        _log.Info(RepairEvents.CleanedUp, purged);
     }
 
     private void Wait(string reason)

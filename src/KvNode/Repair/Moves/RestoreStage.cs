@@ -1,7 +1,6 @@
 using Akka.Event;
 using KvMessages.Repair;
 using KvNode.Repair.Exchange;
-using KvNode.Repair.Watermarks;
 using KvNode.Restore;
 
 namespace KvNode.Repair.Moves;
@@ -60,7 +59,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
     public void End(long fetched)
     {
         // A cleanup and a repair follow, as after a move.
-        repair.Marks.Change(sheet => sheet with { CleanedAt = WatermarkSheet.CleanupDue });
+        repair.Marks.Change(sheet => sheet.WithCleanupDue());
         repair.Status.ChangedAt = repair.Replication.Clock.Now;
         repair.Restore.Finish(repair.Restore.Check.Loss);
         log.Info(RepairEvents.Merged, _backups, fetched);

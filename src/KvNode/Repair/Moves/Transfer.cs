@@ -54,6 +54,9 @@ internal sealed class Transfer(
             throw new RepairException(reason);
 
         var work = Plan(roots);
+        // Saved before the first purge, since after a crash the trees no longer show what is gone.
+        if (stage == TransferStage.CleaningUp && CallsForReclaim(work))
+            repair.Marks.Change(sheet => sheet with { CleanedAt = WatermarkSheet.ReclaimDue });
         if (work.Count > 0)
             repair.Marks.Change(sheet => work.Aggregate(sheet, Before));
         if (work.Exists(HasCutoffRisen))
@@ -91,6 +94,10 @@ internal sealed class Transfer(
                 IsSalvage: !TransferRules.Completes(stage, roots, self, partition, participants));
         }
     }
+
+    private bool CallsForReclaim(List<Job> work) => TransferRules.CallsForReclaim(
+        work.Sum(job => TransferRules.Bytes(job.Participants, repair.Self)),
+        Enumerable.Range(0, Key.Partitions).Sum(partition => repair.State.Index.Root(partition).Bytes));
 
     /// <returns>The first failure. It does not hold up the other partitions.</returns>
     private async Task<string?> ExchangeAsync(Caller caller, List<Job> work)
@@ -189,7 +196,7 @@ internal sealed class Transfer(
     private WatermarkSheet Before(WatermarkSheet sheet, Job job)
     {
         if (TransferRules.CallsForCleanup(stage, ring, job.Participants))
-            sheet = sheet with { CleanedAt = WatermarkSheet.CleanupDue };
+            sheet = sheet.WithCleanupDue();
         // A key that this copy lacks proves no deletion: it is giving its rows up, or comes from another history.
         if (stage is TransferStage.CleaningUp or TransferStage.Refilling)
             sheet = sheet.With(job.Partition, sheet.Marks[job.Partition] with { Settled = Version.None });

@@ -5,6 +5,9 @@ namespace KvNode.Repair.Moves;
 /// <summary>Decides which partitions a node fetches or cleans up, and whom it needs for that.</summary>
 internal static class TransferRules
 {
+    /// <summary>A compaction after a cleanup rewrites at most so many bytes for each one that was purged.</summary>
+    private const int RewritesPerPurge = 10;
+
     /// <summary>What the node has to wait for before it works on the stage; null = nothing.</summary>
     public static string? WaitsFor(TransferStage stage, TreeRoots roots, RingMember self) => stage switch
     {
@@ -66,6 +69,14 @@ internal static class TransferRules
                 || participants.Any(each => each is { Role: Role.Stray, Summary.Root.Entries: > 0 }),
         _ => false,
     };
+
+    /// <summary>
+    /// Whether a cleanup ends with a compaction. Partitions are spread over all files, so it rewrites them all.
+    /// The space of a smaller purge is left to the table's ordinary compactions.
+    /// </summary>
+    /// <param name="purged">The bytes that the cleanup is about to purge.</param>
+    /// <param name="held">The bytes of all the node's entries, including those.</param>
+    public static bool CallsForReclaim(long purged, long held) => purged > 0 && purged * RewritesPerPurge >= held;
 
     /// <summary>
     /// The nodes that are each worth one salvage. A move needs an intact owner, since any other copy may hold deleted

@@ -18,6 +18,11 @@ internal sealed record WatermarkSheet(
     /// <summary>A <see cref="CleanedAt"/> that no ring has.</summary>
     public const long CleanupDue = long.MaxValue;
 
+    /// <summary>
+    /// Like <see cref="CleanupDue"/>, and the cleanup must end with a compaction. Older releases always compact.
+    /// </summary>
+    public const long ReclaimDue = CleanupDue - 1;
+
     private static readonly CultureInfo Plain = CultureInfo.InvariantCulture;
 
     /// <summary>Gives an empty sheet if there is no text, or if it was written in another ring.</summary>
@@ -42,6 +47,8 @@ internal sealed record WatermarkSheet(
     public bool IsWhole(long loss, int partition) => loss == 0 || Refilled[partition] == loss;
 
     public WatermarkSheet With(int partition, RepairMark mark) => this with { Marks = Marks.SetItem(partition, mark) };
+
+    public WatermarkSheet WithCleanupDue() => CleanedAt == ReclaimDue ? this : this with { CleanedAt = CleanupDue };
 
     public WatermarkSheet Raise(int partition, RepairMark mark) => With(partition, Marks[partition].Merge(mark));
 

@@ -34,7 +34,7 @@ internal sealed class BufferedState(
 
     private DigestIndex? _index;
 
-    /// <summary>A failed sync in <see cref="Reclaim"/>. No later flush may succeed and trim the journal.</summary>
+    /// <summary>A failed sync in <see cref="Persist"/>. No later flush may succeed and trim the journal.</summary>
     private TableStoppedException? _stopped;
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
@@ -121,7 +121,7 @@ internal sealed class BufferedState(
 
     public void ForgetLost() => table.ForgetLost();
 
-    public void Reclaim()
+    public void Persist()
     {
         lock (_flushing)
         {
@@ -135,8 +135,13 @@ internal sealed class BufferedState(
                 throw;
             }
         }
+    }
 
+    public bool Reclaim()
+    {
+        Persist();
         table.Reclaim(Stopping);
+        return !Stopping.IsCancellationRequested;
     }
 
     private bool TryFindUncached(Key key, Version above, out Entry? entry)

@@ -10,6 +10,7 @@ namespace KvNode.Storage.State;
 internal sealed class DirectState(IDirectTable table, long flushBytes, double headStart = 0) : IEntryState
 {
     private readonly DigestIndex _index = new(table.OpenDigests(), table);
+    private readonly Lock _flushing = new();
     private long _applied = (long)(flushBytes * headStart);
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
@@ -76,16 +77,24 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     {
         Volatile.Write(ref _applied, 0);
         _index.CatchUp();
-        return table.Flush();
+        lock (_flushing)
+            return table.Flush();
     }
 
     public void BeginJournal(long end) => table.BeginJournal();
 
     public void ForgetLost() => table.ForgetLost();
 
-    public void Reclaim()
+    public void Persist()
+    {
+        lock (_flushing)
+            table.Flush();
+    }
+
+    public bool Reclaim()
     {
         _index.CatchUp();
         table.Reclaim(Stopping);
+        return !Stopping.IsCancellationRequested;
     }
 }

@@ -62,7 +62,12 @@ internal interface IEntryState
     /// <inheritdoc cref="IEntryTable.ForgetLost"/>
     void ForgetLost();
 
-    /// <summary>Frees the disk space of purged rows. Blocks; returns early when the node stops.</summary>
+    /// <summary>Like <see cref="Flush"/>, for any thread but the one that trims the journal.</summary>
+    /// <exception cref="EntryTableException">Some entries may still depend on the journal.</exception>
+    void Persist();
+
+    /// <summary>Frees the disk space of purged rows. Blocks.</summary>
+    /// <returns>False if it may have ended early, because the node stops.</returns>
     /// <exception cref="EntryTableException">Some of the space may still be in use.</exception>
-    void Reclaim();
+    bool Reclaim();
 }

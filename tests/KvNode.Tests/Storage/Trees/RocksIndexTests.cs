@@ -128,7 +128,7 @@ public sealed class RocksIndexTests : IDisposable
         var before = table.Size.Bytes;
         state.Apply([.. Enumerable.Range(0, 900).Select(i => Purge(RocksFolder.KeyOf(i), i + 1))], 2);
 
-        state.Reclaim();
+        Assert.Equal(!stops, state.Reclaim());
 
         Assert.InRange(table.Size.Bytes, least * before, most * before);
         Assert.Equal(100, Count(state));
