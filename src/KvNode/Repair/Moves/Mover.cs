@@ -52,7 +52,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     /// </summary>
     private void PollSoon() => Timers.StartSingleTimer(Name, new Poll(), repair.Settings.LookInterval / 8);
 
-    private void PollAgain() => Timers.StartSingleTimer(Name, new Poll(), repair.Settings.LookInterval);
+    private void PollAgain() =>
+        Timers.StartSingleTimer(Name, new Poll { IsRoutine = true }, repair.Settings.LookInterval);
 
     private async Task PollAsync(Poll poll)
     {
@@ -63,8 +64,9 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             {
                 hasWork = false;
             }
-            else
+            else if (!poll.IsRoutine || await transfer.IsWorthTryingAsync())
             {
+                transfer.Vigil.BeginAttempt();
                 if (transfer.Stage == TransferStage.Restoring)
                     await _restore.CheckAsync(transfer.Ring);
                 await transfer.RunAsync();
@@ -81,6 +83,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
         catch (IOException e)
         {
+            _transfer?.Vigil.AfterFailure(_transfer.Absent, _transfer.Meter.Done);
             Wait(e is RepairException ? e.Message : $"{repair.Self}: {e.Message}");
         }
 
@@ -130,12 +133,10 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         else
         {
             repair.Status.MovedFor = ring.Version;
-            var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
-            if (roots.Absence is { } absence)
-                throw new RepairException(absence);
-            var busy = roots.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node).ToList();
-            if (busy.Count > 0)
-                transfer.Meter.Wait($"{string.Join(", ", busy)} to finish this stage");
+            var busy = await transfer.FindBusyAsync();
+            transfer.Vigil.AfterFinishing(busy);
+            if (busy.Length > 0)
+                transfer.Meter.Wait($"{string.Join(", ", busy.AsEnumerable())} to finish this stage");
             // As the last member, this node would acknowledge quorum writes whose tags are still to change.
             else if (repair.Replication.Clock.IsApart)
                 transfer.Meter.Wait("this node to stop using provisional versions");
@@ -165,5 +166,9 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
     }
 
     /// <param name="Done">Completes after one attempt at the work that is due.</param>
-    internal sealed record Poll(TaskCompletionSource? Done = null);
+    internal sealed record Poll(TaskCompletionSource? Done = null)
+    {
+        /// <summary>Nothing has happened since the last poll, so a transfer that waits may skip this one.</summary>
+        public bool IsRoutine { get; init; }
+    }
 }

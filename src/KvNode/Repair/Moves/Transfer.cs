@@ -1,4 +1,5 @@
 using KvMessages.Repair;
+using KvNode.Peers.Health;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
 
@@ -34,11 +35,17 @@ internal sealed class Transfer(
 
     public TransferMeter Meter { get; } = new(stage, repair.Status, repair.Node.Time);
 
+    public Vigil Vigil { get; } = new(ring, repair.Self);
+
+    /// <summary>The nodes that have not answered the last survey.</summary>
+    public RingMember[] Absent { get; private set; } = [];
+
     private bool IsRefill => stage == TransferStage.Refilling;
 
     /// <exception cref="IOException">Some partitions are left for the next call.</exception>
     public async Task RunAsync()
     {
+        Absent = [];
         Save();
         if (_left.Count == 0 && _cleaned is not null)
         {
@@ -50,6 +57,7 @@ internal sealed class Transfer(
             return;
         var (caller, self) = (new Caller(repair, ring), repair.Self);
         var roots = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
+        NoteAbsent(roots);
         if (TransferRules.WaitsFor(stage, roots, self) is { } reason)
             throw new RepairException(reason);
 
@@ -71,6 +79,33 @@ internal sealed class Transfer(
         if (_left.Count > 0)
             throw new RepairException(fault ?? roots.Absence ?? "an operator to run 'pbm kv accept-loss'");
     }
+
+    /// <summary>Asks all nodes whether they have finished the stage.</summary>
+    /// <returns>Those that have not.</returns>
+    /// <exception cref="RepairException">Some have not answered.</exception>
+    public async Task<RingMember[]> FindBusyAsync()
+    {
+        var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), ring.Nodes, []);
+        NoteAbsent(roots);
+        return roots.Absence is { } absence
+            ? throw new RepairException(absence)
+            : [.. roots.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node)];
+    }
+
+    /// <summary>Whether this poll should make an attempt. See <see cref="Moves.Vigil"/>.</summary>
+    public async Task<bool> IsWorthTryingAsync()
+    {
+        if (!Vigil.SkipsPoll())
+            return true;
+        if (Vigil.Holdout(node => repair.Replication.Peers[node].State != HealthState.Open) is not { } holdout)
+            return false;
+        // A node whose trees are still being built fails only a request that names a partition.
+        var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), [holdout], Vigil.AwaitsBusy ? [] : [0]);
+        return roots.Answers.Any(answer => Vigil.IsReady(answer.Roots));
+    }
+
+    private void NoteAbsent(TreeRoots roots) =>
+        Absent = [.. ring.Nodes.Where(node => !ring.IsDead(node)).Except(roots.Answers.Select(answer => answer.Node))];
 
     /// <summary>The exchanges to run now. Those that complete their partition come first.</summary>
     private List<Job> Plan(TreeRoots roots)

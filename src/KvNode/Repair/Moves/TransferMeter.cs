@@ -11,7 +11,8 @@ internal sealed class TransferMeter(TransferStage stage, RepairStatus status, Ti
 
     public TransferProgress Progress { get; private set; } = new(stage);
 
-    private long Done => Progress.BytesDone + (Progress.PartitionsDone * PartitionCost);
+    /// <summary>The work so far, in bytes or their equivalent.</summary>
+    public long Done => Progress.BytesDone + (Progress.PartitionsDone * PartitionCost);
 
     /// <summary>An attempt begins, with this much left.</summary>
     public void Expect(int partitions, long bytes)
