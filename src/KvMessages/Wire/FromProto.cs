@@ -129,8 +129,14 @@ internal static class FromProto
         LacksIntents = proto.LacksIntents,
     };
 
+    public static HintsPlease Map(Proto.HintsPlease proto) =>
+        new(Valid.Node(proto.Node)) { WantsTurn = proto.HasWantsTurn ? proto.WantsTurn : null };
+
     public static HintsDelivered Map(Proto.HintsDelivered proto) =>
-        new(Valid.Node(proto.Node), (int)Math.Min(proto.Count, int.MaxValue));
+        new(Valid.Node(proto.Node), (int)Math.Min(proto.Count, int.MaxValue))
+        {
+            HasTurn = proto.HasIsYourTurn ? proto.IsYourTurn : null,
+        };
 
     public static NodeReport Map(Proto.NodeReport proto)
     {

@@ -157,8 +157,21 @@ internal static class ToProto
         WantsAnswer = cluster.WantsAnswer,
     };
 
-    public static Proto.HintsDelivered Map(HintsDelivered delivered) =>
-        new() { Node = delivered.Node, Count = (uint)delivered.Count };
+    public static Proto.HintsPlease Map(HintsPlease please)
+    {
+        var proto = new Proto.HintsPlease { Node = please.Node };
+        if (please.WantsTurn is { } wantsTurn)
+            proto.WantsTurn = wantsTurn;
+        return proto;
+    }
+
+    public static Proto.HintsDelivered Map(HintsDelivered delivered)
+    {
+        var proto = new Proto.HintsDelivered { Node = delivered.Node, Count = (uint)delivered.Count };
+        if (delivered.HasTurn is { } hasTurn)
+            proto.IsYourTurn = hasTurn;
+        return proto;
+    }
 
     public static Proto.NodeReport Map(NodeReport report) => new()
     {

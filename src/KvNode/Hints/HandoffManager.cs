@@ -9,11 +9,12 @@ namespace KvNode.Hints;
 
 /// <summary>
 /// Parent of the hint store and the deliveries. While hints are pending, it starts a <see cref="HintDelivery"/> for
-/// each reachable peer that has some. A starting peer asks for its hints, and is told when it has them all.
+/// each reachable peer that has some. A starting peer asks for its hints, and is told when it has them all. It
+/// also gives the peers their <see cref="HintTurns"/> to deliver to this node.
 /// </summary>
 /// <param name="store">Makes the <see cref="HintStore"/>. Null = this node keeps no hints.</param>
 internal sealed class HandoffManager(
-    Replication replication, HintSettings settings, HintCounters counters, Props? store)
+    Replication replication, IRemoting remoting, HintSettings settings, HintCounters counters, Props? store)
     : UntypedActor, IWithTimers
 {
     public const string Name = "hints";
@@ -22,6 +23,7 @@ internal sealed class HandoffManager(
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Dictionary<Peer, HandoffState> _handoffs = [];
+    private readonly HintTurns _turns = new();
     private readonly IActorRef _self = Context.Self;
     private IActorRef _store = ActorRefs.Nobody;
 
@@ -57,6 +59,12 @@ internal sealed class HandoffManager(
                 // One from before a restart may still report.
                 if (_handoffs.TryGetValue(ended.Peer, out var running) && Sender.Equals(running.Delivery))
                     OnEnded(running, ended);
+                break;
+            case HintsPlease { WantsTurn: { } wantsTurn } applicant:
+                PassTurns(applicant.Node, wantsTurn);
+                break;
+            case HintsDelivered turn:
+                Handoffs().Find(handoff => handoff.Address == turn.Node)?.Delivery?.Tell(turn, Self);
                 break;
             case HintsPlease please:
                 OnAsked(Handoffs().Find(handoff => handoff.Address == please.Node));
@@ -123,7 +131,14 @@ internal sealed class HandoffManager(
 
     /// <summary>No lambda, which Akka would compile each time: a move starts ten deliveries a second.</summary>
     private void StartDelivery(HandoffState handoff, bool isUrgent) => handoff.Delivery =
-        Context.ActorOf(Props.Create<HintDelivery>(replication, settings, handoff.Peer, _store, isUrgent));
+        Context.ActorOf(Props.Create<HintDelivery>(replication, remoting, settings, handoff.Peer, _store, isUrgent));
+
+    private void PassTurns(string node, bool wantsTurn)
+    {
+        var (now, self) = (Context.System.Scheduler.MonotonicClock, replication.Peers.Self.Member.Address);
+        foreach (var (peer, hasTurn) in wantsTurn ? _turns.Ask(node, now) : _turns.Leave(node, now))
+            remoting.Resolve(peer, Name).Tell(new HintsDelivered(self, 0) { HasTurn = hasTurn }, Self);
+    }
 
     private void OnEnded(HandoffState handoff, DeliveryEnded ended)
     {

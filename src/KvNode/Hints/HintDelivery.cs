@@ -1,3 +1,5 @@
+using KvMessages.Peer;
+using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Requests;
@@ -7,11 +9,12 @@ namespace KvNode.Hints;
 /// <summary>
 /// One delivery of hints to one peer: batch after batch, at a pace that leaves room for client requests, until nothing
 /// is left or nothing gets through. Hints are sent as write-backs, because a read may already have returned them.
+/// In a ring of more than three nodes, it sends only while the peer gives it one of its <see cref="HintTurns"/>.
 /// </summary>
 /// <param name="store">The <see cref="HintStore"/>.</param>
 /// <param name="isUrgent">Starts at the highest rate, because a node is waiting for the delivery.</param>
 internal sealed class HintDelivery(
-    Replication replication, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
+    Replication replication, IRemoting remoting, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
     : UntypedActor, IWithTimers
 {
     private readonly RequestParent _asks = new(Context);
@@ -23,11 +26,20 @@ internal sealed class HintDelivery(
     private long _beganAt;
     private int _delivered;
     private string? _fault;
+    private bool _maySend = peer == replication.Peers.Self || replication.Peers.Others.Length <= HintTurns.AtOnce;
+
+    /// <summary>No page is being read or sent, so the next turn has to start one.</summary>
+    private bool _isWaiting;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>A batch that takes longer is given up, and the delivery with it.</summary>
     private TimeSpan Timeout => replication.Settings.Deadline;
+
+    private bool IsInLine => Timers.IsTimerActive(nameof(AskAgain));
+
+    private bool IsPeerGone =>
+        peer.State == HealthState.Open || replication.Peers.FindOther(peer.Member.Address) != peer;
 
     protected override void PreStart() => AskForPage();
 
@@ -37,6 +49,9 @@ internal sealed class HintDelivery(
         {
             case HintPage { IsEmpty: true }:
                 End(null);
+                break;
+            case HintPage { Hints.Count: > 0 } when !_maySend:
+                AwaitTurn();
                 break;
             case HintPage page:
                 Begin(page);
@@ -52,14 +67,8 @@ internal sealed class HintDelivery(
                 break;
             case ReplicaAnswer:
                 break;
-            case NextBatch:
-                AskForPage();
-                break;
-            case Hurry:
-                _pace = HintPace.Fastest(_pace.Limits);
-                break;
             default:
-                Unhandled(message);
+                Steer(message);
                 break;
         }
     }
@@ -67,6 +76,61 @@ internal sealed class HintDelivery(
     protected override void PostStop() => _asks.Stop();
 
     private static HintPaceLimits LimitsOf(HintSettings hints) => new(hints.MinRate, hints.MaxRate, hints.SlowBatch);
+
+    /// <summary>Handles the messages that say when to send.</summary>
+    private void Steer(object message)
+    {
+        switch (message)
+        {
+            case NextBatch:
+                AskForPage();
+                break;
+            case Hurry:
+                _pace = HintPace.Fastest(_pace.Limits);
+                break;
+            case AskAgain when _isWaiting && IsPeerGone:
+                End("the node is down or has left the ring");
+                break;
+            case AskAgain:
+                TellPeer(wantsTurn: true);
+                break;
+            case HintsDelivered answer when IsInLine:
+                OnTurn(answer.HasTurn);
+                break;
+            case HintsDelivered:
+                // It answers an earlier delivery.
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
+    }
+
+    /// <summary>Drops the page, since its hints may be obsolete when the turn comes.</summary>
+    private void AwaitTurn()
+    {
+        _isWaiting = true;
+        if (IsInLine)
+            return;
+        Timers.StartPeriodicTimer(nameof(AskAgain), new AskAgain(), HintTurns.AskEvery);
+        TellPeer(wantsTurn: true);
+    }
+
+    /// <param name="hasTurn">Null = the peer's release gives no turns.</param>
+    private void OnTurn(bool? hasTurn)
+    {
+        if (hasTurn is null)
+            Timers.Cancel(nameof(AskAgain));
+        _maySend = hasTurn ?? true;
+        if (!_maySend || !_isWaiting)
+            return;
+        _isWaiting = false;
+        AskForPage();
+    }
+
+    /// <summary>In the parent's name, since an answer may outlive this actor.</summary>
+    private void TellPeer(bool wantsTurn) => remoting.Resolve(peer.Member.Address, HandoffManager.Name)
+        .Tell(new HintsPlease(remoting.Address) { WantsTurn = wantsTurn }, Context.Parent);
 
     /// <summary>Until its breaker is closed, the peer gets one hint at a time.</summary>
     private void AskForPage()
@@ -151,9 +215,13 @@ internal sealed class HintDelivery(
 
     private void End(string? fault)
     {
+        if (IsInLine && !IsPeerGone)
+            TellPeer(wantsTurn: false);
         Context.Parent.Tell(new DeliveryEnded(peer, _delivered, fault), Self);
         Context.Stop(Self);
     }
+
+    private sealed record AskAgain;
 
     private sealed record BatchTimedOut;
 

@@ -44,7 +44,8 @@ internal sealed class HintStartup
             peer => peer != _peers.Self.Member.Address && _peers.FindOther(peer) is null);
         var store = Buffer is null ? null : HintStore.Props(Buffer, folder, limits, retention, _settings.SyncInterval);
         _manager = _node.System.ActorOf(
-            Props.Create(() => new HandoffManager(replication, _settings, _counters, store)), HandoffManager.Name);
+            Props.Create(() => new HandoffManager(replication, _node.Remoting, _settings, _counters, store)),
+            HandoffManager.Name);
         if (_settings.Enabled)
             _node.Stop.Add(StopPhase.HandOver, "hints", _settings.HandOverTimeout + SyncTimeout, HandOverAsync);
     }

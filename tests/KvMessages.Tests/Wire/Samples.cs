@@ -173,6 +173,8 @@ internal static class Samples
         ["RingDigest"] = new RingDigest("127.0.0.1:4053", 0x1122334455667788),
         ["RingNews"] = new RingNews("127.0.0.1:4053", "ring 1122334455667788 1\n0 up 5 5 127.0.0.1:4053\n"),
         ["HintsPlease"] = new HintsPlease("127.0.0.1:4053"),
+        ["HintsPlease.done"] = new HintsPlease("127.0.0.1:4053") { WantsTurn = false },
+        ["HintsDelivered.wait"] = new HintsDelivered("127.0.0.1:4053", 0) { HasTurn = false },
         ["HintsDelivered"] = new HintsDelivered("127.0.0.1:4053", int.MaxValue),
         ["HintsDelivered.none"] = new HintsDelivered("127.0.0.1:4053", 0),
         ["RingNews.answer"] = new RingNews("127.0.0.1:4053", "ring", IsAnswer: true),

@@ -155,6 +155,35 @@ public sealed class HandoffManagerTests : ActorTest
         AwaitAssert(() => Assert.Equal("c:1", Assert.Single(_counters.Pending).Key), Patience);
     }
 
+    [Fact]
+    public void In_a_larger_ring_hints_wait_for_their_turn_which_is_given_up_afterwards()
+    {
+        var manager = StartInLine(7);
+        manager.Tell(new HintsDelivered("b:1", 0) { HasTurn = false }, TestActor);
+        _replica.ExpectNoMsg(Moment);
+
+        manager.Tell(new HintsDelivered("b:1", 0) { HasTurn = true }, TestActor);
+
+        Assert.Equal(7, Take());
+        FishForMessage<HintsPlease>(please => please.WantsTurn == false, Patience);
+    }
+
+    [Fact]
+    public void A_peer_whose_release_gives_no_turns_gets_its_hints()
+    {
+        StartInLine(7).Tell(new HintsDelivered("b:1", 0), TestActor);
+
+        Assert.Equal(7, Take());
+    }
+
+    [Fact]
+    public void A_node_that_keeps_no_hints_still_gives_turns()
+    {
+        Start(isOn: false).Tell(new HintsPlease("b:1") { WantsTurn = true }, TestActor);
+
+        Assert.Equal(new HintsDelivered("a:1", 0) { HasTurn = true }, ExpectMsg<HintsDelivered>(Patience));
+    }
+
     protected override void AfterAll()
     {
         // The kit would stop the store only afterwards, and a sync makes files.
@@ -170,7 +199,19 @@ public sealed class HandoffManagerTests : ActorTest
         var store = HintStore.Props(_buffer, new HintFolder(_folder), limits, retention, settings.SyncInterval);
         var shared =
             _stage.Replication with { Settings = _stage.Replication.Settings with { Deadline = patience ?? Patience } };
-        return Sys.ActorOf(Props.Create(() => new HandoffManager(shared, settings, _counters, isOn ? store : null)));
+        var remoting = new FakeRemoting(_ => TestActor);
+        return Sys.ActorOf(
+            Props.Create(() => new HandoffManager(shared, remoting, settings, _counters, isOn ? store : null)));
+    }
+
+    /// <summary>Leaves hints in a ring of four, and waits until their delivery asks for its turn.</summary>
+    private IActorRef StartInLine(params int[] numbers)
+    {
+        _stage.Peers.Follow(HashRing.Of(RingState.Of("a:1", "b:1", "c:1", "d:1")));
+        Leave(numbers);
+        var manager = Start();
+        Assert.Equal(new HintsPlease("a:1") { WantsTurn = true }, ExpectMsg<HintsPlease>(Patience));
+        return manager;
     }
 
     private void Leave(params int[] numbers)

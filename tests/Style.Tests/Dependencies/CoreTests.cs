@@ -23,7 +23,7 @@ public sealed class CoreTests
         "RingLayout", "PreferenceLists", "RingZones", "RingShares", "NodeZones", "CountedZone", "ZoneFounding", "FoundingRules",
         "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
-        "ReadWindow", "PrefixPage", "Vigil", "StorageSizes",
+        "ReadWindow", "PrefixPage", "Vigil", "HintTurns", "StorageSizes",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
