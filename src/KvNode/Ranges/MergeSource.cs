@@ -14,7 +14,7 @@ internal sealed class MergeSource
     private bool _isLastPage;
     private bool _isRewound;
 
-    /// <summary>Where the next page begins; null = the first one is still to come.</summary>
+    /// <summary>Where the next page begins; null = after the keys that are merged.</summary>
     public Key? Next { get; private set; }
 
     /// <summary>True: the next page begins with <see cref="Next"/>; false: after it.</summary>
@@ -56,6 +56,9 @@ internal sealed class MergeSource
     }
 
     public void End() => (_rows, _at, _isLastPage) = ([], 0, true);
+
+    /// <summary>The merge has gone on since the <see cref="End"/>, so the old position would repeat keys.</summary>
+    public void Reopen() => (_isLastPage, Next, IncludesNext) = (false, null, false);
 
     /// <summary>Whether the node may have left out a dead entry of the lowest unmerged key.</summary>
     public bool MayHide(Key key) =>

@@ -21,7 +21,7 @@ internal sealed class PageOrders(
 
     public bool WantsPage(int source) => merge.WantsPage(source, quotas?[source].WasTooSmall == true);
 
-    /// <param name="after">Where a node's first page begins; null = at the range's start.</param>
+    /// <param name="after">Where a node without a position begins; null = at the range's start.</param>
     public ScanPage NextOf(int source, Key? after)
     {
         var (position, detail) = (merge.PositionOf(source) ?? after, merge.DetailOf(source));

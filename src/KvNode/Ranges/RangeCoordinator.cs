@@ -4,8 +4,8 @@ namespace KvNode.Ranges;
 
 /// <summary>
 /// One range: asks its nodes for pages, merges them, and hands out one chunk at a time, the next one when it is asked
-/// for. A node that fails is left out, as long as enough replicas of every partition are left; else the range ends with
-/// an error, never as if it were complete.
+/// for. A node that fails or is slow is left out, as long as enough replicas of every partition are left; else the
+/// range ends with an error, never as if it were complete.
 /// </summary>
 internal sealed class RangeCoordinator : UntypedActor
 {
@@ -15,15 +15,7 @@ internal sealed class RangeCoordinator : UntypedActor
     private readonly ListingBudget? _budget;
     private RangeMerge _merge;
     private readonly long _now;
-
-    /// <summary>The open request at each node.</summary>
-    private IActorRef?[] _asks = [];
-
-    private RangeFaults _faults = null!;
-
-    private IActorRef[] _targets = [];
-
-    private PageOrders _orders = null!;
+    private PageRounds _pages = null!;
 
     /// <summary>The range goes on after this key, which may be a deleted one; null = at its start.</summary>
     private Key? _last;
@@ -31,10 +23,7 @@ internal sealed class RangeCoordinator : UntypedActor
     /// <summary>See <see cref="RangeMerge.Next"/>.</summary>
     private Key? _next;
 
-    private int _outstanding;
     private int _round;
-    private TimeSpan _pagesUntil;
-    private ICancelable? _timer;
 
     /// <summary>The actor that waits for a chunk; null = the client is still reading the previous one.</summary>
     private IActorRef? _asker;
@@ -69,14 +58,16 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         switch (message)
         {
-            case ReplicaAnswer { IsMoved: true } moved when moved.Round == _round && _outstanding > 0:
+            case ReplicaAnswer { IsMoved: true } moved when IsAwaited(moved.Round):
                 Move();
                 break;
-            case ReplicaAnswer answer:
-                OnAnswer(answer);
+            case ReplicaAnswer answer when IsAwaited(answer.Round):
+                _pages.Take(answer);
+                OnPages();
                 break;
-            case PageLate late when late.Round == _round && _outstanding > 0:
-                OnLate();
+            case PageRounds.Late late when IsAwaited(late.Round):
+                _pages.Take(late);
+                OnPages();
                 break;
             case IntentsRead { Reply: Resolved resolved } read:
                 _merge.Intents!.Set(read.Keys, resolved.Entries);
@@ -93,7 +84,7 @@ internal sealed class RangeCoordinator : UntypedActor
             case EndRange:
                 Context.Stop(Self);
                 break;
-            case ReceiveTimeout or PageLate:
+            case ReceiveTimeout or ReplicaAnswer or PageRounds.Late:
                 break;
             default:
                 Unhandled(message);
@@ -101,7 +92,9 @@ internal sealed class RangeCoordinator : UntypedActor
         }
     }
 
-    protected override void PostStop() => _timer?.Cancel();
+    protected override void PostStop() => _pages?.Cancel();
+
+    private bool IsAwaited(int round) => round == _round && _pages.IsOpen;
 
     /// <summary>Like a read below a majority, a local range ignores intents.</summary>
     private RangeMerge NewMerge(long limit) =>
@@ -113,22 +106,15 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void Begin()
     {
-        (_asks, _faults) = (new IActorRef?[_plan.Sources.Length], new RangeFaults(_plan));
-        _targets = _request.IsCluster
-            ? [.. _plan.Sources.Select(peer => peer.Replicas)]
-            : [Context.ActorOf(RangeReader.Props(_plan.Own, keepsSnapshot: true), "reader")];
-        var quotas = _request.IsCluster ? _plan.Quotas() : null;
-        _orders = new PageOrders(_request, _merge, quotas, _plan.Own.Settings, _now);
+        _pages = new PageRounds(Context, _plan, _merge, _now);
         AskForPages();
     }
 
     /// <summary>The keys' owners have changed: goes on with the new ones, behind what was handed out.</summary>
     private void Move()
     {
-        _timer?.Cancel();
-        foreach (var ask in _asks.OfType<IActorRef>())
-            Context.Stop(ask);
-        (_plan, _outstanding) = (_plan.Renewed(), 0);
+        _pages.Cancel();
+        _plan = _plan.Renewed();
         _merge = NewMerge(_merge.Left);
         Begin();
     }
@@ -148,78 +134,17 @@ internal sealed class RangeCoordinator : UntypedActor
     private void AskForPages()
     {
         var timeout = ++_round == 1 ? _request.FirstTimeout ?? _request.Timeout : _request.Timeout;
-        _pagesUntil = Context.System.Scheduler.MonotonicClock + timeout;
-        for (var source = 0; source < _targets.Length; source++)
-        {
-            if (_orders.WantsPage(source))
-                Ask(source);
-        }
-
-        _timer = Context.System.Scheduler.ScheduleTellOnceCancelable(
-            timeout, Self, new PageLate(_round), ActorRefs.NoSender);
-    }
-
-    private void Ask(int source)
-    {
-        var page = _orders.NextOf(source, _last) with
-        {
-            Ring = _plan.Replication.VersionOf(_plan.Ring),
-            Deadline = _pagesUntil,
-        };
-        _asks[source] = Context.ActorOf(ReplicaAsk.Props(
-            new AskArguments(_plan.Sources[source], page, _round, source)
-            {
-                Ring = _plan.Ring,
-                Replication = _plan.Replication,
-                Server = _targets[source],
-            }));
-        _outstanding++;
-    }
-
-    private void OnAnswer(ReplicaAnswer answer)
-    {
-        // The node was already left out for being late.
-        if (answer.Round != _round || _asks[answer.Replica] is null)
-            return;
-        _asks[answer.Replica] = null;
-        _outstanding--;
-        if (answer.Reply is not ScannedPage page)
-            LeaveOut(answer.Replica, answer.Fault!);
-        else if (!_orders.TryAdd(answer.Replica, page))
-            Ask(answer.Replica);
-        OnPages();
-    }
-
-    private void OnLate()
-    {
-        for (var source = 0; source < _asks.Length; source++)
-        {
-            if (_asks[source] is not { } ask)
-                continue;
-            Context.Stop(ask);
-            _asks[source] = null;
-            LeaveOut(source, Deadline.Explain(_request.Timeout));
-        }
-
-        _outstanding = 0;
-        OnPages();
-    }
-
-    private void LeaveOut(int source, string reason)
-    {
-        _faults.Add(source, reason);
-        _merge.LeaveOut(source);
+        _pages.Begin(_round, _last, timeout);
     }
 
     private void OnPages()
     {
-        if (_faults.WhyIncomplete() is { } reply)
+        if (_pages.Failure is { } reply)
         {
             Fail(reply);
         }
-        else if (_outstanding == 0)
+        else if (!_pages.IsOpen)
         {
-            _timer?.Cancel();
             // Send even an empty chunk: the asker needs a sign of life, and may have gone away.
             HandOut(TakeChunk());
         }
@@ -244,7 +169,7 @@ internal sealed class RangeCoordinator : UntypedActor
         (_last, _next) = (_merge.Last ?? _last, _merge.Next ?? _next);
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
-        var scanned = _request.IsCluster ? _faults.Scanned : 0;
+        var scanned = _request.IsCluster ? _pages.Scanned : 0;
         var next = isLast && !_merge.HasEnded ? _next : null;
         return new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next, Sizes = sizes };
     }
@@ -256,9 +181,6 @@ internal sealed class RangeCoordinator : UntypedActor
         if (chunk.IsLast)
             Context.Stop(Self);
     }
-
-    /// <summary>Not all nodes have sent their pages of this round.</summary>
-    private sealed record PageLate(int Round);
 
     private sealed record IntentsRead(IReadOnlyList<Key> Keys, ClientReply Reply);
 }

@@ -2,17 +2,18 @@ using KvNode.Requests;
 
 namespace KvNode.Ranges;
 
-/// <summary>The nodes that a range has left out, and whether it can do without them.</summary>
+/// <summary>The nodes that have failed a range, and which nodes it can do without.</summary>
 internal sealed class RangeFaults(RangePlan plan)
 {
-    /// <summary>Why each node is left out; null = it is scanned.</summary>
+    /// <summary>Why each node is left out; null = it has not failed.</summary>
     private readonly string?[] _faults = new string?[plan.Sources.Length];
-
-    public int Scanned => _faults.Count(static fault => fault is null);
 
     public void Add(int source, string reason) => _faults[source] = reason;
 
-    /// <returns>Null while enough replicas of every partition are scanned.</returns>
+    /// <summary>Whether the nodes that count have enough replicas of every partition.</summary>
+    public bool AreEnough(Func<int, bool> counts) => Lacking(counts) is null;
+
+    /// <returns>Null while enough replicas of every partition have not failed.</returns>
     public ClientReply? WhyIncomplete()
     {
         if (Array.TrueForAll(_faults, static fault => fault is null))
@@ -20,6 +21,12 @@ internal sealed class RangeFaults(RangePlan plan)
         if (!plan.Request.IsCluster)
             return new Unavailable(
                 $"this node cannot read the range: {_faults[0]}", plan.Replication.Settings.RetryAfter);
+        return Lacking(source => _faults[source] is null) is { } found ? NotEnough(found) : null;
+    }
+
+    private RangeCoverage? Lacking(Func<int, bool> counts)
+    {
+        var nodes = plan.Sources.Where((_, source) => counts(source)).Select(peer => peer.Member.Ordinal).ToHashSet();
         var lacking = RangeCoverage.Lacking(plan.Ring, plan.Quorum, IsScanned);
         if (plan.Ring.Former is { } former)
         {
@@ -28,10 +35,10 @@ internal sealed class RangeFaults(RangePlan plan)
                 IsScanned);
         }
 
-        return lacking is { } found ? NotEnough(found) : null;
-    }
+        return lacking;
 
-    private bool IsScanned(RingMember member) => _faults[plan.SourceOf(member)] is null;
+        bool IsScanned(RingMember member) => nodes.Contains(member.Ordinal);
+    }
 
     private NotEnoughReplicas NotEnough(RangeCoverage lacking)
     {

@@ -63,8 +63,11 @@ internal sealed class RangeMerge(
 
     public void Add(int source, ScannedPage page) => _sources[source].Add(page);
 
-    /// <summary>Ignores the node from now on, and discards its unmerged entries.</summary>
+    /// <summary>Ignores the node until it is taken back, and discards its unmerged entries.</summary>
     public void LeaveOut(int source) => _sources[source].End();
+
+    /// <summary>Waits for a node again that was left out. Its next page must begin after <see cref="Last"/>.</summary>
+    public void TakeBack(int source) => _sources[source].Reopen();
 
     /// <summary>What can be shown now, in the order of the keys.</summary>
     /// <param name="maxBytes">The most bytes to return, unless a single entry has more.</param>

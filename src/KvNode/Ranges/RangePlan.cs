@@ -28,7 +28,8 @@ internal sealed class RangePlan(
 
     public Quorum Quorum => replication.Settings.QuorumOf(request, ring);
 
-    public int SourceOf(RingMember member) => Array.IndexOf(Sources, replication.Peers[member]);
+    /// <summary>See <see cref="PageWait"/>. Less than a majority could miss writes, so such a range waits.</summary>
+    public TimeSpan? Grace => request.IsCluster && Quorum.IsMajority ? replication.Settings.Reads.HedgeAfterMax : null;
 
     /// <summary>The first quota of each source of a cluster range.</summary>
     public PageQuota[] Quotas()

@@ -2,7 +2,7 @@ using KvNode.Replica.Partitions;
 
 namespace KvNode.Ranges;
 
-/// <summary>What a node's range readers share.</summary>
+/// <summary>What a node's ranges and their readers share.</summary>
 internal sealed record RangeSource
 {
     /// <summary>The dispatcher for actors that block on the entry table.</summary>
@@ -13,4 +13,6 @@ internal sealed record RangeSource
     public required LateRequests Late { get; init; }
 
     public required RangeSettings Settings { get; init; }
+
+    public SlowSources Slow { get; } = new();
 }

@@ -20,6 +20,22 @@ public sealed class RangeMergeTests
     private sealed record Scenario(Entry[][] Stores, int PageSize, int Limit, int Bytes, int LeavesAfter);
 
     [Fact]
+    public void A_node_that_is_taken_back_has_no_position_and_is_waited_for()
+    {
+        var merge = new RangeMerge(sources: 2, limit: 10, RangeSamples.Now);
+        merge.Add(0, new ScannedPage([RangeSamples.Of("a", 1), RangeSamples.Of("b", 1)], Key.Of("b")));
+        merge.Add(1, new ScannedPage([RangeSamples.Of("a", 1)], Key.Of("a")));
+        merge.LeaveOut(1);
+        Assert.Equal(2, merge.Take(int.MaxValue).Count);
+
+        merge.TakeBack(1);
+        merge.Add(0, new ScannedPage([RangeSamples.Of("c", 1)], Next: null));
+
+        Assert.Null(merge.PositionOf(1));
+        Assert.Empty(merge.Take(int.MaxValue));
+    }
+
+    [Fact]
     public void The_newest_of_all_nodes_is_shown_in_order_and_the_limit_counts_what_is_shown() =>
         RangeSamples.Hold(Scenarios, scenario =>
         {

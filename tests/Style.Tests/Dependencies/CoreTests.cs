@@ -31,7 +31,7 @@ public sealed class CoreTests
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
-        "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "ResolvedIntents", "Intent", "HiddenKeys",
+        "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "PageWait", "ResolvedIntents", "Intent", "HiddenKeys",
     ];
 
     [Theory]

@@ -1,10 +1,11 @@
 namespace KvMutants.Table;
 
-/// <summary>Bugs in what a listing makes of the entries that nodes leave out.</summary>
+/// <summary>Bugs in what a listing makes of the entries that nodes leave out, and of slow nodes.</summary>
 internal static class ListingMutants
 {
     private const string Merge = "src/KvNode/Ranges/RangeMerge.cs";
     private const string Source = "src/KvNode/Ranges/MergeSource.cs";
+    private const string Wait = "src/KvNode/Ranges/PageWait.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -29,6 +30,27 @@ internal static class ListingMutants
         {
             Says = "twice",
             Limit = 20,
+        },
+        new(
+            "slow-majority-left-behind",
+            "A range goes on without its slow nodes, though the others are no majority",
+            new Edit(Wait, "(State.Asked)) && areEnough(IsMerged))", "(State.Asked)))"))
+        {
+            Test = "PageWaitTests.Slow_nodes_are_waited_for_while_the_others_are_too_few",
+        },
+        new(
+            "slow-node-never-recalled",
+            "A range that has left a slow node behind goes on with a minority when another node fails",
+            new Edit(Wait, "canRecall && !areEnough(IsMerged) ? Step.Recall : Step.GoOn", "Step.GoOn"))
+        {
+            Test = "PageWaitTests.A_node_that_was_left_behind_is_recalled_when_another_fails",
+        },
+        new(
+            "recalled-node-repeats-keys",
+            "A node that a range recalls goes on where it was left behind, so that keys are shown twice",
+            new Edit(Source, "(_isLastPage, Next, IncludesNext) = (false, null, false);", "_isLastPage = false;"))
+        {
+            Test = "RangeMergeTests.A_node_that_is_taken_back_has_no_position_and_is_waited_for",
         },
     ];
 }

@@ -1,0 +1,206 @@
+using KvNode.Requests;
+
+namespace KvNode.Ranges;
+
+/// <summary>
+/// The part of a <see cref="RangeCoordinator"/> that fills its merge, one round of pages at a time, for as long as the
+/// keys have the same owners. <see cref="PageWait"/> decides when a round is over.
+/// </summary>
+internal sealed class PageRounds
+{
+    private readonly IActorContext _context;
+    private readonly RangePlan _plan;
+    private readonly RangeMerge _merge;
+    private readonly PageOrders _orders;
+    private readonly RangeFaults _faults;
+    private readonly PageWait _wait;
+    private readonly IActorRef[] _targets;
+
+    /// <summary>The open request at each node.</summary>
+    private readonly IActorRef?[] _asks;
+
+    private int _round;
+    private Key? _after;
+    private TimeSpan _began;
+    private TimeSpan _until;
+    private ICancelable? _deadline;
+    private ICancelable? _review;
+
+    /// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
+    public PageRounds(IActorContext context, RangePlan plan, RangeMerge merge, long now)
+    {
+        (_context, _plan, _merge, _faults) = (context, plan, merge, new RangeFaults(plan));
+        _asks = new IActorRef?[plan.Sources.Length];
+        _targets = plan.Request.IsCluster
+            ? [.. plan.Sources.Select(peer => peer.Replicas)]
+            : [context.ActorOf(RangeReader.Props(plan.Own, keepsSnapshot: true), "reader")];
+        var quotas = plan.Request.IsCluster ? plan.Quotas() : null;
+        _orders = new PageOrders(plan.Request, merge, quotas, plan.Own.Settings, now);
+        _wait = new PageWait(plan.Sources.Length, plan.Grace, _faults.AreEnough);
+        foreach (var source in _wait.StartWithout(source => plan.Own.Slow.Contains(MemberOf(source), Now)))
+            merge.LeaveOut(source);
+    }
+
+    /// <summary>True while the round waits for a node.</summary>
+    public bool IsOpen => _wait.IsOpen;
+
+    /// <inheritdoc cref="PageWait.Merged"/>
+    public int Scanned => _wait.Merged;
+
+    /// <summary>Why the range cannot go on; null = it can.</summary>
+    public ClientReply? Failure { get; private set; }
+
+    private TimeSpan Now => _context.System.Scheduler.MonotonicClock;
+
+    /// <param name="round">Higher than any before in this coordinator.</param>
+    /// <param name="after">All keys up to this one are merged; null = none are.</param>
+    public void Begin(int round, Key? after, TimeSpan timeout)
+    {
+        (_round, _after, _began) = (round, after, Now);
+        _until = _began + timeout;
+        _wait.BeginRound(_began);
+        for (var source = 0; source < _targets.Length; source++)
+        {
+            if (_orders.WantsPage(source))
+                Ask(source);
+        }
+
+        _deadline = Schedule(timeout, isDeadline: true);
+        ScheduleReview(_began);
+    }
+
+    public void Take(ReplicaAnswer answer)
+    {
+        var source = answer.Replica;
+        if (_asks[source] is null)
+            return;
+        _asks[source] = null;
+        if (answer.Reply is not ScannedPage page)
+        {
+            Fail(source, answer.Fault!);
+            Failure = _faults.WhyIncomplete();
+        }
+        else if (_orders.TryAdd(source, page))
+        {
+            _wait.Answer(source, Now);
+            _plan.Own.Slow.Remove(MemberOf(source));
+        }
+        else
+        {
+            Ask(source);
+        }
+
+        Review();
+    }
+
+    public void Take(Late late)
+    {
+        _review?.Cancel();
+        _review = null;
+        if (late.IsDeadline)
+        {
+            foreach (var source in _wait.Awaited)
+                Fail(source, Deadline.Explain(_plan.Request.Timeout));
+            // No time is left to recall them.
+            foreach (var source in _wait.Behind)
+                Fail(source, "too slow for an earlier page");
+            Failure = _faults.WhyIncomplete();
+        }
+
+        Review();
+    }
+
+    /// <summary>Gives up the open requests, and the timers.</summary>
+    public void Cancel()
+    {
+        _deadline?.Cancel();
+        _review?.Cancel();
+        _review = null;
+        for (var source = 0; source < _asks.Length; source++)
+            StopAsking(source);
+    }
+
+    private void Review()
+    {
+        if (Failure is not null)
+            return;
+        var now = Now;
+        switch (_wait.Decide(now))
+        {
+            case PageWait.Step.GoOn:
+                foreach (var source in _wait.Awaited)
+                    LeaveBehind(source, now);
+                Cancel();
+                break;
+            case PageWait.Step.Recall:
+                foreach (var source in _wait.Behind)
+                    Recall(source);
+                break;
+            default:
+                ScheduleReview(now);
+                break;
+        }
+    }
+
+    /// <summary>An answer can only put the time off, so a timer that runs may stay.</summary>
+    private void ScheduleReview(TimeSpan now)
+    {
+        if (_review is null && _wait.Due is { } due && due > now)
+            _review = Schedule(due - now, isDeadline: false);
+    }
+
+    private ICancelable Schedule(TimeSpan delay, bool isDeadline) => _context.System.Scheduler
+        .ScheduleTellOnceCancelable(delay, _context.Self, new Late(_round, isDeadline), ActorRefs.NoSender);
+
+    private void Ask(int source)
+    {
+        var page = _orders.NextOf(source, _after) with
+        {
+            Ring = _plan.Replication.VersionOf(_plan.Ring),
+            Deadline = _until,
+        };
+        _asks[source] = _context.ActorOf(ReplicaAsk.Props(
+            new AskArguments(_plan.Sources[source], page, _round, source)
+            {
+                Ring = _plan.Ring,
+                Replication = _plan.Replication,
+                Server = _targets[source],
+            }));
+        _wait.Ask(source, Now);
+    }
+
+    private void LeaveBehind(int source, TimeSpan now)
+    {
+        if (!_wait.IsRecalled(source))
+            _plan.Own.Slow.Add(MemberOf(source), waited: now - _began, now);
+        _wait.LeaveBehind(source);
+        _merge.LeaveOut(source);
+    }
+
+    private void Recall(int source)
+    {
+        _merge.TakeBack(source);
+        Ask(source);
+    }
+
+    private void Fail(int source, string reason)
+    {
+        StopAsking(source);
+        _faults.Add(source, reason);
+        _wait.Fail(source);
+        _merge.LeaveOut(source);
+    }
+
+    private void StopAsking(int source)
+    {
+        if (_asks[source] is { } ask)
+            _context.Stop(ask);
+        _asks[source] = null;
+    }
+
+    private RingMember MemberOf(int source) => _plan.Sources[source].Member;
+
+    /// <summary>Not all nodes have sent their pages of this round.</summary>
+    /// <param name="IsDeadline">False: they have merely taken longer than the others.</param>
+    internal sealed record Late(int Round, bool IsDeadline);
+}
