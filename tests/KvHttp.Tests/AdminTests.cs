@@ -37,6 +37,17 @@ public sealed class AdminTests : IAsyncLifetime
         Assert.Equal((200, get["Content-Length"]), (head.Status, head["Content-Length"]));
     }
 
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("?brief=0&other=1", false)]
+    [InlineData("?brief=1", true)]
+    public async Task The_cluster_report_is_brief_only_on_request(string query, bool isBrief)
+    {
+        await _listener.SendAsync("GET", "/v0/cluster" + query);
+
+        Assert.Equal(isBrief, Assert.IsType<DescribeCluster>(Assert.Single(_listener.Reporter.Requests)).IsBrief);
+    }
+
     [Fact]
     public async Task A_key_report_parses_id_like_an_entity_request()
     {

@@ -81,7 +81,7 @@ public sealed class LargeRingTests(WebCluster cluster)
     private static async Task Show(WatchedPage open, JsonNode report)
     {
         var body = report.ToJsonString();
-        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = body }));
+        await open.Page.RouteAsync("**/v0/cluster*", route => route.FulfillAsync(new() { Body = body }));
         // The page then refreshes at once.
         await open.Page.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");
     }

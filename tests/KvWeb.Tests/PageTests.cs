@@ -146,7 +146,7 @@ public sealed class PageTests(WebCluster cluster)
             """);
         await using var open = await cluster.Open();
 
-        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = $"{report}" }));
+        await open.Page.RouteAsync("**/v0/cluster*", route => route.FulfillAsync(new() { Body = $"{report}" }));
 
         var node = open.NodeAt(cluster.Nodes[0]);
         await Expect(node).ToContainTextAsync("Copying 1 of 4 partitions, 1 KiB of 4 KiB, about 3 s left");
@@ -170,7 +170,7 @@ public sealed class PageTests(WebCluster cluster)
         var body = $"{report}";
         await using var open = await cluster.Open();
 
-        await open.Page.RouteAsync("**/v0/cluster", route => route.FulfillAsync(new() { Body = body }));
+        await open.Page.RouteAsync("**/v0/cluster*", route => route.FulfillAsync(new() { Body = body }));
         await Expect(open.NodeAt(cluster.Nodes[0])).ToContainTextAsync("disk full: <i>1 MiB</i>");
         await Expect(open.Page.Locator(".fault")).ToHaveTextAsync("disk full");
 

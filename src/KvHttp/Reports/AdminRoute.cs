@@ -16,9 +16,16 @@ internal sealed class AdminRoute(
     /// <summary>The reporter replies at its own deadline; if still silent this much later, it has failed.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
-    public ValueTask ClusterAsync(HttpContext context) => health.Reports
-        ? AnswerAsync(context, DescribeCluster.Instance, AdminJson.Default.ClusterReport)
-        : RefuseAsync(context);
+    public ValueTask ClusterAsync(HttpContext context)
+    {
+        if (!health.Reports)
+            return RefuseAsync(context);
+        var query = new QueryReader(context.Request.QueryString.Value);
+        var request = new DescribeCluster { IsBrief = query.Switch("brief") };
+        return query.Error is { } malformed
+            ? context.RefuseAsync(Problems.BadParameter(malformed))
+            : AnswerAsync(context, request, AdminJson.Default.ClusterReport);
+    }
 
     public ValueTask ReplicasAsync(HttpContext context)
     {

@@ -18,7 +18,7 @@ export function reasonOf(error) {
     throw error;
 }
 
-export const clusterReport = () => report('v0/cluster');
+export const clusterReport = () => report('v0/cluster?brief=1');
 
 /** Which replicas hold a key, and what. */
 export const keyReport = key => report(`v0/replicas?id=${encodeURIComponent(key)}`);

@@ -13,12 +13,18 @@ public sealed record DescribeNode : AdminRequest
     /// older releases; they skip a field, and answer at once without <see cref="NodeReport.Load"/>.
     /// </summary>
     internal TimeSpan SampleFor { get; init; }
+
+    /// <summary>As <see cref="DescribeCluster.IsBrief"/>. Older releases skip it, and answer in full.</summary>
+    internal bool IsBrief { get; init; }
 }
 
 /// <summary>Asks for a <see cref="ClusterReport"/> on all nodes.</summary>
 public sealed record DescribeCluster : AdminRequest
 {
     public static readonly DescribeCluster Instance = new();
+
+    /// <summary>Each node lists only the peers that are not up, and tells less of its traffic.</summary>
+    internal bool IsBrief { get; init; }
 }
 
 /// <summary>Asks which replicas hold a key, and in which state. The answer is a <see cref="KeyReport"/>.</summary>

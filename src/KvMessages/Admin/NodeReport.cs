@@ -59,7 +59,7 @@ public sealed record NodeReport
     /// <summary>Null without <c>--secure</c>.</summary>
     public AccessReport? Access { get; init; }
 
-    /// <summary>The other nodes of the ring, as this one sees them.</summary>
+    /// <summary>The other nodes of the ring, as this one sees them. A brief report omits those that are up.</summary>
     public required IReadOnlyList<PeerReport> Peers { get; init; }
 
     /// <summary>Null unless asked for. Never in the report's JSON, which the role monitor may read.</summary>

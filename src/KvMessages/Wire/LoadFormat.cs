@@ -7,11 +7,10 @@ namespace KvMessages.Wire;
 internal static class LoadFormat
 {
     public static Proto.DescribeNode Write(DescribeNode request) =>
-        new() { SampleMs = (uint)request.SampleFor.TotalMilliseconds };
+        new() { SampleMs = (uint)request.SampleFor.TotalMilliseconds, IsBrief = request.IsBrief };
 
-    public static DescribeNode Read(Proto.DescribeNode proto) => proto.SampleMs == 0
-        ? DescribeNode.Instance
-        : new DescribeNode { SampleFor = TimeSpan.FromMilliseconds((long)proto.SampleMs) };
+    public static DescribeNode Read(Proto.DescribeNode proto) =>
+        new() { SampleFor = TimeSpan.FromMilliseconds((long)proto.SampleMs), IsBrief = proto.IsBrief };
 
     public static Proto.LoadSample Write(LoadSample sample) => new()
     {

@@ -11,7 +11,7 @@ namespace KvNode.Admin;
 /// Asks all nodes of the ring for their reports in parallel. Sends its parent one <see cref="ClusterReport"/> when all
 /// have answered, or at the deadline.
 /// </summary>
-internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication replication)
+internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings, Replication replication, bool isBrief)
     : UntypedActor, IWithTimers
 {
     private readonly ClusterAnswers _answers = new(replication.Ring, replication.Peers.Self.Member);
@@ -26,7 +26,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
             if (ReasonNotToAsk(replication.Peers.FindOther(member.Address), settings) is { } reason)
                 Fail(member.Address, reason);
             else
-                remoting.Resolve(member.Address, Reporter.Name).Tell(DescribeNode.Instance, Self);
+                remoting.Resolve(member.Address, Reporter.Name).Tell(new DescribeNode { IsBrief = isBrief }, Self);
         }
 
         Timers.StartSingleTimer(nameof(Deadline), Deadline.Passed, settings.ReportTimeout);
@@ -37,7 +37,8 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
         switch (message)
         {
             case NodeReport report:
-                _answers.Add(report, SkewOf(report));
+                // An older node answers in full, whatever it is asked.
+                _answers.Add(isBrief ? BriefReport.Of(report, _answers.Ring) : report, SkewOf(report));
                 break;
             case Deadline:
                 foreach (var member in _answers.Missing)

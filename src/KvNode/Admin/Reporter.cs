@@ -13,14 +13,8 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
 {
     public const string Name = "reporter";
 
-    /// <summary>The senders waiting for the cluster report in progress.</summary>
-    private readonly List<IActorRef> _askers = [];
-
-    /// <summary>The running <see cref="ClusterInquiry"/>, if any.</summary>
-    private IActorRef? _inquiry;
-
-    private ClusterReport? _last;
-    private long _lastAt;
+    private readonly SharedReport _full = new();
+    private readonly SharedReport _brief = new();
 
     protected override void OnReceive(object message)
     {
@@ -29,27 +23,27 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
             case DescribeNode { SampleFor.Ticks: > 0 } sampled:
                 StartSample(sampled.SampleFor);
                 break;
-            case DescribeNode:
-                Sender.Tell(self.Now(), Self);
+            case DescribeNode describe:
+                Sender.Tell(describe.IsBrief ? BriefReport.Of(self.Now(), replication.Ring) : self.Now(), Self);
                 break;
-            case DescribeCluster when IsLastFresh:
-                Sender.Tell(_last, Self);
+            case DescribeCluster describe when FreshIn(FormOf(describe.IsBrief)) is { } fresh:
+                Sender.Tell(fresh, Self);
                 break;
-            case DescribeCluster or DescribeAnew:
-                _askers.Add(Sender);
-                _inquiry ??= Context.Watch(
-                    Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, replication))));
+            case DescribeCluster describe:
+                Inquire(describe.IsBrief);
+                break;
+            case DescribeAnew describe:
+                Inquire(describe.IsBrief);
                 break;
             case InspectKey inspect:
                 Context.ActorOf(Props.Create(() => new KeyInquiry(inspect.Key, Sender, settings, replication)));
                 break;
             case ClusterReport report:
-                Share(report);
+                Share(report, FormOf(isBrief: Sender.Equals(_brief.Inquiry)));
                 break;
-            case Terminated terminated when terminated.ActorRef.Equals(_inquiry):
+            case Terminated { ActorRef: var ended } when ended.Equals(_full.Inquiry) || ended.Equals(_brief.Inquiry):
                 // The inquiry failed without a report; the next request starts a new one.
-                _askers.Clear();
-                _inquiry = null;
+                FormOf(isBrief: ended.Equals(_brief.Inquiry)).EndInquiry();
                 break;
             case Terminated:
                 break;
@@ -62,8 +56,19 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
     /// <summary>Stops a failed inquiry, since a restart would lose the replies it has collected.</summary>
     protected override SupervisorStrategy SupervisorStrategy() => Akka.Actor.SupervisorStrategy.StoppingStrategy;
 
-    private bool IsLastFresh => _last?.Ring.Version == replication.Ring.Version.ToString("x16", null)
-        && replication.Time.GetElapsedTime(_lastAt) < settings.ShareReportFor;
+    private SharedReport FormOf(bool isBrief) => isBrief ? _brief : _full;
+
+    private ClusterReport? FreshIn(SharedReport form) =>
+        form.Last?.Ring.Version == replication.Ring.Version.ToString("x16", null)
+        && replication.Time.GetElapsedTime(form.LastAt) < settings.ShareReportFor ? form.Last : null;
+
+    private void Inquire(bool isBrief)
+    {
+        var form = FormOf(isBrief);
+        form.Askers.Add(Sender);
+        form.Inquiry ??= Context.Watch(
+            Context.ActorOf(Props.Create(() => new ClusterInquiry(node.Remoting, settings, replication, isBrief))));
+    }
 
     private void StartSample(TimeSpan duration)
     {
@@ -71,15 +76,34 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
         Context.ActorOf(Props.Create(() => new LoadSampler(node, duration, Sender, describe)));
     }
 
-    private void Share(ClusterReport report)
+    private void Share(ClusterReport report, SharedReport form)
     {
-        (_last, _lastAt) = (report, replication.Time.GetTimestamp());
-        foreach (var asker in _askers)
+        (form.Last, form.LastAt) = (report, replication.Time.GetTimestamp());
+        foreach (var asker in form.Askers)
             asker.Tell(report, Self);
-        _askers.Clear();
-        _inquiry = null;
+        form.EndInquiry();
     }
 
     /// <summary>Like <see cref="DescribeCluster"/>, but never answered from the cache.</summary>
-    internal sealed record DescribeAnew;
+    internal sealed record DescribeAnew(bool IsBrief = false);
+
+    /// <summary>The cluster report in one of its two forms.</summary>
+    private sealed class SharedReport
+    {
+        /// <summary>The senders waiting for the report in progress.</summary>
+        public List<IActorRef> Askers { get; } = [];
+
+        /// <summary>The running <see cref="ClusterInquiry"/>, if any.</summary>
+        public IActorRef? Inquiry { get; set; }
+
+        public ClusterReport? Last { get; set; }
+
+        public long LastAt { get; set; }
+
+        public void EndInquiry()
+        {
+            Askers.Clear();
+            Inquiry = null;
+        }
+    }
 }

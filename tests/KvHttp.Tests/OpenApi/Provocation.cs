@@ -31,7 +31,8 @@ internal static class Provocation
             listener.Front.Answer = _ => new Written(new(1), 2, 3) { ExpiresAt = 1 };
         Prepare(listener, problem);
 
-        var target = path + (problem == "bad-parameter" ? "?limit=0&quorum=x" : "?id=k&start=k&seen=0000000000000001");
+        var target = path
+            + (problem == "bad-parameter" ? "?limit=0&quorum=x&brief=2" : "?id=k&start=k&seen=0000000000000001");
         var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
             && problem != "transfer-encoding-unsupported" ? "v" : null;
         if (method == "PATCH" && (status is "204" or "404" or "412" || problem == "bad-condition"))

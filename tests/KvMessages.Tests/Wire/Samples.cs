@@ -190,6 +190,7 @@ internal static class Samples
             KnowsReceiver: true, WantsAnswer: true),
         ["Parcel"] = ParcelOf((1u, new ReadReplica(Key)), (2u, new Held(Value))),
         ["DescribeNode"] = DescribeNode.Instance,
+        ["DescribeNode.brief"] = new DescribeNode { IsBrief = true },
         ["DescribeNode.sample"] = new DescribeNode { SampleFor = TimeSpan.FromSeconds(5) },
         ["NodeReport"] = Report,
         ["NodeReport.declined"] = Report with { Load = LoadSample.Declined },

@@ -44,6 +44,24 @@ public sealed class ReporterTests : ActorTest
     }
 
     [Fact]
+    public void A_brief_report_is_brief_even_if_older_nodes_answer_in_full_and_is_not_given_for_a_full_one()
+    {
+        var reporter = Start(Settings(Long, Long));
+        foreach (var isBrief in new[] { true, false })
+        {
+            reporter.Tell(new DescribeCluster { IsBrief = isBrief }, TestActor);
+            foreach (var (address, probe) in _reporters)
+            {
+                Assert.Equal(isBrief, probe.ExpectMsg<DescribeNode>().IsBrief);
+                PeerReport[] peers = [new("d:1", "up", null, 0, 0, 0, 0)];
+                probe.Reply(ClusterAnswersTests.ReportOf(address) with { Peers = peers });
+            }
+
+            Assert.All(ExpectMsg<ClusterReport>().Members, one => Assert.Equal(isBrief, one.Report!.Peers.Count == 0));
+        }
+    }
+
+    [Fact]
     public void A_later_request_gets_a_new_report()
     {
         var reporter = Start(Settings(Long, TimeSpan.Zero));
@@ -120,13 +138,17 @@ public sealed class ReporterTests : ActorTest
     public void A_node_tells_how_it_sees_its_peers()
     {
         _stage.Peers.FindOther("c:1")!.Lost("connection refused");
-        Start(Settings(Long, Long)).Tell(DescribeNode.Instance, TestActor);
+        var reporter = Start(Settings(Long, Long));
+        reporter.Tell(DescribeNode.Instance, TestActor);
 
         var report = ExpectMsg<NodeReport>();
         Assert.Equal(("a:1", "starting"), (report.Address, report.State));
         Assert.Equal(
             [("b:1", "up", null), ("c:1", "down", "connection refused")],
             report.Peers.Select(peer => (peer.Address, peer.State, peer.Reason)));
+
+        reporter.Tell(new DescribeNode { IsBrief = true }, TestActor);
+        Assert.Equal("c:1", Assert.Single(ExpectMsg<NodeReport>().Peers).Address);
     }
 
     private static AdminSettings Settings(TimeSpan reportTimeout, TimeSpan shareReportFor) =>

@@ -10,7 +10,7 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public static Request Lookup { get; } = new(HttpMethod.Get, "/v0/ring");
 
-    public static Request Report { get; } = new(HttpMethod.Get, "/v0/cluster");
+    public static Request Report { get; } = new(HttpMethod.Get, "/v0/cluster?brief=1");
 
     /// <summary>Every write has one, even if it is empty: see <see cref="SingleUseContent"/>.</summary>
     public ReadOnlyMemory<byte>? Body { get; init; }

@@ -9,7 +9,7 @@ internal static class NodeLiveness
     public static NodeReport? ReportOf(this ClusterReport cluster, string address) =>
         cluster.Members.FirstOrDefault(member => member.Address == address)?.Report;
 
-    /// <summary>The answering nodes that do not take this one for down.</summary>
+    /// <summary>The answering nodes that do not take this one for down. Needs a full report.</summary>
     public static string[] WhoReaches(this ClusterReport cluster, string address) =>
     [
         .. cluster.Members

@@ -61,7 +61,7 @@ internal sealed class CanStopCommand(MoveSources sources)
     /// <summary>The survey comes last, since the report may wait for a silent node.</summary>
     private async Task<(string[], StopRules.Verdict)> JudgeAsync(string node, string? zone, CancellationToken end)
     {
-        var cluster = await sources.DescribeAsync(end);
+        var cluster = await sources.DescribeBrieflyAsync(end);
         var nodes = zone is null ? [node] : NodesIn(zone, cluster);
         var verdict = StopRules.Judge(await sources.SurveyAsync(end), nodes, cluster);
         return (nodes, verdict with { IsFinal = verdict.IsFinal && !cluster.IsFoundingZones() });

@@ -26,18 +26,19 @@ internal sealed class KvPalette(KvSources sources)
     public Command Create() => new("kv", "Status and maintenance of the store")
     {
         new NodeCommand("status", "Shows the state of each node, and the ring's verdict",
-            (given, _) => TellAndCheckAsync(given, ClusterTables.Status)) { _check }.ForMonitors(),
+            (given, _) => TellAndCheckAsync(given, FormFor(given), ClusterTables.Status)) { _check }.ForMonitors(),
         new NodeCommand("ring", "Shows the distribution of partitions and the ring's version",
-            (_, _) => TellOfClusterAsync(ClusterTables.Ring)).ForMonitors(),
+            (given, _) => TellOfClusterAsync(given, ClusterTables.Ring)).ForMonitors(),
         new NodeCommand("owners", "Lists a key's replicas in preference order",
             (given, _) => TellOfKeyAsync(given, KeyTables.Owners)) { _key }.ForReadersOf(_key),
         new NodeCommand("get", "Shows the version, time and size of a key's newest entry",
             (given, _) => TellOfKeyAsync(given, given.GetValue(_allReplicas) ? KeyTables.Replicas : KeyTables.Newest))
             { _key, _allReplicas }.ForReadersOf(_key),
         new NodeCommand("hints", "Shows each node's hint totals and pending hints",
-            (_, _) => TellOfClusterAsync(ClusterTables.Hints)).ForMonitors(),
+            (given, _) => TellOfClusterAsync(given, ClusterTables.Hints)).ForMonitors(),
         new NodeCommand("health", "Shows how the nodes see each other",
-            (given, _) => TellAndCheckAsync(given, cluster => ClusterTables.Health(cluster, _peer.In(given))))
+            (given, _) => TellAndCheckAsync(
+                given, DescribeCluster.Instance, cluster => ClusterTables.Health(cluster, _peer.In(given))))
             { _peer, _check }.ForMonitors(),
         new NodeCommand("flush", "Flushes this node's memtables to disk", (_, end) => FlushAsync(end)),
         new NodeCommand("backup", "Backs up this node while it keeps serving",
@@ -47,12 +48,16 @@ internal sealed class KvPalette(KvSources sources)
     private static Answer AnswerOf(ClusterReport report, Func<ClusterReport, string> show) =>
         new(show(report), JsonSerializer.Serialize(report, AdminJson.Default.ClusterReport));
 
-    private async Task<Answer> TellOfClusterAsync(Func<ClusterReport, string> show) =>
-        AnswerOf(await AskAsync<ClusterReport>(DescribeCluster.Instance), show);
+    /// <summary>For a table that shows no peers. JSON has the whole report.</summary>
+    private static DescribeCluster FormFor(ParseResult given) => new() { IsBrief = NodeCommand.JsonIn(given) is null };
 
-    private async IAsyncEnumerable<Answer> TellAndCheckAsync(ParseResult given, Func<ClusterReport, string> show)
+    private async Task<Answer> TellOfClusterAsync(ParseResult given, Func<ClusterReport, string> show) =>
+        AnswerOf(await AskAsync<ClusterReport>(FormFor(given)), show);
+
+    private async IAsyncEnumerable<Answer> TellAndCheckAsync(
+        ParseResult given, DescribeCluster form, Func<ClusterReport, string> show)
     {
-        var report = await AskAsync<ClusterReport>(DescribeCluster.Instance);
+        var report = await AskAsync<ClusterReport>(form);
         yield return AnswerOf(report, show);
         _check.ThrowIfUnhealthy(given, report);
     }

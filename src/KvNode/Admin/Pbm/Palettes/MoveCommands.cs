@@ -34,13 +34,17 @@ internal sealed class MoveCommands(MoveSources sources)
             if (progress != told && NodeCommand.JsonIn(given) is null)
                 yield return new Answer(MoveTables.Summary(cluster));
             await sources.PauseAsync(end);
-            (cluster, told) = (await sources.DescribeAsync(end), progress);
+            (cluster, told) = (await DescribeAgainAsync(end), progress);
         }
 
         yield return new Answer(
             MoveTables.Moves(cluster), JsonSerializer.Serialize(cluster, AdminJson.Default.ClusterReport));
         _check.ThrowIfUnhealthy(given, cluster);
     }
+
+    /// <summary>Only a full report can show that the ring is at rest.</summary>
+    private async Task<ClusterReport> DescribeAgainAsync(CancellationToken end) =>
+        await sources.DescribeBrieflyAsync(end) is { Moving: true } moving ? moving : await sources.DescribeAsync(end);
 
     private async Task<Answer> RepairAsync(CancellationToken end)
     {

@@ -20,10 +20,10 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     private TimeSpan AnswerTimeout => settings.ReportTimeout + Context.Settings.Timeout;
 
     /// <summary>A report that does not come from the cache.</summary>
-    public async Task<ClusterReport> DescribeAsync(CancellationToken end) =>
-        await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(), AnswerTimeout, end)
-        ?? throw new CommandFailedException(
-            $"no report within {Display.Duration(AnswerTimeout)}: the node is overloaded or stopping");
+    public Task<ClusterReport> DescribeAsync(CancellationToken end) => DescribeAsync(isBrief: false, end);
+
+    /// <summary>Likewise, without the peers that are up.</summary>
+    public Task<ClusterReport> DescribeBrieflyAsync(CancellationToken end) => DescribeAsync(isBrief: true, end);
 
     /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
     public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
@@ -82,6 +82,11 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     /// <summary>The time between two reports for a command that watches.</summary>
     public Task PauseAsync(CancellationToken end) =>
         Pause.For(new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node).WaitAsync(end);
+
+    private async Task<ClusterReport> DescribeAsync(bool isBrief, CancellationToken end) =>
+        await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(isBrief), AnswerTimeout, end)
+        ?? throw new CommandFailedException(
+            $"no report within {Display.Duration(AnswerTimeout)}: the node is overloaded or stopping");
 
     private async Task<T?> AskAsync<T>(string node, object request, TimeSpan limit, CancellationToken end)
         where T : class
