@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace KvWeb.Tests;
 
-/// <summary>The page with a report of 24 nodes, made from a real node's. Neighbours share their partitions.</summary>
+/// <summary>The page with a large report, made from a real node's. Neighbours share their partitions.</summary>
 [Collection(nameof(WebCluster))]
 [Needs(Need.Chromium)]
 public sealed class LargeRingTests(WebCluster cluster)
@@ -76,6 +76,32 @@ public sealed class LargeRingTests(WebCluster cluster)
         await Expect(open.Page.Locator(".address:visible")).ToHaveTextAsync(AddressOf(10));
     }
 
+    [Fact]
+    public async Task Of_a_hundred_nodes_those_in_trouble_come_first_and_the_calm_ones_are_folded_away()
+    {
+        var report = await Report(_ => null, isDown: node => node is 58 or 83, size: 100);
+        report["members"]![7]!["place"] = "leaving";
+        foreach (var member in report["members"]!.AsArray().Take(2))
+            member!["report"]!["peers"] = JsonNode.Parse($$"""[{"address": "{{AddressOf(64)}}", "state": "slow"}]""");
+        report["health"] = JsonNode.Parse(
+            $$"""
+            {"status": "degraded", "reasons": [{"code": "disk-full", "nodes": ["{{AddressOf(71)}}"],
+              "message": "{{AddressOf(71)}} has a full disk", "remedy": "Add space"}]}
+            """);
+        await using var open = await cluster.Open(width: 360);
+        var shown = open.Page.Locator(".rows summary strong:visible");
+
+        await Show(open, report);
+
+        await Expect(shown).ToHaveTextAsync(["kv-58", "kv-71", "kv-83", "kv-64", "kv-7"]);
+        await Expect(open.Reasons.Locator("strong")).ToHaveTextAsync("kv-71 has a full disk.");
+        await open.Page.GetByText("95 other ready nodes").ClickAsync();
+        await Expect(shown).ToHaveCountAsync(100);
+        await open.Nodes.Last.Locator("summary").ClickAsync();
+        await Expect(open.Page.Locator("#nodes .address")).ToHaveTextAsync(AddressOf(99));
+        Assert.Equal(360, await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+    }
+
     private static string AddressOf(int node) => $"kv-{node}.kv-nodes.default.svc.cluster.local:4053";
 
     private static async Task Show(WatchedPage open, JsonNode report)
@@ -86,12 +112,12 @@ public sealed class LargeRingTests(WebCluster cluster)
         await open.Page.EvaluateAsync("document.dispatchEvent(new Event('visibilitychange'))");
     }
 
-    private async Task<JsonNode> Report(Func<int, string?> zoneOf, Func<int, bool> isDown)
+    private async Task<JsonNode> Report(Func<int, string?> zoneOf, Func<int, bool> isDown, int size = Size)
     {
         using var client = new HttpClient();
         var report = JsonNode.Parse(await client.GetStringAsync(new Uri(cluster.Nodes[0].Url, "/v0/cluster")))!;
         var own = report["members"]!.AsArray().First(member => $"{member!["address"]}" == $"{report["node"]}")!;
-        report["members"] = JsonSerializer.SerializeToNode(Enumerable.Range(0, Size).Select(node => new
+        report["members"] = JsonSerializer.SerializeToNode(Enumerable.Range(0, size).Select(node => new
         {
             address = AddressOf(node),
             place = "member",
@@ -100,7 +126,7 @@ public sealed class LargeRingTests(WebCluster cluster)
             report = isDown(node) ? null : own["report"],
         }));
         report["ring"]!["owners"] = JsonSerializer.SerializeToNode(
-            Enumerable.Range(0, 256).Select(first => Enumerable.Range(first, 3).Select(node => node % Size)));
+            Enumerable.Range(0, 256).Select(first => Enumerable.Range(first, 3).Select(node => node % size)));
         return report;
     }
 }

@@ -2,6 +2,7 @@
 
 import { h } from './dom.js';
 import { counted } from './format.js';
+import { isLarge, shortName } from './members.js';
 
 const meanings = {
     healthy: ({ members }) => `It has ${counted(members.length, 'node')}.`,
@@ -16,8 +17,14 @@ export function verdict(report) {
         : `The ring's health is unknown: ${report.node} runs an older release, which gives no verdict.`;
 }
 
-export const reasons = report => reasonsIn(report).map(({ message, remedy }) =>
-    h('li', null, h('p', null, h('strong', null, sentence(message))), h('p', null, sentence(remedy))));
+export const reasons = report => reasonsIn(report).map(({ message, remedy, nodes }) => h('li', null,
+    h('p', null, h('strong', null, sentence(message, text => withShortNames(text, nodes, report.members)))),
+    h('p', null, sentence(remedy))));
+
+/** Names the nodes as their rows do. */
+const withShortNames = (text, nodes, members) => isLarge(members)
+    ? nodes.reduce((result, address) => result.replaceAll(address, shortName(address, members)), text)
+    : text;
 
 /** Without those that repeat a reason, which the node sends for older programs. */
 export const warnings = report => (report.warnings ?? [])
@@ -34,7 +41,8 @@ export const faultName = code => code.replaceAll('-', ' ');
 const reasonsIn = report => report.health?.reasons ?? [];
 
 /** The node's text has its commands in single quotes, and no final full stop. */
-const sentence = text => [
-    text.split(/'((?:pbm|akka-kv) [^']+)'/).map((part, index) => index % 2 === 1 ? h('code', null, part) : part),
+const sentence = (text, reword = words => words) => [
+    text.split(/'((?:pbm|akka-kv) [^']+)'/)
+        .map((part, index) => index % 2 === 1 ? h('code', null, part) : reword(part)),
     '.',
 ];

@@ -93,9 +93,13 @@ function show() {
     render(byId('warnings'), warnings(report));
     render(byId('figures'), figures(report.members));
     render(byId('ring'), ring(report, partition));
-    const opened = [...byId('nodes').querySelectorAll('details[open]')].map(row => row.dataset.address);
-    render(byId('nodes'), nodes(report, opened));
+    showNodes();
     render(byId('hints'), hints(report));
+}
+
+function showNodes() {
+    const opened = [...byId('nodes').querySelectorAll('details[open]')].map(details => details.dataset.name);
+    render(byId('nodes'), nodes(report, opened));
 }
 
 function figures(members) {
@@ -145,5 +149,7 @@ onRequest(async sent => {
     forbidden.delete('replicas');
     await showReplicas(key);
 });
+// An expanded row gets its card now. The event does not bubble, so it is captured.
+byId('nodes').addEventListener('toggle', () => report && showNodes(), { capture: true });
 document.addEventListener('visibilitychange', () => document.hidden || refreshAll());
 await run();

@@ -3,9 +3,14 @@
 /** Beyond this many nodes, a card and a track for each no longer give an overview. */
 const mostInFull = 6;
 
+/** Beyond this many, a node in trouble is lost among the rows, so those without trouble are folded away. */
+const mostUnfolded = 24;
+
 const natural = new Intl.Collator('en', { numeric: true }).compare;
 
 export const isLarge = members => members.length > mostInFull;
+
+export const isCrowded = members => members.length > mostUnfolded;
 
 export const unreachable = members => members.filter(member => !member.isReachable);
 

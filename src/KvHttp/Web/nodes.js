@@ -4,14 +4,14 @@ import { bars, latencies, period } from './chart.js';
 import { h } from './dom.js';
 import { bytes, count, counted, listed, milliseconds, rate, span } from './format.js';
 import { faultName, faultsOf } from './health.js';
-import { byZone, grouped, isLarge, shortName, unreachable } from './members.js';
+import { byZone, grouped, isCrowded, isLarge, shortName, unreachable } from './members.js';
 import { transfer, transferInBrief } from './moves.js';
 
 const signs = { ready: '●', starting: '◐', 'not-ready': '◌', stopping: '◑', unreachable: '✕' };
 
 /**
  * A list of nodes for each zone. All charts have the same scale.
- * @param opened The addresses of the rows that the user has expanded.
+ * @param opened The names of the rows and folds that the user has expanded.
  */
 export function nodes(report, opened) {
     const samples = report.members.flatMap(member => recent(member.report));
@@ -22,14 +22,43 @@ export function nodes(report, opened) {
     const zones = byZone(report.members);
     const hasZones = zones.some(([zone]) => zone !== null);
     const item = member => isLarge(report.members)
-        ? h('details', { 'data-address': member.address, open: opened.includes(member.address) },
-            row(report, member),
-            h('div', null, h('p', { class: 'address' }, member.address), card(report, member, top)))
+        ? expandable(member.address, opened, row(report, member),
+            () => h('div', null, h('p', { class: 'address' }, member.address), card(report, member, top)))
         : [heading(report, member, hasZones ? 'h4' : 'h3'), card(report, member, top)];
+    const list = members => h('ol', { class: isLarge(report.members) ? 'rows' : 'cards' },
+        members.map(member => h('li', { class: 'node' }, item(member))));
+    const folded = (zone, members) => {
+        const ranks = members.map(member => urgency(report, member));
+        const [calm, ...notable] = [0, 3, 2, 1].map(rank => members.filter((_, index) => ranks[index] === rank));
+        const noun = calm.length < members.length ? 'other ready node' : 'ready node';
+        return [
+            list(notable.flat()),
+            calm.length > 0 && h('details', { class: 'fold', ...stateOf(`zone ${zone}`, opened) },
+                h('summary', null, counted(calm.length, noun)), list(calm)),
+        ];
+    };
     return zones.map(([zone, members]) => h('div', null,
         hasZones && zoneHeading(zone, members),
-        h('ol', { class: isLarge(report.members) ? 'rows' : 'cards' },
-            members.map(member => h('li', { class: 'node' }, item(member))))));
+        isCrowded(report.members) ? folded(zone, members) : list(members)));
+}
+
+const stateOf = (name, opened) => ({ 'data-name': name, open: opened.includes(name) });
+
+/** The content is made only while it is shown: a hundred cards would be most of the page's work. */
+const expandable = (name, opened, summary, content) =>
+    h('details', stateOf(name, opened), summary, opened.includes(name) && content());
+
+/**
+ * 3 = the node has a fault; 2 = its peers complain; 1 = it takes part in a move; 0 = there is nothing to see.
+ * One peer's complaint does not count, since a node that is cut off complains of all others.
+ */
+function urgency(cluster, member) {
+    const { isReachable, place, report } = member;
+    if (!isReachable || faultsOf(cluster, member).length > 0 || (report.state !== 'ready' && place === 'member'))
+        return 3;
+    if (complaints(cluster.members, member).flatMap(([, views]) => views).length > 1)
+        return 2;
+    return place !== 'member' || report.transfer?.partitions > 0 ? 1 : 0;
 }
 
 function zoneHeading(zone, members) {
