@@ -9,12 +9,15 @@ public sealed class ListingSpecs : IDisposable
     /// <summary>Raising its last byte would give invalid UTF-8, which peers refuse.</summary>
     private const string Prefix = "¿";
 
+    /// <summary>The stale node takes part in each page, and no page spends its scans on recalling a node.</summary>
+    private const string WaitForAll = "kv.replication.hedge-after-max=1m";
+
     private readonly HttpClient _http = new();
 
     [Fact]
     public async Task Pages_from_any_nodes_list_a_prefix_once_while_a_majority_is_up()
     {
-        await using var cluster = await TestCluster.Start(3);
+        await using var cluster = await TestCluster.Start(3, WaitForAll);
         string[] keys = [Prefix, .. Enumerable.Range(10, 20).Select(i => $"{Prefix}\n{i}"), Prefix + "\U0010ffff"];
         var value = new string('v', 200_000);
         foreach (var key in keys.Concat(["¾", "À"]))
@@ -22,7 +25,7 @@ public sealed class ListingSpecs : IDisposable
         await cluster[2].Stop();
         foreach (var key in keys[3..13])
             Assert.True((await cluster[0].Client.Delete(key)).IsSuccess);
-        await cluster.Start(cluster[2], "kv.range.scan-limit=3");
+        await cluster.Start(cluster[2], WaitForAll, "kv.range.scan-limit=3");
         string[] left = [.. keys[..3], .. keys[13..]];
 
         var withValues = await List("values=1", cluster[0], cluster[1], cluster[2]);

@@ -62,7 +62,9 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
         node.Binary = build;
         // This node is asked for the watch that must time out.
         string[] more = node == cluster[1] && build == KvNodeBinary.Path ? ["--set", "kv.watch.timeout=1s"] : [];
-        cluster.Launch(node, ["--set", "kv.ring.gossip-interval=100ms", .. more]);
+        // A listing must not leave out the node of the released commit for being late on a busy machine.
+        cluster.Launch(
+            node, ["--set", "kv.ring.gossip-interval=100ms", "--set", "kv.replication.hedge-after-max=2s", .. more]);
     }
 
     private async Task Keep(Node through)
