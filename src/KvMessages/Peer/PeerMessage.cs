@@ -19,6 +19,15 @@ public sealed record PeerHello(string Node, ulong Incarnation) : PeerMessage(Nod
 
     /// <summary>The last <see cref="Own"/> that the sender has heard from the receiver; null = none.</summary>
     public FolderProgress? Seen { get; init; }
+
+    /// <summary>
+    /// Answers the last message that the sender has heard from the receiver, and so spares the receiver a probe of its
+    /// own. Null = none is recent, or the sender's release is older.
+    /// </summary>
+    internal PeerAlive? Answer { get; init; }
+
+    /// <summary>The milliseconds from the arrival of that message to this one, rounded down.</summary>
+    internal long HeldFor { get; init; }
 }
 
 /// <summary>Describes the sender's cluster membership to a node that it does not see in the same cluster.</summary>
@@ -50,6 +59,9 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// announces none.
     /// </summary>
     public string? Settings { get; init; }
+
+    /// <summary>The sender's monotonic clock, for its peer's next <see cref="PeerHello.Answer"/> to echo.</summary>
+    internal long? SentAt { get; init; }
 
     /// <summary>What is wrong with the sender, by its own account. Older releases report none.</summary>
     internal NodeFaults Faults { get; init; }

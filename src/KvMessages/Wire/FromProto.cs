@@ -85,6 +85,8 @@ internal static class FromProto
     public static PeerHello Map(Proto.PeerHello proto) => new(Valid.Node(proto.Node), proto.Incarnation)
     {
         AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
+        Answer = proto.Answer is { } answer ? Map(answer) : null,
+        HeldFor = proto.HeldMs,
         Own = Map(proto.Own),
         Seen = Map(proto.Seen),
     };
@@ -96,6 +98,7 @@ internal static class FromProto
         RingTime = proto.HasRingTime ? proto.RingTime : null,
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
+        SentAt = proto.HasSentAt ? proto.SentAt : null,
         Own = Map(proto.Own),
         Seen = Map(proto.Seen),
     };

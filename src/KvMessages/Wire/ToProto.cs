@@ -120,6 +120,8 @@ internal static class ToProto
     {
         var proto = new Proto.PeerHello { Node = hello.Node, Incarnation = hello.Incarnation };
         (proto.Own, proto.Seen) = (Map(hello.Own), Map(hello.Seen));
+        if (hello.Answer is { } answer)
+            (proto.Answer, proto.HeldMs) = (Map(answer), (uint)hello.HeldFor);
         if (hello.AskedAt is { } askedAt)
             proto.AskedAt = askedAt;
         return proto;
@@ -129,6 +131,8 @@ internal static class ToProto
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
         (proto.Own, proto.Seen, proto.Faults) = (Map(alive.Own), Map(alive.Seen), (uint)alive.Faults);
+        if (alive.SentAt is { } sentAt)
+            proto.SentAt = sentAt;
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
         if (alive.Settings is { } settings)

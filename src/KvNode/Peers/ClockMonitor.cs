@@ -19,6 +19,7 @@ internal sealed class ClockMonitor
     private readonly TimeSpan _silentAfter;
     private readonly Holdover _holdover;
     private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
+    private readonly Dictionary<Peer, ProbeEcho> _echoes = [];
 
     /// <summary>A voter has answered, with its time if its release tells it, or the ring had no other voter.</summary>
     private bool _isAnswered;
@@ -44,18 +45,45 @@ internal sealed class ClockMonitor
     /// <summary>Whether a peer's clock was found to have been set since the last poll.</summary>
     public bool HasJump { get; private set; }
 
-    public PeerHello Ask(PeerHello hello) => hello with { AskedAt = _clock.Steady };
+    /// <summary>Stamps a probe, and adds <paramref name="alive"/> as the answer to the peer's last message.</summary>
+    public PeerHello Ask(Peer peer, PeerHello hello, PeerAlive alive)
+    {
+        var (echo, now) = (EchoOf(peer), _clock.Steady);
+        echo.Sent(now);
+        return echo.Give(now) is var (stamp, held)
+            ? hello with { AskedAt = now, Answer = WithTime(alive, stamp), HeldFor = held }
+            : hello with { AskedAt = now };
+    }
+
+    /// <summary>The answer that a peer's probe carries, if it counts. Call it before <see cref="Answer"/>.</summary>
+    public PeerAlive? AnswerIn(PeerHello hello) =>
+        hello.Answer is { AskedAt: { } stamp } answer && _peers.FindOther(hello.Node) is { } peer
+        && EchoOf(peer).Take(stamp, hello.HeldFor, _clock.Steady) is { } askedAt
+            ? answer with { AskedAt = askedAt }
+            : null;
 
     /// <summary>Adds this node's time to the answer if the hello asks for it.</summary>
-    public PeerAlive Answer(PeerAlive alive, PeerHello hello) => hello.AskedAt is null
-        ? alive
-        : alive with { AskedAt = hello.AskedAt, Time = WallClock, RingTime = _holdover.Reached + _clock.Steady };
+    public PeerAlive Answer(PeerAlive alive, PeerHello hello)
+    {
+        if (hello.AskedAt is not { } askedAt)
+            return alive;
+        var now = _clock.Steady;
+        if (_peers.FindOther(hello.Node) is { } peer)
+        {
+            EchoOf(peer).Heard(askedAt, now);
+            EchoOf(peer).Sent(now);
+        }
+
+        return WithTime(alive, askedAt) with { SentAt = now };
+    }
 
     public void Hear(PeerAlive alive)
     {
         if (_peers.FindOther(alive.Node) is not { } peer)
             return;
         var now = _clock.Steady;
+        if (alive.SentAt is { } stamp)
+            EchoOf(peer).Heard(stamp, now);
         // Skip answers to a former run of this node, whose steady clock had another origin.
         if (alive.AskedAt > now)
             return;
@@ -97,6 +125,12 @@ internal sealed class ClockMonitor
 
     private static bool IsVoter(Peer peer, HashRing ring) =>
         ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member);
+
+    private PeerAlive WithTime(PeerAlive alive, long askedAt) =>
+        alive with { AskedAt = askedAt, Time = WallClock, RingTime = _holdover.Reached + _clock.Steady };
+
+    private ProbeEcho EchoOf(Peer peer) =>
+        _echoes.TryGetValue(peer, out var echo) ? echo : _echoes[peer] = new((long)_silentAfter.TotalMilliseconds);
 
     private void Tell(ClockComparison comparison, ClockRefusal? refusal)
     {

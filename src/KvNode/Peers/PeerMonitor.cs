@@ -26,7 +26,7 @@ internal sealed class PeerMonitor(
     private readonly SettingsMonitor _settings = new(common, Context.GetLogger());
     private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
-    private readonly Dictionary<Peer, ProbeSchedule> _schedules = [];
+    private readonly ProbePlan _plan = new(settings, peers, detector);
     private readonly Dictionary<Peer, ulong> _incarnations = [];
 
     /// <summary>Nodes outside the ring that the log has already warned about.</summary>
@@ -40,6 +40,8 @@ internal sealed class PeerMonitor(
     public ITimerScheduler Timers { get; set; } = null!;
 
     private TimeSpan Now => node.Time.GetElapsedTime(0);
+
+    private PeerAlive Alive => _alive with { Settings = _settings.Text, Faults = peers.Self.Faults };
 
     protected override void PreStart()
     {
@@ -135,9 +137,25 @@ internal sealed class PeerMonitor(
     {
         detector.Hear(hello.Node, hello.Own, hello.Seen);
         Heard(hello, isAnswer: false);
-        var (own, seen) = (detector.OwnFor(hello.Node), detector.SeenOf(hello.Node));
-        var alive = _alive with { Own = own, Seen = seen, Faults = peers.Self.Faults };
-        Sender.Tell(clocks.Answer(_settings.Answer(alive), hello), Self);
+        // An echo may be older than the failure that has opened the breaker, so only a real answer closes that.
+        if (hello.Answer is not null && peers.FindOther(hello.Node) is { State: HealthState.Closed } peer)
+            HearEcho(peer, hello);
+        var alive = Alive with { Own = detector.OwnFor(hello.Node), Seen = detector.SeenOf(hello.Node) };
+        Sender.Tell(clocks.Answer(alive, hello), Self);
+    }
+
+    private void HearEcho(Peer peer, PeerHello hello)
+    {
+        if (clocks.AnswerIn(hello) is { } answer)
+        {
+            Hear(answer);
+            _plan.Of(peer).Echoed(Now);
+        }
+        else if (peer.Member.Ordinal < peers.Self.Member.Ordinal)
+        {
+            // The probes have crossed, and would cross again each time unless one side gave way.
+            _plan.Of(peer).GiveWay();
+        }
     }
 
     private void Hear(PeerAlive alive)
@@ -199,32 +217,25 @@ internal sealed class PeerMonitor(
     private void Poll()
     {
         _polls.BeginPoll();
-        // Idleness begins with a probe of all peers, so that their next probes are due together.
-        var isIdle = IsSettled() && (_polls.IsIdle || peers.Others.IsEmpty || peers.Others.Any(IsProbeDue));
+        var witnesses = _plan.WitnessesToTell();
+        var isIdle = settled.Task.IsCompleted && witnesses.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
         _connections.BeginPoll();
         foreach (var peer in peers.Others)
         {
-            if (ScheduleOf(peer).IsSilent(Now, peer.Silence))
+            if (_plan.Of(peer).IsSilent(Now, peer.Silence))
                 MarkDown(peer, $"no response for {settings.SilentAfter.TotalMilliseconds} ms");
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (isIdle || IsProbeDue(peer))
+            if (witnesses.Contains(peer.Member) || _plan.IsDue(peer, Now))
                 Probe(peer);
         }
 
         clocks.Poll();
         _greeting.Check();
-        _polls.EndPoll(isIdle && clocks.Agree);
+        _polls.EndPoll(isIdle && clocks.Agree ? _plan.Rest(Now) : null);
     }
-
-    private bool IsProbeDue(Peer peer) =>
-        ScheduleOf(peer).IsDue(Now, peer.Silence, peer.AwaitsProbe, detector.OwnFor(peer.Member.Address));
-
-    /// <summary>Whether polls have nothing to do but the routine probes.</summary>
-    private bool IsSettled() => settled.Task.IsCompleted && peers.Self.IsIdle && peers.Others.All(peer =>
-        peer.IsIdle && ScheduleOf(peer).IsSettled(Now, peer.Silence, detector.OwnFor(peer.Member.Address)));
 
     private void Lost(Address address, string reason)
     {
@@ -262,12 +273,9 @@ internal sealed class PeerMonitor(
         if (!_monitors.TryGetValue(peer, out var monitor))
             _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
         var hello = _hello with { Own = detector.OwnFor(address), Seen = detector.SeenOf(address) };
-        ScheduleOf(peer).Sent(Now, peer.Silence, hello.Own);
-        monitor.Tell(clocks.Ask(hello), Self);
+        _plan.Of(peer).Sent(Now, peer.Silence, hello.Own);
+        monitor.Tell(clocks.Ask(peer, hello, Alive), Self);
     }
-
-    private ProbeSchedule ScheduleOf(Peer peer) =>
-        _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
 
     private sealed record HelloTimeout;
 }

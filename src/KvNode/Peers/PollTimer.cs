@@ -9,7 +9,8 @@ internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimer
     private long _polledAt;
     private bool _isListening;
 
-    public bool IsIdle { get; private set; }
+    /// <summary>The time between polls while the node is idle; otherwise null.</summary>
+    private TimeSpan? _rest;
 
     public void Start() => Repeat(settings.ProbeInterval, settings.ProbeInterval);
 
@@ -20,17 +21,17 @@ internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimer
         Interlocked.Exchange(ref _isListening, true);
     }
 
-    public void EndPoll(bool isIdle)
+    /// <param name="rest">The time until the next probe if the node is idle; otherwise null.</param>
+    public void EndPoll(TimeSpan? rest)
     {
-        if (!isIdle)
+        if (rest is not { } interval)
         {
             Volatile.Write(ref _isListening, false);
             Resume();
         }
-        else if (!IsIdle)
+        else if (interval != _rest)
         {
-            IsIdle = true;
-            var interval = ProbeSchedule.IdleInterval(settings);
+            _rest = interval;
             Repeat(interval, interval);
         }
     }
@@ -45,9 +46,9 @@ internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimer
     /// <summary>The next poll comes when it would have come had none been skipped.</summary>
     public void Resume()
     {
-        if (!IsIdle)
+        if (_rest is null)
             return;
-        IsIdle = false;
+        _rest = null;
         var interval = settings.ProbeInterval;
         Repeat(interval - TimeSpan.FromTicks(time.GetElapsedTime(_polledAt).Ticks % interval.Ticks), interval);
     }

@@ -9,16 +9,15 @@ namespace KvNode.Peers;
 /// </summary>
 internal sealed class SettingsMonitor(IReadOnlyDictionary<string, string> own, ILoggingAdapter log)
 {
-    private readonly string _text = string.Join('\n', own.Select(setting => $"{setting.Key}={setting.Value}"));
-
     /// <summary>What each peer has last announced, and how that differed; empty = not at all.</summary>
     private readonly Dictionary<string, (string Text, string Difference)> _heard = [];
 
-    public PeerAlive Answer(PeerAlive alive) => alive with { Settings = _text };
+    /// <summary>This node's <see cref="PeerAlive.Settings"/>.</summary>
+    public string Text { get; } = string.Join('\n', own.Select(setting => $"{setting.Key}={setting.Value}"));
 
     public void Hear(PeerAlive alive)
     {
-        var before = _heard.GetValueOrDefault(alive.Node, (Text: _text, Difference: ""));
+        var before = _heard.GetValueOrDefault(alive.Node, (Text, Difference: ""));
         if (alive.Settings is not { } text || text == before.Text)
             return;
         var difference = DifferenceTo(text);

@@ -183,6 +183,8 @@ internal static class Samples
         ["PeerAlive.faults"] = new PeerAlive("127.0.0.1:4053", 1) { Faults = NodeFaults.CannotWrite },
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
+        ["PeerAlive.sent"] = new PeerAlive("a:1", 1) { SentAt = 0 },
+        ["PeerHello.answer"] = new PeerHello("a:1", 1) { Answer = new("a:1", 1) { AskedAt = 7 }, HeldFor = 9 },
         ["PeerHello.progress"] = new PeerHello("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
         ["PeerAlive.progress"] = new PeerAlive("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
         ["PeerCluster"] = new PeerCluster(

@@ -10,9 +10,11 @@ public sealed class ClockMonitorTests : ActorTest
     private static readonly TimeSpan SilentAfter = TimeSpan.FromSeconds(1);
 
     private static readonly PeerHello Hello = new("a:1", 77);
+    private static readonly PeerAlive Alive = new("a:1", 77);
 
     private readonly ManualTime _time = new();
     private readonly HybridClock _clock;
+    private readonly PeerTable _peers;
     private readonly ClockMonitor _monitor;
     private string? _refusal;
 
@@ -20,8 +22,8 @@ public sealed class ClockMonitorTests : ActorTest
     {
         _clock = new HybridClock(
             _time, new Clock.MemoryCeiling(), 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
-        _monitor = new ClockMonitor(
-            _clock, _time, new Stage(this).Peers, SilentAfter, reason => _refusal = reason, Sys.Log);
+        _peers = new Stage(this).Peers;
+        _monitor = new ClockMonitor(_clock, _time, _peers, SilentAfter, reason => _refusal = reason, Sys.Log);
     }
 
     [Fact]
@@ -83,7 +85,7 @@ public sealed class ClockMonitorTests : ActorTest
     {
         foreach (var node in new[] { "b:1", "c:1" })
         {
-            var hello = _monitor.Ask(Hello);
+            var hello = Ask(node);
             var shown = _time.Milliseconds;
             _time.Milliseconds += 66_000;
             _monitor.Hear(new PeerAlive(node, 1) { AskedAt = hello.AskedAt, Time = shown });
@@ -101,6 +103,34 @@ public sealed class ClockMonitorTests : ActorTest
         Assert.False(_clock.Comparison.IsMade);
     }
 
+    [Fact]
+    public void A_probe_answers_the_peer_s_last_message_with_the_present_time()
+    {
+        Assert.Null(Ask("b:1").Answer);
+        _monitor.Hear(new PeerAlive("b:1", 1) { SentAt = 7 });
+        _time.Milliseconds += 400;
+
+        var hello = Ask("b:1");
+
+        Assert.Equal((7, _time.Milliseconds, 399), (hello.Answer?.AskedAt, hello.Answer?.Time, hello.HeldFor));
+        Assert.Null(Ask("c:1").Answer);
+    }
+
+    [Fact]
+    public void The_answer_in_a_peer_s_probe_counts_once()
+    {
+        var stamp = _monitor.Answer(Alive, new PeerHello("b:1", 1) { AskedAt = 5 }).SentAt;
+        _time.Milliseconds += 400;
+        var answer = new PeerAlive("b:1", 1) { AskedAt = stamp };
+        var hello = new PeerHello("b:1", 1) { AskedAt = 405, Answer = answer, HeldFor = 399 };
+
+        Assert.Equal(_clock.Steady - 1, _monitor.AnswerIn(hello)?.AskedAt);
+        _monitor.Answer(Alive, hello);
+        Assert.Null(_monitor.AnswerIn(hello));
+    }
+
+    private PeerHello Ask(string node) => _monitor.Ask(_peers.FindOther(node)!, Hello, Alive);
+
     private void Answer(string node, long ahead) => _monitor.Hear(
-        new PeerAlive(node, 1) { AskedAt = _monitor.Ask(Hello).AskedAt, Time = _time.Milliseconds + ahead });
+        new PeerAlive(node, 1) { AskedAt = Ask(node).AskedAt, Time = _time.Milliseconds + ahead });
 }

@@ -114,6 +114,25 @@ public sealed class PeerMonitorTests : ActorTest
         Assert.Equal(HealthState.Open, _peer.State);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_answer_in_a_probe_counts_unless_the_peer_is_down(bool isDown)
+    {
+        var monitor = Start(probeInterval: Stage.Deadline);
+        monitor.Tell(new PeerHello("b:1", 1) { AskedAt = 1 }, TestActor);
+        var stamp = ExpectMsg<PeerAlive>().SentAt;
+        var answer = new PeerAlive("b:1", 1) { AskedAt = stamp, Faults = NodeFaults.CannotWrite };
+        if (isDown)
+            _peer.Lost("gone");
+
+        monitor.Tell(new PeerHello("b:1", 1) { AskedAt = 2, Answer = answer }, TestActor);
+
+        ExpectMsg<PeerAlive>();
+        Assert.Equal(isDown ? HealthState.Open : HealthState.Closed, _peer.State);
+        Assert.Equal(!isDown, _peer.Faults == NodeFaults.CannotWrite);
+    }
+
     [Fact]
     public void A_peer_that_is_heard_and_never_answers_gets_a_new_connection()
     {

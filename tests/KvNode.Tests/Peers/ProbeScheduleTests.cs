@@ -30,11 +30,26 @@ public sealed class ProbeScheduleTests
     }
 
     [Fact]
-    public void A_commit_is_reported_at_the_next_poll()
+    public void A_new_run_or_incarnation_is_reported_at_the_next_poll_and_a_commit_is_not()
     {
         _schedule.Sent(Ms(0), Ms(0), Progress);
         Assert.False(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress));
-        Assert.True(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress with { Event = 2 }));
+        Assert.False(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress with { Event = 2 }));
+        Assert.True(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress with { Run = 2 }));
+        Assert.True(_schedule.IsDue(Ms(100), Ms(0), awaitsProbe: false, Progress with { Incarnation = 2 }));
+    }
+
+    [Fact]
+    public void A_peer_that_probes_keeps_its_turn_and_is_down_as_soon_as_any_other()
+    {
+        _schedule.Sent(Ms(-400), Ms(0), Progress);
+        _schedule.Echoed(Ms(0));
+
+        Assert.Equal(Ms(500), _schedule.Rest(Ms(0), Ms(0)));
+        Assert.False(_schedule.IsDue(Ms(420), Ms(420), awaitsProbe: false, Progress));
+        Assert.True(_schedule.IsDue(Ms(520), Ms(520), awaitsProbe: false, Progress));
+        _schedule.Sent(Ms(520), Ms(520), Progress);
+        Assert.True(_schedule.IsSilent(Ms(1020), Ms(1020)));
     }
 
     [Fact]

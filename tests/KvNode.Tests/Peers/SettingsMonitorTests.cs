@@ -35,7 +35,7 @@ public sealed class SettingsMonitorTests : ActorTest
             _monitor.Hear(new PeerAlive("b:1", 1) { Settings = "kv.of-a-later-release=1\nno setting" });
         });
 
-    private PeerAlive AnswerOf(params string[] settings) => MonitorOf(settings).Answer(new PeerAlive("b:1", 1));
+    private PeerAlive AnswerOf(params string[] settings) => new("b:1", 1) { Settings = MonitorOf(settings).Text };
 
     private SettingsMonitor MonitorOf(params string[] settings) =>
         new(NodeSettings.Read(ConfigLayers.Load([], settings)).Common, Sys.Log);
