@@ -13,10 +13,10 @@ internal sealed class GrowthBenchmark(
     /// <summary>A node that uses less of a core than this has nothing left to do from its start or a load.</summary>
     private const double CalmShare = 0.05;
 
-    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(3);
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
     private static readonly TimeSpan NoticeLimit = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan CalmingLimit = Scale.Seconds(20);
+    private static readonly TimeSpan CalmingLimit = Scale.Seconds(30);
     private static readonly TimeSpan WarmUpLength = Scale.Seconds(15);
     private static readonly TimeSpan LeadIn = Scale.Seconds(2);
 

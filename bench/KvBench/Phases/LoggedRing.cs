@@ -53,16 +53,15 @@ internal sealed class LoggedRing(IReadOnlyList<Node> nodes, IEnumerable<string> 
     /// <summary>Launches the members that do not run, and waits until all are ready and see each other.</summary>
     public async Task Start(CancellationToken end)
     {
-        // With more at once, each start would take so long that the node's own time limits could end it.
-        var few = new ParallelOptions { MaxDegreeOfParallelism = 2 * Environment.ProcessorCount };
+        // All start at once: a node that runs keeps dialling the absent ones, and so starves those that start later.
         var members = Members;
-        await Parallel.ForEachAsync(members.Where(node => !node.IsRunning), few, async (node, _) =>
+        foreach (var node in members.Where(node => !node.IsRunning))
         {
             if (logs.Follows(node))
                 report.Note($"**{node.Name} had ended with {node.Process.ExitCode}**, and is started again");
             await Launch(node, joins: node == Spare);
-            await Until(node, "/health/live", _ => null, end);
-        });
+        }
+
         foreach (var node in members)
         {
             await UntilReady(node, end);
@@ -120,6 +119,9 @@ internal sealed class LoggedRing(IReadOnlyList<Node> nodes, IEnumerable<string> 
             _hasEnded = true;
             try
             {
+                // Disposal waits for each process, which takes long while the others keep the cores busy.
+                foreach (var node in nodes.Where(node => node.IsRunning))
+                    node.Process.Kill();
                 logs.Take();
             }
             finally
