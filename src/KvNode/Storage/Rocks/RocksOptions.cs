@@ -14,12 +14,6 @@ internal static class RocksOptions
     /// <summary>Rows of this many bytes or more go to blob files, which ordinary compactions do not rewrite.</summary>
     public const int BlobSize = 32 << 10;
 
-    /// <summary>
-    /// A file is compacted soon if half the rows in a stretch of twice this many are purged, since scans step over each
-    /// of those. With fewer, purges that are scattered over all keys would have a whole level rewritten too often.
-    /// </summary>
-    public const int DensePurges = 16_384;
-
     private const int BloomBitsPerKey = 10;
 
     /// <summary>The share of a memtable for its Bloom filter, which spares most lookups a search of it.</summary>
@@ -159,14 +153,13 @@ internal static class RocksOptions
         Native.Instance.rocksdb_cache_destroy(cache);
     }
 
-    private static ColumnFamilyOptions Family(BlockBasedTableOptions table, long buffer)
-    {
-        var family = new ColumnFamilyOptions()
+    /// <remarks>
+    /// RocksDB's compaction on deletion stays off. It cannot tell a dense stretch of purges from a flush of scattered
+    /// ones, and so would rewrite all tables for each flush of a cleanup or a collection.
+    /// </remarks>
+    private static ColumnFamilyOptions Family(BlockBasedTableOptions table, long buffer) =>
+        new ColumnFamilyOptions()
             .SetBlockBasedTableFactory(table)
             .SetWriteBufferSize((ulong)buffer)
             .SetCompression(Compression.No);
-        Native.Instance.rocksdb_options_add_compact_on_deletion_collector_factory(
-            family.Handle, (nuint)(2 * DensePurges), (nuint)DensePurges);
-        return family;
-    }
 }

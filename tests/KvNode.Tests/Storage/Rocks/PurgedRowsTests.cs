@@ -58,18 +58,6 @@ public sealed class PurgedRowsTests : IDisposable
         Assert.Equal(Rows, RocksSteps.OverPurgedRows(() => reader.Expired(null, now: 12, limit: 5)));
     }
 
-    [Fact]
-    public async Task Many_purged_rows_are_compacted_away_without_further_writes()
-    {
-        Apply([Put("a/live", 1)]);
-        WriteAndPurge(RocksOptions.DensePurges, i => Put($"a/{i}", 1));
-        Assert.Equal(RocksOptions.DensePurges, PurgedInScan("a/", "a0", found: 1));
-
-        _table.Flush();
-
-        await Eventually.Holds(() => PurgedInScan("a/", "a0", found: 1) == 0, "the markers are dropped");
-    }
-
     private void WriteAndPurge(int rows, Func<int, Entry> row)
     {
         var written = Enumerable.Range(0, rows).Select(row).ToList();
