@@ -10,7 +10,7 @@ public sealed class CollectionTests : IDisposable
 {
     private static readonly TimeSpan Wait = TimeSpan.FromSeconds(5);
 
-    private readonly ScriptedRing _ring = new("kv.tombstones.gc-grace = 1s");
+    private readonly ScriptedRing _ring = new("kv.tombstones.gc-grace = 1s", "kv.storage.sweep-interval = 1s");
 
     public CollectionTests() => _ring.Await(
         () => _ring.Cluster.InUse.All(machine => ScriptedRing.RingOf(machine)!.Header.Copies is not null),
@@ -32,6 +32,23 @@ public sealed class CollectionTests : IDisposable
         }
 
         Assert.Equal([1_024, 1_100], counts.Where(count => count > 0).Order());
+    }
+
+    [SimulatedFact]
+    public void The_tombstone_of_an_old_value_that_expires_stays_until_the_next_repair()
+    {
+        var expiresAt = _ring[0].Node!.Replication.Clock.Now + 30_000;
+        var put = _ring[0].Ask(new PutEntity(Key.Of("brief"), new Quorum(2, 2), Wait, new byte[1], expiresAt));
+        _ring.Await(() => put.IsCompletedSuccessfully && put.Result is Written, "the value is not written");
+        _ring.World.RunFor(Wait);
+        Settle();
+
+        _ring.World.RunFor(TimeSpan.FromMinutes(2));
+        Assert.Equal(0, Own(Report()).PurgedRows);
+
+        Settle();
+        _ring.World.RunFor(Wait);
+        Assert.Equal(1, Own(Report()).PurgedRows);
     }
 
     [SimulatedFact]

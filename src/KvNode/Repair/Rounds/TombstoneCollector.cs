@@ -17,6 +17,10 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
     private const int Batch = 1024;
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
+
+    /// <summary>Each partition's watermark at the last complete collection; null before the first.</summary>
+    private RepairMark[]? _collectedAt;
+
     private long _surveyedAt;
     private bool _isFailing;
 
@@ -51,7 +55,9 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         // The ring is taken before the watermarks, so that no purge passes after a change that has reset them.
         var copier = new EntryCopier(repair, new Caller(repair, repair.Ring));
         var throttle = new Throttle(long.MaxValue, repair.Settings.TimeShare, repair.Node);
-        var (due, size) = (Survey(), repair.Settings.FixedBatch ?? Batch);
+        RepairMark[] marks = [.. Enumerable.Range(0, Key.Partitions).Select(repair.Marks.Of)];
+        var due = Survey().Where(run => IsRepairedSince(run.Partition, marks[run.Partition])).ToList();
+        var size = repair.Settings.FixedBatch ?? Batch;
         var (waiting, isBehind) = (new Queue<EntryStamp>(), false);
         foreach (var (index, run) in due.Index())
         {
@@ -70,11 +76,19 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
             await RestAsync();
         }
 
+        _collectedAt = marks;
         if (due.Count > 0)
             Survey();
 
         Task RestAsync() => isBehind ? Task.CompletedTask : throttle.PayAsync(0);
     }
+
+    /// <summary>
+    /// A sweep leaves a tombstone that is old at once. If that went before a repair had spread it, the repair would
+    /// bring the value back from a node that has not swept yet, and the nodes could hand it round for ever.
+    /// </summary>
+    private bool IsRepairedSince(int partition, RepairMark mark) =>
+        _collectedAt?[partition] is not { } last || mark.RepairedAt != last.RepairedAt || mark.Settled != last.Settled;
 
     /// <summary>
     /// The next tombstones are settled before these are gone, so pauses would let the backlog grow for ever. A share of

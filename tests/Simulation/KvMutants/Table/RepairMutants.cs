@@ -15,6 +15,7 @@ internal static class RepairMutants
         new(
             "tombstone-dropped-before-the-repair",
             "A tombstone is purged by age alone, although a replica has missed it",
+            new Edit(Collector, "_collectedAt = marks;", "_collectedAt = null;"),
             new Edit(
                 Collector,
                 "partition => repair.Marks.Of(partition).Settled",
