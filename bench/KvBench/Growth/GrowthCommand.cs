@@ -23,14 +23,14 @@ internal static class GrowthCommand
             report.Note(
                 "The nodes count no messages, so these are TCP packets with data between nodes; one may carry several "
                 + $"messages. {puts()} PUTs or {pages()} pages a second go to all nodes in turn. What they add is "
-                + "counted above idling, without the packets of Akka.Cluster. The runtime recompiles only very hot "
+                + "counted above idling, without the packets of Akka.Cluster. The runtime recompiles no "
                 + "code, so processor times are above those of warm nodes.");
             foreach (var size in sizes())
             {
                 using var folder = new TestFolder();
                 int[] ports = [.. Enumerable.Range(0, size + 1).Select(_ => FreePorts.Next())];
                 var nodes = LoggedRing.NewNodes(folder.Path, ports, build());
-                Array.ForEach(nodes, SpareTheCompiler);
+                Array.ForEach(nodes, ShareTheMachine);
                 var logs = new NodeLogs(report, prefix: $"{size}-");
                 await using var ring = new LoggedRing(nodes, settings(), report, logs);
                 await new GrowthBenchmark(ring, logs, plan, report, figures).Run(options.Cancellation);
@@ -42,12 +42,12 @@ internal static class GrowthCommand
         });
     }
 
-    /// <summary>Recompiling would fill the cores for minutes, and hide what a request adds. The count is hex.</summary>
-    private static void SpareTheCompiler(Node node)
+    /// <summary>Recompiling would fill the cores for minutes, and hide what a request adds.</summary>
+    private static void ShareTheMachine(Node node)
     {
-        node.Variables["DOTNET_TC_CallCountThreshold"] = "4000";
-        node.Variables["DOTNET_TieredPGO"] = "0";
+        node.Variables["DOTNET_TieredCompilation"] = "0";
         node.Variables["DOTNET_EnableWriteXorExecute"] = "0";
+        node.Variables["KV_SIZING"] = "small";
     }
 }
 
