@@ -217,7 +217,7 @@ internal sealed class PeerMonitor(
     private void Poll()
     {
         _polls.BeginPoll();
-        var witnesses = _plan.WitnessesToTell();
+        var (witnesses, due) = (_plan.WitnessesToTell(), _plan.Due(Now));
         var isIdle = settled.Task.IsCompleted && witnesses.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
         _connections.BeginPoll();
@@ -228,7 +228,7 @@ internal sealed class PeerMonitor(
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (witnesses.Contains(peer.Member) || _plan.IsDue(peer, Now))
+            if (witnesses.Contains(peer.Member) || due.Contains(peer))
                 Probe(peer);
         }
 

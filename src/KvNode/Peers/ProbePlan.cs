@@ -5,13 +5,35 @@ namespace KvNode.Peers;
 /// <summary>The part of the <see cref="PeerMonitor"/> that holds a <see cref="ProbeSchedule"/> for each peer.</summary>
 internal sealed class ProbePlan(PeerSettings settings, PeerTable peers, IRollbackDetector detector)
 {
+    /// <summary>
+    /// The most probes of a poll that repeat a recent one. An overloaded node finds all its peers late, and repeating
+    /// every probe would multiply the load that has made them so.
+    /// </summary>
+    private const int MaxRepeats = 2;
+
     private readonly Dictionary<Peer, ProbeSchedule> _schedules = [];
 
     public ProbeSchedule Of(Peer peer) =>
         _schedules.TryGetValue(peer, out var schedule) ? schedule : _schedules[peer] = new(settings);
 
-    public bool IsDue(Peer peer, TimeSpan now) =>
-        Of(peer).IsDue(now, peer.Silence, peer.AwaitsProbe, detector.OwnFor(peer.Member.Address));
+    /// <summary>The peers whose probes are due. Those that are late or down take turns.</summary>
+    public HashSet<Peer> Due(TimeSpan now)
+    {
+        var (due, repeats) = (new HashSet<Peer>(), new List<Peer>());
+        foreach (var peer in peers.Others)
+        {
+            var (silence, awaitsProbe, own) = (peer.Silence, peer.AwaitsProbe, detector.OwnFor(peer.Member.Address));
+            if (!Of(peer).IsDue(now, silence, awaitsProbe, own))
+                continue;
+            if (Of(peer).WouldRepeat(now, silence, awaitsProbe, own))
+                repeats.Add(peer);
+            else
+                due.Add(peer);
+        }
+
+        due.UnionWith(repeats.OrderBy(peer => Of(peer).LastExchange).Take(MaxRepeats));
+        return due;
+    }
 
     /// <inheritdoc cref="Witnesses.ToTell"/>
     public HashSet<RingMember> WitnessesToTell()

@@ -33,6 +33,11 @@ internal sealed class ProbeSchedule(PeerSettings settings)
     public bool IsDue(TimeSpan now, TimeSpan silence, bool awaitsProbe, FolderProgress? progress) =>
         awaitsProbe || UntilRoutine(now, silence) <= TimeSpan.Zero || IsNewRun(progress);
 
+    /// <summary>Whether a probe now would only repeat a recent one, which has not put an end to the doubt.</summary>
+    public bool WouldRepeat(TimeSpan now, TimeSpan silence, bool awaitsProbe, FolderProgress? progress) =>
+        (awaitsProbe || Unanswered(now, silence) is not null)
+        && now - LastExchange < settings.SilentAfter / 2 && !IsNewRun(progress);
+
     /// <summary>How long an idle node need not look at this peer, in whole probe intervals.</summary>
     public TimeSpan Rest(TimeSpan now, TimeSpan silence) => Unanswered(now, silence) is null
         ? settings.ProbeInterval * Math.Max(1, Math.Ceiling(UntilRoutine(now, silence) / settings.ProbeInterval))

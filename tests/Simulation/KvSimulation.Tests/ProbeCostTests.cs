@@ -57,6 +57,21 @@ public sealed class ProbeCostTests
             .Select(other => other.Node!.Replication.Peers.FindOther(machine.Address)!.State);
     }
 
+    [SimulatedFact]
+    public void A_node_whose_peers_all_hang_repeats_only_two_probes_a_poll()
+    {
+        const int Peers = 11;
+        using var ring = new MeteredRing(Peers + 1);
+        foreach (var machine in ring.Machines.Skip(1))
+            machine.Hardware.Pause();
+        ring.World.RunFor(TimeSpan.FromSeconds(1));
+
+        var sent = Count(ring, () => ring.World.RunFor(TimeSpan.FromSeconds(2)));
+
+        // Each peer gets two probes a second, and ten polls add two each.
+        Assert.InRange(sent / 2, 2 * Peers, (2 * Peers) + (10 * 2));
+    }
+
     private static (double IdlePerSecond, double OfPut) MessagesOn(int nodes)
     {
         using var ring = new MeteredRing(nodes);
