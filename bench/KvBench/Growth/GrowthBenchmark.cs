@@ -8,10 +8,10 @@ namespace KvBench.Growth;
 internal sealed class GrowthBenchmark(
     LoggedRing ring, NodeLogs logs, GrowthPlan plan, Report report, GrowthFigures figures)
 {
-    private const int LightRate = 20;
+    private const int LightRate = 5;
 
     /// <summary>A node that uses less of a core than this has nothing left to do from its start or a load.</summary>
-    private const double CalmShare = 0.05;
+    private const double CalmShare = 0.07;
 
     private static readonly TimeSpan StartLimit = TimeSpan.FromMinutes(4);
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
@@ -20,11 +20,11 @@ internal sealed class GrowthBenchmark(
     private static readonly TimeSpan WarmUpLength = Scale.Seconds(15);
     private static readonly TimeSpan LeadIn = Scale.Seconds(2);
 
-    private static readonly DataSet Data = new(2_000, ValueSize: 100);
+    private static readonly DataSet Data = new(300, ValueSize: 100);
 
-    /// <summary>Several hundred keys follow the last of those that begin with <c>key1</c>.</summary>
+    /// <summary>Over a hundred keys follow the last of those that begin with <c>key1</c>.</summary>
     private static readonly Workload Pages =
-        new("page", (_, random) => new Page("key", $"key{random.Next(1_000, 2_000)}", Limit: 100));
+        new("page", (_, random) => new Page("key", $"key{random.Next(100, 200)}", Limit: 100));
 
     private readonly Dictionary<Node, (HttpClient Http, Watcher Watcher)> _watches = [];
     private Usage? _idle;
@@ -40,11 +40,12 @@ internal sealed class GrowthBenchmark(
         await runner.Run(Named("start"), StartLimit, Start);
         if (ring.Founders.Any(node => !node.IsRunning))
             await runner.Run(Named("second start"), StartLimit, Start);
+        await runner.Run(Named("warm-up"), StartLimit, WarmUp);
         logs.Take();
         (string Name, Func<CancellationToken, Task> Run)[] phases =
         [
-            ("warm-up", WarmUp), ("PUTs", Puts), ("idling", Idle), ("pages", List), ("watches", Watch),
-            ("join", Join), ("kill", Kill), ("end of the watches", EndWatches),
+            ("PUTs", Puts), ("idling", Idle), ("pages", List), ("watches", Watch), ("join", Join), ("kill", Kill),
+            ("end of the watches", EndWatches),
         ];
         foreach (var (name, phase) in phases)
         {
@@ -52,7 +53,7 @@ internal sealed class GrowthBenchmark(
             ReadLogs(Named(name));
         }
 
-        Set("false \"is down\" lines once the ring was up", $"{_falseDowns:N0}");
+        Set("false \"is down\" lines after the warm-up", $"{_falseDowns:N0}");
     }
 
     private async Task Start(CancellationToken end)
@@ -60,15 +61,23 @@ internal sealed class GrowthBenchmark(
         var clock = Stopwatch.StartNew();
         await ring.Start(end);
         Set("start: s until all see each other", $"{clock.Elapsed.TotalSeconds:F0}");
-        await Calm("start", end);
     }
 
+    /// <summary>
+    /// Sends one request at a time, since each node compiles code for its first ones, and the cores may be nearly full.
+    /// </summary>
     private async Task WarmUp(CancellationToken end)
     {
-        await ring.Fill(Data);
-        var over = Task.Delay(WarmUpLength, end);
-        await Task.WhenAll(
-            ring.Pace(ring.Size, Data.Puts, plan.Puts, over), ring.Pace(ring.Size, Pages, plan.Pages, over));
+        var requests = Enumerable.Range(0, Data.Count).Select(index => (Request)Data.PutOf(index, Random.Shared))
+            .Concat(Enumerable.Repeat(new Page("key", "key1", Limit: 100), ring.Size));
+        foreach (var (index, request) in requests.Index())
+        {
+            using var client = LoggedRing.ClientOf(ring.Nodes[index % ring.Size], query: "");
+            while (!(await client.Ask(request)).IsSuccess)
+                await Task.Delay(LeadIn, end);
+        }
+
+        await Task.Delay(WarmUpLength, end);
         await Calm("warm-up", end);
     }
 

@@ -11,9 +11,9 @@ internal static class GrowthCommand
         var options = new CommandOptions(new Command(
             "growth", "what idling, a PUT, a page, a join and a kill cost as the ring grows; needs Linux and ss"));
         var sizes = options.Numbers("--nodes", "the sizes of the rings", [3, 9, 24], least: 3);
-        var window = options.Seconds(8, description: "length of each measurement");
-        var puts = options.Number("--puts", "PUTs a second, while they are measured", 100);
-        var pages = options.Number("--pages", "pages a second, while they are measured", 20);
+        var window = options.Seconds(10, description: "length of each measurement");
+        var puts = options.Number("--puts", "PUTs a second, while they are measured", 20);
+        var pages = options.Number("--pages", "pages a second, while they are measured", 2);
         var (build, settings) = (options.Build(), options.Settings());
         var chart = options.Add(new Option<string>("--chart"), "also draw the chart in this SVG file");
         return options.Runs(async () =>
