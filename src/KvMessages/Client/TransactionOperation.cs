@@ -9,15 +9,20 @@ internal sealed record TransactionOperation(TransactionVerb Verb, Key Key)
     /// <inheritdoc cref="PutEntity.ExpiresAt"/>
     public long? ExpiresAt { get; init; }
 
-    /// <inheritdoc cref="PutEntity.TimeToLive"/>
+    /// <summary>Milliseconds to live; null = forever. For an add, it counts only if that creates the counter.</summary>
     public long? TimeToLive { get; init; }
+
+    /// <summary>What an add adds, by the rules of <see cref="AddEntity"/>.</summary>
+    public long By { get; init; }
+
+    public CounterBounds? Bounds { get; init; }
 
     public Condition? Condition { get; init; }
 
     /// <summary>The key must have exactly this value; null = no such condition.</summary>
     public ReadOnlyMemory<byte>? IfValue { get; init; }
 
-    public bool Writes => Verb is TransactionVerb.Put or TransactionVerb.Delete;
+    public bool Writes => Verb is TransactionVerb.Put or TransactionVerb.Delete or TransactionVerb.Add;
 
     public bool HasCondition => Condition is not null || IfValue is not null;
 
@@ -33,4 +38,5 @@ internal enum TransactionVerb
     Get,
     Put,
     Delete,
+    Add,
 }

@@ -22,9 +22,20 @@ internal sealed record TransactionRequest(
 }
 
 /// <summary>All operations are applied, once.</summary>
-/// <param name="Results">One for each operation. For a get or a check, the key's live entry, or null. For a put or a
-/// delete, the new entry.</param>
-internal sealed record Committed(IReadOnlyList<Entry?> Results, int Acks, int From) : ClientReply(Acks, From);
+/// <param name="Results">One for each operation. For a get or a check, the key's live entry, or null. For a put, a
+/// delete or an add, the new entry.</param>
+internal sealed record Committed(IReadOnlyList<Entry?> Results, int Acks, int From) : ClientReply(Acks, From)
+{
+    /// <summary>
+    /// The indexes of the adds whose sums were never stored, since a later add went into the same entry. Their clients
+    /// get no tag, with which they could overwrite that add unseen.
+    /// </summary>
+    public IReadOnlyList<int> Untagged { get; init; } = [];
+}
+
+/// <summary>An add is refused. Nothing was applied, and nothing will be.</summary>
+/// <param name="Operation">Counted from 0.</param>
+internal sealed record TransactionNotAdded(int Operation, NotAdded Refusal) : ClientReply(Refusal.Acks, Refusal.From);
 
 /// <summary>A condition is false. Nothing was applied, and nothing will be.</summary>
 /// <param name="Operation">Counted from 0.</param>
