@@ -78,6 +78,8 @@ internal sealed class ScriptedFront
             case TransactionVerb.Put:
                 var put = Entry.Put(operation.Key, version, operation.Value, FirstMillisecond + operation.TimeToLive);
                 return _entries[operation.Key] = put;
+            case TransactionVerb.Add:
+                return Entry.Put(operation.Key, version, Encoding.ASCII.GetBytes($"{operation.By}"));
             case TransactionVerb.Delete:
                 _entries.TryRemove(operation.Key, out _);
                 return Entry.Tombstone(operation.Key, version);

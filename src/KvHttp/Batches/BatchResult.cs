@@ -4,7 +4,7 @@ namespace KvHttp.Batches;
 
 /// <summary>What the single request would have answered.</summary>
 /// <param name="Tag">Its <c>ETag</c>.</param>
-/// <param name="Entry">What a read with the status 200 has found.</param>
+/// <param name="Entry">What a read with the status 200 has found, or the sum of a transaction's add.</param>
 internal readonly record struct BatchResult(
     Key Key, int Status, Version? Tag = null, Entry? Entry = null, ProblemDocument? Problem = null)
 {

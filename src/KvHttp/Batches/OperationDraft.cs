@@ -8,17 +8,14 @@ internal struct OperationDraft
     private Operation? _operation;
     private Key? _key;
     private byte[]? _value;
-    private long? _by;
-    private long? _min;
-    private long? _max;
+    private AddMembers _add;
     private long? _ttl;
     private bool _keepsExpiry;
     private TagPattern? _ifMatch;
     private TagPattern? _ifNoneMatch;
 
-    private readonly string ConditionMember => _ifMatch is null ? "ifNoneMatch" : "ifMatch";
-
-    private readonly CounterBounds? Bounds => _min is null && _max is null ? null : new(_min, _max);
+    private readonly string? ConditionMember =>
+        _ifMatch is not null ? "ifMatch" : _ifNoneMatch is not null ? "ifNoneMatch" : null;
 
     /// <remarks>Every release refuses a member that it does not know, so none ignores a bound.</remarks>
     /// <exception cref="BatchException">The member is unknown or malformed.</exception>
@@ -27,9 +24,7 @@ internal struct OperationDraft
         "op" => this with { _operation = MemberValues.OperationOf(ref json) },
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
         "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
-        "by" => this with { _by = MemberValues.AmountOf(ref json) },
-        "min" => this with { _min = MemberValues.BoundOf(ref json) },
-        "max" => this with { _max = MemberValues.BoundOf(ref json) },
+        "by" or "min" or "max" => this with { _add = _add.With(member, ref json) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
         "keepExpiry" => this with { _keepsExpiry = MemberValues.FlagOf(ref json) },
         "ifMatch" => this with { _ifMatch = MemberValues.PatternOf(ref json, comparesWeakly: false) },
@@ -44,10 +39,9 @@ internal struct OperationDraft
         var operation = _operation ?? throw Fault("op", "the member is missing");
         var key = _key ?? throw Fault("key", "the member is missing");
         CheckMembers(operation);
-        CheckBounds(operation);
 
         var options = common with { Operation = operation, Key = key, KeepsExpiry = _keepsExpiry };
-        options = check.WithTimeToLive(options with { By = _by ?? 0, Bounds = Bounds }, _ttl ?? 0);
+        options = check.WithTimeToLive(_add.ApplyTo(options, ConditionMember), _ttl ?? 0);
         if (operation == Operation.Get)
             return new BatchOperation(options, default, _ifMatch?.Match(), _ifNoneMatch?.Match());
         if (operation == Operation.Expire)
@@ -64,29 +58,16 @@ internal struct OperationDraft
     {
         var (isPut, isAdd) = (operation == Operation.Put, operation == Operation.Add);
         var isExpire = operation == Operation.Expire;
-        var hasCondition = _ifMatch is not null || _ifNoneMatch is not null;
         if (isPut != (_value is not null))
             throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
-        if (isAdd != (_by is not null))
-            throw Fault("by", isAdd ? "an add needs an amount" : "only an add may have this member");
         if (_ttl > 0 && !isPut && !isAdd && !isExpire)
             throw Fault("ttl", "only a put, an add or an expire may have this member");
         if (isExpire && _ttl is null)
             throw Fault("ttl", "an expire needs a time to live; 0 removes the expiry");
         if (isExpire && _ifNoneMatch is not null)
             throw Fault("ifNoneMatch", "an expire takes only ifMatch");
-        if (_keepsExpiry && !(isPut && hasCondition))
+        if (_keepsExpiry && !(isPut && ConditionMember is not null))
             throw Fault("keepExpiry", "only a put with a condition may have this member; ifMatch * accepts any value");
-        if (isAdd && hasCondition)
-            throw Fault(ConditionMember, "an add takes no condition");
-    }
-
-    private readonly void CheckBounds(Operation operation)
-    {
-        if (operation != Operation.Add && (_min ?? _max) is not null)
-            throw Fault(_min is null ? "max" : "min", "only an add may have this member");
-        if (_min > _max)
-            throw Fault("min", $"min is {_min}, but must be at most max, {_max}");
     }
 
     private readonly Condition? WriteCondition() => _ifMatch is null || _ifNoneMatch is null

@@ -61,30 +61,18 @@ internal static class Problems
         Kind + "body-unsupported", "Body Unsupported", 400,
         "a PATCH has no body, since its parameters say what to change: send Content-Length: 0");
 
-    public static ProblemDocument OutOfBounds(AddEntity increment, long counter)
+    public static ProblemDocument NotAdded(NotAdded reply, long by, CounterBounds? bounds)
     {
-        var (side, bound) = increment.By < 0
-            ? ("below the minimum", increment.Bounds?.Min)
-            : ("above the maximum", increment.Bounds?.Max);
-        var detail = string.Create(
-            CultureInfo.InvariantCulture,
-            $"the counter is {counter}, and adding {increment.By} would take it {side} of {bound}");
-        return new(Kind + "counter-out-of-bounds", "Counter Out of Bounds", 409, detail)
+        var problem = reply.Reason switch
         {
-            Outcome = "not-applied",
-            Counter = counter.ToString(CultureInfo.InvariantCulture),
-        };
-    }
-
-    public static ProblemDocument NotAdded(AddRefusal reason)
-    {
-        ProblemDocument problem = reason == AddRefusal.Overflow
-            ? new(
+            AddRefusal.OutOfBounds => OutOfBounds(reply.Value, by, bounds),
+            AddRefusal.Overflow => new(
                 Kind + "counter-overflow", "Counter Overflow", 409,
-                $"the sum would be outside a counter's range, {long.MinValue} to {long.MaxValue}")
-            : new(
+                $"the sum would be outside a counter's range, {long.MinValue} to {long.MaxValue}"),
+            _ => new(
                 Kind + "not-a-counter", "Not a Counter", 409,
-                "the key's value is not a 64-bit whole number in decimal text: replace or delete it first");
+                "the key's value is not a 64-bit whole number in decimal text: replace or delete it first"),
+        };
         return problem with { Outcome = "not-applied" };
     }
 
@@ -231,6 +219,17 @@ internal static class Problems
         request is PutEntity or DeleteEntity or AddEntity or ExpireEntity or TransactionRequest;
 
     private static bool IsWrite(string method) => method is "PUT" or "PATCH" or "DELETE" or "POST";
+
+    private static ProblemDocument OutOfBounds(long counter, long by, CounterBounds? bounds)
+    {
+        var (side, bound) = by < 0 ? ("below the minimum", bounds?.Min) : ("above the maximum", bounds?.Max);
+        var detail = string.Create(
+            CultureInfo.InvariantCulture, $"the counter is {counter}, and adding {by} would take it {side} of {bound}");
+        return new(Kind + "counter-out-of-bounds", "Counter Out of Bounds", 409, detail)
+        {
+            Counter = counter.ToString(CultureInfo.InvariantCulture),
+        };
+    }
 
     private static ProblemDocument ConditionFailed(string detail, string? outcome = null) =>
         new(Kind + "precondition-failed", "Precondition Failed", 412, detail) { Outcome = outcome };

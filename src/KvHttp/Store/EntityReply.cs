@@ -47,8 +47,7 @@ internal static class EntityReply
     {
         ConditionFailed { Tag: null } when request is ExpireEntity => Problems.NotFound,
         ConditionFailed failed => Problems.WriteConditionFailed(failed),
-        NotAdded { Reason: AddRefusal.OutOfBounds } refused => Problems.OutOfBounds((AddEntity)request, refused.Value),
-        NotAdded refused => Problems.NotAdded(refused.Reason),
+        NotAdded refused when request is AddEntity add => Problems.NotAdded(refused, add.By, add.Bounds),
         OutsideView => Problems.OutsideView,
         ViewNotNeeded => Problems.ViewNotNeeded,
         ViewClosed => Problems.ViewClosed,

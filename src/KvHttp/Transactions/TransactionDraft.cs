@@ -11,11 +11,11 @@ internal struct TransactionDraft
     private TransactionVerb? _verb;
     private Key? _key;
     private byte[]? _value;
+    private AddMembers _add;
     private long? _ttl;
     private Condition? _condition;
     private ReadOnlyMemory<byte>? _ifValue;
-
-    private readonly bool HasCondition => _condition is not null || _ifValue is not null;
+    private string? _conditionMember;
 
     /// <exception cref="BatchException">The member is unknown or malformed, or a second condition.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
@@ -23,13 +23,15 @@ internal struct TransactionDraft
         "op" => this with { _verb = VerbOf(ref json) },
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
         "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
+        "by" or "min" or "max" => this with { _add = _add.With(member, ref json) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
-        "ifMatch" or "ifNoneMatch" or "ifValue" when HasCondition =>
+        "ifMatch" or "ifNoneMatch" or "ifValue" when _conditionMember is not null =>
             throw new BatchException($"an operation takes only one condition: {Conditions}"),
-        "ifMatch" => this with { _condition = MemberValues.PatternOf(ref json, comparesWeakly: false).Match() },
-        "ifNoneMatch" => this with { _condition = MemberValues.PatternOf(ref json, comparesWeakly: true).NoneMatch() },
-        "ifValue" => this with { _ifValue = ExpectedValueOf(ref json, maxValueSize) },
-        _ => throw new BatchException($"unknown member in a transaction; expected op, key, value, ttl, {Conditions}"),
+        "ifMatch" => With(member, MemberValues.PatternOf(ref json, comparesWeakly: false).Match()),
+        "ifNoneMatch" => With(member, MemberValues.PatternOf(ref json, comparesWeakly: true).NoneMatch()),
+        "ifValue" => this with { _conditionMember = member, _ifValue = ExpectedValueOf(ref json, maxValueSize) },
+        _ => throw new BatchException(
+            $"unknown member in a transaction; expected op, key, value, by, min, max, ttl, {Conditions}"),
     };
 
     /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
@@ -40,15 +42,18 @@ internal struct TransactionDraft
         var (isPut, isCheck) = (verb == TransactionVerb.Put, verb == TransactionVerb.Check);
         if (isPut != (_value is not null))
             throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
-        if (_ttl > 0 && !isPut)
-            throw Fault("ttl", "only a put may have this member");
-        if (isCheck && !HasCondition)
+        if (_ttl > 0 && !isPut && verb != TransactionVerb.Add)
+            throw Fault("ttl", "only a put or an add may have this member");
+        if (isCheck && _conditionMember is null)
             throw Fault("op", $"a check needs a condition: {Conditions}");
 
-        var operation = isPut ? Operation.Put : verb == TransactionVerb.Delete ? Operation.Delete : Operation.Get;
-        var options = common with { Operation = operation, Key = key, Condition = _condition };
-        return new(check.WithTimeToLive(options, _ttl ?? 0), _value) { IsCheck = isCheck, IfValue = _ifValue };
+        var options = common with { Operation = OperationOf(verb), Key = key, Condition = _condition };
+        options = check.WithTimeToLive(_add.ApplyTo(options, _conditionMember), _ttl ?? 0);
+        return new(options, _value) { IsCheck = isCheck, IfValue = _ifValue };
     }
+
+    private readonly TransactionDraft With(string member, Condition condition) =>
+        this with { _conditionMember = member, _condition = condition };
 
     private static TransactionVerb VerbOf(ref Utf8JsonReader json) => MemberValues.Text(ref json) switch
     {
@@ -56,7 +61,17 @@ internal struct TransactionDraft
         "get" => TransactionVerb.Get,
         "put" => TransactionVerb.Put,
         "delete" => TransactionVerb.Delete,
-        _ => throw new BatchException("expected check, get, put or delete"),
+        "add" => TransactionVerb.Add,
+        _ => throw new BatchException("expected check, get, put, delete or add"),
+    };
+
+    /// <summary>The kind of request whose rights it needs, and as which it is counted.</summary>
+    private static Operation OperationOf(TransactionVerb verb) => verb switch
+    {
+        TransactionVerb.Put => Operation.Put,
+        TransactionVerb.Delete => Operation.Delete,
+        TransactionVerb.Add => Operation.Add,
+        _ => Operation.Get,
     };
 
     /// <summary>Null is refused: a value that a client failed to read must not make a write unconditional.</summary>

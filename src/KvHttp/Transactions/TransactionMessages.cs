@@ -13,12 +13,13 @@ internal static class TransactionMessages
         };
 
     public static BatchResult[] ResultsOf(TransactionRequest request, Committed reply) =>
-        [.. request.Operations.Select((operation, index) => ResultOf(operation, reply.Results[index]))];
+        [.. request.Operations.Select((operation, index) => ResultOf(operation, index, reply))];
 
     /// <param name="reply">Anything but <see cref="Committed"/>.</param>
     public static ProblemDocument ProblemOf(TransactionRequest request, ClientReply reply) => reply switch
     {
         TransactionRefused refused => ProblemOf(refused),
+        TransactionNotAdded refused => ProblemOf(refused, request.Operations[refused.Operation]),
         ResultsTooLarge large => ProblemOf(large, (int)request.MaxResultSize),
         Unsupported or Unavailable or NotEnoughReplicas => EntityReply.ProblemOf(request, reply),
         _ => throw new InvalidOperationException($"{reply.GetType().Name} is not a valid reply to a transaction"),
@@ -29,6 +30,8 @@ internal static class TransactionMessages
         Value = parsed.Value,
         ExpiresAt = parsed.Options.ExpiresAt,
         TimeToLive = parsed.Options.TimeToLive,
+        By = parsed.Options.By,
+        Bounds = parsed.Options.Bounds,
         Condition = parsed.Options.Condition,
         IfValue = parsed.IfValue,
     };
@@ -37,26 +40,34 @@ internal static class TransactionMessages
     {
         Operation.Put => TransactionVerb.Put,
         Operation.Delete => TransactionVerb.Delete,
+        Operation.Add => TransactionVerb.Add,
         _ => parsed.IsCheck ? TransactionVerb.Check : TransactionVerb.Get,
     };
 
-    private static BatchResult ResultOf(TransactionOperation operation, Entry? entry) => operation.Verb switch
+    private static BatchResult ResultOf(TransactionOperation operation, int index, Committed reply)
     {
-        TransactionVerb.Check => new(operation.Key, 200, entry?.Tag),
-        TransactionVerb.Get => new(operation.Key, entry is null ? 404 : 200, entry?.Tag, entry),
-        TransactionVerb.Put => new(operation.Key, 201, entry?.Tag) { ExpiresAt = entry?.ExpiresAt },
-        _ => new(operation.Key, 202, operation.HasCondition ? entry?.Tag : null),
-    };
+        var (key, entry) = (operation.Key, reply.Results[index]);
+        return operation.Verb switch
+        {
+            TransactionVerb.Check => new(key, 200, entry?.Tag),
+            TransactionVerb.Get => new(key, entry is null ? 404 : 200, entry?.Tag, entry),
+            TransactionVerb.Put => new(key, 201, entry?.Tag) { ExpiresAt = entry?.ExpiresAt },
+            TransactionVerb.Add => new(key, 200, reply.Untagged.Contains(index) ? null : entry?.Tag, entry),
+            _ => new(key, 202, operation.HasCondition ? entry?.Tag : null),
+        };
+    }
 
     private static ProblemDocument ProblemOf(TransactionRefused reply)
     {
         var problem = Problems.WriteConditionFailed(new ConditionFailed(reply.Tag, reply.Acks, reply.From));
-        return problem.WithDetail($"operations[{reply.Operation}]: {problem.Detail}") with
-        {
-            Operation = reply.Operation,
-            Version = reply.Tag?.ToString(),
-        };
+        return Locate(problem, reply.Operation) with { Version = reply.Tag?.ToString() };
     }
+
+    private static ProblemDocument ProblemOf(TransactionNotAdded reply, TransactionOperation add) =>
+        Locate(Problems.NotAdded(reply.Refusal, add.By, add.Bounds), reply.Operation);
+
+    private static ProblemDocument Locate(ProblemDocument problem, int index) =>
+        problem.WithDetail($"operations[{index}]: {problem.Detail}") with { Operation = index };
 
     private static ProblemDocument ProblemOf(ResultsTooLarge reply, int maxSize)
     {

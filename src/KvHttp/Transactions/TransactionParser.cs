@@ -6,6 +6,9 @@ namespace KvHttp.Transactions;
 /// <summary>Parses one transaction: a batch's body, with other operations and limits.</summary>
 internal sealed class TransactionParser(HttpSettings settings, EntityOptions common) : BatchParser(settings, common)
 {
+    /// <summary>What an add counts towards the new values: the length of the longest counter.</summary>
+    private const int SumSize = 20;
+
     private readonly int _maxSize = settings.MaxValueSize;
     private long _size;
 
@@ -25,11 +28,12 @@ internal sealed class TransactionParser(HttpSettings settings, EntityOptions com
         while (NextMember(ref json) is { } member)
             draft.Take(member, ref json, _maxSize);
         var operation = draft.Complete(options, check);
-        _size += operation.Value.Length;
+        var isAdd = operation.Options.Operation == Operation.Add;
+        _size += isAdd ? SumSize : operation.Value.Length;
         if (_size <= _maxSize)
             return operation;
         var detail = $"the new values up to this one total {_size} bytes, but those of a transaction may total only "
             + $"{_maxSize} (kv.http.max-value-size)";
-        throw new BatchException(Problems.TooLarge(_maxSize).WithDetail(detail)) { Member = "value" };
+        throw new BatchException(Problems.TooLarge(_maxSize).WithDetail(detail)) { Member = isAdd ? "by" : "value" };
     }
 }

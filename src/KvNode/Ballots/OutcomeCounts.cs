@@ -13,7 +13,7 @@ internal sealed class OutcomeCounts
     public void Count(ClientReply reply) => _ = reply switch
     {
         Written or Added or Committed => Interlocked.Increment(ref _applied),
-        ConditionFailed or NotAdded or TransactionRefused => Interlocked.Increment(ref _refused),
+        ConditionFailed or NotAdded or TransactionRefused or TransactionNotAdded => Interlocked.Increment(ref _refused),
         NotEnoughReplicas { OutcomeUnknown: true } => Interlocked.Increment(ref _unknown),
         _ => Interlocked.Increment(ref _notApplied),
     };

@@ -66,6 +66,7 @@ public sealed class RoleTests
         new("POST", "/v0/transaction", Writers, Body: Batch("get a/1", "delete a/2")),
         new("POST", "/v0/transaction", ReadersOfAll, Body: Batch("get a/1", "get b/1")),
         new("POST", "/v0/transaction", Admins, Body: Batch("delete a/1", "delete b/1")),
+        new("POST", "/v0/transaction", Writers, Body: """{"operations":[{"op":"add","key":"a/2","by":0}]}"""),
         new("POST", "/v0/view?prefix=a/", Readers, 201),
         new("POST", "/v0/view", ReadersOfAll, 201),
         new("PUT DELETE", "/v0/view?id=0000000000000001", AnyReaders, 204),

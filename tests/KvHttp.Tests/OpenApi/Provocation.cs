@@ -115,13 +115,13 @@ internal static class Provocation
                 listener.Front.Answer = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1));
                 break;
             case "not-a-counter":
-                listener.Front.Answer = _ => new NotAdded(AddRefusal.NotANumber, 2, 3);
+                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.NotANumber);
                 break;
             case "counter-overflow":
-                listener.Front.Answer = _ => new NotAdded(AddRefusal.Overflow, 2, 3);
+                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.Overflow);
                 break;
             case "counter-out-of-bounds":
-                listener.Front.Answer = _ => new NotAdded(AddRefusal.OutOfBounds, 2, 3);
+                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.OutOfBounds);
                 break;
             case "view-not-needed":
                 listener.Front.Answer = _ => new ViewNotNeeded();
@@ -140,6 +140,11 @@ internal static class Provocation
                 break;
         }
     }
+
+    private static ClientReply RefuseAdd(ClientRequest request, AddRefusal reason) =>
+        request is TransactionRequest { Operations: var all }
+            ? new TransactionNotAdded(all.TakeWhile(one => one.Verb != TransactionVerb.Add).Count(), new(reason, 2, 3))
+            : new NotAdded(reason, 2, 3);
 
     private static string[] HeadersFor(string status, string problem) => (status, problem) switch
     {

@@ -13,9 +13,19 @@ public sealed class TransactionParserTests
     [InlineData("{'key':'k'}", "op", "missing")]
     [InlineData("{'op':'check','ifMatch':'*'}", "key", "missing")]
     [InlineData("{'key':k}", "key", "invalid or incomplete JSON")]
-    [InlineData("{'op':'add'}", "op", "check, get, put or delete")]
-    [InlineData("{'op':'expire'}", "op", "check, get, put or delete")]
-    [InlineData("{'by':1}", "by", "unknown member")]
+    [InlineData("{'op':'expire'}", "op", "check, get, put, delete or add")]
+    [InlineData("{'op':'add','key':'k'}", "by", "needs an amount")]
+    [InlineData("{'op':'add','key':'k','by':null}", "by", "needs an amount")]
+    [InlineData("{'op':'add','key':'k','by':1,'value':''}", "value", "only a put")]
+    [InlineData("{'op':'add','key':'k','by':1,'ifMatch':'*'}", "ifMatch", "no condition")]
+    [InlineData("{'ifNoneMatch':'*','op':'add','key':'k','by':1}", "ifNoneMatch", "no condition")]
+    [InlineData("{'op':'add','key':'k','by':1,'ifValue':''}", "ifValue", "no condition")]
+    [InlineData("{'op':'add','key':'k','by':1,'min':2,'max':1}", "min", "at most max")]
+    [InlineData("{'op':'put','key':'k','value':'','max':1}", "max", "only an add")]
+    [InlineData("{'op':'get','key':'k','by':1}", "by", "only an add")]
+    [InlineData("{'by':0.5}", "by", "whole number")]
+    [InlineData("{'by':9223372036854775808}", "by", "whole number")]
+    [InlineData("{'min':null}", "min", "omit the member")]
     [InlineData("{'keepExpiry':true}", "keepExpiry", "unknown member")]
     [InlineData("{'op':'delete','key':'a'}", "key", "operation 0 has the same key")]
     [InlineData("{'op':'check','key':'k'}", "op", "needs a condition")]
@@ -61,6 +71,19 @@ public sealed class TransactionParserTests
         Assert.Equal(1, problem.Operation);
         Assert.Equal(2 * half, problem.MaxValueSize);
         Assert.Null(Parse(Batch.Puts(2, half), out _));
+    }
+
+    [Fact]
+    public void An_add_counts_as_the_longest_counter()
+    {
+        var room = Listener.Settings.MaxValueSize - $"{long.MinValue}".Length;
+
+        var problem = Parse(AddAfter(room + 1), out _)!;
+
+        Assert.Equal((413, "by"), (problem.Status, problem.Member));
+        Assert.Null(Parse(AddAfter(room), out _));
+
+        static string AddAfter(int size) => Batch.Puts(1, size).Replace("]", ",{'op':'add','key':'n','by':1}]");
     }
 
     private static ProblemDocument? Parse(string body, out IReadOnlyList<BatchOperation> operations) =>

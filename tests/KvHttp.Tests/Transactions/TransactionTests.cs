@@ -65,6 +65,7 @@ public sealed class TransactionTests : IAsyncLifetime
     [InlineData("?replicas=2/2", "", "from is 2")]
     [InlineData("?ttl=5", "", "set it on each put")]
     [InlineData("?keepExpiry=1", "", "keepExpiry does not apply to a transaction")]
+    [InlineData("?min=0", "", "give each add the member by")]
     [InlineData("?timeout=30001", "", "at most 30000 ms")]
     [InlineData("", "\r\nIf-Match: *", "bad-transaction")]
     public async Task Nothing_runs_with_an_unfit_parameter_or_header(string query, string header, string expected)
@@ -114,12 +115,13 @@ public sealed class TransactionTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData("delete", "unknown")]
-    [InlineData("get", "not-applied")]
+    [InlineData("'op':'delete'", "unknown")]
+    [InlineData("'op':'add','by':1", "unknown")]
+    [InlineData("'op':'get'", "not-applied")]
     public async Task Without_an_answer_only_a_transaction_that_writes_is_in_doubt(string operation, string outcome)
     {
         _listener.Front.Answer = _ => null;
-        var silent = _listener.TransactAsync(Batch.Of($"{{'op':'{operation}','key':'k'}}"));
+        var silent = _listener.TransactAsync(Batch.Of($"{{{operation},'key':'k'}}"));
         await Eventually.Holds(() => !_listener.Front.Requests.IsEmpty, "the transaction has started");
 
         _time.Advance(TimeSpan.FromSeconds(11));
