@@ -132,13 +132,15 @@ public interface IKvClient
     Task<IReadOnlyList<KvResult>> BatchAsync(
         IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default);
 
-    /// <summary>Applies all operations at one moment if all their conditions hold, and otherwise none.</summary>
+    /// <summary>Applies all operations at one moment if their conditions and bounds hold, and otherwise none.</summary>
     /// <remarks>A decorator must forward this.</remarks>
-    /// <param name="operations">1 to 128 checks, gets, puts and deletes, each of another key.</param>
+    /// <param name="operations">1 to 128 checks, gets, puts, deletes and increments, each of another key.</param>
     /// <param name="cancellationToken">Ends the call.</param>
     /// <exception cref="ArgumentException">The operations are no transaction. Nothing was sent.</exception>
     /// <exception cref="KvOutcomeUnknownException">All or none of it is applied, and at most once.</exception>
-    /// <exception cref="KvException">Any other type: it was not applied, as on nodes that are too old.</exception>
+    /// <exception cref="KvException">
+    /// Any other type: it was not applied, as when an increment finds text, or the nodes are too old.
+    /// </exception>
     /// <exception cref="NotSupportedException">The class does not implement this member.</exception>
     Task<KvTransactionResult> TransactAsync(
         IEnumerable<KvOperation> operations, CancellationToken cancellationToken = default) =>

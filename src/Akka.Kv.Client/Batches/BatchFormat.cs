@@ -51,7 +51,7 @@ internal static class BatchFormat
         json.WriteString("key", operation.Key);
         if (operation.Kind == OperationKind.Put)
             json.WriteBase64String("value", operation.Value.Span);
-        if (Adds(operation))
+        if (operation.Adds)
             json.WriteNumber("by", operation.By);
         if (operation.Min is { } min)
             json.WriteNumber("min", min);
@@ -66,14 +66,12 @@ internal static class BatchFormat
         json.WriteEndObject();
     }
 
-    private static bool Adds(KvOperation operation) => operation.IsIncrement || operation.IsBoundedIncrement;
-
     private static Attempt<KvResult?> Read(Node node, KvOperation operation, WireResult result)
     {
         KvVersion? version = result.Version is null ? null : Wire.VersionOf(result.Version);
         return result.Status switch
         {
-            200 when Adds(operation) => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
+            200 when operation.Adds => Done(KvOutcome.Succeeded, counter: Wire.CounterOf(result.Value)),
             200 when operation.IsCheck => Done(KvOutcome.Succeeded),
             200 => Done(KvOutcome.Succeeded,
                 new WireEntry(result.Key, result.Version, result.Value, result.ExpiresAt).ToEntry()),

@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client;
 
 /// <summary>One operation of a batch or a transaction.</summary>
-/// <remarks>Only batches take increments and expiry changes; only transactions, checks and conditional gets.</remarks>
+/// <remarks>Only batches take expiry changes; only transactions, checks and conditional gets.</remarks>
 public sealed class KvOperation
 {
     private KvOperation(OperationKind kind, string key) => (Kind, Key) = (kind, Utf8.CheckKey(key));
@@ -51,6 +51,10 @@ public sealed class KvOperation
 
     internal OperationKind Kind { get; }
 
+    internal bool Adds => IsIncrement || IsBoundedIncrement;
+
+    internal bool Writes => !IsGet && !IsCheck;
+
     internal long? Ttl { get; private init; }
 
     /// <summary>Reads a key.</summary>
@@ -99,7 +103,10 @@ public sealed class KvOperation
         TryIncrement(key, by, ttl: ttl);
 
     /// <summary>Adds to a counter within bounds, like <see cref="IKvClient.TryIncrementAsync"/>.</summary>
-    /// <remarks>At a bound, its outcome is <see cref="KvOutcome.ConditionFailed"/>.</remarks>
+    /// <remarks>
+    /// At a bound, its outcome in a batch is <see cref="KvOutcome.ConditionFailed"/>. A transaction is then not
+    /// applied, and has <see cref="KvTransactionResult.FoundCounter"/>.
+    /// </remarks>
     /// <exception cref="ArgumentException">The key is not valid, or the minimum is above the maximum.</exception>
     public static KvOperation TryIncrement(
         string key, long by, long? min = null, long? max = null, TimeSpan? ttl = null)

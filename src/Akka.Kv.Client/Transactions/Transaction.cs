@@ -16,7 +16,7 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
     private const long LongestTimeout = 30_000;
 
     private readonly ReadOnlyMemory<byte> _body = BatchFormat.Write(operations);
-    private readonly KvOperation? _firstWrite = operations.Find(operation => operation.IsPut || operation.IsDelete);
+    private readonly KvOperation? _firstWrite = operations.Find(operation => operation.Writes);
     private bool _statesTimeout = true;
 
     /// <summary>One that only reads can be repeated, so a node that hangs must leave time for another.</summary>
@@ -83,7 +83,7 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
 
     private KvTransactionResult Read(Answer answer)
     {
-        if (answer.Status == HttpStatusCode.PreconditionFailed)
+        if (answer.Status is HttpStatusCode.PreconditionFailed or HttpStatusCode.Conflict)
             return RefusalIn(Problem.Parse(answer.Body));
         var results = Array.ConvertAll(
             BatchFormat.Read(answer, operations),
@@ -96,11 +96,12 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
     private KvTransactionResult RefusalIn(Problem? problem)
     {
         if (problem is not { Operation: int index and >= 0 } || index >= operations.Count)
-            throw new InvalidDataException("A false condition belongs to no operation");
+            throw new InvalidDataException("A refusal belongs to no operation");
         return new()
         {
             FailedOperation = index,
             FoundVersion = problem.Version is null ? null : Wire.VersionOf(problem.Version),
+            FoundCounter = problem.Name == Bounds.Refusal ? Wire.FoundCounterOf(problem) : null,
         };
     }
 }

@@ -25,7 +25,7 @@ internal static class TransactionCheck
             {
                 throw new ArgumentException(
                     $"In this transaction, operations[{index}] has the key of operations[{indexes[all[index].Key]}]. "
-                    + "Join them: a get, put or delete may have a condition.");
+                    + "Join them: a get, put or delete may have a condition, and an increment returns its sum.");
             }
         }
 
@@ -35,8 +35,7 @@ internal static class TransactionCheck
     private static string? FaultOf(KvOperation? operation) => operation switch
     {
         null => "is null.",
-        { IsIncrement: true } or { IsBoundedIncrement: true } or { IsExpire: true } =>
-            "is an increment or an expiry change. Read the key, and put it on the condition that it is unchanged.",
+        { IsExpire: true } => "is an expiry change. Read the key, and put it on the condition that it is unchanged.",
         { Condition.IsTimely: true } => "has the condition Timely, which only a single write can have.",
         _ => null,
     };

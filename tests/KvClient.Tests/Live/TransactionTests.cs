@@ -46,6 +46,45 @@ public sealed class TransactionTests(SharedRing ring)
     }
 
     [Fact]
+    public async Task Rival_transfers_spend_a_balance_exactly_and_need_no_loop()
+    {
+        await _kv.PutAsync("spent/from", "6");
+        KvOperation[] transfer = [KvOperation.Increment("spent/to"), KvOperation.TryIncrement("spent/from", -1, 0)];
+
+        var results = await Task.WhenAll(Enumerable.Range(0, 10).Select(_ => _kv.TransactAsync(transfer)));
+
+        var applied = results.Where(result => result.IsApplied).OrderBy(result => result.Results[0].Counter).ToList();
+        Assert.Equal(
+            "1+5 2+4 3+3 4+2 5+1 6+0",
+            string.Join(' ', applied.Select(result => $"{result.Results[0].Counter}+{result.Results[1].Counter}")));
+        Assert.Equal(4, results.Count(result => result is { FailedOperation: 1, FoundCounter: 0 }));
+        var last = (await _kv.GetAsync("spent/to"))!;
+        Assert.Equal("6", last.AsText());
+        // A client with this version of an earlier sum could overwrite the later ones unseen.
+        Assert.Same(applied[^1], Assert.Single(applied, result => result.Results[0].Version == last.Version));
+    }
+
+    [Fact]
+    public async Task An_increment_sets_an_expiry_only_on_a_new_counter_and_takes_no_text()
+    {
+        var hour = TimeSpan.FromHours(1);
+        await _kv.PutAsync("sums/text", "tea");
+        await _kv.PutAsync("sums/old", "1", hour);
+        var expiry = (await _kv.GetAsync("sums/old"))!.ExpiresAt;
+        KvOperation[] adds =
+            [KvOperation.Increment("sums/old", 1, 2 * hour), KvOperation.Increment("sums/new", 1, hour)];
+
+        var refusal = await Assert.ThrowsAsync<KvRefusedException>(
+            () => _kv.TransactAsync([.. adds, KvOperation.Increment("sums/text")]));
+        var result = await _kv.TransactAsync(adds);
+
+        Assert.Contains("not-a-counter: operations[2]", refusal.Message);
+        Assert.True(result.Results is [{ Counter: 2 }, { Counter: 1 }]);
+        Assert.Equal(expiry, (await _kv.GetAsync("sums/old"))!.ExpiresAt);
+        Assert.NotNull((await _kv.GetAsync("sums/new"))!.ExpiresAt);
+    }
+
+    [Fact]
     public async Task A_fenced_write_applies_across_renewals_until_another_holds_the_lease()
     {
         await using var first = await _kv.AcquireLeaseAsync("fenced/lease", LeaseTests.Lasting);

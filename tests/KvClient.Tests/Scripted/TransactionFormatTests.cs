@@ -11,7 +11,6 @@ public sealed class TransactionFormatTests
             Enumerable.Range(0, int.MaxValue).Select(i => KvOperation.Get($"{i}"))),
         ["a key twice"] = kv => kv.TransactAsync([KvOperation.Check("k", Open), KvOperation.Delete("k")]),
         ["null"] = kv => kv.TransactAsync([KvOperation.Get("k"), null!]),
-        ["an increment"] = kv => kv.TransactAsync([KvOperation.Increment("k")]),
         ["an expiry change"] = kv => kv.TransactAsync([KvOperation.Expire("k", null)]),
         ["timely"] = kv => kv.TransactAsync([KvOperation.Delete("k", KvCondition.Timely)]),
         ["a put on a value"] = kv => kv.TryPutAsync("k", "v", Open),

@@ -39,11 +39,10 @@ internal sealed record Failure(FailureKind Kind, string Text)
         var text = problem is null
             ? $"{node} answered {(int)status}, but not as an Akka.Kv node does. Check the URL and any proxy."
             : $"{node} answered {(int)status} {problem.Name}: {problem.Detail?.TrimEnd('.')}.";
-        var isOutdated = problem is { Name: "method-not-allowed" } or { Name: "bad-parameter", Parameter: "add" }
-            or { Name: "bad-batch", Member: "op" or "min" or "max" };
-        if (isOutdated)
-            text = $"{node} runs a release without this operation: upgrade it.";
-        return new(kind, text) { Status = status, ProblemType = problem?.Name, IsOutdated = isOutdated };
+        var lacked = LackedIn(problem);
+        if (lacked is not null)
+            text = $"{node} runs a release without {lacked}: upgrade it.";
+        return new(kind, text) { Status = status, ProblemType = problem?.Name, IsOutdated = lacked is not null };
     }
 
     public static Failure OfPossibleRepeat(Node node, HttpStatusCode status)
@@ -65,6 +64,15 @@ internal sealed record Failure(FailureKind Kind, string Text)
             StatusCode = Status,
             ProblemType = ProblemType,
         };
+
+    /// <returns>What the node's release does not know, if that is the problem. It has then written nothing.</returns>
+    private static string? LackedIn(Problem? problem) => problem switch
+    {
+        { Name: "method-not-allowed" } or { Name: "bad-parameter", Parameter: "add" }
+            or { Name: "bad-batch", Member: "op" or "min" or "max" } => "this operation",
+        { Name: "bad-transaction", Member: "op" } => "increments in transactions",
+        _ => null,
+    };
 }
 
 internal enum FailureKind
