@@ -29,6 +29,13 @@ internal static class IncrementCommand
             Key, Amount, Ttl, Min, Max,
         }.Running(RunAsync);
 
+    /// <param name="place">Follows the key's name.</param>
+    public static CommandFailure AtBound(string key, long counter, long by, string bound, string place = "") => new(
+        ExitCode.ConditionFailed,
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"Nothing was written: the counter '{key}'{place} is {counter}, and adding {by} would pass {bound}."));
+
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
@@ -48,15 +55,9 @@ internal static class IncrementCommand
             throw new CommandFailure(ExitCode.OutcomeUnknown, $"{e.Message} Repeating it could count twice.", e);
         }
 
-        var counter = result.Counter.ToString(CultureInfo.InvariantCulture);
         if (!result.IsApplied)
-        {
-            var bound = by < 0 ? $"--min {min}" : $"--max {max}";
-            throw new CommandFailure(
-                ExitCode.ConditionFailed,
-                $"Nothing was written: the counter '{key}' is {counter}, and adding {by} would pass {bound}.");
-        }
-
+            throw AtBound(key, result.Counter, by, by < 0 ? $"--min {min}" : $"--max {max}");
+        var counter = result.Counter.ToString(CultureInfo.InvariantCulture);
         Output.PrintApplied(parsed.GetValue(DataCommand.Json)
             ? new Row(key, Value: Encoding.UTF8.GetBytes(counter)).ToLine(asJson: true)
             : counter);

@@ -3,9 +3,11 @@ namespace KvCommands.Transactions;
 /// <summary>Reads one operation of a transaction. A <see cref="FormatException"/> is for the user.</summary>
 internal static class OperationInput
 {
+    private const long MaxExactDouble = (1L << 53) - 1;
+
     private static readonly string[] Conditions = ["ifmatch", "ifnonematch", "ifvalue", "iftext"];
     private static readonly string[] OfPuts = ["value", "text", "ttl"];
-    private static readonly string[] Known = ["op", "key", .. OfPuts, .. Conditions];
+    private static readonly string[] Known = ["op", "key", "by", "min", "max", .. OfPuts, .. Conditions];
 
     /// <exception cref="CommandFailure">The key is empty or too long.</exception>
     public static KvOperation Read(JsonElement element)
@@ -17,8 +19,8 @@ internal static class OperationInput
         if (members.Names.FirstOrDefault(name => !Known.Contains(name)) is { } unknown)
         {
             throw new FormatException(
-                $"The member {Cells.Quote(unknown)} is unknown. An operation has op, key, value or text, ttl, and "
-                + "one of ifMatch, ifNoneMatch, ifValue and ifText.");
+                $"The member {Cells.Quote(unknown)} is unknown. An operation has op, key, value or text, by, min, max, "
+                + "ttl, and one of ifMatch, ifNoneMatch, ifValue and ifText.");
         }
 
         var key = Operands.CheckKey(members.Text("key") ?? throw new FormatException("It has no 'key'."));
@@ -28,12 +30,20 @@ internal static class OperationInput
     private static KvOperation Operation(JsonMembers members, string key, KvCondition? condition)
     {
         var (value, ttl) = (ValueIn(members, "value", "text"), TtlIn(members));
+        var (by, min, max) = (NumberIn(members, "by"), BoundIn(members, "min"), BoundIn(members, "max"));
         return members.Text("op") switch
         {
+            not ("check" or "get" or "put" or "delete" or "add") =>
+                throw new FormatException("'op' must be check, get, put, delete or add."),
+            not "put" when value is not null => throw new FormatException("Only a put has 'value' or 'text'."),
+            "add" when condition is not null => throw new FormatException("An add takes no condition."),
+            "add" when min > max => throw new FormatException($"'min' is {min}, but must be at most 'max', {max}."),
+            "add" => KvOperation.TryIncrement(
+                key, by ?? throw new FormatException("An add needs its amount in 'by'."), min, max, ttl),
+            _ when (by ?? min ?? max) is not null => throw new FormatException("Only an add has 'by', 'min' or 'max'."),
             "put" => KvOperation.Put(
                 key, value ?? throw new FormatException("A put needs 'value' or 'text'."), ttl, condition),
-            not ("check" or "get" or "delete") => throw new FormatException("'op' must be check, get, put or delete."),
-            _ when value is not null || ttl is not null => throw new FormatException("Only a put has a value or ttl."),
+            _ when ttl is not null => throw new FormatException("Only a put or an add has 'ttl'."),
             "check" => KvOperation.Check(key, condition ?? throw new FormatException("A check needs a condition.")),
             "get" => condition is null ? KvOperation.Get(key) : KvOperation.Get(key, condition),
             _ => KvOperation.Delete(key, condition),
@@ -68,6 +78,24 @@ internal static class OperationInput
             ({ } encoded, null) => Cells.FromBase64(encoded, "value"),
             _ => throw new FormatException("It has both 'value' and 'text'. Keep one."),
         };
+
+    /// <summary>Null is refused: a bound that a script failed to read must not be passed.</summary>
+    private static long? BoundIn(JsonMembers members, string name) => members.Names.Contains(name)
+        ? NumberIn(members, name) ?? throw new FormatException($"'{name}' is null. For no bound, omit the member.")
+        : null;
+
+    /// <summary>A fraction or exponent marks a double, so it is taken only where that cannot have rounded.</summary>
+    private static long? NumberIn(JsonMembers members, string name)
+    {
+        if (members.Bytes(name) is not { } text)
+            return null;
+        if (long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+            || (long.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out number)
+                && number is >= -MaxExactDouble and <= MaxExactDouble))
+            return number;
+        throw new FormatException(
+            $"'{name}' must be a whole number from {long.MinValue} to {long.MaxValue}, written in digits.");
+    }
 
     private static TimeSpan? TtlIn(JsonMembers members)
     {

@@ -12,9 +12,11 @@ internal static class TransactionCommand
 
     public static Command Create() =>
         new CommandWithExamples(
-            "transaction", "Applies checks, gets, puts and deletes of several keys: all or none",
+            "transaction", "Applies checks, gets, puts, deletes and adds of several keys: all or none",
             "transaction --file transfer.json --json",
-            """transaction <<< '{"operations":[{"op":"delete","key":"a"},{"op":"put","key":"b","text":"hi"}]}'""")
+            """transaction <<< '{"operations":[{"op":"delete","key":"a"},{"op":"put","key":"b","text":"hi"}]}'""",
+            """transaction <<< '{"operations":[{"op":"add","key":"a","by":-5,"min":0},"""
+            + """{"op":"add","key":"b","by":5}]}'""")
         {
             Source,
         }.Running(RunAsync);
@@ -26,14 +28,8 @@ internal static class TransactionCommand
             throw CommandFailure.Usage("The transaction is missing. Give its JSON with --file, or through a pipe.");
         var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray());
         var result = await SendAsync(client, operations);
-        if (result.FailedOperation is { } index)
-        {
-            var (key, condition) = (operations[index].Key, operations[index].Condition);
-            var failure = WriteCommands.FalseCondition(key, condition, result.FoundVersion, $" of operations[{index}]");
-            var isFence = condition?.Base64 is not null && key == Environment.GetEnvironmentVariable("KV_LOCK");
-            throw isFence ? new CommandFailure(failure.Code, $"{failure.Message} The lock was lost.") : failure;
-        }
-
+        if (TransactionText.Refusal(operations, result) is { } refusal)
+            throw refusal;
         Print(operations, result.Results, parsed.GetValue(DataCommand.Json));
     }
 
@@ -55,13 +51,10 @@ internal static class TransactionCommand
 
     private static void Print(List<KvOperation> operations, IReadOnlyList<KvResult> results, bool asJson)
     {
-        var lines = string.Join('\n', results
-            .Where((_, index) => asJson || operations[index].IsGet)
-            .Select(result => result.Entry is { } entry ? Row.Of(entry) : new Row(result.Key, result.Version))
-            .Select(row => row.ToLine(asJson)));
+        var lines = TransactionText.Lines(operations, results, asJson);
         if (lines.Length == 0)
             return;
-        if (operations.Exists(operation => operation.IsPut || operation.IsDelete))
+        if (operations.Exists(operation => operation.Writes))
         {
             Output.PrintApplied(lines);
             return;

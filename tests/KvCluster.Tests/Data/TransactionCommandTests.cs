@@ -32,6 +32,18 @@ public sealed class TransactionCommandTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task Adds_print_their_sums_until_one_meets_its_bound()
+    {
+        _kv.Write(
+            "steps.json",
+            """{"operations":[{"op":"add","key":"steps/debt","by":-3},{"op":"add","key":"steps/n","by":3,"max":5}]}""");
+
+        Assert.Equal("steps/debt\t-3\nsteps/n\t3", await _kv.Succeed(Transact));
+        Assert.EndsWith(
+            "'steps/n' of operations[1] is 3, and adding 3 would pass max 5.", (await _kv.Run(Transact)).With(6));
+    }
+
+    [Fact]
     public async Task A_key_that_appears_twice_is_bad_usage()
     {
         _kv.Write("steps.json", """{"operations":[{"op":"get","key":"steps/a"},{"op":"delete","key":"steps/a"}]}""");
@@ -39,11 +51,13 @@ public sealed class TransactionCommandTests(SharedRing ring) : IDisposable
         Assert.Contains("operations[1] has the key of operations[0]", (await _kv.Run(Transact)).With(2));
     }
 
-    [Fact]
-    public async Task Without_an_answer_the_outcome_is_unknown()
+    [Theory]
+    [InlineData("""{"op":"delete","key":"steps/a"}""")]
+    [InlineData("""{"op":"add","key":"steps/a","by":1}""")]
+    public async Task Without_an_answer_the_outcome_is_unknown(string operation)
     {
         await using var server = new ScriptedServer("");
-        _kv.Write("steps.json", """{"operations":[{"op":"delete","key":"steps/a"}]}""");
+        _kv.Write("steps.json", $$"""{"operations":[{{operation}}]}""");
 
         Assert.Contains("All or none of it applies", (await _kv.Run($"{Transact} --url {server.Url}")).With(7));
     }

@@ -40,7 +40,32 @@ public sealed class TransactionInputTests
     }
 
     [Theory]
-    [InlineData("""{"op":"add","key":"b"}""", "'op' must be check, get, put or delete")]
+    [InlineData("-9223372036854775808", long.MinValue)]
+    [InlineData("\"9007199254740993\"", 9007199254740993)]
+    [InlineData("6e4", 60_000)]
+    [InlineData("-5.0", -5)]
+    public void An_add_takes_numbers_as_the_ring_does(string json, long number)
+    {
+        var text = $$"""{"operations":[{"op":"add","key":"a","by":{{json}},"min":{{json}},"ttl":1000}]}""";
+
+        var add = Assert.Single(TransactionInput.Read(Encoding.UTF8.GetBytes(text)));
+
+        Assert.True(add is { IsBoundedIncrement: true, Max: null, Lifetime.TotalSeconds: 1 });
+        Assert.Equal((number, number), (add.By, add.Min!.Value));
+    }
+
+    [Theory]
+    [InlineData("""{"op":"expire","key":"b"}""", "'op' must be check, get, put, delete or add")]
+    [InlineData("""{"op":"add","key":"b"}""", "An add needs its amount")]
+    [InlineData("""{"op":"add","key":"b","by":0.5}""", "'by' must be a whole number")]
+    [InlineData("""{"op":"add","key":"b","by":9223372036854775808}""", "'by' must be a whole number")]
+    [InlineData("""{"op":"add","key":"b","by":9007199254740993.0}""", "'by' must be a whole number")]
+    [InlineData("""{"op":"add","key":"b","by":1,"max":null}""", "'max' is null")]
+    [InlineData("""{"op":"add","key":"b","by":1,"min":2,"max":1}""", "must be at most 'max'")]
+    [InlineData("""{"op":"add","key":"b","by":1,"ifMatch":"*"}""", "An add takes no condition")]
+    [InlineData("""{"op":"add","key":"b","by":1,"text":"1"}""", "Only a put")]
+    [InlineData("""{"op":"put","key":"b","text":"1","min":0}""", "Only an add")]
+    [InlineData("""{"op":"get","key":"b","ttl":1}""", "Only a put or an add")]
     [InlineData("""{"op":"get","key":""}""", "The key is empty")]
     [InlineData("""{"op":"check","key":"b"}""", "A check needs a condition")]
     [InlineData("""{"op":"put","key":"b"}""", "A put needs")]
