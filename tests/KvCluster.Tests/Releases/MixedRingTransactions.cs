@@ -1,8 +1,9 @@
 using System.Net;
+using KvCluster.Tests.Transactions;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary>Nodes of 1.1.0-alpha.0.1104 keep no intents, so beside them transactions can only read.</summary>
+/// <summary>Transactions beside older nodes. Those of 1.1.0-alpha.0.1104 allow only reads.</summary>
 internal static class MixedRingTransactions
 {
     private static readonly object Write = new { op = "put", key = "transacted", value = "v"u8.ToArray() };
@@ -37,6 +38,21 @@ internal static class MixedRingTransactions
         using var client = new KvClient(through.Url);
         Assert.Equal(HttpStatusCode.OK, (await Served(() => client.Transact(Write))).Status);
         Assert.Equal("v", (await client.Get("transacted")).Body);
+    }
+
+    /// <param name="former">Of 1.1.0-alpha.0.1421, which has transactions but no add in them.</param>
+    public static async Task AddsNeedAnUpgradedNode(Node upgraded, Node former)
+    {
+        using KvClient today = new(upgraded.Url), old = new(former.Url);
+        object[] order = [TransactionCalls.Put("ordered", "v"), new { op = "add", key = "sold", by = 1 }];
+
+        var refusal = await TransactionCalls.Expect(400, () => old.Transact(order));
+
+        // By this member the .NET client knows to try another node.
+        Assert.Contains("\"member\":\"op\"", refusal);
+        await TransactionCalls.Expect(404, () => today.Get("ordered"));
+        var sum = TransactionCalls.ValueOf((await today.Commit(order))[1]);
+        Assert.Equal(sum, await TransactionCalls.Expect(200, () => old.Get("sold")));
     }
 
     private static Task<Answer> Served(Func<Task<Answer>> send) =>

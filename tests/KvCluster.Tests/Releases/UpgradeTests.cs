@@ -129,6 +129,7 @@ public sealed partial class UpgradeTests : IDisposable
         }
 
         await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
+        await MixedRingTransactions.AddsNeedAnUpgradedNode(upgraded: _cluster[2], former: _cluster[0]);
         await transfers.WaitForProgress(transfers: 0, audits: 1);
         await transfers.StopAndCheck();
         await _upgrade.AssertNothingLost(load);
