@@ -13,7 +13,7 @@ public sealed class TransactionRecipeTests(SharedRing ring)
     [Fact]
     public async Task Each_example_prints_what_the_page_says()
     {
-        Assert.Equal(5, Page.Blocks.Count(block => block[0] == "text"));
+        Assert.Equal(8, Page.Blocks.Count(block => block[0] == "text"));
 
         var printed = await RecipePage.Run(ring, Basics.Functions + Page.All("bash"));
 
@@ -28,6 +28,10 @@ public sealed class TransactionRecipeTests(SharedRing ring)
         "kv PUT rich -d 5; kv PUT poor -d 0; for i in {1..4}; do transfer rich poor 2 & done; wait; "
         + "kv GET rich; echo $body; kv GET poor; echo $body",
         "1\n4")]
+    [InlineData(
+        "kv PUT shelf/pot -d 3; kv PUT shelf/lid -d 2; for i in {1..4}; do order set-$i pot:1 lid:1 & done; wait; "
+        + "kv GET shelf/pot; echo $body; kv GET shelf/lid; echo $body",
+        "1\n0")]
     [InlineData("for i in {1..4}; do register rival-$i one@example.com && echo mine & done; wait", "mine")]
     public async Task Rivals_keep_to_a_recipe_s_rule(string script, string printed) =>
         Assert.Equal(printed + "\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + script));
