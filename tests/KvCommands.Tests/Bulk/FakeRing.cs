@@ -13,6 +13,9 @@ internal sealed class FakeRing : HttpMessageHandler
 
     public SortedDictionary<string, string> Values { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>What listings say of some keys, in milliseconds since the Unix epoch. Nothing expires.</summary>
+    public Dictionary<string, long?> Expiries { get; } = [];
+
     /// <summary>Every put that has arrived, in order.</summary>
     public List<(string Key, string Value, long? Ttl)> Puts { get; } = [];
 
@@ -76,7 +79,13 @@ internal sealed class FakeRing : HttpMessageHandler
             return Answer(403, Problem(403));
         var version = ListedVersion;
         var entries = Values.Where(entry => string.CompareOrdinal(entry.Key, after) > 0).Take(1000)
-            .Select(entry => new { key = entry.Key, version, value = Encoding.UTF8.GetBytes(entry.Value) })
+            .Select(entry => new
+            {
+                key = entry.Key,
+                version,
+                value = Encoding.UTF8.GetBytes(entry.Value),
+                expiresAt = Expiries.GetValueOrDefault(entry.Key),
+            })
             .ToList();
         return Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
     }

@@ -14,6 +14,22 @@ public sealed class RestoreTests : SnapshotTest
     }
 
     [Fact]
+    public async Task An_entry_whose_expiry_has_passed_is_saved_with_it_and_counted_but_not_restored()
+    {
+        Views.AreNeeded = true;
+        Source.Expiries["k0001"] = Samples.Now.ToUnixTimeMilliseconds();
+        Source.Expiries["k0002"] = Samples.Now.AddDays(1).ToUnixTimeMilliseconds();
+        var saved = await Save();
+
+        var tally = await Restore();
+
+        Assert.Equal(Samples.Now, Assert.Single(saved.Read("k0001")).ExpiresAt);
+        Assert.Equal("Restored 2,999 entries. Skipped: 1 expired.", Assert.Single(tally.Describe("Restored")));
+        Assert.DoesNotContain("k0001", Target.Values.Keys);
+        Assert.Equal("k0002", Assert.Single(Target.Puts, put => put.Ttl is not null).Key);
+    }
+
+    [Fact]
     public async Task Existing_keys_are_kept_or_replaced_only_on_request_and_never_deleted()
     {
         await Save();

@@ -45,19 +45,6 @@ public sealed class ViewPageTests : ViewStoryTest
         Assert.Equal([1, 4], page.Sizes!);
     }
 
-    [Fact]
-    public void An_image_outlives_its_value_and_then_hides_the_new_one()
-    {
-        Begin(Put("a", "0") with { TimeToLive = 1000 }).Finish();
-        var view = Open();
-        PutBoth("1").Finish();
-        Assert.Equal("a=0 b=0", Page(view).Finish());
-
-        Ring.Now += TimeSpan.FromSeconds(1);
-
-        Assert.Equal("b=0", Page(view).Finish());
-    }
-
     [Theory]
     [InlineData("a", "a=0")]
     [InlineData("ab", "")]

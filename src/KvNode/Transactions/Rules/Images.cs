@@ -11,11 +11,15 @@ internal static class Images
     /// <param name="views">The list as it was read after all intents were written, and before they were
     /// verified.</param>
     /// <param name="replaced">The entries that the transaction is about to replace.</param>
-    public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced) => Fork.WhenAll(
-        from view in views.Open
-        from entry in replaced
-        where view.Prefix.Matches(entry.Key)
-        select KeepAsync(registers, HiddenKeys.Image(view.Id, entry.Key), EntryCodec.ToBytes(entry)));
+    /// <param name="judgedAt">The time by which the transaction judges expiry. Only the transaction knows whether a
+    /// value lived until it was replaced, so it keeps a tombstone for one that did not.</param>
+    public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced, long judgedAt) =>
+        Fork.WhenAll(
+            from view in views.Open
+            from entry in replaced
+            where view.Prefix.Matches(entry.Key)
+            let kept = entry.IsLiveAt(judgedAt) ? entry : entry.Expire()
+            select KeepAsync(registers, HiddenKeys.Image(view.Id, entry.Key), EntryCodec.ToBytes(kept)));
 
     public static Entry Read(Entry image) => EntryCodec.Read(HiddenKeys.SubjectOf(image.Key), image.Value);
 

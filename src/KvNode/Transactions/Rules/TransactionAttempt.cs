@@ -60,7 +60,7 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
             return Results(commit: null);
 
         Doing = "keeping the present values for a snapshot";
-        await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);
+        await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)], takesEffectAt);
         return await CommitAsync() is { } commit ? Results(commit) : null;
     }
 

@@ -57,10 +57,10 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         var rows = new SortedDictionary<Key, (Entry Entry, int Size)>();
         foreach (var (index, entry) in keys.Entries.Index())
             rows[entry.Key] = (entry, keys.Sizes?[index] ?? entry.Value.Length);
-        var now = host.Clock.ExpiryTime;
+        // An image's expiry is not judged again: the transaction that kept it may have prolonged the key.
         foreach (var saved in images.Entries.Select(Images.Read))
         {
-            if (saved.IsLiveAt(now))
+            if (!saved.IsTombstone)
                 rows[saved.Key] = (_listing.KeysOnly ? saved.WithoutValue() : saved, saved.Value.Length);
             else
                 rows.Remove(saved.Key);

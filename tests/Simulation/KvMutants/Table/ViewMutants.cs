@@ -10,8 +10,9 @@ internal static class ViewMutants
     private const string Sweep = Rules + "ImageSweep.cs";
     private const string WriteIntents = "if (Array.Exists(_keys, key => key.NeedsIntent)";
     private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
+    private const string TakeEffect = "var takesEffectAt = _host.Clock.ExpiryTime;";
     private const string Keep =
-        "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)]);";
+        "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)], takesEffectAt);";
     private const string ListKeys = "var keys = await ListAsync(";
     private const string CheckView =
         "var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();";
@@ -39,7 +40,7 @@ internal static class ViewMutants
             "image-after-verify",
             "A transaction keeps images before it has verified its keys",
             new Edit(Attempt, Keep, ""),
-            new Edit(Attempt, ReadViews, ReadViews + Keep))
+            new Edit(Attempt, TakeEffect, TakeEffect + Keep))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
         },
@@ -86,9 +87,23 @@ internal static class ViewMutants
         new(
             "image-of-deleted",
             "A page ignores the image of a key that is deleted by now",
-            new Edit(Page, "saved.IsLiveAt(now)", "saved.IsLiveAt(now) && rows.ContainsKey(saved.Key)"))
+            new Edit(Page, "!saved.IsTombstone", "!saved.IsTombstone && rows.ContainsKey(saved.Key)"))
         {
             Test = "CutTests.A_rename_behind_the_view_neither_adds_the_new_key_nor_removes_the_old_one",
+        },
+        new(
+            "image-outlives-expiry",
+            "A page judges the expiry of an image, and so drops a key that was prolonged",
+            new Edit(Page, "!saved.IsTombstone", "saved.IsLiveAt(host.Clock.ExpiryTime)"))
+        {
+            Test = "ViewExpiryTests.A_key_that_a_transaction_prolongs_stays_listed_as_it_was_before",
+        },
+        new(
+            "image-of-expired",
+            "A value that had expired before it was replaced is kept as an image",
+            new Edit(Images, "entry.IsLiveAt(judgedAt) ? entry : entry.Expire()", "entry"))
+        {
+            Test = "ViewExpiryTests.A_value_that_had_expired_does_not_come_back_as_an_image",
         },
         new(
             "view-checked-last",
