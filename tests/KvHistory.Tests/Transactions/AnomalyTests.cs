@@ -45,6 +45,11 @@ public sealed class AnomalyTests
         ["torn snapshot"] = [Second, Snapshot(19, A2, B1)],
         ["snapshot of half a rename"] = [Rename, Snapshot(30, Get("a"), Get("c"))],
         ["stale snapshot"] = [Second, Snapshot(30, A1, B1)],
+        ["snapshot without a key that was prolonged"] =
+        [
+            Brief, Applied(40, Put("a", "a3", 5)) with { Clocks = new ClockReadings(400, 499) },
+            Snapshot(30, Get("a"), B1) with { Clocks = new ClockReadings(400, 600) },
+        ],
         ["snapshot without what was read"] =
             [Applied(10, Put("a", "a2", 3)), Applied(10, A2, Put("b", "b2", 4)), Snapshot(10, A1, B2)],
         ["snapshot with what built on a later transaction"] =
@@ -81,6 +86,11 @@ public sealed class AnomalyTests
         ["listing of half a transaction"] = [Second, Listing(10, A1, B2)],
         ["listing of an attempt"] = [Refused(20, Put("a", "a2").If(1)).Alone(), Listing(10, A2), Applied(200, A1)],
         ["snapshot before a transaction"] = [Second, Snapshot(10, A1, B1)],
+        ["snapshot without a key that expired before it was written again"] =
+        [
+            Brief, Applied(40, Put("a", "a3", 5)) with { Clocks = new ClockReadings(400, 500) },
+            Snapshot(30, Get("a"), B1) with { Clocks = new ClockReadings(400, 600) },
+        ],
         ["snapshot with later single writes"] =
         [
             Applied(20, Put("a", "a2", 3).If(1)).Alone(), Applied(30, Delete("b", 4)).Alone(),

@@ -30,6 +30,20 @@ internal sealed class LaterWrites(IReadOnlyList<RecordedCall> calls)
             .Select(write => (BuiltOn(write, isFinal: origin is not null), shown.Tag ?? ulong.MaxValue))];
     }
 
+    /// <summary>
+    /// The times by which the scan may take the key for expired. Once a transaction behind a snapshot's cut has
+    /// replaced the value, the view keeps that value whatever its expiry.
+    /// </summary>
+    public ClockReadings? ClocksFor(RecordedCall scan, string key)
+    {
+        var keptBy = _writes[key].Select(write => write.Call)
+            .Where(call => call is { Kind: CallKind.Transaction, IsAcknowledged: true } && call.Start > scan.OpenedAt)
+            .Min(call => call.Clocks?.Latest);
+        return scan.Clocks is { } clocks && keptBy is { } time && time < clocks.Latest
+            ? clocks with { Latest = time }
+            : scan.Clocks;
+    }
+
     private static bool MayEmpty(KeyPart write, RecordedCall scan) => write.Kind == OperationKind.Delete
         || (write.ExpiresAt is not null && scan.Clocks?.MayRuleOut(write.ExpiresAt) != false);
 

@@ -59,8 +59,11 @@ internal sealed class Placements
         return new Placement(call, end, [.. parts.Select(part => RuleOf(call, part))]);
     }
 
+    private RecordedCall ForKey(RecordedCall call, string key) =>
+        call.Kind == CallKind.Snapshot ? call with { Clocks = _laterWrites.ClocksFor(call, key) } : call;
+
     private PartRule RuleOf(RecordedCall call, KeyPart part) =>
-        new(Keys.IndexOf(part.Key), call, part.HasFailed ? part : _evidence.WithTag(call, part))
+        new(Keys.IndexOf(part.Key), ForKey(call, part.Key), part.HasFailed ? part : _evidence.WithTag(call, part))
         {
             Leeway = call.IsScan ? _laterWrites.Explaining(call, part) : [],
         };
