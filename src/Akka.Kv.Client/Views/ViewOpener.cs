@@ -7,10 +7,10 @@ namespace Akka.Kv.Client.Views;
 /// <param name="note">Tells the user of a delay, or of trouble with the view.</param>
 internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout, Action<string> note)
 {
-    /// <summary>An open with an unknown outcome may leave a view behind, and a ring has only four.</summary>
+    /// <summary>An open with an unknown outcome may leave a view behind, and a caller gets only four.</summary>
     private const int UnknownInARow = 2;
 
-    private const string Reason = "Each running save needs one of the ring's four views.";
+    private const string Reason = "Each running save needs a view of its own.";
 
     private readonly string _query = $"prefix={Uri.EscapeDataString(prefix)}";
 

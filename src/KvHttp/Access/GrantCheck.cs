@@ -13,6 +13,7 @@ internal sealed class GrantCheck
     private const string NoPrefixWrite = "the API key may not write all keys with this prefix";
     private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
     private const string NoView = "the API key may not read all keys of this view";
+    private const string HigherRank = "this view was opened by an API key with more rights";
     private const int MaxNamedPrefixes = 8;
 
     private readonly (SecureSettings Settings, AccessRefusals Refusals, RevocationChecks Revocations)? _secured;
@@ -51,6 +52,15 @@ internal sealed class GrantCheck
     public ProblemDocument RefuseView(HttpContext context) =>
         Check(context, false, static (_, isGranted) => isGranted, NoView) ?? Problems.Forbidden(NoView);
 
+    public ViewRank RankOf(HttpContext context) =>
+        _secured is var (settings, _, _) ? RankOf(CallerIn(settings.Access.Keys, context)) : ViewRank.Ordinary;
+
+    /// <summary>For renewing or closing the view.</summary>
+    public ProblemDocument? CheckRank(HttpContext context, Version view) =>
+        ViewIds.RankOf(view) is not ViewRank.Ordinary and var rank
+            ? Check(context, rank, static (caller, rank) => RankOf(caller) >= rank, HigherRank)
+            : null;
+
     /// <summary>Repeats a passed check whenever the API keys change, until the result is disposed.</summary>
     /// <returns>Null if access is not enforced.</returns>
     public ReadPermit? Follow(HttpContext context, Func<ApiKey, bool> mayRead)
@@ -75,6 +85,10 @@ internal sealed class GrantCheck
         refusals.Count(context, problem);
         return settings.Enforce ? problem : null;
     }
+
+    private static ViewRank RankOf(ApiKey? caller) => caller is { Admin: true } ? ViewRank.Admin
+        : caller?.MayRead(KeyPrefix.Empty) == true ? ViewRank.ReadsAll
+        : ViewRank.Ordinary;
 
     /// <summary>Tells the caller its own grants, and nothing about the store.</summary>
     private static ProblemDocument Forbidden(string reason, ApiKey caller) => Problems.Forbidden(

@@ -53,9 +53,12 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     /// </summary>
     public Lane Transactions { get; } = new(FullTransaction, "transactions arrive faster than the node can run them");
 
-    /// <summary>Apart from transactions, so that a crowd of those cannot keep a view from being renewed.</summary>
-    public Lane Views { get; } = new(
-        4 * ViewRequest.MaxOpen, "requests for views arrive faster than the node can serve them");
+    /// <summary>
+    /// Apart from transactions and from each other, so that no crowd keeps a higher rank from renewing its view. All
+    /// these requests take turns on one hidden key, so more permits would only lengthen that shared queue.
+    /// </summary>
+    public IReadOnlyDictionary<ViewRank, Lane> Views { get; } = Enum.GetValues<ViewRank>().ToDictionary(
+        rank => rank, _ => new Lane(2, "requests for views arrive faster than the node can serve them"));
 
     /// <summary>One permit for each byte of a large value, until its write is answered.</summary>
     public Lane LargeWrites { get; } = new(

@@ -16,7 +16,7 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
             return context.RefuseAsync(Problems.MethodNotAllowed(method, "POST, PUT, DELETE"));
         if (ViewQuery.Parse(parameters, needsId: method is not "POST", settings.MaxTimeout, out var query) is { } error)
             return context.RefuseAsync(Problems.BadParameter(error));
-        if (method is "POST" && CheckOpening(context, query) is { } refusal)
+        if ((method is "POST" ? CheckOpening(context, query) : grants.CheckRank(context, query.Id)) is { } refusal)
             return context.RefuseAsync(refusal);
         if (_entities.Resolve(Operation.Get, default, out var usual) is { } notReady)
             return context.RefuseAsync(notReady);
@@ -40,7 +40,7 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
         var timeout = query.Timeout ?? settings.TransactionTimeout;
         return context.Request.Method switch
         {
-            "POST" => new OpenView(query.Prefix, timeout),
+            "POST" => new OpenView(query.Prefix, timeout) { Rank = grants.RankOf(context) },
             "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
             _ => new CloseView(query.Id, grants.MayRead(context), timeout),
         };
@@ -61,7 +61,8 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 
     private async Task<ClientReply> AskAsync(HttpContext context, ViewRequest request)
     {
-        using var pass = await admission.EnterAsync(new(admission.Lanes.Views, Permits: 1), request.Timeout, context);
+        var lane = admission.Lanes.Views[grants.RankOf(context)];
+        using var pass = await admission.EnterAsync(new(lane, Permits: 1), request.Timeout, context);
         return pass.Refusal is { } reason
             ? new Unavailable(reason, settings.RetryAfter)
             : await gate.AskAdmittedAsync(request with { Timeout = pass.LeftOf(request.Timeout) });

@@ -6,7 +6,7 @@ namespace KvMessages.Client;
 /// </summary>
 internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKeys.Views, default, Timeout)
 {
-    /// <summary>With more, opening another is <see cref="Unavailable"/>.</summary>
+    /// <summary>For each <see cref="ViewRank"/>. Opening another is <see cref="Unavailable"/>.</summary>
     public const int MaxOpen = 4;
 
     /// <summary>After so long without a renewal, any node may close a view.</summary>
@@ -14,7 +14,10 @@ internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKey
 }
 
 /// <summary>Gets <see cref="ViewOpen"/> or <see cref="ViewNotNeeded"/>.</summary>
-internal sealed record OpenView(KeyPrefix Prefix, TimeSpan Timeout) : ViewRequest(Timeout);
+internal sealed record OpenView(KeyPrefix Prefix, TimeSpan Timeout) : ViewRequest(Timeout)
+{
+    public ViewRank Rank { get; init; }
+}
 
 /// <summary>Gets <see cref="ViewOpen"/>, <see cref="ViewClosed"/> or <see cref="ViewForbidden"/>.</summary>
 /// <param name="MayRead">Is asked about the view's prefix, on any thread.</param>

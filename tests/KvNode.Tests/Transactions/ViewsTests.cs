@@ -145,6 +145,4 @@ public sealed class ViewsTests : ViewStoryTest
 
         Assert.Equal((Procedure.Fault, "a"), (failure.Message, Imaged));
     }
-
-    private Procedure Renew(Version view) => Other.Send(new RenewView(view, _ => true, Patience));
 }

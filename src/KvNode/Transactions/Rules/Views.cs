@@ -1,11 +1,16 @@
+using KvNode.Ballots;
+
 namespace KvNode.Transactions.Rules;
 
-/// <summary>Opens, renews and closes views, each by a compare-and-set of their list.</summary>
+/// <summary>
+/// Opens, renews and closes views. Each change is made within a ballot, to the list as that ballot finds it. With a
+/// compare-and-set, a caller that keeps changing the list could make all others fail for ever.
+/// </summary>
 internal sealed class Views(Registers registers)
 {
     private static readonly Unavailable TooMany = new(
-        $"{ViewRequest.MaxOpen} views are open already, one for each running snapshot. Try again when one has ended; "
-        + $"an abandoned view expires after {ViewRequest.Lifetime.TotalMinutes} minutes",
+        $"{ViewRequest.MaxOpen} views are open already for callers with rights like yours. Try again when a save has "
+        + $"ended; an abandoned view expires after {ViewRequest.Lifetime.TotalMinutes} minutes",
         RetryAfter: TimeSpan.FromSeconds(5));
 
     private readonly IProcedureHost _host = registers.Host;
@@ -20,7 +25,7 @@ internal sealed class Views(Registers registers)
                 return request is OpenView ? new ViewNotNeeded() : new ViewClosed();
             return await (request switch
             {
-                OpenView open => OpenAsync(open.Prefix),
+                OpenView open => OpenAsync(open),
                 RenewView renew => ChangeAsync(renew.Id, renew.MayRead, renews: true),
                 CloseView close => ChangeAsync(close.Id, close.MayRead, renews: false),
                 _ => throw new ArgumentException($"{request.GetType().Name} is unknown", nameof(request)),
@@ -37,14 +42,11 @@ internal sealed class Views(Registers registers)
     /// <summary>Reads the list, and closes the views that have expired.</summary>
     public async Task<ViewList> ReadAndPruneAsync()
     {
-        for (; ; )
-        {
-            var list = await ReadAsync();
-            var unexpired = list.UnexpiredAt(_host.Clock.ExpiryTime);
-            if (unexpired.Count == list.Open.Count)
-                return list;
-            await TryReplaceAsync(list, unexpired);
-        }
+        var list = await ReadAsync();
+        var now = _host.Clock.ExpiryTime;
+        return list.UnexpiredAt(now).Count == list.Open.Count
+            ? list
+            : await AmendAsync((present, _) => present.UnexpiredAt(now));
     }
 
     /// <summary>
@@ -61,47 +63,64 @@ internal sealed class Views(Registers registers)
         return reply is RangeChunk ? _host.AllowsIntents : throw new StepFailedException(reply);
     }
 
-    private async Task<ClientReply> OpenAsync(KeyPrefix prefix)
+    private async Task<ClientReply> OpenAsync(OpenView request)
     {
-        for (var id = Version.None; ;)
+        var (now, expiry) = (_host.Clock.ExpiryTime, NewExpiry);
+        // Any earlier ballot may have added its view. A later one that finds none takes a new id, since an id that has
+        // been in the list may have left images.
+        var tried = new List<Version>();
+        var result = await AmendAsync((list, ballot) =>
         {
-            var list = await ReadAsync();
-            // The last write had an unknown outcome, and was applied.
-            if (list.Find(id) is not null)
-                return new ViewOpen(id);
-            var open = list.UnexpiredAt(_host.Clock.ExpiryTime);
-            if (open.Count >= ViewRequest.MaxOpen)
-                return TooMany;
-            // The read has moved the clock past the list's tag, and so past the id of every earlier view.
-            if (!_host.Clock.TryNext(out id) || id <= list.Tag)
-                throw registers.Failure(_host.Clock.Hindrance);
-            if (await TryReplaceAsync(list, [.. open, new View(id, NewExpiry, prefix)]))
-                return new ViewOpen(id);
-        }
+            if (OwnIn(list) is not null)
+                return list.Open;
+            var open = list.UnexpiredAt(now);
+            if (open.Count(view => ViewIds.RankOf(view.Id) == request.Rank) >= ViewRequest.MaxOpen)
+                return list.Open;
+            tried.Add(ViewIds.Of(ballot, request.Rank));
+            return [.. open, new View(tried[^1], expiry, request.Prefix)];
+        });
+        return OwnIn(result) is { } opened ? new ViewOpen(opened.Id) : TooMany;
+
+        View? OwnIn(ViewList list) => list.Open.FirstOrDefault(view => tried.Contains(view.Id));
     }
 
     private async Task<ClientReply> ChangeAsync(Version id, Func<KeyPrefix, bool> mayRead, bool renews)
     {
-        for (; ; )
-        {
-            var list = await ReadAsync();
-            if (list.Find(id) is not { } view)
-                return new ViewClosed();
-            if (!mayRead(view.Prefix))
-                return new ViewForbidden();
-            var open = list.Open.Where(other => other.Id != id).ToList();
-            if (renews)
-                open.Add(view with { ExpiresAt = NewExpiry });
-            if (await TryReplaceAsync(list, open))
-                return renews ? new ViewOpen(id) : new ViewClosed();
-        }
+        if ((await ReadAsync()).Find(id) is not { } view)
+            return new ViewClosed();
+        if (!mayRead(view.Prefix))
+            return new ViewForbidden();
+        var renewed = view with { ExpiresAt = NewExpiry };
+        var result = await AmendAsync((list, _) => renews
+            ? [.. list.Open.Select(other => other.Id == id ? renewed : other)]
+            : [.. list.Open.Where(other => other.Id != id)]);
+        return result.Find(id) is null ? new ViewClosed() : new ViewOpen(id);
     }
 
     private async Task<ViewList> ReadAsync() => ViewList.In(await registers.ReadAsync(HiddenKeys.Views));
 
-    private async Task<bool> TryReplaceAsync(ViewList list, IReadOnlyList<View> open)
+    /// <param name="change">Gets the present list and a ballot. It may run again, even after a failure.</param>
+    /// <returns>What a majority holds.</returns>
+    private async Task<ViewList> AmendAsync(Func<ViewList, Version, IReadOnlyList<View>> change)
     {
-        var condition = list.Tag is { } tag ? Condition.Match(tag) : Condition.Absent;
-        return await registers.WriteAsync(HiddenKeys.Views, condition, ViewList.ToBytes(open)) is Written;
+        for (; ; )
+        {
+            var wasSent = false;
+            var reply = await registers.RunAsync(new AmendEntity(HiddenKeys.Views, basis =>
+            {
+                wasSent = true;
+                var list = ViewList.In(basis);
+                var open = change(list, basis.Version);
+                // A changed list needs a new tag, since older nodes replace the list by a compare-and-set.
+                return open.SequenceEqual(list.Open)
+                    ? basis
+                    : Entry.Put(basis.Key, basis.Version, ViewList.ToBytes(open));
+            }));
+            if (reply is Stored stored)
+                return ViewList.In(stored.Entry);
+            // A change that may have been applied is finished, so that no view is left open without its client.
+            if (!wasSent && reply is not NotEnoughReplicas { OutcomeUnknown: true })
+                throw new StepFailedException(reply);
+        }
     }
 }

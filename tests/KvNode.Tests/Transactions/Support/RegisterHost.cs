@@ -66,6 +66,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
     private static string NameOf(ClientRequest step) => step switch
     {
         GetEntity => $"read {NameOf(step.Key)}",
+        AmendEntity when step.Key.Equals(HiddenKeys.Views) => "write views",
         AmendEntity amend when amend.Change(Entry.Tombstone(step.Key, Version.None)).Intent is null =>
             $"settle {step.Key}",
         AmendEntity => $"lock {step.Key}",

@@ -30,6 +30,8 @@ public abstract class ViewStoryTest : StoryTest
 
     private protected Version Open(string prefix = "") => ReplyOf<ViewOpen>(Opening(prefix)).Id;
 
+    private protected Procedure Renew(Version view) => Other.Send(new RenewView(view, _ => true, Patience));
+
     private protected Procedure Close(Version view) => Other.Send(new CloseView(view, _ => true, Patience));
 
     private protected Procedure Page(Version view, string prefix = "") => Other.Send(Listing(view, prefix));

@@ -8,6 +8,7 @@ internal static class ViewMutants
     private const string Images = Rules + "Images.cs";
     private const string Page = Rules + "ViewPage.cs";
     private const string Sweep = Rules + "ImageSweep.cs";
+    private const string Views = Rules + "Views.cs";
     private const string WriteIntents = "if (Array.Exists(_keys, key => key.NeedsIntent)";
     private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
     private const string TakeEffect = "var takesEffectAt = _host.Clock.ExpiryTime;";
@@ -112,6 +113,20 @@ internal static class ViewMutants
             new Edit(Page, ListKeys, CheckView + ListKeys))
         {
             Test = "CutTests.A_page_whose_view_is_closed_meanwhile_shows_nothing",
+        },
+        new(
+            "room-for-each-rank",
+            "The views of lower ranks leave no room for an admin's",
+            new Edit(Views, "ViewIds.RankOf(view.Id) == request.Rank", "ViewIds.RankOf(view.Id) <= request.Rank"))
+        {
+            Test = "ViewRivalTests.Each_rank_has_room_for_four_views_whatever_the_others_hold",
+        },
+        new(
+            "view-id-used-once",
+            "An open that is repeated takes the id of a view that was closed meanwhile",
+            new Edit(Views, "new View(tried[^1],", "new View(tried[0],"))
+        {
+            Test = "ViewRivalTests.An_open_whose_view_was_closed_before_it_learned_the_outcome_takes_a_new_id",
         },
         new(
             "sweep-finds-first",
