@@ -11,22 +11,9 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
             : await ring.Updates.RunAsync(key, () => RepeatAsync(cancellationToken), cancellationToken)
                 .ConfigureAwait(false);
 
-    private async Task<KvEntry?> RepeatAsync(CancellationToken cancellationToken)
-    {
-        var until = ring.NewDeadline().At;
-        for (var conflicts = 2; ; conflicts++)
-        {
-            if (await TryOnceAsync(cancellationToken).ConfigureAwait(false) is (true, var written))
-                return written;
-            if (ring.Clock.Now >= until)
-            {
-                throw new KvUnavailableException(
-                    $"Other writers changed the key before each of {conflicts} attempts. Nothing was written.");
-            }
-
-            await ring.PauseAsync(Backoff.AfterConflicts(conflicts), cancellationToken).ConfigureAwait(false);
-        }
-    }
+    private Task<KvEntry?> RepeatAsync(CancellationToken cancellationToken) =>
+        new ConflictRetry(ring.Clock, ring.Timeouts.Call, "the key") { Made = 1 }
+            .RunAsync(() => TryOnceAsync(cancellationToken), cancellationToken);
 
     private async Task<(bool IsApplied, KvEntry? Written)> TryOnceAsync(CancellationToken cancellationToken)
     {

@@ -3,7 +3,7 @@ namespace Akka.Kv.Client.Transactions;
 /// <summary>Refuses operations that no node would take as a transaction.</summary>
 internal static class TransactionCheck
 {
-    private const int MaxOperations = 128;
+    public const int MaxOperations = 128;
 
     /// <exception cref="ArgumentException">They are no transaction.</exception>
     public static List<KvOperation> Checked(IEnumerable<KvOperation> operations)

@@ -85,6 +85,32 @@ public sealed class TransactionTests(SharedRing ring)
     }
 
     [Fact]
+    public async Task Rival_functions_each_take_one_item_until_none_is_left()
+    {
+        await _kv.PutAsync("stock/left", "4");
+
+        var taken = await Task.WhenAll(Enumerable.Range(0, 6).Select(buyer => _kv.RunTransactionAsync(async tx =>
+        {
+            if (await tx.GetManyAsync("stock/left", $"stock/order/{buyer}") is not [{ } stock, null])
+                return 0;
+            var left = int.Parse(stock.AsText());
+            tx.Put($"stock/order/{buyer}", $"{left}", TimeSpan.FromHours(1));
+            if (await tx.GetAsync("stock/hold") is null)
+                tx.Delete("stock/hold");
+            if (left == 1)
+                tx.Delete("stock/left");
+            else
+                tx.Put("stock/left", $"{left - 1}");
+            return left;
+        })));
+
+        Assert.Equal([0, 0, 1, 2, 3, 4], taken.Order());
+        var stored = await _kv.ListAsync("stock/").ToListAsync();
+        Assert.Equal(taken.Where(left => left > 0), stored.Select(order => int.Parse(order.AsText())));
+        Assert.All(stored, order => Assert.NotNull(order.ExpiresAt));
+    }
+
+    [Fact]
     public async Task A_fenced_write_applies_across_renewals_until_another_holds_the_lease()
     {
         await using var first = await _kv.AcquireLeaseAsync("fenced/lease", LeaseTests.Lasting);
