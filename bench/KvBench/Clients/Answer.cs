@@ -11,6 +11,9 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 
     public static readonly Answer NoAccount = new("an account is missing");
 
+    /// <summary>The node does not understand <see cref="AddToAccounts"/>.</summary>
+    public static readonly Answer NoAdd = new("this build has no add in transactions");
+
     public bool IsSuccess => Failure is null;
 
     /// <summary>What <see cref="ReadAccounts"/> has found, in the order of its keys.</summary>

@@ -62,6 +62,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         _usableUntil = response.ClosesConnection ? 0 : Environment.TickCount64 + IdleMilliseconds;
         if (request is WriteAccounts && response.Status == 412)
             return Answer.Conflict;
+        if (request is AddToAccounts && response.Status == 400)
+            return Answer.NoAdd;
         var isWrite = request is Put or PutIfUnchanged;
         if (response.Status != (isWrite ? 201 : 200))
         {
@@ -95,6 +97,7 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         Batch batch => Encode(batch.Puts),
         ReadAccounts read => Post("transaction", TransactionJson.Of(read)),
         WriteAccounts write => Post("transaction", TransactionJson.Of(write)),
+        AddToAccounts add => Post("transaction", TransactionJson.Of(add)),
         _ => throw new ArgumentOutOfRangeException(nameof(request), request, "a node has no route for this request"),
     };
 

@@ -25,3 +25,6 @@ internal sealed record ReadAccounts(IReadOnlyList<string> Keys) : Request;
 
 /// <summary>One transaction that stores the balances, if all accounts still have their versions.</summary>
 internal sealed record WriteAccounts(IReadOnlyList<Account> Accounts) : Request;
+
+/// <summary>One transaction that moves an amount with two adds, unless that overdraws the first account.</summary>
+internal sealed record AddToAccounts(string From, string To, int Amount) : Request;

@@ -12,6 +12,12 @@ internal static class TransactionJson
 
     public static byte[] Of(WriteAccounts write) => Body(write.Accounts.Select(PutOf));
 
+    public static byte[] Of(AddToAccounts add) => Body(
+    [
+        $$"""{"op":"add","key":"{{add.From}}","by":-{{add.Amount}},"min":0}""",
+        $$"""{"op":"add","key":"{{add.To}}","by":{{add.Amount}}}""",
+    ]);
+
     public static Answer AnswerOf(ReadAccounts read, ReadOnlySpan<byte> body)
     {
         var reader = new Utf8JsonReader(body);

@@ -33,6 +33,10 @@ internal sealed class ComparisonBenchmark(
         return _result;
     }
 
+    /// <summary>Every other round goes backwards (A B B A), so that a drift of the machine favours none.</summary>
+    public static IEnumerable<T> InTurn<T>(IEnumerable<T> items, int rounds) =>
+        Enumerable.Range(0, rounds).SelectMany(round => round % 2 == 0 ? items : items.Reverse());
+
     /// <summary>The ring is charged for the work that the turn leaves behind, but not for its upkeep.</summary>
     private static async Task Turn(LoadRun run, TimeSpan length)
     {
@@ -63,6 +67,9 @@ internal sealed class ComparisonBenchmark(
         foreach (var data in loads.Select(load => load.Data).OfType<DataSet>().Distinct())
             await ring.Fill(data);
 
+        if (options.WithAlternatives.Contains(ring))
+            loads = [.. loads, .. loads.Select(load => load.Alternative).OfType<Workload>()];
+
         // etcd compiles nothing at run time, and keeps up to 100,000 writes in memory, however large.
         var length = options.WarmUp * (ring is EtcdRing ? 0.25 : 1) / (2 * loads.Count);
         for (var pass = 0; pass < 2; pass++)
@@ -89,7 +96,7 @@ internal sealed class ComparisonBenchmark(
         if (!options.TriesWays || load.Callers == 1)
             return ring.Ways[0];
         LoadRun[] trials = [.. ring.Ways.Select(way => new LoadRun(ring, load, way))];
-        foreach (var trial in InTurn(trials))
+        foreach (var trial in InTurn(trials, options.TrialRounds ?? options.Rounds))
             await Turn(trial, options.Turn / 3);
         _result.Trials.AddRange(trials);
         return trials.MaxBy(trial => trial.Tally.Total.Rate)!.Way;
@@ -97,14 +104,23 @@ internal sealed class ComparisonBenchmark(
 
     private async Task MeasureLoad(LoadRun[] runs, Func<LoadRun, Task> turn)
     {
-        foreach (var run in InTurn(runs))
+        var alternatives = Array.ConvertAll(runs, AlternativeTo);
+        foreach (var run in InTurn(runs.Union(alternatives), options.Rounds))
         {
             await turn(run);
             Console.WriteLine($"{run.Load.Title}, {run.Ring.Name}: {run.Tally.Turns[^1].Rate:N0}/s");
         }
 
         _result.Rows.Add(Row.Of(runs));
+        if (alternatives[0] != runs[0])
+            _result.Rows.Add(Row.Of(alternatives));
     }
+
+    /// <summary>The run itself, if its ring or its load has no alternative.</summary>
+    private LoadRun AlternativeTo(LoadRun run) =>
+        run.Load.Alternative is { } load && options.WithAlternatives.Contains(run.Ring)
+            ? new LoadRun(run.Ring, load, run.Way)
+            : run;
 
     /// <summary>Idle rings do not compete for the processor, so they share their turns.</summary>
     private async Task MeasureIdle()
@@ -134,7 +150,8 @@ internal sealed class ComparisonBenchmark(
         var gaps = new List<(Ring Ring, Fault Fault, WriteGaps Gaps)>();
         foreach (var fault in Fault.All.Where(fault => hasRoles || fault.HitsLeader))
         {
-            foreach (var ring in InTurn(rings).Where(ring => ring.Leader is not null || fault.HitsLeader))
+            var turns = InTurn(rings, options.Rounds);
+            foreach (var ring in turns.Where(ring => ring.Leader is not null || fault.HitsLeader))
             {
                 await ring.Resume();
                 gaps.Add((ring, fault, await fault.Measure(ring, Puts)));
@@ -155,8 +172,4 @@ internal sealed class ComparisonBenchmark(
             where gap.Ring == ring && gap.Fault == (ring.Leader is null ? fault with { HitsLeader = true } : fault)
             select gap.Gaps;
     }
-
-    /// <summary>Every other round goes backwards (A B B A), so that a drift of the machine favours none.</summary>
-    private IEnumerable<T> InTurn<T>(IEnumerable<T> items) =>
-        Enumerable.Range(0, options.Rounds).SelectMany(round => round % 2 == 0 ? items : items.Reverse());
 }

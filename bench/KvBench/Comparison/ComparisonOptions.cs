@@ -14,5 +14,13 @@ internal sealed record ComparisonOptions(
 
     public static IEnumerable<string> Rows => [.. Workloads.ByName(Workloads.BatchSize).Keys, Idle, Faults, Start];
 
+    /// <summary>The turns of each way in its trial; null = as many as for a row.</summary>
+    public int? TrialRounds { get; init; }
+
+    /// <summary>
+    /// The rings that also run each <see cref="Workload.Alternative"/>. In its row, the others have their usual runs.
+    /// </summary>
+    public IReadOnlyList<Ring> WithAlternatives { get; init; } = [];
+
     public bool Includes(string row) => Only.Count == 0 || Only.Contains(row);
 }

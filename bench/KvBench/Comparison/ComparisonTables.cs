@@ -18,18 +18,17 @@ internal sealed class ComparisonTables(ComparisonResult result)
 
     public string ToMarkdown()
     {
-        var runs = result.Rows.SelectMany(row => row.Runs ?? []).ToList();
         string[] parts =
         [
             .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside),
             Legend + (result.Rows.Exists(row => row.Runs is null) ? FaultLegend : ""),
-            Details("load", runs), Details("trial", result.Trials),
+            Details("load", result.Runs), Details("trial", result.Trials),
         ];
         return string.Join('\n', parts.Where(part => part != ""));
     }
 
     /// <summary>The ratio of the means. Its error pairs the samples of a round, which met the same machine.</summary>
-    private static string Ratio(double[] ours, double[] theirs)
+    public static string Ratio(double[] ours, double[] theirs)
     {
         var (ratio, rounds) = (ours.Sum() / theirs.Sum(), ours.Length);
         var squares = ours.Zip(theirs, (our, their) => Math.Pow(our - ratio * their, 2)).Sum();
@@ -71,7 +70,7 @@ internal sealed class ComparisonTables(ComparisonResult result)
         return runs.Count == 0 ? "" : $"{table.ToMarkDownString()}\n{Failures(runs)}";
     }
 
-    private static string Failures(List<LoadRun> runs)
+    public static string Failures(List<LoadRun> runs)
     {
         var lines = string.Concat(
             from run in runs

@@ -12,6 +12,9 @@ internal sealed record Workload(string Title, Func<int, Random, Request> Next)
     /// <summary>What is to be stored beforehand.</summary>
     public DataSet? Data { get; init; }
 
+    /// <summary>The same work by other requests, which not every store has.</summary>
+    public Workload? Alternative { get; init; }
+
     /// <summary>With the same seed, each caller asks the same keys and values in the same order.</summary>
     public ClosedLoop Over(IEnumerable<IStoreClient> clients, int seed) =>
         new([.. clients.Select((client, number) => Caller(client, number, new Random(seed * 1_000 + number)))]);

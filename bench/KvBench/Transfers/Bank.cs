@@ -10,18 +10,30 @@ internal sealed record Bank(
     private const long OpeningBalance = 1_000_000;
     private const int BusyAccounts = 10;
 
-    public static IReadOnlyList<Bank> All { get; } =
-    [
-        new("separate", "transfers, separate accounts", Accounts: 128, Callers: 64, OwnPair),
-        new("busy", "transfers, ten busy accounts, 16 callers", BusyAccounts, Callers: 16, AnyPair),
-    ];
+    public static Bank Separate { get; } =
+        new("separate", "transfers, separate accounts", Accounts: 128, Callers: 64, OwnPair);
+
+    public static Bank Busy { get; } =
+        new("busy", "transfers, ten busy accounts, 16 callers", BusyAccounts, Callers: 16, AnyPair);
+
+    public static Bank Lone { get; } = new("lone", "transfers, one caller", BusyAccounts, Callers: 1, AnyPair);
+
+    /// <summary>Whether a transfer is one transaction with two adds, rather than a read and a write.</summary>
+    private bool Adds { get; init; }
 
     private IEnumerable<string> Keys => Enumerable.Range(0, Accounts).Select(KeyOf);
+
+    /// <summary>With accounts of its own, so that its audit speaks of the adds alone.</summary>
+    public Bank WithAdds() => this with { Name = $"{Name}-add", Title = $"{Title}, with add", Adds = true };
 
     public Workload NewLoad() => new(Title, Draw) { Callers = Callers };
 
     public Task Open(Ring ring) =>
         Insist(ring, new Batch([.. Keys.Select(key => new Account(key, OpeningBalance).ToPut())]));
+
+    /// <summary>Neither etcd nor an older build has adds. The trial touches no account.</summary>
+    public async Task<bool> CanAddOn(Ring ring) =>
+        ring is NodeRing && (await Insist(ring, new AddToAccounts($"{Name}-payer", $"{Name}-payee", 0))).IsSuccess;
 
     /// <exception cref="InvalidOperationException">Money was lost or made, or none has moved.</exception>
     public async Task Audit(Ring ring)
@@ -51,14 +63,15 @@ internal sealed record Bank(
     {
         using var client = ring.Connect(ring.Leader ?? 0);
         return await Eventually.Holds(
-            () => client.Ask(request).AsTask(), answer => answer.IsSuccess,
+            () => client.Ask(request).AsTask(), answer => answer.IsSuccess || answer == Answer.NoAdd,
             $"{request.GetType().Name} on {ring.Name}'s {Name} accounts", Eventually.Patience);
     }
 
     private Request Draw(int caller, Random random)
     {
         var (from, to) = Choose(caller, random);
-        return new Transfer(KeyOf(from), KeyOf(to), random.Next(1, 100));
+        var (payer, payee, amount) = (KeyOf(from), KeyOf(to), random.Next(1, 100));
+        return Adds ? new AddToAccounts(payer, payee, amount) : new Transfer(payer, payee, amount);
     }
 
     private string KeyOf(int account) => $"{Name}{account}";
