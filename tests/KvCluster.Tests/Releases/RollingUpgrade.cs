@@ -79,7 +79,7 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
         }
     }
 
-    private static void AssertUntroubled(Node node) =>
+    public static void AssertUntroubled(Node node) =>
         Assert.False(Trouble().IsMatch(node.Process.Output), $"{node.Name} said:\n{node.Process.Output}");
 
     /// <summary>A message or ring that the node does not understand.</summary>

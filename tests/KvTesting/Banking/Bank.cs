@@ -38,11 +38,8 @@ public sealed record Bank(string Prefix, int Accounts)
     {
         if (await Read(node, [transfer.From, transfer.To]) is not [var payer, var payee])
             return null;
-        List<object> puts = [Put(transfer.From, payer), Put(transfer.To, payee)];
-        if (KeepsReceipts)
-            puts.Add(new { op = "put", key = Receipts + transfer.Id, value = Encode(transfer) });
 
-        var answer = await node.Transact(puts);
+        var answer = await node.Transact([Put(transfer.From, payer), Put(transfer.To, payee), .. ReceiptOf(transfer)]);
 
         Assert.True((int?)answer.Status is 200 or 412 || answer.IsUnserved, $"{answer}");
         return answer;
@@ -54,6 +51,18 @@ public sealed record Bank(string Prefix, int Accounts)
             value = Encode(account.Balance + transfer.EffectOn(number)),
             ifMatch = account.Version,
         };
+    }
+
+    /// <summary>Transfers with two adds, unless that overdraws the payer. It makes one attempt.</summary>
+    public async Task<Answer> SendAsAdds(KvClient node, Transfer transfer)
+    {
+        var debit = new { op = "add", key = KeyOf(transfer.From), by = -transfer.Amount, min = 0 };
+        var credit = new { op = "add", key = KeyOf(transfer.To), by = transfer.Amount };
+
+        var answer = await node.Transact([debit, credit, .. ReceiptOf(transfer)]);
+
+        Assert.True((int?)answer.Status is 200 or 409 || answer.IsUnserved, $"{answer}");
+        return answer;
     }
 
     /// <summary>Reads all accounts in one transaction, and fails the test unless they add up.</summary>
@@ -91,6 +100,10 @@ public sealed record Bank(string Prefix, int Accounts)
 
     private static T Decode<T>(JsonNode entry) =>
         JsonSerializer.Deserialize<T>(Convert.FromBase64String((string)entry["value"]!))!;
+
+    /// <summary>It has no condition, which would hide it if the ring applied an add twice.</summary>
+    private object[] ReceiptOf(Transfer transfer) =>
+        KeepsReceipts ? [new { op = "put", key = Receipts + transfer.Id, value = Encode(transfer) }] : [];
 
     private async Task<Account[]> AwaitAudit(KvClient node) =>
         (await Eventually.Holds(() => Audit(node), read => read is not null, "an audit", Eventually.Patience))!;

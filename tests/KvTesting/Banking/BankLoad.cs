@@ -9,16 +9,22 @@ public sealed class BankLoad : IAsyncDisposable
 
     private readonly Bank _bank;
     private readonly IReadOnlyList<KvClient> _nodes;
-    private readonly int[] _transfersByNode;
+    private readonly Func<int, bool>? _canAdd;
+    private readonly int[] _transfersByClient;
     private readonly Pace _pace;
     private readonly Task[] _clients;
     private int _audits;
     private volatile bool _isStopping;
 
+    /// <summary>Each client's transfers when <see cref="WaitForEveryClient"/> began; null at other times.</summary>
+    private volatile int[]? _roundBegan;
+
     /// <param name="nodes">The clients are spread over them. Those of a node that is down wait for it.</param>
-    public BankLoad(Bank bank, IReadOnlyList<KvClient> nodes, int clients, int auditors = 0)
+    /// <param name="canAdd">Whether the node with this index has adds now. Then half of its clients use them.</param>
+    public BankLoad(
+        Bank bank, IReadOnlyList<KvClient> nodes, int clients, int auditors = 0, Func<int, bool>? canAdd = null)
     {
-        (_bank, _nodes, _transfersByNode) = (bank, nodes, new int[nodes.Count]);
+        (_bank, _nodes, _canAdd, _transfersByClient) = (bank, nodes, canAdd, new int[clients]);
         _pace = new Pace(clients + auditors);
         _clients =
         [
@@ -31,11 +37,34 @@ public sealed class BankLoad : IAsyncDisposable
 
     /// <summary>Returns when so many further transfers are acknowledged, and so many audits have added up.</summary>
     public Task WaitForProgress(int transfers, int audits = 0) => Task.WhenAll(
-        WaitFor(transfers, "transfers", () => _transfersByNode.Sum()), WaitFor(audits, "audits", () => _audits));
+        WaitFor(transfers, "transfers", () => _transfersByClient.Sum()), WaitFor(audits, "audits", () => _audits));
 
     /// <param name="node">Its index.</param>
-    public Task WaitForTransferThrough(int node) =>
-        WaitFor(1, $"transfer through the node with index {node}", () => _transfersByNode[node]);
+    public Task WaitForTransferThrough(int node) => WaitFor(
+        1, $"transfer through the node with index {node}",
+        () => _transfersByClient.Where((_, client) => NodeOf(client) == node).Sum());
+
+    /// <summary>
+    /// Returns when each client has had a further transfer acknowledged, and an audit has added up. Those that have
+    /// had theirs stand back meanwhile: beside a stream of adds, what the others read would nearly always be stale.
+    /// </summary>
+    /// <param name="except">The index of a node that is down.</param>
+    public async Task WaitForEveryClient(int? except = null)
+    {
+        int[] began = [.. _transfersByClient];
+        List<int> awaited = [.. Enumerable.Range(0, began.Length).Where(client => NodeOf(client) != except)];
+        _roundBegan = began;
+        try
+        {
+            await Task.WhenAll(
+                WaitFor(awaited.Count, "clients with a transfer", () => awaited.Count(IsThrough), from: 0),
+                WaitFor(1, "audit", () => _audits));
+        }
+        finally
+        {
+            _roundBegan = null;
+        }
+    }
 
     /// <summary>Stops the clients, and checks their answers and the balances against the receipts.</summary>
     public async Task StopAndCheck()
@@ -53,9 +82,9 @@ public sealed class BankLoad : IAsyncDisposable
     public override string ToString() => $"{_audits} audits; transfers {Ledger}";
 
     /// <summary>Each step has the whole limit, so that only a standstill fails, and no slow machine.</summary>
-    private async Task WaitFor(int more, string what, Func<int> count)
+    private async Task WaitFor(int more, string what, Func<int> count, int? from = null)
     {
-        foreach (var target in Enumerable.Range(count() + 1, more))
+        foreach (var target in Enumerable.Range((from ?? count()) + 1, more))
         {
             await _pace.HurryDuring(Eventually.Holds(
                 () => Task.FromResult(this), _ => count() >= target || _clients.Any(client => client.IsFaulted),
@@ -65,17 +94,31 @@ public sealed class BankLoad : IAsyncDisposable
         await Task.WhenAll(_clients.Where(client => client.IsFaulted));
     }
 
+    private int NodeOf(int client) => client % _nodes.Count;
+
+    private bool IsThrough(int client) => _roundBegan is { } began && _transfersByClient[client] > began[client];
+
+    private async Task<Answer?> Send(int client, Transfer transfer)
+    {
+        var node = NodeOf(client);
+        return client / _nodes.Count % 2 == 1 && _canAdd?.Invoke(node) == true
+            ? await _bank.SendAsAdds(_nodes[node], transfer)
+            : await _bank.Send(_nodes[node], transfer);
+    }
+
     private Task RunClient(int client)
     {
-        var (node, chance, serial) = (client % _nodes.Count, new Random(client), 0);
+        var (chance, serial) = (new Random(client), 0);
         return Repeat(async () =>
         {
+            if (IsThrough(client))
+                return false;
             var transfer = Transfer.Draw($"{client}.{++serial}", _bank.Accounts, chance);
-            if (await _bank.Send(_nodes[node], transfer) is not { } answer)
+            if (await Send(client, transfer) is not { } answer)
                 return false;
             Ledger.Add(transfer, answer);
             if (answer.IsSuccess)
-                Interlocked.Increment(ref _transfersByNode[node]);
+                Interlocked.Increment(ref _transfersByClient[client]);
             return !answer.IsUnserved;
         });
     }
