@@ -51,7 +51,7 @@ internal static class IncrementCommand
         }
         catch (KvOutcomeUnknownException e)
         {
-            // The usual advice is to read the key, but a counter does not show whose increments it has.
+            // The usual advice does not fit: a repeated increment can count twice, even without other writers.
             throw new CommandFailure(ExitCode.OutcomeUnknown, $"{e.Message} Repeating it could count twice.", e);
         }
 

@@ -41,7 +41,7 @@ internal static class TransactionCommand
         }
         catch (KvOutcomeUnknownException e)
         {
-            // The usual advice is to read the key, but there are several.
+            // The usual advice is about a single key.
             throw new CommandFailure(
                 ExitCode.OutcomeUnknown,
                 $"{e.Message} All or none of it applies. Repeat it only if a condition keeps it from applying twice.",
