@@ -4,7 +4,9 @@ using KvNode.Runtime;
 
 namespace KvNode.Ballots;
 
-/// <summary>The arguments of a <see cref="BallotCoordinator"/>.</summary>
+/// <summary>
+/// The arguments of a <see cref="BallotCoordinator"/>, or of <see cref="RunningBallots"/> in a batch.
+/// </summary>
 /// <param name="request">Uses the ring's default quorum.</param>
 internal sealed class BallotPlan(ClientRequest request, IActorRef replyTo, BallotContext ballots)
     : IBallotPlan, IActorProducer<BallotCoordinator>

@@ -1,6 +1,6 @@
 namespace KvNode.Requests;
 
-/// <summary>Connects the core of a read or write to its <see cref="ICoordinator"/>.</summary>
+/// <summary>Connects the core of a read, a write or ballots to its <see cref="ICoordinator"/>.</summary>
 internal interface IRunningRequest
 {
     bool IsDone { get; }

@@ -23,6 +23,9 @@ internal sealed class RequestActors : IExtension
         _dispatcher = system.Dispatchers.DefaultGlobalDispatcher;
     }
 
+    /// <summary>How many actors it has created.</summary>
+    public long Started => Interlocked.Read(ref _started);
+
     public static RequestActors Of(ActorSystem system) =>
         system.GetExtension<RequestActors>() ?? system.WithExtension<RequestActors, Provider>();
 

@@ -16,14 +16,17 @@ internal sealed class ActorGroup(ActorSystem system)
     public Task Ended => _parent.Ended;
 
     /// <inheritdoc cref="RequestParent.Spawn" path="/param"/>
-    public void Spawn(Props props, IDisposable? held = null)
+    /// <returns><see cref="ActorRefs.Nobody"/> once the group is stopped.</returns>
+    public IActorRef Spawn(Props props, IDisposable? held = null)
     {
+        IActorRef actor = ActorRefs.Nobody;
         if (_isStopped)
             held?.Dispose();
         else
-            _parent.Spawn(props, held);
+            actor = _parent.Spawn(props, held);
         if (_isStopped)
             _parent.Stop();
+        return actor;
     }
 
     public void Stop()

@@ -11,6 +11,7 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     private readonly ActorSystem _system = transactions.Node.System;
     private readonly Replication _replication = transactions.Ballots.Replication;
     private readonly MemoryLease _memory = transactions.Node.ClientMemory.Lease();
+    private readonly StepBatch _batch = new(transactions.Ballots, transactions.Actors);
     private readonly List<ITimer> _pauses = [];
 
     public TimeSpan Now => _system.Scheduler.MonotonicClock;
@@ -25,7 +26,7 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
-        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, then));
+        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, _batch, then));
 
     public async Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
         await AskAsync(timeout, asker => transactions.ViewReads.Join(Now + timeout, reply => asker.TryAnswer(reply)))
@@ -78,6 +79,7 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     public void Dispose()
     {
         _memory.Dispose();
+        _batch.Dispose();
         _pauses.ForEach(timer => timer.Dispose());
     }
 

@@ -6,7 +6,10 @@ using KvNode.Requests;
 
 namespace KvNode.Transactions;
 
-/// <summary>Gives each step of the node's procedures the ordinary coordinator of its kind. Thread-safe.</summary>
+/// <summary>
+/// Starts the steps of the node's procedures, each in its procedure's <see cref="StepBatch"/> or else in the ordinary
+/// coordinator of its kind. Thread-safe.
+/// </summary>
 /// <param name="actors">The coordinators' parent. A coordinator lives on after its reply, and so may outlive its
 /// procedure.</param>
 internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource ranges, ActorGroup actors)
@@ -35,15 +38,18 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
     private TimeSpan Now => node.System.Scheduler.MonotonicClock;
 
     /// <summary>Starts a step for one key as soon as the <see cref="StepLimiter"/> has room.</summary>
-    public void Queue(ClientRequest step, Action<ClientReply> then)
+    /// <param name="batch">Is used only during this call, so a step that has to wait for room runs alone.</param>
+    public void Queue(ClientRequest step, StepBatch batch, Action<ClientReply> then)
     {
         if (step is not AmendEntity { IsOptional: true })
         {
-            Admit(step, then);
+            // A client's write runs alone, since it brings a memory lease that a stopped batch would never release.
+            Admit(step, step.Memory is null ? batch : null, then);
         }
         else if (_beingSettled.TryAdd(step.Key, value: true))
         {
-            Admit(step, reply =>
+            // Taking a ballot blocks while the disk is stalled, which must not hold up the procedure's reads.
+            Admit(step, batch: null, reply =>
             {
                 _beingSettled.TryRemove(step.Key, out _);
                 then(reply);
@@ -87,11 +93,14 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
     public NotEnoughReplicas TimedOut(TimeSpan timeout, bool isUnknown = false) =>
         new(Quorum.Ack, 0, Quorum.From, isUnknown, Deadline.Explain(timeout));
 
-    private void Admit(ClientRequest step, Action<ClientReply> then)
+    private void Admit(ClientRequest step, StepBatch? batch, Action<ClientReply> then)
     {
         if (_limiter.TryEnter())
         {
-            Start(step, Leave);
+            if (batch is null)
+                Start(step, Leave);
+            else
+                batch.Start(step with { Memory = node.ClientMemory.Lease() }, Await(step, Leave));
             return;
         }
 

@@ -7,7 +7,7 @@ using static KvNode.Tests.Ballots.BallotSamples;
 
 namespace KvNode.Tests.Ballots;
 
-public sealed class BallotCoordinatorTests : BallotTest
+public class BallotCoordinatorTests : BallotTest
 {
     private static readonly Promised Empty = Holds(null);
     private static readonly Journaled Taken = new(V(1));
@@ -277,4 +277,6 @@ public sealed class BallotCoordinatorTests : BallotTest
         Assert.True(Stage.Client.ExpectMsg<NotEnoughReplicas>().OutcomeUnknown);
         Assert.False(Stage.Replicas[0].HasMessages);
     }
+
+    public sealed class InBatch : BallotCoordinatorTests, IInBatch;
 }

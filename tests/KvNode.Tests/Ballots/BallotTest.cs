@@ -2,6 +2,7 @@ using Akka.TestKit;
 using KvMessages;
 using KvNode.Ballots;
 using KvNode.Replica;
+using KvNode.Requests;
 using KvNode.Tests.Replica;
 
 namespace KvNode.Tests.Ballots;
@@ -45,8 +46,16 @@ public abstract class BallotTest : ActorTest
         return Begin(put with { Condition = condition });
     }
 
-    internal IActorRef Begin(ClientRequest request) =>
-        Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Ballots).ToProps());
+    internal IActorRef Begin(ClientRequest request)
+    {
+        if (this is not IInBatch)
+            return Sys.ActorOf(new BallotPlan(request, Stage.Client.Ref, Ballots).ToProps());
+        var plan = new BatchPlan(Stage.Replication, (write, coordinator) =>
+            new RunningBallots(new BallotPlan(write.Request, write.ReplyTo, Ballots), coordinator));
+        plan.Add(new BatchedRequest(request, Stage.Client.Ref));
+        plan.IsClosed = true;
+        return Sys.ActorOf(Props.CreateBy(plan));
+    }
 
     /// <summary>Takes one request at each replica, and gives the answers by position; null = none.</summary>
     internal T Answer<T>(params ReplicaReply?[] answers)

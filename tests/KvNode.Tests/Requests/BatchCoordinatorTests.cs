@@ -97,6 +97,27 @@ public sealed class BatchCoordinatorTests : ActorTest
         Assert.Equal(["c:1", "c:1"], _stage.Hints.Take().Select(hint => hint.Peer));
     }
 
+    [Fact]
+    public void A_batch_that_begins_empty_takes_requests_until_it_is_closed_and_then_ends_the_open_ones()
+    {
+        var plan = new BatchPlan(_stage.Replication, (write, coordinator) => new RunningWrite(
+            new WritePlan(write.Request, write.ReplyTo, _stage.Replication, Stage.NoBallot), coordinator));
+        var batch = _parent.Spawn(Props.CreateBy(plan), held: plan);
+        var lease = _budget.Lease();
+        lease.Resize(100);
+
+        batch.Tell(new BatchedRequest(Delete("a") with { Memory = lease }, _stage.Client.Ref));
+        Array.ForEach(_stage.Replicas, Journal);
+        _stage.Client.ExpectMsg<Written>();
+        AwaitCondition(() => Open == (1, 0));
+        batch.Tell(new BatchedRequest(Delete("b"), _stage.Client.Ref));
+        batch.Tell(new BatchCoordinator.Close());
+        Array.ForEach(_stage.Replicas, Journal);
+
+        _stage.Client.ExpectMsg<Written>();
+        AwaitCondition(() => Open == (0, 0));
+    }
+
     private static DeleteEntity Delete(string key, TimeSpan? timeout = null) =>
         new(Key.Of(key), All, timeout ?? TimeSpan.FromHours(1));
 

@@ -37,8 +37,6 @@ internal sealed class ReplicaAsks(
             new AskArguments(peer, message, round, replica) { Ring = ring, Replication = replication, Span = span };
         if (ring.Former is not null && HasMoved(ring))
             TransferIn(ring, message.Deadline).Tell(arguments, coordinator);
-        else if (AskInBatch is not null)
-            AskInBatch(arguments);
         else
             AskWithoutTransfer(arguments);
     }
@@ -46,15 +44,13 @@ internal sealed class ReplicaAsks(
     /// <summary>For a coordinator that asks the former owners itself.</summary>
     public void AskWithoutTransfer(AskArguments arguments)
     {
-        if (arguments.Peer != replication.Peers.Self)
-        {
+        // A step is often alone in its batch, where a NodeAsk for this node would only add two hops.
+        if (arguments.Peer == replication.Peers.Self && (AskInBatch is null || request.IsStep))
+            AskOwn(arguments);
+        else if (AskInBatch is not null)
+            AskInBatch(arguments);
+        else
             AskByActor(arguments);
-            return;
-        }
-
-        var ask = new OwnAsk(arguments, coordinator);
-        (_own ??= []).Add(ask);
-        ask.Begin();
     }
 
     public void AskByActor(AskArguments arguments) => Actors.Spawn(ReplicaAsk.Props(arguments));
@@ -67,6 +63,13 @@ internal sealed class ReplicaAsks(
     {
         _actors?.Stop();
         _own?.ForEach(ask => ask.GiveUp());
+    }
+
+    private void AskOwn(AskArguments arguments)
+    {
+        var ask = new OwnAsk(arguments, coordinator);
+        (_own ??= []).Add(ask);
+        ask.Begin();
     }
 
     private bool HasMoved(HashRing ring) => !FormerQuorums.AreUnchanged(

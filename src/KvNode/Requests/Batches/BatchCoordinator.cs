@@ -5,7 +5,8 @@ namespace KvNode.Requests;
 
 /// <summary>
 /// Runs many reads and writes in one actor, with one <see cref="NodeAsk"/> for each node and one timer. Each request
-/// has the same core as when it runs alone, and is answered and ended on its own.
+/// has the same core as when it runs alone, and is answered and ended on its own. The requests are those of a client's
+/// batch, or the steps of a transaction, which arrive one by one.
 /// </summary>
 internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 {
@@ -17,14 +18,18 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     private readonly Dictionary<Peer, Node> _nodes = [];
 
     /// <summary>Null once the request has ended.</summary>
-    private readonly Slot?[] _slots = new Slot?[plan.Count];
+    private readonly List<Slot?> _slots = new(plan.Count);
 
-    /// <summary>All deadlines count from here, even if stamping blocks and delays the requests behind.</summary>
-    private readonly TimeSpan _startedAt = Context.System.Scheduler.MonotonicClock;
+    /// <summary>
+    /// When the latest requests were taken. Their deadlines count from here, even if stamping blocks and delays the
+    /// requests behind.
+    /// </summary>
+    private TimeSpan _takenAt;
 
-    /// <summary>The requests that have ended in this turn without all of their answers.</summary>
+    /// <summary>The requests that have ended since the last <see cref="Send"/> without all of their answers.</summary>
     private HashSet<int>? _abandoned;
 
+    private bool _isSendDue;
     private ICancelable? _timer;
     private TimeSpan _timerDue = Never;
 
@@ -35,8 +40,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 
     protected override void PreStart()
     {
-        for (var index = 0; index < _slots.Length; index++)
-            Advance(index, message: null);
+        StartRequests();
         EndTurn();
     }
 
@@ -56,6 +60,16 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
             case ToRequest addressed:
                 Advance(addressed.Index, addressed.Message);
                 break;
+            case SendDue:
+                Send();
+                break;
+            case BatchedRequest request:
+                plan.Add(request);
+                StartRequests();
+                break;
+            case Close:
+                plan.IsClosed = true;
+                break;
             case TimerDue timer:
                 OnTimer(timer.Due);
                 break;
@@ -71,8 +85,18 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     {
         _children.Stop();
         _timer?.Cancel();
-        for (var index = 0; index < _slots.Length; index++)
+        for (var index = 0; index < _slots.Count; index++)
             End(index);
+    }
+
+    private void StartRequests()
+    {
+        _takenAt = Now;
+        while (_slots.Count < plan.Count)
+        {
+            _slots.Add(null);
+            Advance(_slots.Count - 1, message: null);
+        }
     }
 
     /// <param name="message">Null starts the request.</param>
@@ -119,7 +143,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     {
         var now = Now is var clock && clock > due ? clock : due;
         (_timerDue, _nextDue) = (Never, Never);
-        for (var index = 0; index < _slots.Length; index++)
+        for (var index = 0; index < _slots.Count; index++)
         {
             if (_slots[index] is not { Scheduled: { } scheduled } slot)
                 continue;
@@ -141,10 +165,18 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         if (!_nodes.TryGetValue(ask.Peer, out var node))
             _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer, plan.Replication)));
         (node.Unsent ??= new(plan.Open)).Add((index, ask));
+        SendSoon();
     }
 
-    /// <summary>Sends each node what the requests have asked in this turn, so that it shares a parcel.</summary>
-    private void EndTurn()
+    /// <summary>Lets the messages go first that wait already, so that what they ask shares a parcel.</summary>
+    private void SendSoon()
+    {
+        if (!_isSendDue)
+            _self.Tell(new SendDue(), _self);
+        _isSendDue = true;
+    }
+
+    private void Send()
     {
         foreach (var node in _nodes.Values)
         {
@@ -155,10 +187,24 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
                 node.Actor.Tell(new NodeAsk.Abandoned(_abandoned), _self);
         }
 
-        _abandoned = null;
-        if (plan.Open == 0)
+        (_abandoned, _isSendDue) = (null, false);
+    }
+
+    private void EndTurn()
+    {
+        if (plan.Open == 0 && plan.IsClosed)
         {
             Context.Stop(_self);
+            return;
+        }
+
+        if (_abandoned is not null)
+            SendSoon();
+        if (plan.Open == 0)
+        {
+            // The timer of an ended read's hedge would wake the batch for nothing.
+            _timer?.Cancel();
+            (_timer, _timerDue, _nextDue) = (null, Never, Never);
         }
         else if (_nextDue < _timerDue)
         {
@@ -167,6 +213,11 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
             _timer = _system.Scheduler.TellAt(_timerDue, _self, new TimerDue(_timerDue));
         }
     }
+
+    /// <summary>No more requests will come. The coordinator stops once the open ones have ended.</summary>
+    internal sealed record Close;
+
+    private sealed record SendDue;
 
     private sealed record ToRequest(int Index, object Message);
 
@@ -191,7 +242,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         public Slot(BatchCoordinator batch, BatchPlan plan, int index)
         {
             var request = plan.RequestAt(index);
-            (_batch, _index, Until) = (batch, index, batch._startedAt + request.Timeout);
+            (_batch, _index, Until) = (batch, index, batch._takenAt + request.Timeout);
             Asks = new ReplicaAsks(batch._system, this, plan.Replication, request) { AskInBatch = Ask };
             Request = plan.Prepare(index, this);
         }

@@ -3,46 +3,69 @@ using KvNode.Runtime;
 namespace KvNode.Requests;
 
 /// <summary>
-/// The requests of a <see cref="BatchCoordinator"/>: gets, and puts and deletes without a condition. It holds each
-/// one's memory until that is released. Dispose it when the actor has ended.
+/// The requests of a <see cref="BatchCoordinator"/>. It holds each one's memory until that is released. Dispose it when
+/// the actor has ended.
 /// </summary>
 internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
 {
-    private readonly BatchedRequest?[] _requests;
-    private readonly Action<UnfinishedWrite> _finishByBallot;
-    private readonly Action<int> _countSharers;
+    private readonly List<BatchedRequest?> _requests = [];
+    private readonly Func<BatchedRequest, ICoordinator, IRunningRequest> _prepareWrite;
+    private readonly Action<int>? _countSharers;
 
+    /// <summary>Plans a client's batch: gets, and puts and deletes without a condition.</summary>
     /// <param name="requests">At least one.</param>
     /// <param name="finishByBallot">Takes over a write that only a ballot can finish.</param>
     /// <param name="countSharers">Gets each change in the number of open requests beyond the first.</param>
     public BatchPlan(
         IReadOnlyList<BatchedRequest> requests, Replication replication, Action<UnfinishedWrite> finishByBallot,
         Action<int> countSharers)
+        : this(replication, (write, coordinator) =>
+            new RunningWrite(new WritePlan(write.Request, write.ReplyTo, replication, finishByBallot), coordinator))
     {
-        (Replication, _finishByBallot, _countSharers, Open) =
-            (replication, finishByBallot, countSharers, requests.Count);
-        _requests = [.. requests];
-        foreach (var (request, _) in requests)
-            request.Memory?.Share();
+        (_countSharers, IsClosed) = (countSharers, true);
+        _requests.Capacity = requests.Count;
+        foreach (var one in requests)
+        {
+            one.Request.Memory?.Share();
+            Add(one);
+        }
+
         countSharers(Open - 1);
     }
 
+    /// <summary>
+    /// Plans a batch that begins empty. Its coordinator runs each <see cref="BatchedRequest"/> that it is sent, until
+    /// it gets <see cref="BatchCoordinator.Close"/>.
+    /// </summary>
+    public BatchPlan(Replication replication, Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite) =>
+        (Replication, _prepareWrite) = (replication, prepareWrite);
+
     public Replication Replication { get; }
 
-    public int Count => _requests.Length;
+    public int Count => _requests.Count;
 
     /// <summary>The requests that are not released.</summary>
     public int Open { get; private set; }
+
+    /// <summary>Whether no more requests will come.</summary>
+    public bool IsClosed { get; set; }
+
+    /// <summary>Takes over one share of the request's memory.</summary>
+    public void Add(BatchedRequest request)
+    {
+        _requests.Add(request);
+        Open++;
+    }
 
     public ClientRequest RequestAt(int index) => _requests[index]!.Value.Request;
 
     /// <summary>Chooses the request's replicas from the current ring.</summary>
     public IRunningRequest Prepare(int index, ICoordinator coordinator)
     {
-        var (request, replyTo) = _requests[index]!.Value;
-        return request is GetEntity get
-            ? new RunningRead(new ReadPlan(get, replyTo, Replication, Replication.Ring), coordinator)
-            : new RunningWrite(new WritePlan(request, replyTo, Replication, _finishByBallot), coordinator);
+        var one = _requests[index]!.Value;
+        return one.Request is GetEntity get
+            ? new RunningRead(new ReadPlan(get, one.ReplyTo, Replication, Replication.Ring), coordinator)
+            : _prepareWrite(one, coordinator);
     }
 
     public void Release(int index)
@@ -52,7 +75,7 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
         _requests[index] = null;
         request.Memory?.Dispose();
         if (--Open > 0)
-            _countSharers(-1);
+            _countSharers?.Invoke(-1);
     }
 
     public void Dispose()
