@@ -68,6 +68,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
             || transactions.Ballots.WhyDown(coordinator.Member) is not null;
     }
 
+    public void AbortLater(Intent intent, TimeSpan timeout) => transactions.Cleanups.Abort(intent, timeout);
+
     public bool Owns(Key key) =>
         _replication.Ring.Owners(key.Partition, Quorum.From).Contains(_replication.Peers.Self.Member);
 

@@ -20,6 +20,7 @@ internal sealed class TransactionContext : IIntentResolver
         (Node, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
         Actors = new ActorGroup(node.System);
         Steps = new Steps(node, ballots, ranges, Actors);
+        Cleanups = new Cleanups(this);
         Slots = new SlotQueue(new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal), HasMajority);
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
@@ -37,6 +38,8 @@ internal sealed class TransactionContext : IIntentResolver
     public ActorGroup Actors { get; }
 
     public Steps Steps { get; }
+
+    public Cleanups Cleanups { get; }
 
     public SlotQueue Slots { get; }
 
@@ -60,10 +63,8 @@ internal sealed class TransactionContext : IIntentResolver
         {
             var reply = await new BlockedRequest(request, new Registers(host, until)).RunAsync(met);
             answer(reply);
-            // Over slow links, every request for the key might time out before it has aborted the transaction and
-            // removed the intent. So that work goes on after the answer.
             if (reply is NotEnoughReplicas)
-                await BlockedRequest.ReadAsync([request.Key], Registers.ForCleanup(host));
+                Cleanups.Read(request.Key);
         });
 
     public void Read(IReadOnlyList<Key> keys, TimeSpan until, Action<ClientReply> answer) =>

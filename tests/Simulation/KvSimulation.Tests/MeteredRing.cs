@@ -53,7 +53,9 @@ internal sealed class MeteredRing : IDisposable
         };
         action();
         World.Network.Sent = null;
-        return new Traffic(bytes, messages.OfType<ScanPage>().Count(), messages.OfType<ReadChanges>().Count());
+        return new Traffic(
+            bytes, messages.OfType<ScanPage>().Count(), messages.OfType<ReadChanges>().Count(),
+            messages.OfType<ReadReplica>().Count());
     }
 
     public Task<ClientReply> Ask(object question, IActorRef? whom = null) => Machines[0].Ask(question, whom);
@@ -108,5 +110,5 @@ internal sealed class MeteredRing : IDisposable
         _context.Dispose();
     }
 
-    internal sealed record Traffic(int Bytes, int Scans, int Polls);
+    internal sealed record Traffic(int Bytes, int Scans, int Polls, int Reads);
 }

@@ -48,6 +48,13 @@ internal interface IProcedureHost
     /// </summary>
     bool HasLostCoordinator(Intent intent);
 
+    /// <summary>
+    /// Has the intent's transaction aborted in the background, unless it ends by itself in time. Otherwise a stalled
+    /// one would hold its keys for as long as all their requests have short timeouts.
+    /// </summary>
+    /// <param name="timeout">The least time to give <see cref="Outcomes.AbortIfStalledAsync"/>.</param>
+    void AbortLater(Intent intent, TimeSpan timeout);
+
     /// <summary>Whether this node is a replica of the key.</summary>
     bool Owns(Key key);
 

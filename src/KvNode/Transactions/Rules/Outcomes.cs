@@ -9,35 +9,79 @@ internal sealed class Outcomes(Registers registers)
     private readonly IProcedureHost _host = registers.Host;
     private readonly Dictionary<Intent, Task<Outcome>> _known = [];
 
+    private enum Patience
+    {
+        /// <summary>The caller is the older transaction.</summary>
+        None,
+
+        /// <summary>For <see cref="LeastWait"/>.</summary>
+        Least,
+
+        /// <summary>For half of the time that is left, if that is longer.</summary>
+        Half,
+    }
+
     /// <summary>
-    /// Waits for a running transaction for at most half of the time that is left, and then aborts it. A caller with
-    /// intents of its own aborts a younger transaction at once (wound-wait), so no two wait for each other.
+    /// Waits for a running transaction for half of the time that is left, but at least for <see cref="LeastWait"/>, and
+    /// then aborts it. If time runs out first, the host does so later. A caller with intents of its own aborts a
+    /// younger transaction at once (wound-wait), so no two wait for each other.
     /// </summary>
     /// <param name="own">The intent of the calling transaction; null = the caller has none.</param>
     public Task<Outcome> LearnAsync(Intent intent, Intent? own)
     {
         if (!_known.TryGetValue(intent, out var outcome))
-            _known[intent] = outcome = AwaitAsync(intent, isOlder: own?.Age < intent.Age);
+            _known[intent] = outcome = AwaitAsync(intent, own?.Age < intent.Age ? Patience.None : Patience.Half);
         return outcome;
     }
 
-    private async Task<Outcome> AwaitAsync(Intent intent, bool isOlder)
+    /// <summary>Does the work of <see cref="IProcedureHost.AbortLater"/>.</summary>
+    public async Task AbortIfStalledAsync(Intent intent)
     {
-        var slot = HiddenKeys.Slot(intent.Slot);
-        var abortAt = isOlder ? _host.Now : _host.Now + (registers.TimeLeft / 2);
-        for (var pause = FirstPause; ; pause = pause < LongestPause ? 2 * pause : pause)
+        try
         {
-            var askedAt = _host.Now;
-            var record = await registers.ReadAsync(slot);
-            if (record?.Tag != intent.Id)
-                return Outcome.Of(intent, Commit.In(record));
-            // An abort takes two round trips. With less time left, it would not finish, and only delay the commit.
-            var roundTrip = _host.Now - askedAt;
-            var waits = _host.Now + pause + roundTrip < abortAt || registers.TimeLeft < 2 * roundTrip;
-            if (waits && !_host.HasLostCoordinator(intent))
-                await _host.PauseAsync(pause);
-            else if (await TryAbortAsync(slot, intent))
-                return Outcome.Aborted(intent);
+            await AwaitAsync(intent, Patience.Least);
+        }
+        catch (StepFailedException)
+        {
+            // The slot has no majority. The next request that meets the intent reports that, and tries again.
+        }
+    }
+
+    /// <summary>
+    /// A healthy transaction commits within five round trips of writing its intents. The rest allows for a ballot that
+    /// is repeated, and the second for disks and busy processors.
+    /// </summary>
+    private static TimeSpan LeastWait(TimeSpan roundTrip) => TimeSpan.FromSeconds(1) + (8 * roundTrip);
+
+    private async Task<Outcome> AwaitAsync(Intent intent, Patience patience)
+    {
+        var (slot, began) = (HiddenKeys.Slot(intent.Slot), _host.Now);
+        // The quickest read counts, since one that was held up would prolong the wait eightfold.
+        TimeSpan? quickest = null;
+        try
+        {
+            var abortAt = patience == Patience.Half ? began + (registers.TimeLeft / 2) : began;
+            for (var pause = FirstPause; ; pause = pause < LongestPause ? 2 * pause : pause)
+            {
+                var askedAt = _host.Now;
+                var record = await registers.ReadAsync(slot);
+                if (record?.Tag != intent.Id)
+                    return Outcome.Of(intent, Commit.In(record));
+                var (roundTrip, left) = (_host.Now - askedAt, registers.TimeLeft);
+                quickest = quickest < roundTrip ? quickest : roundTrip;
+                var isYoung = patience != Patience.None && _host.Now - began < LeastWait(quickest.Value);
+                // An abort takes two round trips. With less time left, it would not finish, and only delay the commit.
+                var waits = isYoung || _host.Now + pause + roundTrip < abortAt || left < 2 * roundTrip;
+                if (waits && !_host.HasLostCoordinator(intent))
+                    await _host.PauseAsync(pause < left ? pause : left);
+                else if (await TryAbortAsync(slot, intent))
+                    return Outcome.Aborted(intent);
+            }
+        }
+        catch (StepFailedException) when (patience != Patience.Least)
+        {
+            _host.AbortLater(intent, 2 * LeastWait(quickest ?? TimeSpan.Zero));
+            throw;
         }
     }
 

@@ -56,6 +56,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public bool HasLostCoordinator(Intent intent) => _ring.Nodes[intent.Slot / HiddenKeys.SlotsPerNode].IsDown;
 
+    public void AbortLater(Intent intent, TimeSpan timeout) => node.LeftToAbort[intent] = timeout;
+
     public bool Owns(Key key) => true;
 
     public ClientReply? Charge(long bytes) =>

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;
@@ -16,6 +17,9 @@ internal sealed class RegisterNode(RegisterRing ring, int ordinal)
 
     /// <summary>What the others believe. Its procedures go on all the same if a test moves them.</summary>
     public bool IsDown { get; set; }
+
+    /// <summary>What its requests have left to the background, with the timeout.</summary>
+    public Dictionary<Intent, TimeSpan> LeftToAbort { get; } = [];
 
     public void Restart() => Slots = new SlotPool(ordinal);
 

@@ -124,5 +124,19 @@ internal static class TransactionMutants
         {
             Test = "WaitingTests.A_stalled_transaction_holds_one_reader_up_for_half_of_its_time",
         },
+        new(
+            "young-is-spared",
+            "A reader with a short timeout aborts a healthy transaction",
+            new Edit(Rules + "Outcomes.cs", "isYoung ||", "(isYoung && left < TimeSpan.Zero) ||"))
+        {
+            Test = "AbortTests.A_reader_with_a_short_timeout_fails_on_time_and_the_transaction_commits",
+        },
+        new(
+            "abort-outlasts-reader",
+            "A stalled transaction keeps its keys while all their requests have short timeouts",
+            new Edit(Rules + "Outcomes.cs", "when (patience != Patience.Least)", "when (began > _host.Now)"))
+        {
+            Test = "AbortTests.Any_request_that_runs_out_of_time_leaves_the_abort_to_the_background",
+        },
     ];
 }
