@@ -48,6 +48,9 @@ public sealed record Entry
     /// <summary>The transaction that may be about to replace the entry; null = none. A tombstone has none.</summary>
     internal Intent? Intent { get; private init; }
 
+    /// <summary>True for a tombstone, and for the empty value that carries an intent in a tombstone's place.</summary>
+    internal bool IsAbsence => IsTombstone || this is { Intent: not null, ExpiresAt: NeverLived, Value.IsEmpty: true };
+
     private Version FirstVersion { get; init; }
 
     /// <summary>

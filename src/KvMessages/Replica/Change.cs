@@ -3,6 +3,12 @@ namespace KvMessages.Replica;
 /// <summary>A key, and the place of one of its entries in their order.</summary>
 public readonly record struct Change(Key Key, Version Version, bool IsTombstone)
 {
+    /// <summary>
+    /// A ballot has only repeated that the key has no value, as when it sets or removes an intent. False where that is
+    /// not known, as from a node of an earlier release.
+    /// </summary>
+    internal bool StaysAbsent { get; init; }
+
     public static Change Of(Entry entry) => new(entry.Key, entry.Version, entry.IsTombstone);
 
     /// <summary>The tombstone of an expired value has that value's version.</summary>

@@ -40,6 +40,8 @@ internal static class ChangeFormat
         var keys = new ArrayBufferWriter<byte>();
         foreach (var change in changes.Entries)
         {
+            if (change.StaysAbsent)
+                proto.StayAbsent.Add((uint)proto.Versions.Count);
             keys.Write(change.Key.Utf8.Span);
             proto.KeyLengths.Add((uint)change.Key.Utf8.Length);
             proto.Versions.Add(change.Version.Value);
@@ -62,6 +64,13 @@ internal static class ChangeFormat
             var key = Valid.Key(keys[..(int)proto.KeyLengths[i]]);
             changes[i] = new Change(key, new Version(proto.Versions[i]), proto.IsTombstone[i]);
             keys = keys[key.Utf8.Length..];
+        }
+
+        foreach (var position in proto.StayAbsent)
+        {
+            if (position >= changes.Length)
+                throw new SerializationException($"stay_absent names change {position} of {changes.Length}");
+            changes[position] = changes[position] with { StaysAbsent = true };
         }
 
         if (proto.Log == 0)

@@ -14,10 +14,14 @@ internal sealed class ClientCopy(Checkpoint synced, IWatchHost host, WatchLimits
     private (HashRing Ring, Quorum Quorum) _syncedIn = (host.Ring, host.Feeds.Quorum);
     private int _longestTtl = synced.LongestTtl;
 
+    public bool MayHaveExpiringValues => _longestTtl > 0;
+
     public void Add(Entry value)
     {
-        if (value.ExpiresAt is { } expiry)
-            _longestTtl = Math.Max(_longestTtl, int.CreateSaturating((expiry - value.Version.Milliseconds) / 1000));
+        if (value.ExpiresAt is not { } expiry)
+            return;
+        var seconds = int.CreateSaturating((expiry - value.Version.Milliseconds) / 1000);
+        _longestTtl = Math.Max(_longestTtl, Math.Max(seconds, 1));
     }
 
     /// <returns>What the token has to say.</returns>

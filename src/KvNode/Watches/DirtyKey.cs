@@ -16,6 +16,9 @@ internal sealed class DirtyKey(Key key)
 
     public Key Key => key;
 
+    /// <summary>Whether any report, even a settled or replaced one, was more than a repeated absence.</summary>
+    public bool MayBeDeleted { get; private set; }
+
     /// <summary>When the first of a series of failed reads began; null = the last one did not fail.</summary>
     public TimeSpan? FailingSince { get; set; }
 
@@ -24,6 +27,7 @@ internal sealed class DirtyKey(Key key)
 
     public void Add(int node, Change change)
     {
+        MayBeDeleted |= !change.StaysAbsent;
         var at = _reports.FindIndex(report => report.Node == node);
         if (at < 0)
             _reports.Add((node, change));
@@ -31,7 +35,11 @@ internal sealed class DirtyKey(Key key)
             _reports[at] = (node, change);
     }
 
-    public void Add(DirtyKey other) => other._reports.ForEach(report => Add(report.Node, report.Change));
+    public void Add(DirtyKey other)
+    {
+        MayBeDeleted |= other.MayBeDeleted;
+        other._reports.ForEach(report => Add(report.Node, report.Change));
+    }
 
     public bool IsSettledBy(Change? read) =>
         _reports.Count > 0 && !_reports.Exists(report => report.Change.Supersedes(read));

@@ -103,7 +103,7 @@ internal sealed class ListingBackfill
         {
             found++;
             foreach (var copy in copies)
-                _stream.Keys.AddFound(copies.Key).Add(copy.Node, copy.Change);
+                _stream.Keys.AddFound(copies.Key).Add(copy.Node, ReportOf(copy.Entry));
             if (_stream.IsFull)
             {
                 (_after, _pageEntries, _wasFull) = (copies.Key, MinPage, true);
@@ -114,6 +114,10 @@ internal sealed class ListingBackfill
         (_after, IsDone, _wasFull) = (end, end is null, false);
         _pageEntries = 2 * found > MinPage ? MinPage : Math.Min(2 * _pageEntries, MaxPage);
     }
+
+    /// <summary>To a client with an empty copy, the absence that a ballot has repeated is no news.</summary>
+    private Change ReportOf(Entry row) =>
+        Change.Of(row) with { StaysAbsent = IsFirst && row.IsAbsence && (row.IsLifted || row.Intent is not null) };
 
     private bool TrySkip(IGrouping<Key, Row> copies, long now)
     {

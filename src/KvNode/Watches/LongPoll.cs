@@ -62,7 +62,7 @@ internal sealed class LongPoll : Watch
     }
 
     /// <summary>Compares tags, since a ballot may lift a value to a new version without changing it.</summary>
-    protected override Delivery Deliver(Key key, ReadOutcome outcome)
+    protected override Delivery Deliver(DirtyKey dirty, ReadOutcome outcome)
     {
         var value = (outcome.Reply as Found)?.Entry;
         if (value?.Tag == _request.Seen)

@@ -127,9 +127,13 @@ internal sealed class PrefixStream : Watch
             Host.Close(last: null);
     }
 
-    protected override Delivery Deliver(Key key, ReadOutcome outcome)
+    protected override Delivery Deliver(DirtyKey dirty, ReadOutcome outcome)
     {
-        var value = (outcome.Reply as Found)?.Entry;
+        var (key, value) = (dirty.Key, (outcome.Reply as Found)?.Entry);
+        // A deletion has reports of its own. An expiry may not: a replica that has missed a transaction's new value
+        // takes the tombstone of that value for the removal of the intent.
+        if (value is null && !dirty.MayBeDeleted && !_copy!.MayHaveExpiringValues)
+            return Delivery.Needless;
         if (_recent.Of(key) is not { } told || told.Tag != value?.Tag)
         {
             WatchEvent item = value is null ? new WatchDelete(key) : new WatchPut(value);

@@ -78,7 +78,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     protected abstract void Answer();
 
     /// <summary>Takes the result of a quorum read.</summary>
-    protected abstract Delivery Deliver(Key key, ReadOutcome outcome);
+    protected abstract Delivery Deliver(DirtyKey dirty, ReadOutcome outcome);
 
     protected virtual void Add(WatchSource source, Change change) => Keys.Add(change.Key).Add(source.Node, change);
 
@@ -154,7 +154,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     private bool Settle(DirtyKey dirty, DirectedRead read, ReadOutcome outcome, TimeSpan began)
     {
         var failure = outcome.Reply is Found or NotFound ? null : outcome.Reply;
-        var delivery = failure is null ? Deliver(dirty.Key, outcome) : (Delivery?)null;
+        var delivery = failure is null ? Deliver(dirty, outcome) : (Delivery?)null;
         if (delivery is null or Delivery.NoMemory)
             _pausedUntil = host.Now + limits.Watch.Interval;
         if (failure is not null)
@@ -167,17 +167,21 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         }
 
         dirty.FailingSince = null;
-        if (delivery != Delivery.Done)
+        if (delivery is not (Delivery.Done or Delivery.Needless))
             return false;
-        if (outcome.Newest is { } delivered)
+        if (delivery == Delivery.Done && outcome.Newest is { } delivered)
             Keys.Drop(delivered);
         return dirty.Settle(read, outcome, Sources);
     }
 
-    /// <summary>Unless a result is delivered, it is dropped and its key is read again.</summary>
+    /// <summary>Unless a result is delivered or needless, it is dropped and its key is read again.</summary>
     protected enum Delivery
     {
         Done,
+
+        /// <summary>The client was told nothing, so the read settles only the reports that it was made for.</summary>
+        Needless,
+
         ClientBusy,
         NoMemory,
     }

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
 using KvNode.Requests;
 
 namespace KvNode.Tests.Watches;
@@ -62,10 +63,13 @@ internal sealed class ModelRing
         {
             if (!entry.Supersedes(_rows[node].GetValueOrDefault(entry.Key)))
                 continue;
+            var stored = new StoredKey(_rows[node].GetValueOrDefault(entry.Key), Version.None, default);
+            var staysAbsent = entry.IsAbsence && !entry.IsPurge
+                && new ReplicaRules(new ReplicaState(Version.None), "memory").Write(new(entry), stored).StaysAbsent;
             _rows[node][entry.Key] = entry;
             if (entry.IsPurge)
                 _rows[node].Remove(entry.Key);
-            _logs[node].Append([entry]);
+            _logs[node].Append([entry], staysAbsent ? new HashSet<Entry> { entry } : null);
         }
     }
 

@@ -29,12 +29,13 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
     public static bool IsOfEarlierRelease(ulong log) => ulong.IsOddInteger(log);
 
-    public void Append(IReadOnlyList<Entry> committed)
+    /// <param name="stayAbsent">Those of the entries for which <see cref="Change.StaysAbsent"/> holds.</param>
+    public void Append(IReadOnlyList<Entry> committed, IReadOnlySet<Entry>? stayAbsent = null)
     {
         // None changes what a client reads: a purge removes a tombstone, or a row that its node does not own.
         foreach (var entry in committed.Where(static one => !one.IsPromise && !one.IsPurge && !one.Key.IsHidden))
         {
-            _changes.Add(Change.Of(entry));
+            _changes.Add(Change.Of(entry) with { StaysAbsent = stayAbsent?.Contains(entry) == true });
             Bytes += entry.Key.Utf8.Length + Overhead;
             End++;
         }

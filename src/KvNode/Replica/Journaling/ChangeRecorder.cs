@@ -25,7 +25,8 @@ internal sealed class ChangeRecorder
             "kv.watch.log.size", () => _log?.Bytes ?? 0, "By", "Size of the change log that watches read.");
     }
 
-    public void Record(IReadOnlyList<Entry> committed)
+    /// <param name="writes">The writes that have brought the entries, and know more of them.</param>
+    public void Record(IReadOnlyList<Entry> committed, IReadOnlyList<JournalWrite>? writes = null)
     {
         if (_log is null)
             return;
@@ -36,7 +37,7 @@ internal sealed class ChangeRecorder
         }
 
         var seen = _log.End;
-        _log.Append(committed);
+        _log.Append(committed, writes?.Where(write => write.StaysAbsent).Select(write => write.Entry).ToHashSet());
         foreach (var (node, poll) in _held)
         {
             if (!_log.IsQuiet(poll.Request.Filter, poll.Request.After, seen))

@@ -216,7 +216,7 @@ internal sealed class Journal(
         if (!TryApply(writes, group.Entries, sequenceNr))
             return;
         _probes.Applied();
-        _changes.Record(group.Entries);
+        _changes.Record(group.Entries, writes);
         // Reset after a commit, not after recovery: a full disk can be read but not written.
         _backoff.Reset();
         _metrics.Committed.Add(writes.Count);

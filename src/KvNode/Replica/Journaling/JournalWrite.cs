@@ -15,4 +15,7 @@ internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef As
 {
     /// <summary>For a promise, the request that is answered after the commit.</summary>
     public PrepareReplica? Prepare { get; init; }
+
+    /// <inheritdoc cref="Change.StaysAbsent"/>
+    public bool StaysAbsent { get; init; }
 }

@@ -168,6 +168,7 @@ internal sealed class PartitionReplica : UntypedActor
             var write = new JournalWrite(entry, Self, asker, step.IsShown, step.IsReplacement)
             {
                 Prepare = request as PrepareReplica,
+                StaysAbsent = step.StaysAbsent,
             };
             if (_store.Space.Refusal(request, entry) is { } reason)
             {

@@ -36,6 +36,8 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     public KeyLookup LookupFor(ReplicaRequest request, RepairMark watermark) => request switch
     {
         RepairReplica => KeyLookup.Undamaged,
+        // StaysAbsent needs the row, which the ballot's prepare has usually cached.
+        WriteReplica { Entry: { IsLifted: true, IsAbsence: true } } => KeyLookup.Full,
         WriteReplica { Entry: var entry } when !WatermarkRules.Concern(watermark, entry.Version) =>
             state.IsNewest(entry) ? KeyLookup.None : KeyLookup.UnlessOlder,
         _ => KeyLookup.Full,
@@ -52,7 +54,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     }
 
     public ReplicaStep Write(WriteReplica write, StoredKey stored) =>
-        Store(write, write.Entry, write.IsWriteBack, stored);
+        Store(write, write.Entry, write.IsWriteBack, stored) with { StaysAbsent = StaysAbsent(write, stored.Entry) };
 
     public ReplicaStep Repair(RepairReplica repair, StoredKey stored) =>
         Store(repair, repair.Entry, isWriteBack: true, stored);
@@ -106,6 +108,17 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
             state.Show(held);
         return new Promised(stored.Entry, state.ShownAs(prepare.Attempt), state.MayHaveForgotten(prepare.Attempt));
     }
+
+    /// <summary>
+    /// A lifted absence is no news if this replica holds it already. Otherwise it may be the first that this replica
+    /// hears of a deletion. An absence that is not lifted comes from a ballot only if no row was found on a majority.
+    /// </summary>
+    private static bool StaysAbsent(WriteReplica write, Entry? held) => write.Entry switch
+    {
+        { IsAbsence: false } => false,
+        { IsLifted: true, Tag: var tag } => held is { IsAbsence: true } && held.Tag == tag,
+        var entry => entry.Intent is not null || write is { IsWriteBack: true, MustHold: true },
+    };
 
     private static Superseded Outbid(Version limit) => new(limit, MayHaveBeenShown: true) { IsPromised = true };
 

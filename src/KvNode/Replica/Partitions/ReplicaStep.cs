@@ -18,5 +18,8 @@ internal readonly record struct ReplicaStep
     /// <inheritdoc cref="JournalWrite.IsReplacement"/>
     public bool IsReplacement { get; init; }
 
+    /// <inheritdoc cref="Change.StaysAbsent"/>
+    public bool StaysAbsent { get; init; }
+
     public static implicit operator ReplicaStep(ReplicaReply reply) => new() { Reply = reply };
 }

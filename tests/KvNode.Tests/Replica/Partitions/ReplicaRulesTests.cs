@@ -96,6 +96,25 @@ public sealed class ReplicaRulesTests
         Assert.Equal("journal", NameOf(Rules(isJournaling: true).Write(expiry, Stored(5, 0, 0))));
     }
 
+    [Fact]
+    public void A_key_stays_absent_if_a_ballot_found_no_row_or_lifts_the_absence_that_is_stored()
+    {
+        var (deleted, intent) = (Entry.Tombstone(Key, V(5)), new Intent(0, V(1), V(1)));
+        var lift = new WriteReplica(deleted.Lift(V(8)).WithIntent(intent), IsWriteBack: true) { MustHold = true };
+
+        Assert.Equal(KeyLookup.Full, Rules().LookupFor(lift, default));
+        Assert.True(StaysAbsent(lift, held: deleted));
+        Assert.True(StaysAbsent(lift with { Entry = deleted }, held: null));
+        Assert.False(StaysAbsent(lift, held: null));
+        Assert.False(StaysAbsent(lift, held: Value(5)));
+        Assert.False(StaysAbsent(lift, held: Entry.Tombstone(Key, V(4))));
+        Assert.False(StaysAbsent(new WriteReplica(deleted), held: null));
+        Assert.False(StaysAbsent(new WriteReplica(deleted) { MustHold = true }, held: null));
+
+        static bool StaysAbsent(WriteReplica write, Entry? held) =>
+            Rules().Write(write, new StoredKey(held, Version.None, default)).StaysAbsent;
+    }
+
     /// <param name="isJournaling">Whether version 7 of the key is being journaled.</param>
     private static ReplicaRules Rules(bool isJournaling = false)
     {

@@ -83,6 +83,16 @@ internal static class WatchMutants
             Test = "WatchEdgeTests.Too_many_waiting_keys_are_left_in_the_logs",
         },
         new(
+            "lifted-deletion-is-news",
+            "A replica that first hears of a deletion by an intent reports that the key stays absent",
+            new Edit(
+                "src/KvNode/Replica/Partitions/ReplicaRules.cs",
+                "held is { IsAbsence: true } && held.Tag == tag",
+                "tag != Version.None"))
+        {
+            Test = "AbsentKeyTests.A_deletion_is_told_although_an_intent_has_replaced_its_tombstone",
+        },
+        new(
             "lost-majority-overlooked",
             "A stream goes on without a reset after a majority has lost its data",
             new Edit(Folder + "ClientCopy.cs", "Harmed().Count() >", "Harmed().Count() - 99 >"))
