@@ -1,6 +1,6 @@
 namespace KvHttp.Load;
 
-/// <summary>Counts each key's unanswered conditional writes and increments. Thread-safe.</summary>
+/// <summary>Counts each key's unanswered writes of one kind. Thread-safe.</summary>
 internal sealed class BusyKeys
 {
     private readonly Lock _lock = new();
@@ -11,6 +11,25 @@ internal sealed class BusyKeys
     {
         lock (_lock)
             return (_requests[key] = _requests.GetValueOrDefault(key) + 1) > 1;
+    }
+
+    /// <summary>Enters all keys that a transaction writes. The caller must <see cref="Leave"/> each of them.</summary>
+    /// <returns>The most requests that are ahead on one of its keys, written or not.</returns>
+    public int Enter(TransactionRequest transaction)
+    {
+        var most = 0;
+        lock (_lock)
+        {
+            foreach (var operation in transaction.Operations)
+            {
+                var ahead = _requests.GetValueOrDefault(operation.Key);
+                most = Math.Max(most, ahead);
+                if (operation.Writes)
+                    _requests[operation.Key] = ahead + 1;
+            }
+        }
+
+        return most;
     }
 
     public void Leave(Key key)

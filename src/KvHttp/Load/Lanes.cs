@@ -53,6 +53,10 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
     /// </summary>
     public Lane Transactions { get; } = new(FullTransaction, "transactions arrive faster than the node can run them");
 
+    /// <summary>The same for those behind several writers of one key, so that they hold up no others.</summary>
+    public Lane Crowds { get; } = new(
+        FullTransaction, "transactions for busy keys arrive faster than the node can run them");
+
     /// <summary>
     /// Apart from transactions and from each other, so that no crowd keeps a higher rank from renewing its view. All
     /// these requests take turns on one hidden key, so more permits would only lengthen that shared queue.

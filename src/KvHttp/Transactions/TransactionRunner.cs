@@ -12,6 +12,11 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
     /// <summary>The limit of plain requests, divided by this, is that of the lane.</summary>
     private const int Share = 4;
 
+    /// <summary>A transaction with a key that so many unanswered ones write is part of a crowd.</summary>
+    private const int Crowd = 4;
+
+    private readonly BusyKeys _written = new();
+
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
@@ -48,7 +53,21 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
 
     private async Task<ClientReply> AskAsync(HttpContext context, TransactionRequest request)
     {
-        var (lane, size) = (admission.Lanes.Transactions, request.Operations.Sum(operation => operation.Value.Length));
+        var lane = _written.Enter(request) < Crowd ? admission.Lanes.Transactions : admission.Lanes.Crowds;
+        try
+        {
+            return await AskAsync(context, request, lane);
+        }
+        finally
+        {
+            foreach (var operation in request.Operations.Where(operation => operation.Writes))
+                _written.Leave(operation.Key);
+        }
+    }
+
+    private async Task<ClientReply> AskAsync(HttpContext context, TransactionRequest request, Lane lane)
+    {
+        var size = request.Operations.Sum(operation => operation.Value.Length);
         lane.Limit = Math.Max(Lanes.FullTransaction, gate.PresentLimit() / Share);
         using var pass = await admission.EnterAsync(new Cost(lane, PlacesOf(request, size)), request.Timeout, context);
         if (pass.Refusal is { } full)

@@ -7,6 +7,9 @@ public sealed class TransactionLimitTests : IAsyncLifetime
 {
     private const int Mebibyte = 1 << 20;
 
+    /// <summary>Of the largest transactions, for the same keys: the first four, and a lane full of the crowd.</summary>
+    private const int LargeOnesAdmitted = 4 + 7;
+
     private static readonly TransactionRefused Refused = new(0, null, 2, 3);
 
     private readonly MemoryBudget _budget = new(32 * Mebibyte);
@@ -26,7 +29,7 @@ public sealed class TransactionLimitTests : IAsyncLifetime
     [Fact]
     public async Task A_crowd_of_large_transactions_waits_at_its_own_expense_while_plain_requests_go_on()
     {
-        await HoldAsync<TransactionRequest>(7, Transaction(Batch.Puts(128)));
+        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(128)));
         var late = _listener.TransactAsync(Batch.Puts(128));
         await _listener.WaitingAsync(1);
         Assert.Equal(201, (await _listener.SendAsync("PUT", "/v0/entity?id=k0", "v", "If-None-Match: *")).Status);
@@ -38,6 +41,21 @@ public sealed class TransactionLimitTests : IAsyncLifetime
 
         Assert.Equal(412, (await late).Status);
         Assert.Equal(TimeSpan.FromSeconds(7), _listener.Front.Requests.Last().Timeout);
+    }
+
+    [Fact]
+    public async Task A_crowd_on_some_keys_does_not_hold_up_a_transaction_of_others()
+    {
+        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(128)));
+        var late = _listener.TransactAsync(Batch.Puts(128));
+        await _listener.WaitingAsync(1);
+        _listener.Front.Answer = _ => Refused;
+
+        var unrelated = await _listener.TransactAsync(Batch.Of("{'op':'delete','key':'other'}"));
+
+        Assert.Equal((412, false), (unrelated.Status, late.IsCompleted));
+        Release(Refused);
+        Assert.Equal(412, (await late).Status);
     }
 
     [Fact]
