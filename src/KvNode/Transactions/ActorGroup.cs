@@ -12,6 +12,8 @@ internal sealed class ActorGroup(ActorSystem system)
     private readonly RequestParent _parent = new(RequestActors.Of(system), ((ExtendedActorSystem)system).Guardian);
     private volatile bool _isStopped;
 
+    public bool IsStopped => _isStopped;
+
     /// <inheritdoc cref="RequestParent.Ended"/>
     public Task Ended => _parent.Ended;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvNode.Ballots;
 using KvNode.Requests;
 using KvNode.Transactions.Rules;
 
@@ -23,6 +24,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     public bool AllowsIntents => _replication.Ring.Allows(RingLevel.Transactions);
 
     public TimeSpan? Grace => transactions.Grace.Shortest;
+
+    public TimeSpan RoundTrip => transactions.Ballots.WriteTime;
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
@@ -72,6 +75,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public bool Owns(Key key) =>
         _replication.Ring.Owners(key.Partition, Quorum.From).Contains(_replication.Peers.Self.Member);
+
+    public LocalCopy FindCopy(Key key) => transactions.Ballots.FindCopy(key);
 
     public ClientReply? Charge(long bytes) =>
         _memory.TryGrowTo(bytes) ? null : new Unavailable(MemoryLease.Refusal, _replication.Settings.RetryAfter);

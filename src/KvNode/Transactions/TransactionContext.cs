@@ -50,7 +50,7 @@ internal sealed class TransactionContext : IIntentResolver
     /// <summary>For work that no client waits for.</summary>
     public TimeSpan Timeout => TransactionRequest.Deadlines * Ballots.Replication.Settings.Deadline;
 
-    /// <summary>The running procedures of clients' requests. The front reads it for every request.</summary>
+    /// <summary>The clients' requests that wait or run. The front reads it for every request.</summary>
     public int Count => Volatile.Read(ref _count);
 
     public void Start(TransactionRequest request, IActorRef replyTo) => _runner.Start(request, replyTo);
@@ -87,6 +87,9 @@ internal sealed class TransactionContext : IIntentResolver
             }
         }),
         request?.Memory?.Share());
+
+    /// <summary>Changes <see cref="Count"/> for requests that have no procedure of their own.</summary>
+    public void CountMore(int requests) => Interlocked.Add(ref _count, requests);
 
     private bool HasMajority(ushort slot)
     {

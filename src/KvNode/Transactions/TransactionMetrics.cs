@@ -9,6 +9,8 @@ internal sealed class TransactionMetrics
 {
     private readonly OutcomeCounts _outcomes = new();
     private readonly long[] _events = new long[Enum.GetValues<TransactionEvent>().Length];
+    private long _groups;
+    private long _members;
 
     public TransactionMetrics(Meter meter, SlotQueue slots)
     {
@@ -17,11 +19,23 @@ internal sealed class TransactionMetrics
         Add("kv.transaction.retries", TransactionEvent.Retry, "Attempts repeated after a conflict.");
         Add("kv.transaction.aborts", TransactionEvent.Abort, "Attempts aborted by a request that they held up.");
         Add("kv.transaction.recoveries", TransactionEvent.Recovery, "Commits finished for a lost or slow coordinator.");
+        meter.CreateObservableCounter(
+            "kv.transaction.groups", () => Volatile.Read(ref _groups), "{group}",
+            "Groups of transactions that this node started.");
+        meter.CreateObservableCounter(
+            "kv.transaction.group.members", () => Volatile.Read(ref _members), "{transaction}",
+            "Transactions in those groups.");
         meter.CreateObservableGauge(
             "kv.transaction.slots.busy", () => slots.Busy, "{slot}", "Slots in use, of this node's 64.");
 
         void Add(string name, TransactionEvent counted, string description) => meter.CreateObservableCounter(
             name, () => Volatile.Read(ref _events[(int)counted]), "{transaction}", description);
+    }
+
+    public void CountGroup(int members)
+    {
+        Interlocked.Increment(ref _groups);
+        Interlocked.Add(ref _members, members);
     }
 
     public void Count(ClientReply reply) => _outcomes.Count(reply);

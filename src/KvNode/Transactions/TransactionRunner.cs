@@ -1,62 +1,107 @@
-using KvNode.Requests;
+using System.Diagnostics;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;
 
-/// <summary>Runs each of the node's transactions when the <see cref="KeyLatches"/> lets it. Thread-safe.</summary>
+/// <summary>Runs each of the node's groups when the <see cref="GroupQueue"/> lets it. Thread-safe.</summary>
 internal sealed class TransactionRunner(TransactionContext transactions)
 {
+    /// <summary>How often the queue is looked at while somebody waits in it.</summary>
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
+
     private readonly Lock _lock = new();
-    private readonly KeyLatches _latches = new();
+    private readonly GroupQueue _queue = new();
+    private bool _isTicking;
+
+    private TimeSpan Now => transactions.Node.System.Scheduler.MonotonicClock;
 
     public void Start(TransactionRequest request, IActorRef replyTo)
     {
-        var turn = new TaskCompletionSource();
-        var until = transactions.Node.System.Scheduler.MonotonicClock + request.Timeout;
-        KeyLatches.Ticket ticket;
-        bool isReady;
+        var memory = request.Memory?.Share();
+        var member = new Member(request, Now, reply =>
+        {
+            memory?.Dispose();
+            transactions.Metrics.Count(reply);
+            replyTo.Tell(reply, ActorRefs.NoSender);
+        });
+        Change(() => _queue.Add(member));
+    }
+
+    /// <summary>A step has one parent, so the other members' spans get a link to the one with the steps.</summary>
+    private static Activity? SpanOf(Group group)
+    {
+        var spans = group.Members.Select(member => member.Request.Span).OfType<Activity>().ToList();
+        foreach (var other in spans.Skip(1))
+            other.AddLink(new ActivityLink(spans[0].Context));
+        return spans.FirstOrDefault();
+    }
+
+    /// <param name="change">Runs under the lock, and says whether a group may be able to start.</param>
+    private void Change(Func<bool> change)
+    {
+        List<Group> groups = [];
+        bool startsTicking;
         lock (_lock)
         {
-            ticket = _latches.Enter(request, turn.SetResult);
-            isReady = ticket.IsReady;
+            var followers = _queue.Followers;
+            for (var mayStart = change(); mayStart && _queue.Next(Now) is { } group;)
+                groups.Add(group);
+            // A stopping scheduler runs its last jobs at once, and takes no more.
+            startsTicking = _queue.HasWaiters && !_isTicking && !transactions.Actors.IsStopped;
+            _isTicking |= startsTicking;
+            transactions.CountMore(_queue.Followers - followers);
         }
 
-        transactions.Run(request, async host =>
+        groups.ForEach(Run);
+        if (startsTicking)
+            _ = new TimedReply(transactions.Node.System, Tick, _ => OnTick());
+    }
+
+    private void OnTick()
+    {
+        List<Member> overdue = [];
+        Change(() =>
+        {
+            (_isTicking, overdue) = (false, _queue.TakeOverdue(Now));
+            return true;
+        });
+        overdue.ForEach(member => member.AnswerQueuedTooLong(transactions.Steps.Quorum));
+    }
+
+    private void Run(Group group)
+    {
+        var hasLeft = false;
+        transactions.Metrics.CountGroup(group.Members.Count);
+        transactions.Run(group.Members[0].Request with { Span = SpanOf(group) }, async host =>
         {
             try
             {
-                // Queue for at most half of the timeout. In a backlog, every transaction would otherwise get its turn
-                // with too little time left.
-                if (isReady || await Task.WhenAny(turn.Task, host.PauseAsync(request.Timeout / 2)) == turn.Task)
-                    await new Transaction(request with { Timeout = until - host.Now }, host).RunAsync(Answer);
-                else
-                    Answer(QueuedTooLong(request, host));
+                await group.RunAsync(host, Leave);
             }
             finally
             {
-                Leave(ticket);
+                if (!hasLeft)
+                {
+                    Abandon(group, host.Quorum);
+                    Leave();
+                }
             }
         });
 
-        void Answer(ClientReply reply)
+        void Leave() => Change(() =>
         {
-            // A commit has settled its intents by now. After any other reply, rivals must wait for the cleanup.
-            if (reply is Committed)
-                Leave(ticket);
-            transactions.Metrics.Count(reply);
-            replyTo.Tell(reply, ActorRefs.NoSender);
-        }
+            _queue.Leave(group);
+            return hasLeft = true;
+        });
     }
 
-    private static NotEnoughReplicas QueuedTooLong(TransactionRequest request, IProcedureHost host) => new(
-        host.Quorum.Ack, 0, host.Quorum.From, OutcomeUnknown: false,
-        $"{Deadline.Explain(request.Timeout / 2)}, half of the timeout: queued behind other transactions of its keys");
-
-    private void Leave(KeyLatches.Ticket ticket)
+    /// <summary>After an exception the members may be committed, so none may run again.</summary>
+    private static void Abandon(Group group, Quorum quorum)
     {
-        List<Action> starts;
-        lock (_lock)
-            starts = _latches.Leave(ticket);
-        starts.ForEach(static start => start());
+        foreach (var member in group.Members.Where(member => !member.IsAnswered))
+        {
+            member.Answer(new NotEnoughReplicas(
+                quorum.Ack, 0, quorum.From, member.Writes, "the node has failed to run the transaction: see its log"));
+        }
     }
 }

@@ -9,10 +9,11 @@ public sealed class InterleavingTests
     [Fact]
     public void Random_transactions_gets_and_plain_writes_are_strictly_serializable()
     {
-        var committed = 0;
+        var (committed, sharedGroups, pivots) = (0, 0, 0);
         for (var seed = 0; seed < Seeds; seed++)
         {
-            var history = new RandomRun(seed).Run();
+            var run = new RandomRun(seed);
+            var history = run.Run();
 
             var objections = TransactionChecker.Objections(history);
 
@@ -20,8 +21,11 @@ public sealed class InterleavingTests
                 Assert.Fail($"seed {seed}: {string.Join('\n', objections)}\n{string.Join('\n', history)}");
             Assert.True(history[^1].IsAcknowledged, $"seed {seed}: keys hang after the faults: {history[^1]}");
             committed += history.Count(call => call.Kind == CallKind.Transaction && call.IsAcknowledged && call.Writes);
+            (sharedGroups, pivots) = (sharedGroups + run.SharedGroups, pivots + run.Pivots);
         }
 
         Assert.True(committed > 2 * Seeds, $"only {committed} transactions have committed");
+        Assert.True(sharedGroups > Seeds, $"only {sharedGroups} groups had several members");
+        Assert.True(pivots > Seeds / 2, $"only {pivots} groups had a pivot");
     }
 }

@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Ballots;
 
 namespace KvNode.Tests.Transactions;
 
@@ -45,6 +46,22 @@ public sealed class TransactionTests : ViewStoryTest
 
         Assert.Equal(["read a"], refused.Taken);
         Assert.False(Ring.AllowsIntents);
+    }
+
+    [Theory]
+    [InlineData("0", "0", "lock a", "a=1")]
+    [InlineData("0", "stale", "read a", "a=1")]
+    [InlineData("newer", "newer", "read a", "refused by 0")]
+    [InlineData("newer", "0", "lock a", "refused by 0")]
+    public void A_written_key_is_read_first_only_if_the_local_copy_fails_its_condition(
+        string value, string copy, string firstStep, string reply)
+    {
+        PutBoth(value).Finish();
+        Ring.CopyOf = key => new LocalCopy(Entry.Put(key, TagOf("a"), Texts.Bytes(copy)), IsInStep: true);
+        var change = Begin(Change("a", from: "0", to: "1"));
+
+        Assert.Equal((reply, firstStep), (change.Finish(), change.Taken[0]));
+        AssertClean();
     }
 
     [Fact]

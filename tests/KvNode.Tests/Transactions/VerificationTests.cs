@@ -31,14 +31,15 @@ public sealed class VerificationTests : StoryTest
     [Fact]
     public void The_values_that_a_retry_has_locked_have_coexisted()
     {
-        var audit = Audit().Before("read b");
+        var audit = Other.Transact(Get("a"), Get("b"), Get("c")).After("read c");
         Write("a", "1");
+        Write("c", "1");
         audit.Before("lock b");
 
         Write("a", "2");
         Write("b", "2");
 
-        Assert.Equal("a=2 b=2", audit.Finish());
+        Assert.Equal("a=2 b=2 c=1", audit.Finish());
     }
 
     [Theory]
@@ -107,16 +108,16 @@ public sealed class VerificationTests : StoryTest
     [Fact]
     public void Writers_wait_for_the_retry_of_a_reader_and_it_changes_no_tag()
     {
-        var audit = Audit().Before("read b");
+        var audit = Audit().After("read b");
         PutBoth("1").Finish();
         var tags = (TagOf("a"), TagOf("b"));
         audit.After("lock a");
 
-        var writer = PutBoth("2").Before("pause");
+        var writer = Begin(Put("a", "2")).Before("pause");
 
         Assert.Equal("a=1 b=1", audit.Finish());
         Assert.Equal(tags, (TagOf("a"), TagOf("b")));
-        Assert.Equal("a=2 b=2", writer.Finish());
+        Assert.Equal("a=2", writer.Finish());
         Assert.Equal([TransactionEvent.Retry], Ring.Events);
         AssertClean();
     }

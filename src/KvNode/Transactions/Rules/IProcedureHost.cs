@@ -1,3 +1,4 @@
+using KvNode.Ballots;
 using KvNode.Requests;
 
 namespace KvNode.Transactions.Rules;
@@ -22,6 +23,9 @@ internal interface IProcedureHost
 
     /// <summary>How long tombstones stay at least; null = for ever.</summary>
     TimeSpan? Grace { get; }
+
+    /// <summary>How long a majority has lately taken to store an entry. It only sizes waits.</summary>
+    TimeSpan RoundTrip { get; }
 
     /// <summary>Runs a step. For a page of a listing, the reply is one chunk with all its entries.</summary>
     Task<ClientReply> RunAsync(ClientRequest step);
@@ -57,6 +61,9 @@ internal interface IProcedureHost
 
     /// <summary>Whether this node is a replica of the key.</summary>
     bool Owns(Key key);
+
+    /// <inheritdoc cref="BallotContext.FindCopy"/>
+    LocalCopy FindCopy(Key key);
 
     /// <summary>Reserves memory for the values that the procedure holds, which total this many bytes.</summary>
     /// <returns>Null if they fit; otherwise the client's refusal.</returns>

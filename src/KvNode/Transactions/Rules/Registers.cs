@@ -29,6 +29,9 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public static Registers ForCleanup(IProcedureHost host, TimeSpan timeout = default) =>
         new(host, host.Now + (timeout > ShortestCleanup ? timeout : ShortestCleanup));
 
+    /// <summary>For steps of the same procedure that have another deadline.</summary>
+    public Registers Until(TimeSpan deadline) => new(host, deadline) { _held = _held ??= [] };
+
     public async Task<Entry?> ReadAsync(Key key) => ChargedEntry(await RunAsync(new GetEntity(key, default, default)));
 
     /// <summary>Other callers may share the read, but it always begins after this call.</summary>
@@ -82,7 +85,10 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
         if (bytes <= MemoryBudget.SmallValue)
             return;
         (_held ??= [])[key] = bytes;
-        if (host.Charge(_held.Values.Sum(held => (long)held)) is { } refusal)
-            throw new StepFailedException(refusal);
+        if (host.Charge(_held.Values.Sum(held => (long)held)) is not { } refusal)
+            return;
+        // The value is dropped, and must not count against the other members of a group.
+        _held.Remove(key);
+        throw new StepFailedException(refusal);
     }
 }

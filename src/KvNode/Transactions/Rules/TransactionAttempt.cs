@@ -1,18 +1,23 @@
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// One try of a transaction, in the order of the protocol. A plain write simply overwrites an intent, so the attempt
-/// sets all its intents and then verifies them. It takes effect between these two steps.
+/// One try of a <see cref="Group"/>, in the order of the protocol. A plain write simply overwrites an intent, so the
+/// attempt sets all its intents and then verifies them. It takes effect between these two steps.
 /// </summary>
-/// <param name="locksReads">Also writes intents on the keys that it only reads.</param>
-internal sealed class TransactionAttempt(TransactionRequest request, Registers registers, Version age, bool locksReads)
+internal sealed class TransactionAttempt(Roster roster, Registers registers)
 {
     private readonly IProcedureHost _host = registers.Host;
-    private readonly Outcomes _outcomes = new(registers);
     private readonly TimeSpan _began = registers.Host.Now;
 
-    private readonly TransactionKey[] _keys =
-        [.. request.Operations.Select(one => new TransactionKey(one, locksReads || one.Writes, registers.Host.Clock))];
+    /// <summary>A stalled rival is aborted in time for the member with the earliest deadline.</summary>
+    private readonly Outcomes _outcomes = new(registers.Until(roster.Members.Min(member => member.Until)));
+
+    /// <summary>
+    /// The key that a plain writer keeps changing; null = none is known. It is taken once, between the other keys'
+    /// intents and their verification. The attempt takes effect at that very instant, so the key needs no second look.
+    /// </summary>
+    private readonly TransactionKey? _pivot =
+        roster.Members.Select(member => member.Pivot).OfType<Key>().Select(key => roster[key]).FirstOrDefault();
 
     /// <summary>
     /// The slot, once it is taken. Its <see cref="OwnSlot.Id"/> is the slot's last known tag, with which the cleanup
@@ -21,47 +26,39 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
     private OwnSlot? _slot;
 
     private Intent? _intent;
-    private bool _isSettled;
-
-    /// <summary>What the attempt is doing, in words for a failure's message.</summary>
-    public string Doing { get; private set; } = "reading the keys";
 
     public bool MayBeCommitted { get; private set; }
 
-    /// <summary>
-    /// A key had no row at both of its reads, but the attempt has taken half of the tombstones' grace period. It must
-    /// start over, since the key may have been written, deleted and purged between the reads.
-    /// </summary>
-    public bool HasOutlastedGrace { get; private set; }
+    public bool MayHaveIntents => roster.AllKeys.Any(key => key.MayHaveIntent);
 
     private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
 
-    private IEnumerable<TransactionKey> WrittenKeys => _keys.Where(key => key.Operation.Writes);
-
-    /// <returns>Null if the transaction has to start over.</returns>
-    /// <exception cref="StepFailedException">See <see cref="MayBeCommitted"/>.</exception>
-    public async Task<ClientReply?> RunAsync()
+    /// <summary>Afterwards each member has its answer, or has left the roster to try again.</summary>
+    /// <exception cref="StepFailedException">It concerns all members. See <see cref="MayBeCommitted"/>.</exception>
+    public async Task RunAsync()
     {
-        await Fork.WhenAll(_keys.Where(key => key.Operation.HasCondition || !key.NeedsIntent).Select(ReadAsync));
-        if (Refusal() is { } early)
-            return early;
-        if (Array.Exists(_keys, key => key.NeedsIntent) && await WriteIntentsAsync() is { } refusal)
-            return refusal;
+        await roster.ForEachAsync(KeysWhere(IsReadFirst).Contains, ReadAsync);
+        roster.AnswerRefused();
+        await WriteIntentsAsync();
+        roster.AnswerRefused();
 
-        Doing = "verifying the keys";
-        var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;
-        var takesEffectAt = _host.Clock.ExpiryTime;
-        if (Array.IndexOf(await Fork.WhenAll(_keys.Select(VerifyAsync)), false) >= 0)
-            return null;
-        Array.ForEach(_keys, key => key.KnownAt = takesEffectAt);
-        if (Refusal() is { } late)
-            return late;
-        if (!request.Writes)
-            return Results(commit: null);
+        roster.Doing = "verifying the keys";
+        var views = await ReadViewsAsync();
+        var earliest = _host.Clock.ExpiryTime;
+        var latest = _pivot is null ? earliest : await TakePivotAsync(views);
+        await roster.ForEachAsync(key => key != _pivot, async key => key.IsVerified = await VerifyAsync(key));
+        foreach (var key in roster.Keys)
+            key.TakeEffect(earliest, latest);
+        roster.KeepVerified();
 
-        Doing = "keeping the present values for a snapshot";
-        await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)], takesEffectAt);
-        return await CommitAsync() is { } commit ? Results(commit) : null;
+        var draft = new CommitDraft(roster, _host.Quorum);
+        draft.RunMembers();
+        if (draft.Entries.Count == 0)
+            return;
+        roster.Doing = "keeping the present values for a snapshot";
+        await Images.KeepAsync(registers, views, [.. draft.Entries.Keys.Select(key => roster[key].Entry!)], latest);
+        if (!await CommitAsync(draft))
+            roster.StartAllOver();
     }
 
     /// <summary>Reopens and returns the slot, and removes the intents. Call it once, after any run.</summary>
@@ -75,9 +72,9 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         _host.ReturnSlot(slot with { Id = id });
         // Reopening the slot has settled any commit, so the remaining intents can be removed as aborted. If the
         // reopening has failed, that is safe only if the attempt has certainly not committed.
-        if (_intent is { } intent && !_isSettled && (id is not null || !MayBeCommitted))
+        if (_intent is { } intent && (id is not null || !MayBeCommitted))
         {
-            var locked = _keys.Where(key => key.MayHaveIntent).Select(key => key.Key);
+            var locked = roster.AllKeys.Where(key => key.MayHaveIntent).Select(key => key.Key);
             await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, locked));
         }
     }
@@ -94,30 +91,54 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         }
     }
 
-    private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key);
+    private HashSet<TransactionKey> KeysWhere(Func<Member, TransactionOperation, bool> holds) =>
+    [
+        .. from member in roster.Members
+           from operation in member.Operations
+           where holds(member, operation)
+           select roster[operation.Key],
+    ];
 
-    /// <returns>Null once all intents are written; otherwise the client's refusal.</returns>
-    private async Task<ClientReply?> WriteIntentsAsync()
+    private bool Locks(Member member, TransactionOperation operation) =>
+        operation.Writes || (member.LocksReads && roster[operation.Key] != _pivot);
+
+    private bool IsReadFirst(Member member, TransactionOperation operation) =>
+        roster[operation.Key] != _pivot && (!Locks(member, operation) || Verdicts.IsWorthReading(operation, _host));
+
+    private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key, _intent);
+
+    private async Task<ViewList> ReadViewsAsync() =>
+        roster.Members.Any(member => member.Writes) ? await registers.ReadViewsAsync() : ViewList.Empty;
+
+    private async Task WriteIntentsAsync()
     {
-        Doing = "opening a record for the outcome";
+        var locked = KeysWhere(Locks);
+        if (locked.Count == 0)
+            return;
+        foreach (var key in locked)
+            key.NeedsIntent = true;
+        var age = roster.Members.Min(member => member.Age!.Value);
+
+        roster.Doing = "opening a record for the outcome";
         if (!_host.AllowsIntents && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
-            return refusal;
+            throw new StepFailedException(refusal);
         _slot = await _host.TakeSlotAsync(registers.TimeLeft)
             ?? throw registers.Failure($"this node was busy with {HiddenKeys.SlotsPerNode} other transactions");
         _slot = _slot with { Id = _slot.Id ?? await new Slot(_slot.Number, registers).ReopenAsync(known: null) };
         _intent = new Intent(_slot.Number, _slot.Id.Value, age);
 
-        Doing = "locking the keys";
-        var refusals =
-            await Fork.WhenAll(_keys.Where(key => key.NeedsIntent).Select(key => WriteIntentAsync(key, _intent)));
-        return Array.Find(refusals, one => one is not null) ?? Refusal();
+        roster.Doing = "locking the keys";
+        await roster.ForEachAsync(key => key.NeedsIntent && key != _pivot, WriteIntentAsync);
     }
 
-    /// <returns>Null once the key has the intent. If a condition proves false meanwhile, it returns the refusal at
-    /// once, since rivals would otherwise wait for an attempt that cannot commit.</returns>
-    private async Task<ClientReply?> WriteIntentAsync(TransactionKey key, Intent own)
+    /// <summary>
+    /// Ends once the key has the intent, or no member needs it. A member whose condition proves false meanwhile is
+    /// refused at once, since rivals would otherwise wait for it in vain.
+    /// </summary>
+    private async Task WriteIntentAsync(TransactionKey key)
     {
-        for (Outcome? outcome = null; ;)
+        var own = _intent!;
+        for (Outcome? outcome = null; key.IsWanted;)
         {
             var known = outcome;
             key.MayHaveIntent = true;
@@ -125,19 +146,33 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
             if (entry.Intent == own)
             {
                 (key.Entry, key.FutureTag) = (entry.WithoutIntent(), entry.Version);
-                return null;
+                return;
             }
 
             key.MayHaveIntent = false;
             outcome = await _outcomes.LearnAsync(entry.Intent!, own);
-            if (key.Operation.HasCondition)
+            if (key.HasCondition)
                 key.Entry = await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true);
-            if (Refusal() is { } refusal)
-                return refusal;
+            // Without a member that wants this key, the attempt may be far ahead by now.
+            if (key.IsWanted)
+                roster.AnswerRefused();
         }
     }
 
     private static Entry WithOwnIntent(Entry basis, Intent own) => basis.Intent is null ? basis.WithIntent(own) : basis;
+
+    /// <param name="views">The list before the pivot. It holds for the pivot's instant only if it is the same
+    /// afterwards.</param>
+    /// <returns>The time, for expiries, by which the pivot was taken.</returns>
+    private async Task<long> TakePivotAsync(ViewList views)
+    {
+        await roster.ForEachAsync(key => key == _pivot, _pivot!.NeedsIntent ? WriteIntentAsync : ReadAsync);
+        var takenAt = _host.Clock.ExpiryTime;
+        _pivot.IsVerified = true;
+        if (roster.Members.Any(member => member.Writes) && (await registers.ReadViewsAsync()).Tag != views.Tag)
+            roster.StartAllOver();
+        return takenAt;
+    }
 
     private async Task<bool> VerifyAsync(TransactionKey key)
     {
@@ -146,43 +181,41 @@ internal sealed class TransactionAttempt(TransactionRequest request, Registers r
         var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
         if (first is null && second is null)
         {
-            HasOutlastedGrace = _host.Now - _began >= _host.Grace / 2;
-            return !HasOutlastedGrace;
+            key.HasOutlastedGrace = _host.Now - _began >= _host.Grace / 2;
+            return !key.HasOutlastedGrace;
         }
 
         return first?.Tag == second?.Tag && first?.IsTombstone == second?.IsTombstone;
     }
 
-    /// <returns>Null if the transaction was aborted first.</returns>
-    private async Task<Commit?> CommitAsync()
+    /// <returns>False if nothing is committed, and the members have to start over.</returns>
+    private async Task<bool> CommitAsync(CommitDraft draft)
     {
-        Doing = "committing";
-        var entries = WrittenKeys.ToDictionary(key => key.Key, key => key.NewEntry());
-        var commit = new Commit(_intent!.Id, entries);
+        // A writer whose deadline has passed over the images has been told that it is not applied.
+        if (draft.Writers.Any(member => member.IsAnswered))
+            return false;
+        (roster.Doing, roster.InCommit) = ("committing", draft.Writers);
+        var commit = new Commit(_intent!.Id, draft.Entries);
         var reply = await new Slot(_intent.Slot, registers).CommitAsync(commit);
         if (reply is ConditionFailed)
-            return null;
+            return false;
         MayBeCommitted = true;
         if (reply is not Written written)
             throw new StepFailedException(reply);
 
-        Doing = "storing the committed values";
-        var locked = _keys.Where(key => key.NeedsIntent).Select(key => key.Key);
-        await new Outcome(_intent.Slot, _intent.Id, commit).SettleAsync(registers, locked);
-        (_slot, _isSettled) = (_slot! with { Id = written.Version }, true);
-        return commit;
-    }
+        roster.Doing = "storing the committed values";
+        var outcome = new Outcome(_intent.Slot, _intent.Id, commit);
+        var settling = Roster.StartAll(roster.AllKeys.Where(key => key.MayHaveIntent && key.IsReady), SettleAsync);
+        await Fork.WhenAll(draft.Answers.Select(one => roster.AnswerOnceSettledAsync(one.Member, one.Reply)));
+        await settling;
+        if (!commit.Entries.Keys.Any(key => roster[key].MayHaveIntent))
+            _slot = _slot! with { Id = written.Version };
+        return true;
 
-    /// <summary>One false condition refuses the transaction, so the keys need not be read at the same moment.</summary>
-    private ClientReply? Refusal()
-    {
-        if (Array.FindIndex(_keys, key => key.IsRefused) is var index and >= 0)
-            return new TransactionRefused(index, _keys[index].Live?.Tag, _host.Quorum.Ack, _host.Quorum.From);
-        var bytes = _keys.Sum(key => (long)(key.Live?.Value.Length ?? 0));
-        return bytes > request.MaxResultSize ? new ResultsTooLarge(bytes) : null;
+        async Task SettleAsync(TransactionKey key)
+        {
+            await registers.SettleAsync(key.Key, outcome);
+            key.MayHaveIntent = false;
+        }
     }
-
-    private Committed Results(Commit? commit) => new(
-        [.. _keys.Select(key => key.Operation.Writes ? commit!.Entries[key.Key] : key.Live)],
-        _host.Quorum.Ack, _host.Quorum.From);
 }

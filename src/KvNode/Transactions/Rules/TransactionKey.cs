@@ -1,15 +1,30 @@
+using KvNode.Ballots;
 using KvNode.Requests;
 
 namespace KvNode.Transactions.Rules;
 
 /// <summary>What a <see cref="TransactionAttempt"/> knows of one of its keys.</summary>
-internal sealed class TransactionKey(TransactionOperation operation, bool needsIntent, IWriteClock clock)
+internal sealed class TransactionKey(Key key, IWriteClock clock)
 {
-    public TransactionOperation Operation => operation;
+    /// <summary>
+    /// The time by which the entry's expiry is judged. A later time would be wrong, since the key may have been renewed
+    /// by then.
+    /// </summary>
+    private long _knownAt;
 
-    public Key Key => operation.Key;
+    /// <summary>What the members that have run so far have made of it; null = none has written it.</summary>
+    private Entry? _written;
 
-    public bool NeedsIntent => needsIntent;
+    public Key Key => key;
+
+    /// <summary>How many of the attempt's present members have an operation on it.</summary>
+    public int Users { get; set; }
+
+    public bool IsWanted => Users > 0;
+
+    public bool HasCondition { get; set; }
+
+    public bool NeedsIntent { get; set; }
 
     /// <summary>Whether a replica may hold the attempt's intent.</summary>
     public bool MayHaveIntent { get; set; }
@@ -20,31 +35,70 @@ internal sealed class TransactionKey(TransactionOperation operation, bool needsI
     /// </summary>
     public Version FutureTag { get; set; }
 
+    /// <summary>Its latest step. One that the attempt has stopped waiting for goes on.</summary>
+    public Task Step { get; private set; } = Task.CompletedTask;
+
+    public StepFailedException? Failure { get; private set; }
+
+    public bool IsReady => Step.IsCompletedSuccessfully && Failure is null;
+
     public bool IsKnown { get; private set; }
+
+    /// <summary>It had its <see cref="Entry"/> at the instant at which the attempt takes effect.</summary>
+    public bool IsVerified { get; set; }
+
+    /// <summary>
+    /// It had no row at both of its reads, but the attempt has taken half of the tombstones' grace period. So it may
+    /// have been written, deleted and purged between the reads.
+    /// </summary>
+    public bool HasOutlastedGrace { get; set; }
 
     /// <summary>Its state at some moment of the attempt, without an intent; null = it had no row.</summary>
     public Entry? Entry
     {
         get;
-        set => (field, IsKnown, KnownAt) = (value, true, clock.ExpiryTime);
+        set => (field, IsKnown, _knownAt) = (value, true, clock.ExpiryTime);
     }
 
+    /// <summary>The value that the next member finds; null = none.</summary>
+    public Entry? Live => (_written ?? Entry) is { } entry && entry.IsLiveAt(_knownAt) ? entry : null;
+
+    public Task RunAsync(Func<TransactionKey, Task> step) => Step = TryAsync(step);
+
     /// <summary>
-    /// The time by which the entry's expiry is judged. A later time would be wrong, since the key may have been renewed
-    /// by then.
+    /// The attempt takes effect at some time between these two. If the value expires between them, nobody knows whether
+    /// it was live then.
     /// </summary>
-    public long KnownAt { get; set; }
-
-    public Entry? Live => Entry?.IsLiveAt(KnownAt) == true ? Entry : null;
-
-    public bool IsRefused => IsKnown && !operation.Holds(Live);
-
-    /// <summary>What a put or a delete stores. A time to live counts from now.</summary>
-    public Entry NewEntry()
+    public void TakeEffect(long earliest, long latest)
     {
-        if (operation.Verb == TransactionVerb.Delete)
-            return Entry.Tombstone(Key, FutureTag);
-        var put = new PutEntity(Key, default, default, operation.Value, operation.ExpiresAt);
-        return clock.Stamp(put with { TimeToLive = operation.TimeToLive }, FutureTag);
+        IsVerified &= Entry?.IsLiveAt(earliest) == Entry?.IsLiveAt(latest);
+        _knownAt = latest;
+    }
+
+    /// <summary>Applies a write that nothing refuses, in memory. A time to live counts from now.</summary>
+    /// <returns>The new entry.</returns>
+    public Entry Write(TransactionOperation operation) => _written = operation.Verb switch
+    {
+        TransactionVerb.Delete => Entry.Tombstone(Key, FutureTag),
+        TransactionVerb.Put => Stamp(operation, operation.Value),
+        _ when Live is { } counter => Entry.Put(
+            Key, FutureTag, Counter.Format(Counter.Read(counter)!.Value + operation.By), counter.ExpiresAt),
+        _ => Stamp(operation, Counter.Format(operation.By)),
+    };
+
+    private Entry Stamp(TransactionOperation operation, ReadOnlyMemory<byte> value) => clock.Stamp(
+        new PutEntity(Key, default, default, value, operation.ExpiresAt) { TimeToLive = operation.TimeToLive },
+        FutureTag);
+
+    private async Task TryAsync(Func<TransactionKey, Task> step)
+    {
+        try
+        {
+            await step(this);
+        }
+        catch (StepFailedException failure)
+        {
+            Failure = failure;
+        }
     }
 }

@@ -16,11 +16,15 @@ internal sealed class Procedure : SynchronizationContext
 
     private readonly Queue<(SendOrPostCallback Callback, object? State)> _posted = new();
     private readonly List<Step> _pending = [];
+    private readonly RegisterRing _ring;
     private Task _task = Task.CompletedTask;
 
     /// <param name="run">Gets its host, and whom to answer.</param>
-    public Procedure(RegisterNode node, Func<IProcedureHost, Action<ClientReply>, Task> run) =>
+    public Procedure(RegisterNode node, Func<IProcedureHost, Action<ClientReply>, Task> run)
+    {
+        _ring = node.Ring;
         Resume(() => _task = run(new RegisterHost(node, this), Answer));
+    }
 
     /// <summary>Null until the client is answered.</summary>
     public ClientReply? Reply { get; private set; }
@@ -46,6 +50,16 @@ internal sealed class Procedure : SynchronizationContext
 
     public Procedure LeaveUnknown(string name, bool isApplied) => End(name, step => Unknown(step, isApplied));
 
+    /// <summary>Lets time pass, in which pauses end, but no other step does.</summary>
+    public Procedure Stall(TimeSpan time)
+    {
+        var until = _ring.Now + time;
+        while (_pending.Where(step => step.Due <= until).MinBy(step => step.Due) is { } pause)
+            End(pause, pause.Effect());
+        _ring.Now = until;
+        return this;
+    }
+
     public Procedure UntilAnswer()
     {
         while (Reply is null && NextBut(held: null) is { } step)
@@ -63,10 +77,12 @@ internal sealed class Procedure : SynchronizationContext
     }
 
     /// <summary>Takes any one step that is due.</summary>
-    /// <param name="faults">The chance that it fails, in one of the three ways.</param>
+    /// <param name="faults">The chance that it fails, in one of the three ways. With a third of that chance, a pause
+    /// ends before the steps that are under way.</param>
     public void MoveOn(Random random, double faults)
     {
-        var ready = _pending.FindAll(one => one.Due is null);
+        var isSlow = random.NextDouble() < faults / 3;
+        var ready = _pending.FindAll(one => (one.Due is not null) == isSlow);
         var step = ready.Count > 0 ? ready[random.Next(ready.Count)] : NextBut(held: null)!;
         if (random.NextDouble() >= faults)
             End(step, step.Effect());

@@ -40,6 +40,7 @@ internal sealed class RandomCall(TransactionOperation[] operations, bool isAlone
         {
             TransactionVerb.Put => KeyPart.Put(key, Encoding.UTF8.GetString(operation.Value.Span)),
             TransactionVerb.Delete => KeyPart.Delete(key),
+            TransactionVerb.Add => new KeyPart(OperationKind.Add, key) { By = operation.By },
             _ => KeyPart.Get(key),
         };
         return part with
@@ -51,6 +52,8 @@ internal sealed class RandomCall(TransactionOperation[] operations, bool isAlone
 
     private static KeyPart Answered(KeyPart part, int index, ClientReply reply) => reply switch
     {
+        Committed committed when committed.Untagged.Contains(index) =>
+            With(part, committed.Results[index]!) with { Tag = null },
         Committed committed when committed.Results[index] is { } entry => With(part, entry),
         Found found => With(part, found.Entry),
         Written written => part with { Tag = written.Version.Value },

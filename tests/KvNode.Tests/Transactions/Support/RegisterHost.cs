@@ -27,6 +27,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public TimeSpan? Grace => _ring.Grace;
 
+    public TimeSpan RoundTrip => TimeSpan.Zero;
+
     public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? await ListAsync(range)
         : (ClientReply)await procedure.Queue(NameOf(step), () => _ring.Apply(step));
@@ -59,6 +61,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
     public void AbortLater(Intent intent, TimeSpan timeout) => node.LeftToAbort[intent] = timeout;
 
     public bool Owns(Key key) => true;
+
+    public LocalCopy FindCopy(Key key) => _ring.CopyOf(key);
 
     public ClientReply? Charge(long bytes) =>
         bytes > _ring.Memory ? new Unavailable(MemoryLease.Refusal, TimeSpan.Zero) : null;

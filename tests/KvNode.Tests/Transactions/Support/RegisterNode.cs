@@ -27,7 +27,7 @@ internal sealed class RegisterNode(RegisterRing ring, int ordinal)
         Send(new TransactionRequest(operations, RegisterRing.Majority, Patience));
 
     public Procedure Send(ClientRequest request) => request is TransactionRequest transaction
-        ? new Procedure(this, (host, answer) => new Transaction(transaction, host).RunAsync(answer))
+        ? new Crowd(this).With(transaction).Start()
         : new Procedure(this, async (host, answer) => answer(await ServeAsync(request, host)));
 
     /// <summary>One round of looking for commits that stay.</summary>

@@ -37,6 +37,9 @@ internal sealed class RegisterRing : IWriteClock
     /// <summary>The bytes that one procedure may hold.</summary>
     public long Memory { get; set; } = long.MaxValue;
 
+    /// <summary>What a node has of a key without asking; at first nothing.</summary>
+    public Func<Key, LocalCopy> CopyOf { get; set; } = _ => default;
+
     public List<TransactionEvent> Events { get; } = [];
 
     public long ExpiryTime => 1_000_000 + (long)Now.TotalMilliseconds;

@@ -38,6 +38,16 @@ public abstract class StoryTest
     private protected static TransactionOperation Check(string key, string value) =>
         new(TransactionVerb.Check, Key.Of(key)) { IfValue = Texts.Bytes(value) };
 
+    private protected static TransactionOperation Add(string key, long by, long? min = null, long? max = null) =>
+        new(TransactionVerb.Add, Key.Of(key)) { By = by, Bounds = (min ?? max) is null ? null : new(min, max) };
+
+    private protected static TransactionRequest Request(params TransactionOperation[] operations) =>
+        new(operations, RegisterRing.Majority, Patience);
+
+    /// <summary>Transactions that have arrived at the coordinator, in this order.</summary>
+    private protected Crowd Together(params TransactionRequest[] requests) =>
+        requests.Aggregate(new Crowd(Coordinator), (crowd, request) => crowd.With(request));
+
     private protected Procedure Begin(params TransactionOperation[] operations) => Coordinator.Transact(operations);
 
     private protected Procedure PutBoth(string value) => Begin(Put("a", value), Put("b", value));

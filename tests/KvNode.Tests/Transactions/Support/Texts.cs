@@ -20,6 +20,7 @@ internal static class Texts
         Found found => Pairs([found.Entry]),
         RangeChunk page => Pairs(page.Entries),
         TransactionRefused refused => $"refused by {refused.Operation}",
+        TransactionNotAdded add => $"{add.Refusal.Reason} at {add.Refusal.Value} by {add.Operation}",
         NotEnoughReplicas failure => failure.OutcomeUnknown ? "unknown" : "not applied",
         _ => reply.GetType().Name,
     };

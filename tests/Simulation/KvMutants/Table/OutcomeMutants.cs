@@ -72,8 +72,9 @@ internal static class OutcomeMutants
             "A commit's entries get new versions, and not those of their intents",
             new Edit(
                 Rules + "TransactionKey.cs",
-                "if (operation.Verb ==",
-                "if (clock.TryNext(out var late)) FutureTag = late; if (operation.Verb =="))
+                "=> _written = operation.Verb switch",
+                "=> _written = !clock.TryNext(out var late) || (FutureTag = late) != late ? null! "
+                + ": operation.Verb switch"))
         {
             Test = "OutcomeTests.A_write_that_follows_a_transaction_has_a_higher_tag_even_before_the_commit",
         },
@@ -91,8 +92,7 @@ internal static class OutcomeMutants
         new(
             "settle-before-answer",
             "The client is answered before the commit is settled",
-            new Edit(Attempt, "SettleAsync(registers, locked)", "SettleAsync(registers, [])"),
-            new Edit(Attempt, "(_slot! with { Id = written.Version }, true)", "(_slot, false)"))
+            new Edit(Attempt, "key.MayHaveIntent && key.IsReady", "false"))
         {
             Test = "OutcomeTests.What_is_acknowledged_is_in_the_rows_that_a_backup_copies",
         },

@@ -14,14 +14,14 @@ internal static class TransactionMutants
         new(
             "verify-intents",
             "A transaction commits although a plain write has overwritten its intent",
-            new Edit(Attempt, HasIntent, HasIntent + " || key.Operation.Writes"))
+            new Edit(Attempt, HasIntent, HasIntent + " || KeysWhere((_, one) => one.Writes).Contains(key)"))
         {
             Test = "VerificationTests.No_plain_write_follows_a_transaction_if_a_later_one_precedes_it",
         },
         new(
             "verify-read-intents",
             "A retry trusts the intents on the keys that it only reads",
-            new Edit(Attempt, HasIntent, HasIntent + " || !key.Operation.Writes"))
+            new Edit(Attempt, HasIntent, HasIntent + " || !KeysWhere((_, one) => one.Writes).Contains(key)"))
         {
             Test = "VerificationTests.The_values_that_a_retry_has_locked_have_coexisted",
         },

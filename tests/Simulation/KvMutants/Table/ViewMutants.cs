@@ -9,11 +9,10 @@ internal static class ViewMutants
     private const string Page = Rules + "ViewPage.cs";
     private const string Sweep = Rules + "ImageSweep.cs";
     private const string Views = Rules + "Views.cs";
-    private const string WriteIntents = "if (Array.Exists(_keys, key => key.NeedsIntent)";
-    private const string ReadViews = "var views = request.Writes ? await registers.ReadViewsAsync() : ViewList.Empty;";
-    private const string TakeEffect = "var takesEffectAt = _host.Clock.ExpiryTime;";
+    private const string WriteIntents = "await WriteIntentsAsync();";
+    private const string ReadViews = "var views = await ReadViewsAsync();";
     private const string Keep =
-        "await Images.KeepAsync(registers, views, [.. WrittenKeys.Select(key => key.Entry!)], takesEffectAt);";
+        "await Images.KeepAsync(registers, views, [.. draft.Entries.Keys.Select(key => roster[key].Entry!)], latest);";
     private const string ListKeys = "var keys = await ListAsync(";
     private const string CheckView =
         "var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();";
@@ -32,8 +31,8 @@ internal static class ViewMutants
         new(
             "views-before-verify",
             "A transaction reads the views after it has verified its keys",
-            new Edit(Attempt, ReadViews, ""),
-            new Edit(Attempt, Keep, ReadViews + Keep))
+            new Edit(Attempt, ReadViews, "var views = ViewList.Empty;"),
+            new Edit(Attempt, Keep, "views = await ReadViewsAsync();" + Keep))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
         },
@@ -41,15 +40,19 @@ internal static class ViewMutants
             "image-after-verify",
             "A transaction keeps images before it has verified its keys",
             new Edit(Attempt, Keep, ""),
-            new Edit(Attempt, TakeEffect, TakeEffect + Keep))
+            new Edit(
+                Attempt,
+                ReadViews,
+                ReadViews + "await Images.KeepAsync(registers, views, "
+                + "[.. KeysWhere((_, one) => one.Writes).Select(key => key.Entry!)], _host.Clock.ExpiryTime);"))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
         },
         new(
             "image-before-commit",
             "A transaction keeps its images after it has committed",
-            new Edit(Attempt, "return await CommitAsync() is", "return made is"),
-            new Edit(Attempt, Keep, "var made = await CommitAsync();" + Keep))
+            new Edit(Attempt, "!await CommitAsync(draft)", "!made"),
+            new Edit(Attempt, Keep, "var made = await CommitAsync(draft);" + Keep))
         {
             Test = "CutTests.No_new_value_shows_before_its_image_is_there",
         },

@@ -1,0 +1,110 @@
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// Transactions of this node that share one <see cref="TransactionAttempt"/>, so that each key is read, locked and
+/// settled once. To other nodes they are one transaction. docs/design/transactions.md has the rules and their reasons.
+/// </summary>
+internal sealed class Group
+{
+    /// <summary>How long one transaction may hold up an unrelated one, on fast links.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>
+    /// Of keys and new values. The keys of a single transaction may total more, so a group's commit fits wherever a
+    /// transaction's does, whatever the limit of values is.
+    /// </summary>
+    private const int MaxBytes = 64 * 1024;
+
+    private readonly KeyUses _keys = new();
+
+    /// <summary>The keys that a member puts or deletes.</summary>
+    private readonly HashSet<Key> _replaced = [];
+
+    private readonly TimeSpan _formedAt;
+    private int _bytes;
+
+    public Group(Member first, TimeSpan now)
+    {
+        _formedAt = now;
+        Add(first);
+    }
+
+    /// <summary>In the order of arrival.</summary>
+    public List<Member> Members { get; } = [];
+
+    public static bool IsLarge(TransactionRequest request) =>
+        request.Operations.Count > TransactionRequest.MaxOperations / 2
+        || request.Operations.Sum(operation => (long)operation.Key.Utf8.Length + operation.Value.Length) > MaxBytes / 2;
+
+    public bool TakesPlaceAt(TimeSpan now) => Members[0].NeedsPlace && now - _formedAt < Patience;
+
+    public bool TryAdd(Member member)
+    {
+        if (!Suits(member) || WouldBeSealedOut(member) || !HasRoomFor(member))
+            return false;
+        Add(member);
+        return true;
+    }
+
+    /// <summary>Makes one attempt. Each member whose deadline passes meanwhile is answered then.</summary>
+    /// <param name="leave">Is called once the keys are free for the next group, which also gets the members without an
+    /// answer. The task ends later, when the slot is free.</param>
+    public async Task RunAsync(IProcedureHost host, Action leave)
+    {
+        // If the clock gives no version, any age will do: the ballots fail for the same reason, and report it.
+        var age = host.Clock.TryNext(out var version) ? version : new Version(ulong.MaxValue);
+        Members.ForEach(member => member.Age ??= age);
+        var (roster, timeout) = (new Roster(Members, host), Members.Max(member => member.Request.Timeout));
+        _ = roster.WatchDeadlinesAsync();
+        var attempt = new TransactionAttempt(roster, new Registers(host, roster.Until));
+        try
+        {
+            await attempt.RunAsync();
+        }
+        catch (StepFailedException failure)
+        {
+            roster.FailAll(failure, attempt.MayBeCommitted);
+        }
+
+        // The next group would only meet the intents that are left, so it waits a little for their removal.
+        var cleanup = attempt.CleanUpAsync(Registers.ForCleanup(host, timeout));
+        if (attempt.MayHaveIntents && roster.Until - host.Now is var left && left > TimeSpan.Zero)
+            await Task.WhenAny(cleanup, host.PauseAsync(left < roster.Patience ? left : roster.Patience));
+        roster.Close();
+        leave();
+        await cleanup;
+        await Fork.WhenAll(roster.AllKeys.Select(key => key.Step));
+    }
+
+    /// <summary>
+    /// A rival would have to wait for the group anyway. Any other member joins only its like, so that a reader needs no
+    /// slot, and a sound transaction does not wait for a troubled one.
+    /// </summary>
+    private bool Suits(Member member)
+    {
+        var first = Members[0];
+        if (first.IsAlone || member.IsAlone || (member.Writes && !first.Writes))
+            return false;
+        return _keys.HasRivalOf(member)
+            || (member.Writes == first.Writes && member.IsApart == first.IsApart && Equals(member.Pivot, first.Pivot));
+    }
+
+    /// <summary>A key is put or deleted once in a group. A second writer gains only if it is refused.</summary>
+    private bool WouldBeSealedOut(Member member) => member.Operations.Any(operation =>
+        operation.Writes && _replaced.Contains(operation.Key) && (!operation.HasCondition || member.WasSealedOut));
+
+    private bool HasRoomFor(Member member) => _bytes + BytesAddedBy(member) <= MaxBytes
+        && _keys.Count + member.Operations.Count(one => !_keys.Contains(one.Key)) <= TransactionRequest.MaxOperations;
+
+    private int BytesAddedBy(Member member) =>
+        member.Operations.Sum(one => one.Value.Length + (_keys.Contains(one.Key) ? 0 : one.Key.Utf8.Length));
+
+    private void Add(Member member)
+    {
+        _bytes += BytesAddedBy(member);
+        _keys.Add(member);
+        _replaced.UnionWith(
+            member.Operations.Where(one => one.Writes && one.Verb != TransactionVerb.Add).Select(one => one.Key));
+        Members.Add(member);
+    }
+}

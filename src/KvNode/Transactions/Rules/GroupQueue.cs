@@ -1,0 +1,86 @@
+namespace KvNode.Transactions.Rules;
+
+/// <summary>
+/// Forms groups of this node's waiting transactions. Rivals, which share a key that one of them writes, run in one
+/// group or in the order of arrival; side by side they would abort each other. A waiting transaction holds no intents.
+/// </summary>
+internal sealed class GroupQueue
+{
+    /// <summary>
+    /// While so many groups write, further writers wait, and then share their ballots. A group counts only for its
+    /// first <see cref="Group.Patience"/>, so a blocked key or a slow link holds up no others for longer.
+    /// </summary>
+    private const int Places = 2;
+
+    private readonly List<Member> _waiting = [];
+    private readonly List<Group> _running = [];
+    private readonly KeyUses _held = new();
+    private long _arrivals;
+
+    public bool HasWaiters => _waiting.Count > 0;
+
+    /// <summary>The members that wait or run, less the first of each running group.</summary>
+    public int Followers { get; private set; }
+
+    /// <summary>A newcomer never joins a running group, whose reads may be older than its request.</summary>
+    /// <returns>False if it has to wait for a running group, so that <see cref="Next"/> has nothing new.</returns>
+    public bool Add(Member member)
+    {
+        member.Number = _arrivals++;
+        _waiting.Add(member);
+        Followers++;
+        return !_held.HasRivalOf(member);
+    }
+
+    /// <returns>A group that may start now, and holds its keys until it leaves; null = there is none.</returns>
+    public Group? Next(TimeSpan now)
+    {
+        if (!HasWaiters || Gather(now) is not { } group)
+            return null;
+        _waiting.RemoveAll(group.Members.ToHashSet().Contains);
+        group.Members.ForEach(_held.Add);
+        _running.Add(group);
+        Followers--;
+        return group;
+    }
+
+    /// <summary>Frees the group's keys. Its members without an answer wait again, ahead of later arrivals.</summary>
+    public void Leave(Group group)
+    {
+        _running.Remove(group);
+        group.Members.ForEach(_held.Remove);
+        var unanswered = group.Members.FindAll(member => !member.IsAnswered);
+        Followers += unanswered.Count + 1 - group.Members.Count;
+        if (unanswered.Count == 0)
+            return;
+        _waiting.AddRange(unanswered);
+        _waiting.Sort((left, right) => left.Number.CompareTo(right.Number));
+    }
+
+    /// <summary>Removes the members that have waited too long. The caller must answer them.</summary>
+    public List<Member> TakeOverdue(TimeSpan now)
+    {
+        var overdue = _waiting.FindAll(IsOverdue);
+        Followers -= _waiting.RemoveAll(IsOverdue);
+        return overdue;
+
+        bool IsOverdue(Member member) => member.QueuesUntil <= now;
+    }
+
+    private Group? Gather(TimeSpan now)
+    {
+        var hasPlace = _running.Count(running => running.TakesPlaceAt(now)) < Places;
+        var passedOver = new KeyUses();
+        Group? group = null;
+        foreach (var member in _waiting)
+        {
+            var isFree = !_held.HasRivalOf(member) && !passedOver.HasRivalOf(member);
+            if (isFree && group is null && (hasPlace || !member.NeedsPlace))
+                group = new Group(member, now);
+            else if (!isFree || group?.TryAdd(member) != true)
+                passedOver.Add(member);
+        }
+
+        return group;
+    }
+}
