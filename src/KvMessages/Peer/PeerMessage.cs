@@ -66,6 +66,12 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// <summary>What is wrong with the sender, by its own account. Older releases report none.</summary>
     internal NodeFaults Faults { get; init; }
 
+    /// <summary>
+    /// The sender's clock for <see cref="ForwardTransaction.Until"/>; null = it takes no forwarded transactions now, or
+    /// its release knows none.
+    /// </summary>
+    internal TimeSpan? ForwardClock { get; init; }
+
     /// <inheritdoc cref="PeerHello.Own"/>
     public FolderProgress? Own { get; init; }
 

@@ -99,6 +99,7 @@ internal static class FromProto
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,
+        ForwardClock = proto.HasForwardClockMs ? Valid.Clock(proto.ForwardClockMs) : null,
         Own = Map(proto.Own),
         Seen = Map(proto.Seen),
     };

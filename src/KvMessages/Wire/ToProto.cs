@@ -133,6 +133,8 @@ internal static class ToProto
         (proto.Own, proto.Seen, proto.Faults) = (Map(alive.Own), Map(alive.Seen), (uint)alive.Faults);
         if (alive.SentAt is { } sentAt)
             proto.SentAt = sentAt;
+        if (alive.ForwardClock is { } clock)
+            proto.ForwardClockMs = clock.Ticks / TimeSpan.TicksPerMillisecond;
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
         if (alive.Settings is { } settings)

@@ -27,6 +27,11 @@ internal static class Valid
     public static string Node(string node) =>
         node.Length > 0 ? node : throw new SerializationException("a peer's message names no node");
 
+    /// <summary>A time of a monotonic clock. The bound leaves room to compute with it.</summary>
+    public static TimeSpan Clock(long milliseconds) => milliseconds is > -(1L << 46) and < 1L << 46
+        ? TimeSpan.FromMilliseconds(milliseconds)
+        : throw new SerializationException($"a clock shows {milliseconds} ms");
+
     public static int Limit(uint limit) =>
         limit is > 0 and <= int.MaxValue ? (int)limit : throw new SerializationException($"a page's limit is {limit}");
 }

@@ -49,6 +49,8 @@ public sealed class MessageFormatTests
         ["MR"] = Proto.MarksRaised.Parser,
         ["RC"] = Proto.ReadChanges.Parser,
         ["CH"] = Proto.Changes.Parser,
+        ["XT"] = Proto.ForwardTransaction.Parser,
+        ["XA"] = Proto.ForwardAnswered.Parser,
     };
 
     /// <summary>Fields 19 (number), 16 (text), 17 (8 bytes), 18 (4 bytes), as a later release may add them.</summary>

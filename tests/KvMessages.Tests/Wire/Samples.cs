@@ -186,6 +186,15 @@ internal static class Samples
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerAlive.sent"] = new PeerAlive("a:1", 1) { SentAt = 0 },
+        ["PeerAlive.forwards"] = new PeerAlive("a:1", 1) { ForwardClock = TimeSpan.Zero },
+        ["ForwardTransaction"] = ForwardSamples.Request,
+        ["ForwardTransaction.trace"] = ForwardSamples.Request with { Trace = Trace },
+        ["ForwardAnswered.declined"] = ForwardAnswered.Declined,
+        ["ForwardAnswered.committed"] = ForwardSamples.Committed,
+        ["ForwardAnswered.refused"] = ForwardSamples.Refused,
+        ["ForwardAnswered.absent"] = ForwardSamples.RefusedAsAbsent,
+        ["ForwardAnswered.not-added"] = ForwardSamples.NotAdded,
+        ["ForwardAnswered.unknown"] = ForwardSamples.Unknown,
         ["PeerHello.answer"] = new PeerHello("a:1", 1) { Answer = new("a:1", 1) { AskedAt = 7 }, HeldFor = 9 },
         ["PeerHello.progress"] = new PeerHello("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
         ["PeerAlive.progress"] = new PeerAlive("127.0.0.1:4053", 1) { Own = new(1, 2, 3, 4), Seen = new(5, 6, 0, 0) },
@@ -242,6 +251,10 @@ internal static class Samples
             Assert.Equal(poll.Filter.Hashes, read.Filter.Hashes);
             Assert.Equal(poll, read with { Filter = poll.Filter });
         }
+        else if (expected is ForwardTransaction forward)
+            ForwardSamples.AssertSame(forward, Assert.IsType<ForwardTransaction>(actual));
+        else if (expected is ForwardAnswered answer)
+            ForwardSamples.AssertSame(answer, Assert.IsType<ForwardAnswered>(actual));
         else if (expected is Parcel parcel)
             Assert.Equal(parcel.Bytes.ToArray(), Assert.IsType<Parcel>(actual).Bytes.ToArray());
         else if (expected is NodeReport report)
