@@ -102,7 +102,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var ballots =
             BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, marks.IsWhole);
         var transactions = TransactionStartup.Start(
-            node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval);
+            node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval, settings.DrainTimeout);
         var health = HealthStartup.Start(repair.Context, store, settings.RingKeeping.RemindInterval);
         var reporter = admin.StartReporter(repair.Context, store, health, handoff.Counters, settings.Zone);
 

@@ -42,6 +42,9 @@ internal sealed class ClockMonitor
     /// <summary>Whether the last poll found nothing wrong.</summary>
     public bool Agree => _verdict == ClockVerdict.Agrees && _refused is null;
 
+    /// <summary>Whether a majority of the clocks is heard, and none is far from this node's.</summary>
+    public bool IsConfirmed => _clock.Comparison is { Confirmed: not null, Verdict: ClockVerdict.Agrees };
+
     /// <summary>Whether a peer's clock was found to have been set since the last poll.</summary>
     public bool HasJump { get; private set; }
 

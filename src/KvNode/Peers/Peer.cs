@@ -26,6 +26,7 @@ public sealed class Peer
     private long _heardAt;
     private int _breaks;
     private volatile NodeFaults _faults;
+    private volatile ForwardOffer? _offer;
 
     /// <summary>A peer that only its health keeps from being asked.</summary>
     /// <param name="resolve">Finds <see cref="Replicas"/> by the address, when it is first needed.</param>
@@ -64,6 +65,13 @@ public sealed class Peer
     {
         get => _faults;
         set => _faults = value;
+    }
+
+    /// <summary>Null unless the peer's present run has last said that it takes forwarded transactions.</summary>
+    internal ForwardOffer? Offer
+    {
+        get => _offer;
+        set => _offer = value;
     }
 
     /// <inheritdoc cref="ReadSpeed.Median"/>
@@ -236,6 +244,7 @@ public sealed class Peer
     /// <summary>Resets the health and latency of a peer that has just started.</summary>
     internal void Restored()
     {
+        _offer = null;
         Volatile.Write(ref _heardAt, _time.GetTimestamp());
         lock (_lock)
         {

@@ -41,7 +41,12 @@ internal sealed class PeerMonitor(
 
     private TimeSpan Now => node.Time.GetElapsedTime(0);
 
-    private PeerAlive Alive => _alive with { Settings = _settings.Text, Faults = peers.Self.Faults };
+    /// <summary>A target judges expiry for other nodes' clients, so it must be sure of the time.</summary>
+    private TimeSpan? ForwardClock =>
+        node.Status.HasStarted && clocks.IsConfirmed ? node.System.Scheduler.MonotonicClock : null;
+
+    private PeerAlive Alive =>
+        _alive with { Settings = _settings.Text, Faults = peers.Self.Faults, ForwardClock = ForwardClock };
 
     protected override void PreStart()
     {
@@ -163,6 +168,7 @@ internal sealed class PeerMonitor(
         detector.Hear(alive.Node, alive.Own, alive.Seen);
         peers.FindOther(alive.Node)?.Faults = alive.Faults;
         Heard(alive, isAnswer: true);
+        peers.FindOther(alive.Node)?.Offer = ForwardOffer.In(alive, node.System.Scheduler.MonotonicClock);
         clocks.Hear(alive);
         _settings.Hear(alive);
         if (clocks.HasJump)

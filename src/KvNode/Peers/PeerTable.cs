@@ -34,6 +34,9 @@ public sealed class PeerTable
     /// <summary>Includes the nodes that are joining or departing.</summary>
     public ImmutableArray<Peer> Others => _current.Others;
 
+    /// <summary>Takes the transactions that peers forward to this node; null until transactions have started.</summary>
+    internal IActorRef? ForwardTarget { get; set; }
+
     public Peer this[RingMember member] => _byOrdinal[member.Ordinal]!;
 
     /// <summary>

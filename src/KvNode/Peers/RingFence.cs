@@ -26,7 +26,12 @@ internal sealed class RingFence(
     protected override void OnMessage(object message, IActorRef? sender)
     {
         var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
-        if (asker.Path.Address is { HasGlobalScope: true } other && mustWait(other))
+        if (request is ForwardTransaction)
+        {
+            // It is for a coordinator, not a replica. Only its target can tell whether a copy of it is running.
+            peers.ForwardTarget?.Tell(request, asker);
+        }
+        else if (asker.Path.Address is { HasGlobalScope: true } other && mustWait(other))
         {
             // An asker that names a ring asks again a little later.
             asker.Tell(request.Ring == 0 ? TooEarly : Describe(ring), this);

@@ -29,7 +29,11 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? ListAsync(range)
-        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, _batch, then));
+        : AwaitAsync<ClientReply>(then => transactions.Steps.Queue(step with { Span = span }, _batch, reply =>
+        {
+            transactions.Forwarder.Observe(reply);
+            then(reply);
+        }));
 
     public async Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
         await AskAsync(timeout, asker => transactions.ViewReads.Join(Now + timeout, reply => asker.TryAnswer(reply)))

@@ -3,6 +3,7 @@ using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Ranges;
 using KvNode.Requests;
+using KvNode.Transactions.Forwarding;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;
@@ -25,6 +26,7 @@ internal sealed class TransactionContext : IIntentResolver
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
         _runner = new TransactionRunner(this);
+        Forwarder = new Forwarder(this, _runner.Start);
     }
 
     public NodeContext Node { get; }
@@ -47,13 +49,15 @@ internal sealed class TransactionContext : IIntentResolver
 
     public TransactionMetrics Metrics { get; }
 
+    public Forwarder Forwarder { get; }
+
     /// <summary>For work that no client waits for.</summary>
     public TimeSpan Timeout => TransactionRequest.Deadlines * Ballots.Replication.Settings.Deadline;
 
     /// <summary>The clients' requests that wait or run. The front reads it for every request.</summary>
     public int Count => Volatile.Read(ref _count);
 
-    public void Start(TransactionRequest request, IActorRef replyTo) => _runner.Start(request, replyTo);
+    public void Start(TransactionRequest request, IActorRef replyTo) => Forwarder.Start(request, replyTo);
 
     public void Start(ViewRequest request, IActorRef replyTo) => Run(request, async host => replyTo.Tell(
         await new Views(new Registers(host, host.Now + request.Timeout)).RunAsync(request), ActorRefs.NoSender));

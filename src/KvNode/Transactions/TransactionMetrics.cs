@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using KvNode.Ballots;
+using KvNode.Transactions.Forwarding;
 using KvNode.Transactions.Rules;
 
 namespace KvNode.Transactions;
@@ -15,7 +16,10 @@ internal sealed class TransactionMetrics
     public TransactionMetrics(Meter meter, SlotQueue slots)
     {
         meter.CreateObservableCounter(
-            "kv.transactions", _outcomes.Measure, "{transaction}", "Transactions that this node ran, by outcome.");
+            "kv.transactions", _outcomes.Measure, "{transaction}", "Transactions of this node's clients, by outcome.");
+        meter.CreateObservableCounter(
+            "kv.transaction.forwards", Forwards.Measure, "{transaction}",
+            "Transactions sent to the node where their rivals meet, by outcome.");
         Add("kv.transaction.retries", TransactionEvent.Retry, "Attempts repeated after a conflict.");
         Add("kv.transaction.aborts", TransactionEvent.Abort, "Attempts aborted by a request that they held up.");
         Add("kv.transaction.recoveries", TransactionEvent.Recovery, "Commits finished for a lost or slow coordinator.");
@@ -32,13 +36,16 @@ internal sealed class TransactionMetrics
             name, () => Volatile.Read(ref _events[(int)counted]), "{transaction}", description);
     }
 
+    public ForwardCounts Forwards { get; } = new();
+
     public void CountGroup(int members)
     {
         Interlocked.Increment(ref _groups);
         Interlocked.Add(ref _members, members);
     }
 
-    public void Count(ClientReply reply) => _outcomes.Count(reply);
+    /// <summary>Only the <see cref="Forwarder"/> calls it: the runner also answers other nodes' transactions.</summary>
+    public void CountAnswer(ClientReply reply) => _outcomes.Count(reply);
 
     public void Count(TransactionEvent happened) => Interlocked.Increment(ref _events[(int)happened]);
 }

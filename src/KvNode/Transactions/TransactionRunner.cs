@@ -21,7 +21,6 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         var member = new Member(request, Now, reply =>
         {
             memory?.Dispose();
-            transactions.Metrics.Count(reply);
             replyTo.Tell(reply, ActorRefs.NoSender);
         });
         Change(() => _queue.Add(member));

@@ -114,6 +114,19 @@ public sealed class PeerMonitorTests : ActorTest
         Assert.Equal(HealthState.Open, _peer.State);
     }
 
+    [Fact]
+    public void An_offer_to_take_forwards_ends_with_the_run_that_has_made_it()
+    {
+        var monitor = Start();
+        monitor.Tell(new PeerAlive("b:1", 1) { ForwardClock = TimeSpan.Zero });
+        AwaitCondition(() => _peer.Offer is { Run: 1 });
+
+        monitor.Tell(new PeerHello("b:1", 2), TestActor);
+
+        FishForMessage(message => message is PeerAlive);
+        Assert.Null(_peer.Offer);
+    }
+
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

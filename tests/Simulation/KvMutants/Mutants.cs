@@ -10,7 +10,7 @@ internal static class Mutants
         .. WriteMutants.All, .. ReadMutants.All, .. ReplicaMutants.All, .. StorageMutants.All, .. ClockMutants.All,
         .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. WatchMutants.All,
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,
-        .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All,
+        .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All, .. ForwardMutants.All,
         .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. HealthMutants.All,
     ];
 

@@ -24,7 +24,7 @@ public sealed class CoreTests
         "ZoneFounding", "FoundingRules", "PreferenceLists", "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
         "ReadWindow", "PrefixPage", "Vigil", "HintTurns", "StorageSizes",
-        "ProbeSchedule", "ProbeEcho", "Witnesses",
+        "ProbeSchedule", "ProbeEcho", "Witnesses", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",

@@ -14,7 +14,10 @@ internal sealed class PendingRequest(IActorRef asker, bool isOfRead = false)
     /// <summary>The size of the value sent to the peer.</summary>
     public int Bytes { get; init; }
 
-    /// <summary>A poll for changes needs no disk, so it counts neither for nor against the peer's health.</summary>
+    /// <summary>
+    /// A poll for changes, or a forwarded transaction. It waits for others than the peer's disk, so it counts neither
+    /// for nor against the peer's health.
+    /// </summary>
     public bool IsPoll { get; init; }
 
     /// <summary>In the unit of the time provider's timestamps.</summary>

@@ -36,9 +36,11 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
         cluster.Reached.Add($"{(call.Writes ? "transaction" : "read-only transaction")}: {OutcomeOf(call)}");
         var failure = call.IsDecided || IsSlowerThanGrace(call, reason) ? null : $"{call}: {reason}";
         var faulty = cluster.Health.FaultySince(new TimeSpan(call.Start));
+        var isExcused = faulty.Count > 0 && WasForwarded(reason);
         if (planned.MustSucceed && failure is not null)
             _objections.Add($"no progress after all had healed: {failure}");
-        else if (cluster.Health.ServesAllKeys(call.Node, faulty) && HasNoExcuse(planned, new TimeSpan(call.Start)))
+        else if (!isExcused && cluster.Health.ServesAllKeys(call.Node, faulty)
+            && HasNoExcuse(planned, new TimeSpan(call.Start)))
             _due.Add((planned, _visits[^1], faulty.Count > 0, failure));
     }
 
@@ -77,6 +79,10 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     private bool IsSlowerThanGrace(RecordedCall call, string? reason) => !call.Writes && options.Latencies.IsSlow
         && reason?.Contains("gc-grace", StringComparison.Ordinal) == true
         && cluster.Machines[call.Node].Node?.Replication.Ring.Allows(RingLevel.Transactions) == false;
+
+    /// <summary>For some seconds after its last rival, a transaction also depends on the node that runs it.</summary>
+    private static bool WasForwarded(string? reason) =>
+        reason?.Contains("forwarded to", StringComparison.Ordinal) == true;
 
     private static string OutcomeOf(RecordedCall call) => call switch
     {

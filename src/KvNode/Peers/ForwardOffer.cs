@@ -1,0 +1,14 @@
+using KvMessages.Peer;
+
+namespace KvNode.Peers;
+
+/// <summary>A peer has announced that it takes forwarded transactions.</summary>
+/// <param name="Run">The peer's run that has said so. The next one may be of an older release.</param>
+/// <param name="ClockAhead">The least by which its monotonic clock is ahead of this node's. The announcement's time on
+/// the way lowers it, so a deadline that is converted with it comes early, not late.</param>
+internal sealed record ForwardOffer(ulong Run, TimeSpan ClockAhead)
+{
+    /// <returns>Null if the peer takes none.</returns>
+    public static ForwardOffer? In(PeerAlive alive, TimeSpan now) =>
+        alive.ForwardClock is { } clock ? new ForwardOffer(alive.Incarnation, clock - now) : null;
+}

@@ -1,0 +1,102 @@
+using KvMessages.Peer;
+using KvNode.Peers.Health;
+using KvNode.Remoting;
+using KvNode.Requests;
+
+namespace KvNode.Transactions.Forwarding;
+
+/// <summary>
+/// Decides for each transaction of this node's clients whether it runs here, or on the node where its rivals meet.
+/// Read <see cref="Rivalries"/> next, then <see cref="Forward"/> and <see cref="ForwardTarget"/>. Thread-safe.
+/// </summary>
+/// <param name="run">Runs a transaction on this node.</param>
+internal sealed class Forwarder(TransactionContext transactions, Action<TransactionRequest, IActorRef> run)
+{
+    private readonly Replication _replication = transactions.Ballots.Replication;
+    private readonly Lock _lock = new();
+    private readonly Rivalries _rivalries = new();
+    private ulong _forwards;
+
+    public TransactionContext Transactions => transactions;
+
+    public TimeSpan Now => transactions.Node.System.Scheduler.MonotonicClock;
+
+    private RingMember Self => _replication.Peers.Self.Member;
+
+    public void Start(TransactionRequest request, IActorRef replyTo)
+    {
+        var client = new CountedReply(replyTo, transactions.Metrics);
+        int? home;
+        lock (_lock)
+            home = _rivalries.HomeOf(request.Operations, Now);
+        if (home is not { } partition || !TryForward(request, client, partition))
+            RunOwn(request, client);
+    }
+
+    /// <summary>Looks for another node's intent in the reply to a step.</summary>
+    public void Observe(ClientReply reply)
+    {
+        if (reply is Stored { Entry: { Intent: { } intent } entry }
+            && intent.Slot / HiddenKeys.SlotsPerNode != Self.Ordinal)
+            NoteRival(entry.Key);
+    }
+
+    /// <inheritdoc cref="Rivalries.NoteRival"/>
+    public void NoteRival(Key key)
+    {
+        lock (_lock)
+            _rivalries.NoteRival(key, Now);
+    }
+
+    public void RunOwn(TransactionRequest request, IActorRef client)
+    {
+        lock (_lock)
+            _rivalries.NoteOwn(request.Operations, Now);
+        run(request, client);
+    }
+
+    /// <summary>Runs another node's transaction. It is never forwarded again.</summary>
+    /// <param name="replyTo">Makes the receiver of the reply, given the indexes of the contested operations.</param>
+    public void RunForwarded(ulong origin, TransactionRequest request, Func<List<int>, IActorRef> replyTo)
+    {
+        List<int> contested;
+        lock (_lock)
+            contested = _rivalries.NoteForwarded(origin, request.Operations, Now);
+        run(request, replyTo(contested));
+    }
+
+    private bool TryForward(TransactionRequest request, IActorRef client, int home)
+    {
+        var (ring, remoting) = (_replication.Ring, transactions.Node.Remoting);
+        var size = ForwardTransaction.SizeOf(request.Operations);
+        var room = Math.Min(ForwardRules.MaxSize, remoting.MaxFrame - FrameSize.Overhead);
+        var owners = ring.Owners(home, _replication.Settings.ReplicasIn(ring));
+        if (size > room / 2 || ForwardRules.TargetOf(owners, Self, IsFit) is not { } member
+            || _replication.Peers[member] is not { Offer: { } offer } target)
+            return false;
+        return new Forward(this, target, request, client).TrySend(new ForwardTransaction(request.Operations)
+        {
+            Origin = ((ulong)(uint)Self.Ordinal << 32) | remoting.Run,
+            Number = Interlocked.Increment(ref _forwards),
+            TargetRun = offer.Run,
+            Until = Now + ForwardRules.TimeoutAtTarget(request.Timeout) + offer.ClockAhead,
+            MaxResultSize = Math.Min(request.MaxResultSize, room - size),
+            Ring = ring.Version,
+        });
+    }
+
+    private bool IsFit(RingMember member) =>
+        _replication.Peers[member] is { Offer: not null, Faults: NodeFaults.None, State: HealthState.Closed };
+
+    /// <summary>A transaction is counted where its client has sent it, by what that client is told.</summary>
+    private sealed class CountedReply(IActorRef client, TransactionMetrics metrics) : ReplyRef
+    {
+        protected override IActorRef Owner => client;
+
+        protected override void OnMessage(object message, IActorRef? sender)
+        {
+            metrics.CountAnswer((ClientReply)message);
+            client.Tell(message, ActorRefs.NoSender);
+        }
+    }
+}
