@@ -9,6 +9,9 @@ public sealed record Increment(long By, long? ExpiresAt = null, long ExpirySlack
 
     public long? Max { get; init; }
 
+    /// <summary>If so, a put or a delete of the same group may replace its sum before that is stored.</summary>
+    public bool IsOfTransaction { get; init; }
+
     /// <summary>Whether it would take this value past the bound that lies ahead.</summary>
     public bool PassesBound(Int128 value) =>
         By < 0 ? Min is { } min && value + By < min : By > 0 && Max is { } max && value + By > max;

@@ -80,6 +80,18 @@ public sealed class HistoryFileTests
     }
 
     [Fact]
+    public void An_add_of_a_call_has_its_bounds_its_expiry_and_its_refusal() => Assert.EndsWith(
+        """
+
+        call 0 5 c0 n0 transaction acknowledged 1 add "n" by 2 max 9 sum-expires 70 "3" -
+        call 9 14 c0 n0 transaction refused 1 add "n" not-added by -4 min 0 "3" -
+
+        """,
+        Encoding.UTF8.GetString(Write(HistoryOf(
+            Calls.Applied(0, Calls.Add("n", 2, "3") with { Max = 9, SumExpiresAt = 70 }),
+            Calls.Refused(9, Calls.Add("n", -4).NotAdded(at: "3") with { Min = 0 })))));
+
+    [Fact]
     public void Any_text_is_quoted_in_printable_ASCII() => Assert.EndsWith(
         "\nevent 1 \"a b\\u000a\\u0022\\u005c\\u00e9\\ud800\"\n",
         Encoding.UTF8.GetString(Write(HistoryOf(new Event(1, "a b\n\"\\\u00e9\ud800")))));

@@ -37,12 +37,26 @@ public sealed class AnomalyTests
         ["refused for no reason"] = [Refused(10, Delete("a").If(1).Failing(1))],
         ["refused for an old tag"] = [Second, Refused(30, Delete("a").IfAbsent().Failing(1))],
         ["unknown, against its condition"] = [Unknown(10, Put("a", "a2"), Get("b").IfAbsent()), Applied(20, A2)],
+        ["two writers told one tag"] = [Applied(10, Put("a", "a2", 3)), Applied(10, Put("a", "a3", 3))],
+        ["read of an attempt that was repeated"] = [Applied(20, Put("a", "a2", 5)), Applied(20, A2)],
+        ["refused for an attempt that was repeated"] =
+            [Applied(20, Put("a", "a2", 5)), Refused(20, Delete("a").If(1).Failing(3))],
+        ["one key read before a plain write, and one after the next"] =
+        [
+            Applied(20, Put("a", "a2", 3)).Alone(), Applied(30, Put("b", "b2", 4)).Alone(),
+            Applied(10, A1, Put("b", "b3", 5)) with { End = 50 },
+        ],
         ["expired early"] = [Brief, Applied(30, Get("a")) with { Clocks = new ClockReadings(400, 499) }],
         ["expired late"] = [Brief, Applied(30, A2) with { Clocks = new ClockReadings(500, 600) }],
         ["stale listing"] = [Second, Listing(30, A2, B1)],
         ["listed, but not applied"] = [Refused(20, Put("a", "a2")), Listing(10, A2)],
         ["listed, and then undone"] = [Open, Listing(10, A2, B1), Applied(200, B1)],
         ["torn snapshot"] = [Second, Snapshot(19, A2, B1)],
+        ["snapshot with the plain write that a transaction has replaced"] =
+        [
+            Applied(18, Put("a", "a2", 3)).Alone(), Applied(18, Put("a", "a3", 5), Put("b", "b2", 4)),
+            Snapshot(19, A2, B2),
+        ],
         ["snapshot of half a rename"] = [Rename, Snapshot(30, Get("a"), Get("c"))],
         ["stale snapshot"] = [Second, Snapshot(30, A1, B1)],
         ["snapshot without a key that was prolonged"] =

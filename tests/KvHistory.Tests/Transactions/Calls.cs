@@ -26,6 +26,9 @@ internal static class Calls
 
     public static KeyPart Failing(this KeyPart part, ulong? tag) => part with { HasFailed = true, Tag = tag };
 
+    public static KeyPart NotAdded(this KeyPart part, string? at = null) =>
+        part with { HasFailed = true, IsNotAdded = true, Value = at };
+
     public static KeyPart Add(string key, long by, string? sum = null, ulong? tag = null) =>
         new(OperationKind.Add, key) { By = by, Value = sum, Tag = tag };
 }

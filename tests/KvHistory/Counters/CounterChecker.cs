@@ -3,9 +3,9 @@ namespace KvHistory.Counters;
 /// <summary>
 /// Judges keys that have increments. Their quorum operations must be those of one register with rising tags, in which
 /// an acknowledged increment counts once, an unknown one at most once, and a refused one never. A sum keeps the expiry
-/// of the value before it, and has a tag unless another increment follows in the same entry. No sum passes
-/// its increment's bound, and a 409 at a bound names a value from which it would. An expiry change needs a live value,
-/// keeps it, and gives it the new expiry and a new tag.
+/// of the value before it, and has a tag unless another increment, or in a transaction any write, follows in the same
+/// entry. No sum passes its increment's bound, and a 409 at a bound names a value from which it would. An expiry change
+/// needs a live value, keeps it, and gives it the new expiry and a new tag.
 /// </summary>
 /// <remarks>
 /// Of a write with an unknown outcome, condition and bounds are not checked. The search is quick if no two unknown

@@ -20,6 +20,9 @@ internal sealed record CounterState
     /// <summary>The value was never stored: a further increment has to follow.</summary>
     public bool IsInterim { get; init; }
 
+    /// <summary>The value is a transaction's sum that was never stored: a write of any kind has to follow.</summary>
+    public bool IsDraft { get; init; }
+
     /// <summary>A bit for each of the <see cref="HiddenWrites"/> that has applied.</summary>
     public BigInteger Used { get; init; }
 
@@ -46,13 +49,18 @@ internal sealed record CounterState
     public CounterState ExpiringAs(Operation change) =>
         Fresh(Value, change.NewExpiry?.At, change.NewExpiry?.Slack ?? 0) with { IsInterim = IsInterim };
 
-    public CounterState WithSum(Int128 sum) =>
-        this with { Value = sum.ToString(CultureInfo.InvariantCulture), HasTag = false, IsInterim = false };
+    public CounterState WithSum(Int128 sum) => this with
+    {
+        Value = sum.ToString(CultureInfo.InvariantCulture),
+        HasTag = false,
+        IsInterim = false,
+        IsDraft = false,
+    };
 
     /// <param name="tag">Null = the answer names none.</param>
     /// <returns>Null if the value cannot have this tag.</returns>
     public CounterState? Tagged(ulong? tag) => tag is not { } known ? this
-        : (HasTag ? known == Floor : known > Floor) ? this with { Floor = known, HasTag = true }
+        : !IsDraft && (HasTag ? known == Floor : known > Floor) ? this with { Floor = known, HasTag = true }
         : null;
 
     /// <returns>Null if the value cannot have the tag and the expiry that the answer names.</returns>

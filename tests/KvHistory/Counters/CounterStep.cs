@@ -44,8 +44,10 @@ internal sealed class CounterStep(Operation operation, HiddenWrites hidden)
         var bases = FindNumber(state, before);
         if (before == 0 && state.MayBeAbsentFor(operation))
             bases = bases.Append(state.CreatedBy(increment));
+        var isDraft = operation.Version is null && increment.IsOfTransaction;
+        var isInterim = operation.Version is null && !isDraft;
         return bases.Select(
-            basis => (basis.WithSum(sum) with { IsInterim = operation.Version is null }).ShownBy(operation));
+            basis => (basis.WithSum(sum) with { IsInterim = isInterim, IsDraft = isDraft }).ShownBy(operation));
     }
 
     private IEnumerable<CounterState> StopAtBound(CounterState state, string found)

@@ -17,8 +17,10 @@ internal static class CallLine
     private static string Words(KeyPart part) => $" {RecordedCall.Word(part.Kind)} {QuotedText.Quote(part.Key)}"
         + (part.Condition is null ? "" : $" if {part.Condition}")
         + (part.IfValue is { } expected ? $" equals {QuotedText.Quote(expected)}" : "")
-        + (part.HasFailed ? " failed" : "")
+        + (part.IsNotAdded ? " not-added" : part.HasFailed ? " failed" : "")
         + (part.By == 0 ? "" : Text($" by {part.By}"))
+        + part.Bounds
+        + (part.SumExpiresAt is { } kept ? Text($" sum-expires {kept}") : "")
         + (part.ExpiresAt is { } at ? Text($" expires {at}") : "")
         + (part.ExpirySlack == 0 ? "" : Text($" slack {part.ExpirySlack}"))
         + $" {(part.Value is { } value ? QuotedText.Quote(value) : "-")}"

@@ -24,8 +24,8 @@ namespace KvHistory.Files;
 /// A listing of folders ends with <c>folders "DELIMITER"</c>.
 /// A watch that has read a value goes on with <c>found</c> and such an entry.
 /// A call goes on with its <c>status</c>, <c>opened</c> and <c>clocks</c>, the number of its parts, and each as
-/// <c>KIND "KEY"</c>, its <c>if</c>, <c>equals</c>, <c>failed</c>, <c>by</c>, <c>expires</c> and <c>slack</c>, and
-/// <c>"VALUE"|- VERSION|-</c>.
+/// <c>KIND "KEY"</c>, its <c>if</c>, <c>equals</c>, <c>failed</c> or <c>not-added</c>, <c>by</c>, <c>min</c>,
+/// <c>max</c>, <c>sum-expires</c>, <c>expires</c> and <c>slack</c>, and <c>"VALUE"|- VERSION|-</c>.
 /// </summary>
 public static class HistoryFile
 {

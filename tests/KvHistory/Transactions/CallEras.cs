@@ -19,7 +19,7 @@ public static class CallEras
             yield return [.. isLater[false].Select(call => call.End < setback.At ? call : Open(call))];
             calls = setback.BackTo is { } backup
                 ? [.. isLater[false].SelectMany(call => InBackup(call, backup)), .. isLater[true]]
-                : WithoutSums([.. isLater[false].SelectMany(call => AfterLoss(call, setback.At)), .. isLater[true]]);
+                : WithoutSums([.. isLater[false].SelectMany(call => AfterLoss(call, setback.At))], isLater[true]);
         }
 
         yield return calls;
@@ -45,15 +45,15 @@ public static class CallEras
         .Select(part => Open(call) with
         {
             Kind = CallKind.SingleKey,
-            Parts = [part with { Condition = null, IfValue = null }],
+            Parts = [part with { Condition = null, IfValue = null, Min = null, Max = null }],
         });
 
-    /// <summary>Any of a key's increments may have survived, which are too many sums to try.</summary>
-    private static List<RecordedCall> WithoutSums(List<RecordedCall> calls)
+    /// <summary>Any of a key's earlier increments may have survived, which are too many sums to try.</summary>
+    private static List<RecordedCall> WithoutSums(List<RecordedCall> earlier, IEnumerable<RecordedCall> later)
     {
-        var counters = calls.SelectMany(call => call.Parts).Where(part => part.Kind == OperationKind.Add)
+        var counters = earlier.SelectMany(call => call.Parts).Where(part => part.Kind == OperationKind.Add)
             .Select(part => part.Key).ToHashSet();
-        return calls.ConvertAll(
-            call => call with { Parts = [.. call.Parts.Where(part => !counters.Contains(part.Key))] });
+        return [.. earlier.Concat(later)
+            .Select(call => call with { Parts = [.. call.Parts.Where(part => !counters.Contains(part.Key))] })];
     }
 }

@@ -3,7 +3,12 @@ namespace KvHistory.Transactions;
 /// <summary>Between the calls on several keys and what the checkers of single keys know.</summary>
 public static class CallProjections
 {
-    /// <summary>What a transaction is to each of its keys. A refusal counts only as writes that never apply.</summary>
+    private const int NotAdded = 409;
+
+    /// <summary>
+    /// What a transaction is to each of its keys. A refusal counts as writes that never apply, and a 409 is that of the
+    /// one increment that it names.
+    /// </summary>
     /// <param name="from">The replicas of a key; a transaction uses a majority of them.</param>
     public static IEnumerable<Operation> OperationsOf(RecordedCall call, int from) => call.Parts
         .Where(part => part.IsWrite || (call.IsAcknowledged && part is not { Value: null, Tag: not null }))
@@ -15,15 +20,16 @@ public static class CallProjections
             Key = part.Key,
             Value = part.Value,
             Condition = part.IsWrite && call.Outcome != Outcome.Refused ? ConditionOf(part) : null,
+            Increment = part.Increment is { } add ? add with { IsOfTransaction = true } : null,
             Ack = (from / 2) + 1,
             From = from,
             Outcome = call.Outcome,
             Start = call.Start,
             End = call.End,
             Version = call.IsAcknowledged ? part.Tag : null,
-            Status = call.Status,
-            ExpiresAt = part.ExpiresAt,
-            ExpirySlack = part.ExpirySlack,
+            Status = part.IsNotAdded ? NotAdded : call.Status == NotAdded ? null : call.Status,
+            ExpiresAt = part.Kind == OperationKind.Add ? part.SumExpiresAt : part.ExpiresAt,
+            ExpirySlack = part.Kind == OperationKind.Add ? 0 : part.ExpirySlack,
             Clocks = call.Clocks,
         });
 
@@ -75,8 +81,11 @@ public static class CallProjections
             Value = operation.Value,
             Tag = operation.Version,
             Condition = operation.Condition,
-            HasFailed = operation.IsConditionFailed,
+            HasFailed = operation.IsConditionFailed || operation.IsNotAdded,
+            IsNotAdded = operation.IsNotAdded,
             By = operation.Increment?.By ?? 0,
+            Min = operation.Increment?.Min,
+            Max = operation.Increment?.Max,
             ExpiresAt = expiresAt,
             ExpirySlack = slack,
         };

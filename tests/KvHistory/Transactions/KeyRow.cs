@@ -1,3 +1,5 @@
+using KvHistory.Counters;
+
 namespace KvHistory.Transactions;
 
 /// <summary>What is known of a key at one point of an order.</summary>
@@ -15,6 +17,12 @@ internal sealed record KeyRow
 
     public bool HasTag { get; private init; }
 
+    /// <summary>The value is a sum that was never stored, so it has no tag that anybody could see.</summary>
+    public bool IsInterim { get; init; }
+
+    /// <summary>Null = the value is no counter.</summary>
+    public Int128? Number => CounterState.NumberOf(Value);
+
     /// <summary>The call that has left it; null = none has.</summary>
     public Placement? Writer { get; init; }
 
@@ -26,7 +34,7 @@ internal sealed record KeyRow
     public bool MayBeLive(ClockReadings? clocks) => Value is not null && clocks?.RuleOut(Expiry.Latest) != true;
 
     /// <summary>Another value with the same expiry, and a higher tag.</summary>
-    public KeyRow With(string? value) => this with { Value = value, HasTag = false };
+    public KeyRow With(string? value) => this with { Value = value, HasTag = false, IsInterim = false };
 
     public KeyRow ExpiringAs(KeyPart write) => this with
     {
@@ -39,9 +47,10 @@ internal sealed record KeyRow
     /// <param name="tag">Null = the answer names none.</param>
     /// <returns>Null if it cannot have this tag.</returns>
     public KeyRow? Tagged(ulong? tag) => tag is not { } known ? this
-        : (HasTag ? known == Floor : known > Floor) ? this with { Floor = known, HasTag = true }
+        : !IsInterim && (HasTag ? known == Floor : known > Floor) ? this with { Floor = known, HasTag = true }
         : null;
 
     public override string ToString() =>
-        (Value ?? "no value") + (HasTag ? string.Create(CultureInfo.InvariantCulture, $" @{Floor:x}") : "");
+        (Value ?? "no value") + (HasTag ? string.Create(CultureInfo.InvariantCulture, $" @{Floor:x}") : "")
+        + (IsInterim ? " without a tag" : "");
 }

@@ -15,10 +15,6 @@ internal sealed class OrderSearch(Placements calls)
 
     private readonly Dictionary<Position, List<IndexSet>> _seen = new(Position.SameState);
 
-    /// <summary>A sum may need several optional calls, none of which serves alone.</summary>
-    private readonly HashSet<int> _summed = [.. calls.Optional.SelectMany(call => call.Rules)
-        .Where(rule => rule.Part.Kind == OperationKind.Add).Select(rule => rule.Key)];
-
     private int _turn;
 
     private enum Stage
@@ -51,20 +47,20 @@ internal sealed class OrderSearch(Placements calls)
         return Explain(furthest, "no order explains");
     }
 
-    private void Visit(Position position)
+    private void Visit(Position position, bool isSumming = false)
     {
         if (!_seen.TryGetValue(position, out var uses))
             _seen[position] = uses = [];
         if (uses.Exists(used => used.IsSubsetOf(position.Used)))
             return;
         uses.Add(position.Used);
-        Enqueue(position, Stage.Required);
+        Enqueue(position with { IsSumming = isSumming }, Stage.Required);
     }
 
     private void Enqueue(Position position, Stage stage) => _waiting.Enqueue(
         (position, stage),
         (position.Guesses + (stage == Stage.Guessing ? 1 : 0), calls.Required.Count - position.Done.Count,
-            position.Used.Count, _turn++));
+            position.IsSumming ? -position.Used.Count : position.Used.Count, _turn++));
 
     private void PlaceRequired(Position position)
     {
@@ -77,7 +73,7 @@ internal sealed class OrderSearch(Placements calls)
             return;
         }
 
-        next.ForEach(Visit);
+        next.ForEach(after => Visit(after));
         Enqueue(position, Stage.Serving);
         Enqueue(position, Stage.Guessing);
     }
@@ -93,14 +89,35 @@ internal sealed class OrderSearch(Placements calls)
                 continue;
             foreach (var after in After(position with { Used = position.Used.With(index) }, call))
             {
-                if (guesses != call.Rules.Any(rule => Serves(rule, unserved[rule.Key], after)))
-                    Visit(after with { Guesses = position.Guesses + (guesses ? 1 : 0) });
+                var writes = call.Rules.Where(rule => rule.Writes).Select(rule => rule.Key).ToList();
+                var isSumming = writes.Exists(key => LeadsToSum(key, unserved[key], after, due));
+                var serves = isSumming || writes.Exists(key => unserved[key].Exists(one => one.Fits(after.Rows[key])));
+                if (guesses != serves)
+                    Visit(after with { Guesses = position.Guesses + (guesses ? 1 : 0) }, isSumming);
             }
         }
     }
 
-    private bool Serves(PartRule rule, List<PartRule> unserved, Position after) =>
-        rule.Writes && unserved.Exists(other => _summed.Contains(rule.Key) || other.Fits(after.Rows[rule.Key]));
+    /// <summary>A sum may need several calls with an unknown outcome, none of which makes it fit alone.</summary>
+    private bool LeadsToSum(int key, List<PartRule> unserved, Position after, long due)
+    {
+        var counter = after.Rows[key].Value is null ? 0 : after.Rows[key].Number;
+        return unserved.Exists(
+            other => other.FoundNumber - counter is { } gap && IsSumOfSome(gap, calls.HiddenAmounts(key, after, due)));
+    }
+
+    /// <summary>Goes by the amounts' lowest set bits, since no later amount can change a bit below its own.</summary>
+    private static bool IsSumOfSome(Int128 sum, IEnumerable<long> amounts)
+    {
+        HashSet<Int128> rests = [sum];
+        foreach (var amount in amounts.Where(amount => amount != 0).OrderBy(long.TrailingZeroCount))
+        {
+            rests.RemoveWhere(rest => Int128.TrailingZeroCount(rest) < long.TrailingZeroCount(amount));
+            rests.UnionWith([.. rests.Select(rest => rest - amount)]);
+        }
+
+        return rests.Contains(0);
+    }
 
     /// <param name="position">It has the call among its sets already.</param>
     private IEnumerable<Position> After(Position position, Placement call) => call.After(position.Rows)

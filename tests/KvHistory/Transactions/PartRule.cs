@@ -1,3 +1,5 @@
+using KvHistory.Counters;
+
 namespace KvHistory.Transactions;
 
 /// <summary>What one part of a call must have found, given its answer, and what it leaves.</summary>
@@ -19,6 +21,16 @@ internal sealed class PartRule(int key, RecordedCall call, KeyPart part)
     /// <summary>The tag that it has found; null if that is not known.</summary>
     public ulong? FoundTag => part.HasFailed ? part.Tag : part.Condition?.Tag ?? (Writes ? null : part.Tag);
 
+    /// <summary>The counter that it has found; null if that is not known.</summary>
+    public Int128? FoundNumber => part switch
+    {
+        { IsNotAdded: true } or { Kind: OperationKind.Get, HasFailed: false, Value: not null } =>
+            CounterState.NumberOf(part.Value),
+        { HasFailed: true } => null,
+        { Kind: OperationKind.Add, Value: not null } => CounterState.NumberOf(part.Value) - part.By,
+        _ => CounterState.NumberOf(part.IfValue),
+    };
+
     /// <summary>Once the key is past this tag, the part fits no more.</summary>
     public ulong? LastChance => FoundTag ?? part.Tag;
 
@@ -36,6 +48,8 @@ internal sealed class PartRule(int key, RecordedCall call, KeyPart part)
 
     private KeyRow? AfterNothing(KeyRow row)
     {
+        if (part.IsNotAdded)
+            return IsRefusedAt(0) ? row : null;
         var holds = part.IfValue is null && part.Condition?.NeedsValue != true;
         if (part.HasFailed)
             return !holds && part.Tag is null ? row : null;
@@ -51,6 +65,8 @@ internal sealed class PartRule(int key, RecordedCall call, KeyPart part)
 
     private KeyRow? AfterValue(KeyRow row)
     {
+        if (part.IsNotAdded)
+            return IsRefusedAt(row.Number) ? row : null;
         var hasValue = (part.IfValue ?? row.Value) == row.Value;
         if (part.HasFailed)
             return part.Tag is null || (hasValue && part.Condition?.Holds(part.Tag) != false) ? null : Tag(row);
@@ -69,11 +85,19 @@ internal sealed class PartRule(int key, RecordedCall call, KeyPart part)
 
     private KeyRow? Add(KeyRow basis)
     {
-        if (!long.TryParse(basis.Value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number))
+        if (basis.Number is not { } number || Overflows(number) || part.Increment!.PassesBound(number))
             return null;
-        var sum = ((Int128)number + part.By).ToString(CultureInfo.InvariantCulture);
-        return (part.Value ?? sum) == sum ? Tag(basis.With(sum)) : null;
+        var sum = (number + part.By).ToString(CultureInfo.InvariantCulture);
+        var isInterim = call.IsAcknowledged && part.Tag is null;
+        return (part.Value ?? sum) == sum ? Tag(basis.With(sum) with { IsInterim = isInterim }) : null;
     }
+
+    /// <param name="counter">Null = the value is no number.</param>
+    private bool IsRefusedAt(Int128? counter) => part.Value is null
+        ? counter is not { } any || Overflows(any)
+        : counter is { } number && number == FoundNumber && part.Increment!.PassesBound(number);
+
+    private bool Overflows(Int128 number) => number + part.By > long.MaxValue || number + part.By < long.MinValue;
 
     private KeyRow? Replace(KeyRow row, string? value) => Tag(row.With(value).ExpiringAs(part));
 

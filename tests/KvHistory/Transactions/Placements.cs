@@ -47,6 +47,16 @@ internal sealed class Placements
             .Where(rule => !_writtenTags.Contains((key, rule.FoundTag)) && !rule.Fits(row))];
     }
 
+    /// <summary>What the calls with an unknown outcome that have no place yet would add to the key.</summary>
+    /// <param name="due">Those that start later cannot come next.</param>
+    public IEnumerable<long> HiddenAmounts(int key, Position position, long due) => Optional
+        .Where((_, index) => !position.Used.Contains(index))
+        .SelectMany(one => one.Rules.Select(rule => (Placement: one, Rule: rule)))
+        .Concat(Waiting(key, position.Done))
+        .Where(one => one.Placement.Call.Outcome == Outcome.Unknown && one.Placement.Call.Start <= due)
+        .Where(one => one.Rule.Key == key && one.Rule.Part.Kind == OperationKind.Add)
+        .Select(one => one.Rule.Part.By);
+
     private Placement PlacementOf(RecordedCall call)
     {
         var parts = call.Outcome switch

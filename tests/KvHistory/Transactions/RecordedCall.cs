@@ -13,7 +13,7 @@ public sealed record RecordedCall : HistoryEntry
     /// <summary>Each of another key. A listing or a snapshot has a get for every key that it covers.</summary>
     public required IReadOnlyList<KeyPart> Parts { get; init; }
 
-    /// <summary>A refusal is a 412 if one part <see cref="KeyPart.HasFailed"/>, and otherwise "not applied".</summary>
+    /// <summary>A refusal is a 412 or 409 if one part <see cref="KeyPart.HasFailed"/>, or else "not applied".</summary>
     public required Outcome Outcome { get; init; }
 
     /// <summary>When the client sent it, in ticks of 100 ns.</summary>
@@ -35,7 +35,7 @@ public sealed record RecordedCall : HistoryEntry
 
     public bool IsAcknowledged => Outcome == Outcome.Acknowledged;
 
-    /// <summary>The store has carried it out, be it by finding a condition false.</summary>
+    /// <summary>The store has carried it out, be it by finding that it does not apply.</summary>
     public bool IsDecided => IsAcknowledged || Parts.Any(part => part.HasFailed);
 
     public bool Writes => Parts.Any(part => part.IsWrite);

@@ -3,7 +3,8 @@ namespace KvHistory.Transactions;
 /// <summary>
 /// Judges whether calls on several keys are strictly serializable: whether they have one order that respects real time,
 /// in which each key's tags rise and every answer is right. A call with an unknown outcome may take effect at any time
-/// from its start on, or never, but only as a whole.
+/// from its start on, or never, but only as a whole. A sum is exact, within its bounds, and keeps the expiry; one
+/// without a tag is replaced before anybody reads the key.
 /// <para>
 /// A snapshot has a place in that order too, before its view was known to be open. Of each key it shows the state
 /// there, or a later single-key write that has not built on a later transaction. A listing is a snapshot of each key
@@ -11,8 +12,9 @@ namespace KvHistory.Transactions;
 /// </para>
 /// </summary>
 /// <remarks>
-/// Values may repeat, but the search is quickest if none is put twice into one key. The bounds of increments and the
-/// expiries that reads report are left to the checkers of single keys: see <see cref="CallProjections"/>.
+/// Values may repeat, but the search is quickest if none is put twice into one key, and if a key's increments are
+/// different powers of two. The expiries that answers report are left to the checkers of single keys: see
+/// <see cref="CallProjections"/>.
 /// </remarks>
 public static class TransactionChecker
 {
