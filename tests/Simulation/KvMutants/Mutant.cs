@@ -39,6 +39,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether clients run transactions, and save snapshots.</summary>
     public bool HasTransactions { get; init; }
 
+    /// <summary>Whether the runs with transactions have crowds and adds too.</summary>
+    public bool HasCrowds { get; init; }
+
     /// <summary>Whether only one node fails at a time.</summary>
     public bool IsCalm { get; init; }
 

@@ -1,3 +1,5 @@
+using KvHistory;
+
 namespace KvSimulation.Tests;
 
 /// <summary>Whole runs with transactions, judged by all checkers.</summary>
@@ -9,6 +11,13 @@ public sealed class TransactionRunTests
         "read-only transaction: applied", "transaction: started over", "transaction: aborted by another request",
         "transaction: settled before its answer", "snapshot: with images", "snapshot: view closed",
         "progress: transaction", "progress: read beside a transaction", "progress: transactions without a node",
+    ];
+
+    private static readonly string[] KindsOfCrowds =
+    [
+        "transaction: joined another's group", "transaction: forward answered", "transaction's add: applied",
+        "transaction's add: applied without a tag", "transaction's add: at a bound", "transaction's add: unknown",
+        "transaction's add: no number or overflow", "transaction: started over",
     ];
 
     [SimulatedFact]
@@ -30,6 +39,35 @@ public sealed class TransactionRunTests
             reached.Add(Run([profile]).Counts);
 
         Assert.All(Kinds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
+    }
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void Crowds_keep_the_guarantees_and_reach_groups_forwards_and_every_outcome_of_an_add()
+    {
+        var reached = new Tally();
+
+        var profiles = new ulong[] { 11, 12, 13, 14, 15, 16, 17, 18 }.SelectMany(Profiles);
+        foreach (var profile in profiles.TakeWhile(_ => KindsOfCrowds.Any(kind => reached[kind] == 0)))
+            reached.Add(Run([profile with { Crowds = true }]).Counts);
+
+        Assert.All(KindsOfCrowds, kind => Assert.True(reached[kind] > 0, $"no {kind} among {reached}"));
+    }
+
+    [Fact]
+    public void Crowds_have_keys_and_clients_of_their_own_and_add_another_power_of_two_each_time()
+    {
+        var options = new RunOptions { Seed = 5, Transactions = true, Crowds = true, Length = TimeSpan.FromMinutes(2) };
+
+        var plan = Plan.Of(options);
+
+        var isOfCrowd = plan.Requests.OfType<PlannedTransaction>()
+            .ToLookup(one => TransactionKeys.IsOfCrowd(one.Steps[0].Key));
+        var adds = isOfCrowd[true].SelectMany(one => one.Steps).Where(step => step.Kind == OperationKind.Add).ToList();
+        Assert.NotEmpty(adds);
+        Assert.Distinct(adds.Select(add => (add.Key, long.TrailingZeroCount(add.By))));
+        Assert.Distinct(plan.Elements.Select(element => element.Number));
+        Assert.Empty(isOfCrowd[true].Select(one => one.Client).Intersect(isOfCrowd[false].Select(one => one.Client)));
+        Assert.DoesNotContain(Plan.Of(options with { Crowds = false }).Keys, TransactionKeys.IsOfCrowd);
     }
 
     [Fact]

@@ -55,6 +55,7 @@ internal sealed class Search
             "--increments", mutant.HasIncrements.ToString(),
             "--batches", mutant.HasBatches.ToString(),
             "--transactions", mutant.HasTransactions.ToString(),
+            "--crowds", mutant.HasCrowds.ToString(),
             "--calm", mutant.IsCalm.ToString(),
             "--zones", mutant.HasZones.ToString(),
             "--lasting", mutant.HasLastingFaults.ToString(),

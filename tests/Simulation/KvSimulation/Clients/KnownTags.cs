@@ -23,10 +23,12 @@ internal sealed class KnownTags
 
     public void Learn(RecordedCall call)
     {
-        foreach (var part in call.Parts.Where(one => call.IsAcknowledged || one.HasFailed))
+        var told = call.Parts.Where(one => call.IsAcknowledged || one is { HasFailed: true, IsNotAdded: false });
+        foreach (var part in told)
         {
             var isDeleted = part is { Kind: OperationKind.Delete, HasFailed: false };
-            _latest[part.Key] = _own[(part.Key, call.Client)] = isDeleted ? null : part.Tag;
+            if (part is not { Kind: OperationKind.Add, HasFailed: false, Tag: null })
+                _latest[part.Key] = _own[(part.Key, call.Client)] = isDeleted ? null : part.Tag;
             if (call.IsAcknowledged)
                 _values[part.Key] = part.Value;
         }
@@ -46,6 +48,9 @@ internal sealed class KnownTags
             Value = step.Kind == OperationKind.Put ? step.Value ?? ValueOf(step, planned.Number) : null,
             Condition = AsPlanned(step.Condition, step.Key, planned.Client),
             IfValue = step.Condition == PlannedCondition.LatestValue ? _values.GetValueOrDefault(step.Key) : null,
+            By = step.Kind == OperationKind.Add ? step.By : 0,
+            Min = step.Min,
+            Max = step.Max,
         }),
     ];
 

@@ -52,6 +52,9 @@ internal static class CommandLine
     private static readonly Option<bool?> Transactions =
         new("--transactions") { Description = "whether clients run transactions and save snapshots [default: drawn]" };
 
+    private static readonly Option<bool?> Crowds =
+        new("--crowds") { Description = "whether runs with transactions have crowds and adds too [default: drawn]" };
+
     private static readonly Option<bool?> Calm =
         new("--calm") { Description = "whether members are fixed, and only one fails at a time [default: drawn]" };
 
@@ -120,7 +123,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Lasting, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Crowds, Lasting, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -181,6 +184,7 @@ internal static class CommandLine
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
             Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
+            Crowds = parsed.GetValue(Crowds) ?? CrowdPlanner.IsDrawn(seed),
             Lasting = parsed.GetValue(Lasting) ?? LastingPlanner.IsDrawn(seed),
             Clients = parsed.GetValue(Clients) ?? drawn.Clients,
             HotKeys = parsed.GetValue(HotKeys) ?? drawn.HotKeys,

@@ -28,7 +28,11 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. options.HasConditions ? new ConditionPlanner(options).Plan() : [],
             .. options.HasIncrements ? new CounterPlanner(options).Plan() : [],
         ];
-        var transactions = options.HasTransactions ? new TransactionPlanner(options).Requests() : [];
+        List<PlannedRequest> transactions =
+        [
+            .. options.HasTransactions ? new TransactionPlanner(options).Requests() : [],
+            .. options.HasCrowds ? new CrowdPlanner(options).Requests() : [],
+        ];
         var (atBallots, atTransactions) = (new FaultAim(options, races), new TransactionAim(options, transactions));
         IEnumerable<PlanElement> elements =
         [

@@ -21,14 +21,22 @@ internal sealed record PlannedTransaction(
         + $"{(AwaitsSwitch ? ", at a switch" : "")}: {string.Join(", ", Steps)}";
 }
 
-/// <summary>One key's part in a transaction: a get, a put or a delete.</summary>
+/// <summary>One key's part in a transaction: a get, a put, a delete or an add.</summary>
 internal sealed record PlannedStep(OperationKind Kind, string Key, PlannedCondition Condition = PlannedCondition.None)
 {
-    /// <summary>Of a put; null = for ever.</summary>
+    /// <summary>Of a put, or an add that creates its counter; null = for ever.</summary>
     public TimeSpan? TimeToLive { get; init; }
 
-    /// <summary>Of a put into an account: what it adds to the latest known balance; 0 = it empties it.</summary>
+    /// <summary>
+    /// Of an add; or of a put into an account: what it adds to the latest known balance, where 0 empties it.
+    /// </summary>
     public long By { get; init; }
+
+    /// <summary>Of an add.</summary>
+    public long? Min { get; init; }
+
+    /// <summary>Of an add.</summary>
+    public long? Max { get; init; }
 
     /// <summary>Of a put, in place of the usual value.</summary>
     public string? Value { get; init; }

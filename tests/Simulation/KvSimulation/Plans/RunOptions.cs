@@ -27,10 +27,10 @@ internal sealed record RunOptions
 
     public int Clients { get; init; } = 6;
 
-    /// <summary>With those of the conditional writes, the counters, transactions and the held lease, in turn.</summary>
+    /// <summary>With those of conditions, counters, crowds, transactions and the held lease, in turn.</summary>
     public int AllClients => Clients + (HasConditions ? ConditionPlanner.Clients : 0)
-        + (HasIncrements ? CounterPlanner.Clients : 0) + (HasTransactions ? TransactionPlanner.Clients : 0)
-        + (HasHeldLease ? LeasePlanner.Clients : 0);
+        + (HasIncrements ? CounterPlanner.Clients : 0) + (HasCrowds ? CrowdPlanner.Clients : 0)
+        + (HasTransactions ? TransactionPlanner.Clients : 0) + (HasHeldLease ? LeasePlanner.Clients : 0);
 
     public ConditionUse Conditions { get; init; }
 
@@ -60,6 +60,11 @@ internal sealed record RunOptions
     /// <inheritdoc cref="HasConditions"/>
     public bool HasTransactions =>
         Transactions && Conditions != ConditionUse.Refused && Members is not { DefaultShare: 0 };
+
+    public bool Crowds { get; init; }
+
+    /// <summary>Whether the <see cref="CrowdPlanner"/> adds its transactions, which are the ones with adds.</summary>
+    public bool HasCrowds => Crowds && HasTransactions;
 
     /// <summary>Transactions take the place of most races for single keys, so that a run costs the same.</summary>
     public double RaceShare => HasTransactions ? 0.35 : 1;
@@ -150,6 +155,7 @@ internal sealed record RunOptions
         ["clients"] = Text(Clients),
         ["cold-keys"] = Text(ColdKeys),
         ["conditions"] = (HasConditions ? Conditions : ConditionUse.None).ToString().ToLowerInvariant(),
+        ["crowds"] = HasCrowds ? "true" : "false",
         ["drawn"] = string.Join(" ", Drawn),
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),

@@ -1,3 +1,4 @@
+using System.Globalization;
 using KvHistory;
 
 namespace KvSimulation.Plans;
@@ -36,6 +37,21 @@ internal sealed class StepPlanner(SimulationRandom chance, string prefix)
         ];
     }
 
+    /// <summary>Takes the amount from one counter, and gives it to one or two others.</summary>
+    public List<PlannedStep> Order(long amount) =>
+    [
+        .. Some(TransactionKeys.Counters, chance.Chance(0.7) ? 2 : 3)
+            .Select((key, index) => Add(key, index == 0 ? -amount : amount)),
+    ];
+
+    /// <summary>Mostly adds, but also any other operation and condition. Half of them use a register too.</summary>
+    /// <param name="amount">No other request for these counters has this power of two.</param>
+    public List<PlannedStep> OnCounters(long amount) =>
+    [
+        .. Some(TransactionKeys.Counters, 1 + chance.Next(2)).Select(key => OnCounter(key, amount)),
+        .. Some(TransactionKeys.Mixed.Take(1), chance.Next(2)).Select(On),
+    ];
+
     public PlannedStep On(string key)
     {
         var kind = chance.Next(10) switch
@@ -64,6 +80,32 @@ internal sealed class StepPlanner(SimulationRandom chance, string prefix)
             : null;
 
     /// <summary>Different keys, in any order.</summary>
-    public List<string> Some(IReadOnlyList<string> names, int count) =>
+    public List<string> Some(IEnumerable<string> names, int count) =>
         [.. names.OrderBy(_ => chance.NextDouble()).Take(count).Select(name => prefix + name)];
+
+    /// <summary>A put may leave a text, or a number from which any later add of one sign overflows.</summary>
+    private PlannedStep OnCounter(string key, long amount)
+    {
+        if (chance.Chance(0.7))
+        {
+            var add = Add(key, chance.Chance(0.3) ? -amount : amount);
+            return add with { TimeToLive = DrawTimeToLive(OperationKind.Add, key) };
+        }
+
+        var number = (chance.Chance(0.15) ? long.MaxValue - amount : amount).ToString(CultureInfo.InvariantCulture);
+        return On(key) with { Value = chance.Chance(0.2) ? $"text{number}" : number };
+    }
+
+    /// <summary>A bound near the amount refuses by the counter's sign, and tries the edge on an absent key.</summary>
+    private PlannedStep Add(string key, long by)
+    {
+        long? bound = chance.Chance(0.3) ? by + chance.Next(3) - 1 : null;
+        var hasBoth = chance.Chance(0.3);
+        return new PlannedStep(OperationKind.Add, key)
+        {
+            By = by,
+            Min = hasBoth || by < 0 ? bound : null,
+            Max = hasBoth || by > 0 ? bound : null,
+        };
+    }
 }

@@ -8,12 +8,15 @@ internal sealed class TransactionAim(RunOptions options, IEnumerable<PlannedRequ
 {
     private const double Share = 0.75;
 
+    /// <summary>The first of a crowd runs alone, and the groups follow within so many times its length.</summary>
+    private const int CrowdTurns = 3;
+
     private readonly SimulationRandom _chance = new(options.Seed, "aim at transactions");
 
     private readonly List<PlannedTransaction> _targets =
     [
         .. requests.OfType<PlannedTransaction>().Where(one => one is { Writes: true, AwaitsSwitch: false })
-            .Where(one => one.At + options.Latencies.Transaction < options.Length).OrderBy(one => one.At),
+            .Where(one => one.At + LengthOf(one, options) < options.Length).OrderBy(one => one.At),
     ];
 
     public PlannedFault Aim(PlannedFault planned)
@@ -28,7 +31,10 @@ internal sealed class TransactionAim(RunOptions options, IEnumerable<PlannedRequ
             Pause when _chance.Chance(0.5) => new Pause(target.Node),
             _ => planned.Fault,
         };
-        var delay = _chance.Between(TimeSpan.Zero, options.Latencies.Transaction);
+        var delay = _chance.Between(TimeSpan.Zero, LengthOf(target, options));
         return planned with { At = target.At + delay, Fault = fault };
     }
+
+    private static TimeSpan LengthOf(PlannedTransaction target, RunOptions run) =>
+        (TransactionKeys.IsOfCrowd(target.Steps[0].Key) ? CrowdTurns : 1) * run.Latencies.Transaction;
 }

@@ -1,6 +1,8 @@
 namespace KvSimulation.Plans;
 
-/// <summary>The keys of transactions, such as <c>tx0/x</c>. A long run has several generations of them.</summary>
+/// <summary>
+/// The keys of transactions, such as <c>tx0/x</c>, and <c>tx-0/x</c> for crowds. A run has several generations of them.
+/// </summary>
 internal static class TransactionKeys
 {
     public const string Prefix = "tx";
@@ -13,6 +15,8 @@ internal static class TransactionKeys
 
     public const string AccountPrefix = "bank";
 
+    private const string CrowdPrefix = Prefix + "-";
+
     /// <summary>These have every kind of write.</summary>
     public static IReadOnlyList<string> Mixed { get; } = ["x", "y", Brief];
 
@@ -22,19 +26,27 @@ internal static class TransactionKeys
     /// <inheritdoc cref="Names"/>
     public static IReadOnlyList<string> Accounts { get; } = ["bank0", "bank1", "bank2"];
 
+    /// <summary>The counters of crowds.</summary>
+    public static IReadOnlyList<string> Counters { get; } = [Counter + "0", Counter + "1", Counter + "2"];
+
     public static bool Contains(string key) => key.StartsWith(Prefix, StringComparison.Ordinal);
 
-    public static bool IsCounter(string key) => Contains(key) && key.EndsWith(Counter, StringComparison.Ordinal);
+    public static bool IsCounter(string key) => Contains(key) && key.Contains(Counter, StringComparison.Ordinal);
+
+    public static bool IsOfCrowd(string key) => key.StartsWith(CrowdPrefix, StringComparison.Ordinal);
 
     public static bool IsAccount(string key) => Contains(key) && key.Contains(AccountPrefix, StringComparison.Ordinal);
 
     public static string PrefixOf(int generation) => $"{Prefix}{generation}/";
 
+    public static string CrowdPrefixOf(int generation) => $"{CrowdPrefix}{generation}/";
+
     /// <summary>The prefix of the key's generation.</summary>
     public static string PrefixOf(string key) => key[..(key.IndexOf('/') + 1)];
 
     /// <param name="prefix">That of a generation, or a longer one.</param>
-    public static IEnumerable<string> Under(string prefix) => Mixed.Concat(Names).Concat(Accounts).Append(Counter)
+    public static IEnumerable<string> Under(string prefix) => Mixed.Concat(Names).Concat(Accounts)
+        .Concat(IsOfCrowd(prefix) ? Counters : [Counter])
         .Select(name => PrefixOf(prefix) + name).Where(key => key.StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>A balance, and what makes the value unique.</summary>

@@ -8,16 +8,12 @@ namespace KvSimulation.Plans;
 /// the time that one transaction takes. Before some races a save begins.
 /// </summary>
 internal sealed class TransactionPlanner(RunOptions options)
-    : OperationPlanner(options, "transactions", FirstNumber, options.IsCalm ? 1 : options.Members is null ? 1.5 : 3)
+    : RacePlanner(options, "transactions", FirstNumber, RateOf(options) * (options.HasCrowds ? 0.6 : 1))
 {
     public const int Clients = Racers + Savers;
 
     private const int Racers = 6;
-    private const int Savers = 2;
     private const int FirstNumber = 8_000_000;
-
-    /// <summary>Each key adds to every listing, so a long run pauses between its generations.</summary>
-    private const int MostGenerations = 12;
 
     /// <summary>Of a counter: each request has a power of two, and the checkers try the sums of unknown ones.</summary>
     private const int Powers = 20;
@@ -33,15 +29,15 @@ internal sealed class TransactionPlanner(RunOptions options)
         [TransactionKeys.Mixed, TransactionKeys.Accounts, TransactionKeys.Names],
     ];
 
-    private int _number = FirstNumber;
     private int _power;
-    private string _prefix = "";
 
-    private int FirstClient => Options.AllClients - (Options.HasHeldLease ? LeasePlanner.Clients : 0) - Clients;
+    private int FirstClient => FirstClientOf(Options);
 
-    private StepPlanner Steps => new(Chance, _prefix);
+    public static int FirstClientOf(RunOptions run) =>
+        run.AllClients - (run.HasHeldLease ? LeasePlanner.Clients : 0) - Clients;
 
-    private TimeSpan Length => Options.Latencies.Transaction;
+    /// <summary>Races in a second, unless crowds take the place of some.</summary>
+    public static double RateOf(RunOptions run) => run.IsCalm ? 1 : run.Members is null ? 1.5 : 3;
 
     /// <summary>Whether the seed has transactions, if nobody says and its other options allow them.</summary>
     public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of transactions").Chance(0.42);
@@ -53,7 +49,7 @@ internal sealed class TransactionPlanner(RunOptions options)
         var span = Options.Length / generations;
         for (var generation = 0; generation < generations; generation++)
         {
-            (_prefix, _power) = (TransactionKeys.PrefixOf(generation), 0);
+            (Prefix, _power) = (TransactionKeys.PrefixOf(generation), 0);
             var end = (span * generation) + (span < 2 * Generation ? span : Generation) - Length;
             for (var at = (span * generation) + NextPause(); at < end; at += NextPause() + (Length / 3))
                 requests.AddRange(Race(at, themes[Chance.Next(themes.Length)]));
@@ -64,11 +60,11 @@ internal sealed class TransactionPlanner(RunOptions options)
 
     private List<PlannedRequest> Race(TimeSpan at, IReadOnlyList<string> names)
     {
-        List<PlannedRequest> race = Chance.Chance(0.15) ? [Save(at)] : [];
+        List<PlannedRequest> race = Chance.Chance(0.15) ? [Save(at, FirstClient + Racers)] : [];
         var spread = Chance.Chance(0.3) ? Length / 20 : Length;
         for (var racers = 1 + Chance.Next(Options.IsCalm ? 2 : 4); racers > 0; racers--)
         {
-            var number = _number++;
+            var number = NextNumber();
             var drawn = Draw(number, at + Chance.Between(TimeSpan.Zero, spread), FirstClient + (number % Racers));
             if (names is [TransactionKeys.Counter] && _power < Powers)
                 race.Add(OfCounter(drawn));
@@ -96,79 +92,15 @@ internal sealed class TransactionPlanner(RunOptions options)
 
     private PlannedRequest OfCounter(PlannedOperation drawn)
     {
-        var (key, amount) = (_prefix + TransactionKeys.Counter, 1L << _power++);
+        var (key, amount) = (Prefix + TransactionKeys.Counter, 1L << _power++);
         var value = amount.ToString(CultureInfo.InvariantCulture);
         var single = drawn with { By = amount, Value = value, Retries = 0 };
         return Chance.Next(10) switch
         {
-            < 4 => Transaction(drawn, [Steps.On(key) with { Value = value }, Steps.On(_prefix + "x")]),
+            < 4 => Transaction(drawn, [Steps.On(key) with { Value = value }, Steps.On(Prefix + "x")]),
             < 8 => Alone(single, OperationKind.Add, key),
             < 9 => Alone(single, OperationKind.Expire, key),
             _ => Write(single, key),
-        };
-    }
-
-    /// <summary>Some run out of time, or lose their client, in the middle of the protocol.</summary>
-    private PlannedTransaction Transaction(PlannedOperation drawn, List<PlannedStep> steps)
-    {
-        var usual = drawn.Timeout * (Options.IsCalm ? TransactionRequest.Deadlines : 2);
-        var timeout = Chance.Chance(0.08) ? Chance.Between(Length / 10, Length) : usual;
-        var planned = new PlannedTransaction(drawn.Number, drawn.At, drawn.Client, drawn.Node, steps, timeout);
-        return Chance.Chance(0.04) ? planned with { Patience = Chance.Between(TimeSpan.Zero, Length) } : planned;
-    }
-
-    private List<PlannedRequest> Gets(PlannedOperation drawn, IReadOnlyList<string> names)
-    {
-        var keys = Steps.Some(names, Options.HasBatches && Chance.Chance(0.5) ? names.Count : 1);
-        var get = Alone(drawn, OperationKind.Get, keys[0]) with { Batch = keys.Count > 1 ? drawn.Number : null };
-        return [get, .. keys.Skip(1).Select(key => get with { Number = _number++, Key = key })];
-    }
-
-    private PlannedOperation Write(PlannedOperation drawn, string key) =>
-        Alone(drawn, Chance.Chance(0.75) ? OperationKind.Put : OperationKind.Delete, key) with
-        {
-            Condition = Steps.DrawCondition() is var condition and not PlannedCondition.LatestValue
-                ? condition
-                : PlannedCondition.LatestTag,
-        };
-
-    /// <summary>Those with the usual timeout soon abort a transaction; the others have time to wait for it.</summary>
-    private PlannedOperation Alone(PlannedOperation drawn, OperationKind kind, string key)
-    {
-        var longer = Chance.Chance(0.5) ? Options.IntentDelay : TimeSpan.Zero;
-        return drawn with
-        {
-            Kind = kind,
-            Key = key,
-            Quorum = Quorum.Majority(Options.Copies),
-            UsesDefaults = true,
-            Timeout = drawn.Timeout + longer,
-            Patience = drawn.Patience + longer,
-            TimeToLive = Steps.DrawTimeToLive(kind, key),
-        };
-    }
-
-    private PlannedRange Listing(PlannedOperation drawn) => new(
-        drawn.Number, drawn.At, drawn.Client, drawn.Node, IsCluster: true, _prefix,
-        $"{KeyPrefix.Of(_prefix).End}", Limit: null, Chunks: null)
-    {
-        Timeout = Options.RangeTimeout,
-        PageSize = 2 + Chance.Next(8),
-    };
-
-    /// <summary>Its view opens just before the race or during it, and may stay open for the next few.</summary>
-    private PlannedSave Save(TimeSpan at)
-    {
-        var number = _number++;
-        var prefix = _prefix + (Chance.Chance(0.15) ? TransactionKeys.AccountPrefix : "");
-        var start = Chance.Between(at > Length ? at - Length : TimeSpan.Zero, at + Length);
-        var pause = Chance.Chance(0.5) ? Length : TimeSpan.FromMilliseconds(700);
-        return new PlannedSave(
-            number, start, FirstClient + Racers + (number % Savers), Chance.Next(Options.Machines), prefix,
-            PageSize: 1 + Chance.Next(3), Options.RangeTimeout)
-        {
-            Pause = Chance.Between(TimeSpan.Zero, pause),
-            ClosedAfter = Chance.Chance(0.25) ? Chance.Between(TimeSpan.Zero, 2 * pause) : null,
         };
     }
 }

@@ -35,6 +35,7 @@ internal sealed class OpenTransaction(
         {
             OperationKind.Put => TransactionVerb.Put,
             OperationKind.Delete => TransactionVerb.Delete,
+            OperationKind.Add => TransactionVerb.Add,
             _ when step.Condition != PlannedCondition.None && planned.Number % 2 == 0 => TransactionVerb.Check,
             _ => TransactionVerb.Get,
         };
@@ -42,6 +43,8 @@ internal sealed class OpenTransaction(
         {
             Value = Encoding.ASCII.GetBytes(part.Value ?? ""),
             TimeToLive = (long?)step.TimeToLive?.TotalMilliseconds,
+            By = part.By,
+            Bounds = (part.Min ?? part.Max) is null ? null : new CounterBounds(part.Min, part.Max),
             Condition = ClientCalls.ConditionOf(part.Condition),
         };
         return part.IfValue is { } expected
@@ -59,11 +62,15 @@ internal sealed class OpenTransaction(
         return reply =>
         {
             var answer = AnswerOf(machine.Number, reply);
+            // The target of a forward may still stamp a value after the origin has given up on it.
+            var stamped = answer.Outcome == Outcome.Unknown && Forwards.TargetIn(answer.Reason, cluster) is not null
+                ? answer with { Status = null }
+                : answer;
             var call = new RecordedCall
             {
                 Client = planned.Client,
                 Node = machine.Number,
-                Parts = [.. expiries.Select((expiry, index) => PartOf(index, expiry?.Invoke(answer), reply))],
+                Parts = [.. expiries.Select((expiry, index) => PartOf(index, expiry?.Invoke(stamped), reply))],
                 Outcome = answer.Outcome!.Value,
                 Start = start.Ticks,
                 End = world.Ticks,
@@ -80,6 +87,7 @@ internal sealed class OpenTransaction(
         null => new Answer(node, Outcome.Unknown),
         Committed => new Answer(node, Outcome.Acknowledged),
         TransactionRefused => new Answer(node, Outcome.Refused) { Status = 412 },
+        TransactionNotAdded refused => ClientCalls.AnswerOf(node, refused.Refusal),
         _ => ClientCalls.AnswerOf(node, reply),
     };
 
@@ -89,11 +97,17 @@ internal sealed class OpenTransaction(
         var part = parts[index] with { ExpiresAt = expiry?.ExpiresAt, ExpirySlack = expiry?.ExpirySlack ?? 0 };
         if (reply is TransactionRefused refusal && refusal.Operation == index)
             return part with { HasFailed = true, Tag = refusal.Tag?.Value };
-        if ((reply as Committed)?.Results[index] is not { } entry)
+        if (reply is TransactionNotAdded stopped && stopped.Operation == index)
+            return part with { HasFailed = true, IsNotAdded = true, Value = AnswerOf(node: 0, reply).Value };
+        if (reply is not Committed committed || committed.Results[index] is not { } entry)
             return part;
-        return part.IsWrite
-            ? part with { Tag = entry.Tag.Value }
-            : part with { Value = RangeCalls.ItemOf(entry).Value, Tag = entry.Tag.Value, ExpiresAt = entry.ExpiresAt };
+        part = part with { Tag = committed.Untagged.Contains(index) ? null : entry.Tag.Value };
+        return part.Kind switch
+        {
+            OperationKind.Add => part with { Value = RangeCalls.ItemOf(entry).Value, SumExpiresAt = entry.ExpiresAt },
+            OperationKind.Get => part with { Value = RangeCalls.ItemOf(entry).Value, ExpiresAt = entry.ExpiresAt },
+            _ => part,
+        };
     }
 
     /// <summary>Where members change, it is not known which disks count at this moment.</summary>
@@ -103,10 +117,12 @@ internal sealed class OpenTransaction(
             return;
         var rows = new DurableRows(cluster, key => cluster.ReplicasOf(key, options.Copies));
         cluster.Reached.Add("transaction: settled before its answer");
-        foreach (var written in committed.Results.Where((_, index) => parts[index].IsWrite))
+        foreach (var (index, result) in committed.Results.Index().Where(one => parts[one.Index].IsWrite))
         {
-            if (rows.IsUnsettled(written!))
-                cluster.Answers.Object($"{written!.Key}: a majority still has the intent of the answered {planned}");
+            // A later member of the group has written this key's entry, and may have deleted it.
+            var written = committed.Untagged.Contains(index) ? Entry.Tombstone(result!.Key, result.Tag) : result!;
+            if (rows.IsUnsettled(written))
+                cluster.Answers.Object($"{written.Key}: a majority still has the intent of the answered {planned}");
         }
     }
 }

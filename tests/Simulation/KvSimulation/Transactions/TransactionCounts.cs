@@ -5,11 +5,17 @@ namespace KvSimulation.Transactions;
 /// <summary>What no client sees, from the nodes' metrics. Those of a node that has shut down are gone.</summary>
 internal static class TransactionCounts
 {
+    private const string Groups = "transaction: group";
+    private const string Members = "transaction: member of a group";
+
     private static readonly Dictionary<string, string> Kinds = new()
     {
         ["kv.transaction.retries"] = "transaction: started over",
         ["kv.transaction.aborts"] = "transaction: aborted by another request",
         ["kv.transaction.recoveries"] = "transaction: commit finished by another node",
+        ["kv.transaction.groups"] = Groups,
+        ["kv.transaction.group.members"] = Members,
+        ["kv.transaction.forwards"] = "transaction: forward",
     };
 
     public static void AddTo(Tally reached)
@@ -20,9 +26,10 @@ internal static class TransactionCounts
             if (Kinds.ContainsKey(instrument.Name))
                 self.EnableMeasurementEvents(instrument);
         };
-        listener.SetMeasurementEventCallback<long>(
-            (instrument, count, _, _) => reached.Add(Kinds[instrument.Name], (int)count));
+        listener.SetMeasurementEventCallback<long>((instrument, count, tags, _) =>
+            reached.Add(Kinds[instrument.Name] + (tags is [var outcome] ? $" {outcome.Value}" : ""), (int)count));
         listener.Start();
         listener.RecordObservableInstruments();
+        reached.Add("transaction: joined another's group", reached[Members] - reached[Groups]);
     }
 }

@@ -6,7 +6,7 @@ namespace KvSimulation.Transactions;
 
 /// <summary>
 /// A transaction must succeed if its node and a majority of every key are healthy, its timeout fits the hardware, and
-/// no other request for its keys is under way. A 412 is a success.
+/// no other request for its keys is under way. A 412 or a 409 is a success.
 /// </summary>
 internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
 {
@@ -33,10 +33,11 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     {
         var until = Until(call.Start, call.End, call.IsDecided, planned.Timeout);
         _visits.Add(new Visit([.. call.Parts.Select(part => part.Key)], call.Start, call.End, until, call));
-        cluster.Reached.Add($"{(call.Writes ? "transaction" : "read-only transaction")}: {OutcomeOf(call)}");
+        Count(call);
         var failure = call.IsDecided || IsSlowerThanGrace(call, reason) ? null : $"{call}: {reason}";
         var faulty = cluster.Health.FaultySince(new TimeSpan(call.Start));
-        var isExcused = faulty.Count > 0 && WasForwarded(reason);
+        // For some seconds after its last rival, a transaction also depends on the node that runs it.
+        var isExcused = Forwards.TargetIn(reason, cluster) is { } target && faulty.Contains(target);
         if (planned.MustSucceed && failure is not null)
             _objections.Add($"no progress after all had healed: {failure}");
         else if (!isExcused && cluster.Health.ServesAllKeys(call.Node, faulty)
@@ -68,6 +69,21 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
         return _objections;
     }
 
+    private void Count(RecordedCall call)
+    {
+        cluster.Reached.Add($"{(call.Writes ? "transaction" : "read-only transaction")}: {OutcomeOf(call)}");
+        foreach (var add in call.Parts.Where(part => part.Kind == OperationKind.Add))
+        {
+            cluster.Reached.Add("transaction's add: " + add switch
+            {
+                { IsNotAdded: true, Value: null } => "no number or overflow",
+                { IsNotAdded: true } => "at a bound",
+                { Tag: null } when call.IsAcknowledged => "applied without a tag",
+                _ => OutcomeOf(call),
+            });
+        }
+    }
+
     /// <summary>On slow hardware a watcher's listing may lack the time to wait for a transaction.</summary>
     private bool HasNoExcuse(PlannedTransaction planned, TimeSpan start) => planned.Patience > planned.Timeout
         && (!planned.Writes || _intentsSince + options.Latencies.Round < start)
@@ -79,10 +95,6 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     private bool IsSlowerThanGrace(RecordedCall call, string? reason) => !call.Writes && options.Latencies.IsSlow
         && reason?.Contains("gc-grace", StringComparison.Ordinal) == true
         && cluster.Machines[call.Node].Node?.Replication.Ring.Allows(RingLevel.Transactions) == false;
-
-    /// <summary>For some seconds after its last rival, a transaction also depends on the node that runs it.</summary>
-    private static bool WasForwarded(string? reason) =>
-        reason?.Contains("forwarded to", StringComparison.Ordinal) == true;
 
     private static string OutcomeOf(RecordedCall call) => call switch
     {
