@@ -12,7 +12,31 @@ public sealed class PivotTests : ViewStoryTest
 
         Assert.Equal(("a=1 b=1", "a=later b=1"), (both.Finish(), LocalRows));
         Assert.Single(Ring.Events);
+        Assert.DoesNotContain("settle a", both.Taken);
         AssertClean();
+    }
+
+    [Fact]
+    public void A_key_is_the_pivot_of_newcomers_for_as_long_as_it_stays_busy()
+    {
+        var both = Request(Put("a", "1"), Put("b", "1"));
+        var crowd = Together(both);
+        var first = crowd.Start().Before("read views");
+        Write("a", "plain");
+        first.After("lock a");
+        Write("a", "plain");
+        first.Finish();
+
+        Assert.Equal("lock b, read views, lock a", FirstSteps());
+        Assert.Equal("lock a, lock b, read views", FirstSteps());
+        AssertClean();
+
+        string FirstSteps()
+        {
+            var next = crowd.With(both).Start();
+            next.Finish();
+            return string.Join(", ", next.Taken.Take(3));
+        }
     }
 
     [Fact]

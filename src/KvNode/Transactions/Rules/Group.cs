@@ -32,6 +32,9 @@ internal sealed class Group
     /// <summary>In the order of arrival.</summary>
     public List<Member> Members { get; } = [];
 
+    /// <inheritdoc cref="TransactionAttempt.BusyKey"/>
+    public Key? BusyKey { get; private set; }
+
     public static bool IsLarge(TransactionRequest request) =>
         request.Operations.Count > TransactionRequest.MaxOperations / 2
         || request.Operations.Sum(operation => (long)operation.Key.Utf8.Length + operation.Value.Length) > MaxBytes / 2;
@@ -71,6 +74,7 @@ internal sealed class Group
         if (attempt.MayHaveIntents && roster.Until - host.Now is var left && left > TimeSpan.Zero)
             await Task.WhenAny(cleanup, host.PauseAsync(left < roster.Patience ? left : roster.Patience));
         roster.Close();
+        BusyKey = attempt.BusyKey;
         leave();
         await cleanup;
         await Fork.WhenAll(roster.AllKeys.Select(key => key.Step));

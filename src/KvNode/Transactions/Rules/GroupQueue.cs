@@ -12,9 +12,18 @@ internal sealed class GroupQueue
     /// </summary>
     private const int Places = 2;
 
+    private const int MaxBusyKeys = 1024;
+
     private readonly List<Member> _waiting = [];
     private readonly List<Group> _running = [];
     private readonly KeyUses _held = new();
+
+    /// <summary>
+    /// The keys that a plain writer was still changing in their last commit. A newcomer that writes one of them takes
+    /// it as its pivot at once, since a first attempt without that would be slow and in vain.
+    /// </summary>
+    private readonly HashSet<Key> _busy = [];
+
     private long _arrivals;
 
     public bool HasWaiters => _waiting.Count > 0;
@@ -27,6 +36,7 @@ internal sealed class GroupQueue
     public bool Add(Member member)
     {
         member.Number = _arrivals++;
+        member.Pivot = member.Operations.FirstOrDefault(one => one.Writes && _busy.Contains(one.Key))?.Key;
         _waiting.Add(member);
         Followers++;
         return !_held.HasRivalOf(member);
@@ -49,6 +59,7 @@ internal sealed class GroupQueue
     {
         _running.Remove(group);
         group.Members.ForEach(_held.Remove);
+        RememberBusyKey(group);
         var unanswered = group.Members.FindAll(member => !member.IsAnswered);
         Followers += unanswered.Count + 1 - group.Members.Count;
         if (unanswered.Count == 0)
@@ -65,6 +76,16 @@ internal sealed class GroupQueue
         return overdue;
 
         bool IsOverdue(Member member) => member.QueuesUntil <= now;
+    }
+
+    private void RememberBusyKey(Group group)
+    {
+        _busy.ExceptWith(group.Members.Select(member => member.Pivot).OfType<Key>());
+        if (group.BusyKey is not { } key)
+            return;
+        if (_busy.Count == MaxBusyKeys)
+            _busy.Clear();
+        _busy.Add(key);
     }
 
     private Group? Gather(TimeSpan now)

@@ -46,8 +46,8 @@ internal sealed class Member(TransactionRequest request, TimeSpan arrival, Actio
     /// <summary>Whether a group that it leads counts among those that run at once.</summary>
     public bool NeedsPlace => Writes && !IsAlone && !IsApart;
 
-    /// <summary>The key whose verification has failed last; null = none has.</summary>
-    public Key? Pivot { get; private set; }
+    /// <summary>The key whose verification has failed last, or that is known to be busy; null = none.</summary>
+    public Key? Pivot { get; set; }
 
     /// <summary>It also writes intents on the keys that it only reads, or busy transactions would starve it.</summary>
     public bool LocksReads { get; private set; }

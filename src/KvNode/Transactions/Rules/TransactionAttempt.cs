@@ -29,6 +29,9 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     public bool MayBeCommitted { get; private set; }
 
+    /// <summary>The pivot, if another write has replaced its intent before it was settled.</summary>
+    public Key? BusyKey { get; private set; }
+
     public bool MayHaveIntents => roster.AllKeys.Any(key => key.MayHaveIntent);
 
     private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
@@ -177,7 +180,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     private async Task<bool> VerifyAsync(TransactionKey key)
     {
         if (key.NeedsIntent)
-            return (await registers.ReadAsync(key.Key))?.Intent == _intent;
+            return key.MayHaveIntent = (await registers.ReadAsync(key.Key))?.Intent == _intent;
         var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
         if (first is null && second is null)
         {
@@ -205,17 +208,26 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
         roster.Doing = "storing the committed values";
         var outcome = new Outcome(_intent.Slot, _intent.Id, commit);
-        var settling = Roster.StartAll(roster.AllKeys.Where(key => key.MayHaveIntent && key.IsReady), SettleAsync);
+        var locked = roster.AllKeys.Where(key => key.MayHaveIntent && key.IsReady);
+        var settling = Roster.StartAll(locked, key => SettleAsync(key, outcome));
         await Fork.WhenAll(draft.Answers.Select(one => roster.AnswerOnceSettledAsync(one.Member, one.Reply)));
         await settling;
         if (!commit.Entries.Keys.Any(key => roster[key].MayHaveIntent))
             _slot = _slot! with { Id = written.Version };
         return true;
+    }
 
-        async Task SettleAsync(TransactionKey key)
-        {
+    /// <summary>
+    /// A ballot for the pivot would lose to its plain writer again and again. That writer has probably removed the
+    /// intent already, which a quorum read proves as well.
+    /// </summary>
+    private async Task SettleAsync(TransactionKey key, Outcome outcome)
+    {
+        var read = key == _pivot ? await registers.RunAsync(new GetEntity(key.Key, default, default)) : null;
+        if (read is not Stored { Entry: var entry } || outcome.Decides(entry))
             await registers.SettleAsync(key.Key, outcome);
-            key.MayHaveIntent = false;
-        }
+        else if (entry?.Tag > key.FutureTag)
+            BusyKey = key.Key;
+        key.MayHaveIntent = false;
     }
 }
