@@ -16,6 +16,9 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 
     public bool IsSuccess => Failure is null;
 
+    /// <summary>The caller has stopped trying since its turn is over, which is no failure of the store.</summary>
+    public bool IsAbandoned { get; init; }
+
     /// <summary>What <see cref="ReadAccounts"/> has found, in the order of its keys.</summary>
     public IReadOnlyList<Account> Accounts { get; init; } = [];
 

@@ -41,10 +41,10 @@ internal sealed class Tally(int entries = 1)
     {
         lock (_lock)
         {
-            if (answer.Failure is { } reason)
-                _failures[reason] = _failures.GetValueOrDefault(reason) + 1;
-            else
+            if (answer.Failure is not { } reason)
                 _latencies.RecordValue(latency.Ticks);
+            else if (!answer.IsAbandoned)
+                _failures[reason] = _failures.GetValueOrDefault(reason) + 1;
             if (wait > LongestWait)
                 LongestWait = wait;
             Conflicts += answer.Conflicts;

@@ -14,7 +14,8 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
     private const int Stretch = 3;
 
     private const string Legend = """
-        Five nodes with three copies; each transfer reads and then writes, and starts over at once after a conflict.
+        Five nodes with three copies, which compile each method only once. Each transfer reads and then writes.
+        After a conflict it starts over at once, unless its turn is over.
         Rates, "fewest" and "most" leave out the transfers that ended after their turn's time was up, when the crowd
         thins out. "Fewest" and "most" are those of one caller in all turns. The accounts added up in the end.
 
@@ -23,7 +24,13 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
     /// <summary>Nodes go on forwarding a key's transactions for two seconds after they last met a rival.</summary>
     private static readonly TimeSpan Rest = Scale.Seconds(2.5);
 
-    public static NodeRing NewRing(string build) => new(NodeRing.Product, new RingOptions { Nodes = 5 }, build);
+    public static NodeRing NewRing(string build)
+    {
+        var ring = new NodeRing(NodeRing.Product, new RingOptions { Nodes = 5 }, build);
+        // On a few cores, five nodes would spend their first minutes on compiling their methods again.
+        ring.SetVariable("DOTNET_TieredCompilation", "0");
+        return ring;
+    }
 
     public async Task<string> Run()
     {
@@ -50,8 +57,8 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
     private static string Table(Side few, Side crowd)
     {
         var table = Markdown.Table(
-            "ten accounts", "sent to", "a second", "ratio", "conflicts a transfer", "fewest", "most", "p50 ms", "p99",
-            "failed");
+            "ten accounts", "sent to", "a second", "ratio", "conflicts a transfer", "fewest", "most",
+            "longest wait ms", "failed");
         foreach (var side in new[] { few, crowd })
         {
             var tally = side.Run.Tally;
@@ -59,19 +66,23 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
                 side.Run.Load.Title, side.Run.Way.Name, $"{side.Rates.Average():N0}",
                 side == few ? "1" : ComparisonTables.Ratio([.. side.Rates], [.. few.Rates]),
                 $"{(double)tally.Conflicts / tally.Total.Entries:F2}", $"{tally.SuccessesOfCallers.Min():N0}",
-                $"{tally.SuccessesOfCallers.Max():N0}", $"{tally.Latency(50):N0}", $"{tally.Latency(99):N0}",
+                $"{tally.SuccessesOfCallers.Max():N0}", $"{tally.LongestWait.TotalMilliseconds:N0}",
                 $"{tally.Failed:N0}");
         }
 
         return table.ToMarkDownString();
     }
 
-    /// <summary>It has no lead-in, which would last until each of 200 callers has got through.</summary>
+    /// <summary>It neither has a lead-in nor finishes its transfers: each would wait for all of 200 callers.</summary>
     private async Task Turn(Side side)
     {
         var (run, tally) = (side.Run, side.Run.Tally);
-        var before = tally.SuccessesOfCallers.Sum();
-        await ring.WithCallers(run.Load, run.Way, seed: tally.Turns.Count, loop => loop.Run(side.Length, tally));
+        var (before, end) = (tally.SuccessesOfCallers.Sum(), Task.Delay(side.Length));
+        var load = run.Load with
+        {
+            Next = (caller, random) => (Transfer)run.Load.Next(caller, random) with { Until = end },
+        };
+        await ring.WithCallers(load, run.Way, seed: tally.Turns.Count, loop => loop.Run(end, tally));
         side.Rates.Add((tally.SuccessesOfCallers.Sum() - before) / side.Length.TotalSeconds);
     }
 
