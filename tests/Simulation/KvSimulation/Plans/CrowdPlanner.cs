@@ -17,7 +17,7 @@ internal sealed class CrowdPlanner(RunOptions options)
     private const int Writers = 2;
     private const int FirstNumber = 8_500_000;
     private const int Powers = 56;
-    private const int MostPlainWrites = 10;
+    private const int MostPlainWrites = 20;
 
     /// <summary>Within how many times a transaction's length a crowd begins.</summary>
     private static readonly double[] Spreads = [0.05, 1, 1, 2, 4];
@@ -57,7 +57,8 @@ internal sealed class CrowdPlanner(RunOptions options)
 
     public List<PlannedRequest> Requests()
     {
-        var (requests, at) = (new List<PlannedRequest>(), NextPause());
+        // The ring's first intent needs every node, so most runs write it before the faults begin.
+        var (requests, at) = (new List<PlannedRequest>(), Chance.Chance(0.8) ? TimeSpan.Zero : NextPause());
         for (var generation = 0; generation < MostGenerations; generation++)
         {
             (Prefix, _power) = (TransactionKeys.CrowdPrefixOf(generation), 0);
@@ -74,7 +75,7 @@ internal sealed class CrowdPlanner(RunOptions options)
     {
         var (node, spread) = (Chance.Next(Options.Machines), Spreads[Chance.Next(Spreads.Length)] * Length);
         var shareOfNode = Chance.Chance(0.5) ? 1 : Chance.NextDouble() / 2;
-        var hasWriter = _theme is Theme.Mixed or Theme.Counters && Chance.Chance(0.6);
+        var hasWriter = _theme is Theme.Mixed or Theme.Counters && Chance.Chance(0.7);
         List<PlannedRequest> crowd = hasWriter ? PlainWrites(at, spread + (2 * Length)) : [];
         for (var left = Chance.Chance(0.15) ? 1 : 4 + Chance.Next(Members - 3); left > 0; left--)
         {
