@@ -58,13 +58,12 @@ public sealed class HiddenValueTests
     }
 
     [Fact]
-    public void An_emptied_list_keeps_its_tag_for_the_next_change()
+    public void An_emptied_list_and_a_missing_one_have_no_views()
     {
         var emptied = ViewList.In(Holding([]).Lift(new Version(2)));
 
         Assert.Empty(emptied.Open);
-        Assert.Equal(new Version(1), emptied.Tag);
-        Assert.Null(ViewList.In(null).Tag);
+        Assert.Empty(ViewList.In(null).Open);
     }
 
     private static Entry Holding(byte[] value) => Entry.Put(HiddenKeys.Views, new Version(1), value);

@@ -77,6 +77,19 @@ public sealed class PivotTests : ViewStoryTest
     }
 
     [Fact]
+    public void Neither_a_renewed_view_nor_a_new_one_of_other_keys_fails_a_retry()
+    {
+        var view = Open();
+        var both = RetryWithPivotA().Before("lock a");
+        Ring.Now += TimeSpan.FromMilliseconds(10);
+        Renew(view).Finish();
+        Open("other/");
+
+        Assert.Equal("a=1 b=1", both.Finish());
+        Assert.Single(Ring.Events);
+    }
+
+    [Fact]
     public void A_lease_that_expires_while_the_pivot_is_taken_guards_nothing()
     {
         Begin(Put("lease", "mine") with { TimeToLive = 1000 }).Finish();

@@ -164,15 +164,16 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     private static Entry WithOwnIntent(Entry basis, Intent own) => basis.Intent is null ? basis.WithIntent(own) : basis;
 
-    /// <param name="views">The list before the pivot. It holds for the pivot's instant only if it is the same
-    /// afterwards.</param>
+    /// <param name="views">The list before the pivot. If a view of one of the keys opens meanwhile, nobody knows on
+    /// which side of its cut the pivot's instant lies.</param>
     /// <returns>The time, for expiries, by which the pivot was taken.</returns>
     private async Task<long> TakePivotAsync(ViewList views)
     {
         await roster.ForEachAsync(key => key == _pivot, _pivot!.NeedsIntent ? WriteIntentAsync : ReadAsync);
         var takenAt = _host.Clock.ExpiryTime;
         _pivot.IsVerified = true;
-        if (roster.Members.Any(member => member.Writes) && (await registers.ReadViewsAsync()).Tag != views.Tag)
+        var opened = (await ReadViewsAsync()).Open.Where(view => views.Find(view.Id) is null);
+        if (opened.Any(view => roster.Keys.Any(key => view.Prefix.Matches(key.Key))))
             roster.StartAllOver();
         return takenAt;
     }

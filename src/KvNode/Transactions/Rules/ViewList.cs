@@ -5,12 +5,11 @@ namespace KvNode.Transactions.Rules;
 /// <summary>
 /// The value of <see cref="HiddenKeys.Views"/>: for each open view its id, expiry and prefix, as <see cref="Fields"/>.
 /// </summary>
-/// <param name="Tag">Null = the key has no value.</param>
-internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
+internal sealed record ViewList(IReadOnlyList<View> Open)
 {
     private const int IdAndExpirySize = 2 * sizeof(ulong);
 
-    public static ViewList Empty { get; } = new([], Tag: null);
+    public static ViewList Empty { get; } = new([]);
 
     public static ViewList In(Entry? entry)
     {
@@ -24,7 +23,7 @@ internal sealed record ViewList(IReadOnlyList<View> Open, Version? Tag)
             open.Add(new View(id, expiresAt, KeyPrefix.Of(prefix.IsEmpty ? null : Key.FromUtf8(prefix.Span))));
         }
 
-        return new ViewList(open, entry.Tag);
+        return new ViewList(open);
     }
 
     public static byte[] ToBytes(IReadOnlyList<View> open)

@@ -65,7 +65,7 @@ internal static class GroupMutants
         new(
             "views-around-pivot",
             "A transaction goes by the views that it has read before its pivot",
-            new Edit(Attempt, ".Tag != views.Tag", ".Tag != views.Tag && _pivot is null"))
+            new Edit(Attempt, "views.Find(view.Id) is null", "views.Find(view.Id) is null && _pivot is null"))
         {
             Test = "PivotTests.A_view_that_opens_before_the_pivot_is_locked_gets_its_images",
         },
