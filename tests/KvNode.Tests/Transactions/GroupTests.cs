@@ -1,5 +1,3 @@
-using KvMessages;
-
 namespace KvNode.Tests.Transactions;
 
 /// <summary>Transactions that share an attempt get the answers that they would get one after another.</summary>

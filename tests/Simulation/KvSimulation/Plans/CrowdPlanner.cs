@@ -76,7 +76,7 @@ internal sealed class CrowdPlanner(RunOptions options)
         var (node, spread) = (Chance.Next(Options.Machines), Spreads[Chance.Next(Spreads.Length)] * Length);
         var shareOfNode = Chance.Chance(0.5) ? 1 : Chance.NextDouble() / 2;
         var hasWriter = _theme is Theme.Mixed or Theme.Counters && Chance.Chance(0.7);
-        List<PlannedRequest> crowd = hasWriter ? PlainWrites(at, spread + (2 * Length)) : [];
+        var crowd = hasWriter ? PlainWrites(at, spread + (2 * Length)) : [];
         for (var left = Chance.Chance(0.15) ? 1 : 4 + Chance.Next(Members - 3); left > 0; left--)
         {
             var number = NextNumber();
