@@ -13,7 +13,7 @@ internal sealed class GrantCheck
     private const string NoPrefixWrite = "the API key may not write all keys with this prefix";
     private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
     private const string NoView = "the API key may not read all keys of this view";
-    private const string HigherRank = "this view was opened by an API key with more rights";
+    private const string HigherRank = "the API key has fewer rights than the opener of this view";
     private const int MaxNamedPrefixes = 8;
 
     private readonly (SecureSettings Settings, AccessRefusals Refusals, RevocationChecks Revocations)? _secured;

@@ -14,7 +14,8 @@ internal sealed class TransactionParser(HttpSettings settings, EntityOptions com
 
     protected override bool MayBeEmpty => false;
 
-    protected override string WhyKeysDiffer => "a key may appear only once: give one operation the condition";
+    protected override string WhyKeysDiffer =>
+        "a key may appear only once: give one operation the condition, or one add the sum";
 
     protected override ProblemDocument Malformed(string detail) => Problems.BadTransaction(detail);
 
