@@ -106,10 +106,11 @@ internal sealed class ScriptedFront
                 return;
             }
 
-            var request = (ClientRequest)message;
+            // A test may replace the script as soon as it sees the request.
+            var (request, script) = ((ClientRequest)message, front.Answer);
             front.Askers.Enqueue(Sender);
             front.Requests.Enqueue(request);
-            var answer = front.Answer(request);
+            var answer = script(request);
             if (answer is ScriptedRange range)
                 Context.ActorOf(range.Props).Forward(request);
             else if (answer is not null)
