@@ -13,7 +13,6 @@ namespace KvNode.Transactions;
 /// </summary>
 internal sealed class TransactionContext : IIntentResolver
 {
-    private readonly TransactionRunner _runner;
     private int _count;
 
     public TransactionContext(NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace)
@@ -25,8 +24,7 @@ internal sealed class TransactionContext : IIntentResolver
         Slots = new SlotQueue(new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal), HasMajority);
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
-        _runner = new TransactionRunner(this);
-        Forwarder = new Forwarder(this, _runner.Start);
+        Forwarder = new Forwarder(this, new TransactionRunner(this));
     }
 
     public NodeContext Node { get; }

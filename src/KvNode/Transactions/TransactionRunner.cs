@@ -15,15 +15,25 @@ internal sealed class TransactionRunner(TransactionContext transactions)
 
     private TimeSpan Now => transactions.Node.System.Scheduler.MonotonicClock;
 
-    public void Start(TransactionRequest request, IActorRef replyTo)
+    /// <param name="mayForward">Whether it follows its rivals to another node, if it meets them while it waits.</param>
+    public void Start(TransactionRequest request, IActorRef replyTo, bool mayForward)
     {
         var memory = request.Memory?.Share();
         var member = new Member(request, Now, reply =>
         {
             memory?.Dispose();
             replyTo.Tell(reply, ActorRefs.NoSender);
-        });
+        })
+        {
+            Forward = mayForward ? Forward : null,
+        };
         Change(() => _queue.Add(member));
+
+        void Forward(TimeSpan left)
+        {
+            transactions.Forwarder.ForwardOrRun(request with { Timeout = left }, replyTo);
+            memory?.Dispose();
+        }
     }
 
     /// <summary>A step has one parent, so the other members' spans get a link to the one with the steps.</summary>
@@ -39,11 +49,15 @@ internal sealed class TransactionRunner(TransactionContext transactions)
     private void Change(Func<bool> change)
     {
         List<Group> groups = [];
+        List<Member> leaving;
         bool startsTicking;
+        var now = Now;
         lock (_lock)
         {
             var followers = _queue.Followers;
-            for (var mayStart = change(); mayStart && _queue.Next(Now) is { } group;)
+            var mayStart = change();
+            leaving = mayStart ? _queue.TakeForwarded(now, transactions.Forwarder.HasTarget) : [];
+            while (mayStart && _queue.Next(Now) is { } group)
                 groups.Add(group);
             // A stopping scheduler runs its last jobs at once, and takes no more.
             startsTicking = _queue.HasWaiters && !_isTicking && !transactions.Actors.IsStopped;
@@ -51,6 +65,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
             transactions.CountMore(_queue.Followers - followers);
         }
 
+        leaving.ForEach(member => member.Forward!(member.Until - now));
         groups.ForEach(Run);
         if (startsTicking)
             _ = new TimedReply(transactions.Node.System, Tick, _ => OnTick());

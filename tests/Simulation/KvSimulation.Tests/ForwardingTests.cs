@@ -36,6 +36,23 @@ public sealed class ForwardingTests
     }
 
     [SimulatedFact]
+    public void A_burst_that_came_before_any_rival_was_known_is_forwarded_and_counts_once()
+    {
+        using var story = new Story();
+        var add = new TransactionOperation(TransactionVerb.Add, Key.Of("hot/counter")) { By = 1 };
+        var delay = TimeSpan.FromMilliseconds(5);
+        story.World.Network.Conditions = new() { Delay = (delay, delay) };
+
+        var forwards = story.ForwardsOf(() => story.Others
+            .SelectMany(machine => Enumerable.Range(0, 10).Select(_ => Ask(machine, add))).ToList()
+            .ForEach(reply => story.Await<Committed>(reply)));
+
+        // The node that wins the key at first may meet no rival.
+        Assert.InRange(forwards, 3 * 9, 4 * 10);
+        Assert.Equal("40"u8, story.Await<Found>(story.Get(add.Key)).Entry.Value.Span);
+    }
+
+    [SimulatedFact]
     public void A_forward_that_arrives_twice_is_answered_once()
     {
         using var story = new Story();

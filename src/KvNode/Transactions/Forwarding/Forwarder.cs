@@ -1,4 +1,5 @@
 using KvMessages.Peer;
+using KvNode.Peers;
 using KvNode.Peers.Health;
 using KvNode.Remoting;
 using KvNode.Requests;
@@ -9,8 +10,7 @@ namespace KvNode.Transactions.Forwarding;
 /// Decides for each transaction of this node's clients whether it runs here, or on the node where its rivals meet.
 /// Read <see cref="Rivalries"/> next, then <see cref="Forward"/> and <see cref="ForwardTarget"/>. Thread-safe.
 /// </summary>
-/// <param name="run">Runs a transaction on this node.</param>
-internal sealed class Forwarder(TransactionContext transactions, Action<TransactionRequest, IActorRef> run)
+internal sealed class Forwarder(TransactionContext transactions, TransactionRunner runner)
 {
     private readonly Replication _replication = transactions.Ballots.Replication;
     private readonly Lock _lock = new();
@@ -23,13 +23,22 @@ internal sealed class Forwarder(TransactionContext transactions, Action<Transact
 
     private RingMember Self => _replication.Peers.Self.Member;
 
+    /// <summary>The bytes that a forward or its answer may have.</summary>
+    private int Room => Math.Min(ForwardRules.MaxSize, transactions.Node.Remoting.MaxFrame - FrameSize.Overhead);
+
     public void Start(TransactionRequest request, IActorRef replyTo)
     {
         var client = new CountedReply(replyTo, transactions.Metrics);
-        int? home;
-        lock (_lock)
-            home = _rivalries.HomeOf(request.Operations, Now);
-        if (home is not { } partition || !TryForward(request, client, partition))
+        if (!TryForward(request, client))
+            RunOwn(request, client, mayForward: true);
+    }
+
+    public bool HasTarget(TransactionRequest request) => TargetOf(request) is not null;
+
+    /// <summary>For a transaction that has waited on this node, and has got a target meanwhile.</summary>
+    public void ForwardOrRun(TransactionRequest request, IActorRef client)
+    {
+        if (!TryForward(request, client))
             RunOwn(request, client);
     }
 
@@ -48,11 +57,11 @@ internal sealed class Forwarder(TransactionContext transactions, Action<Transact
             _rivalries.NoteRival(key, Now);
     }
 
-    public void RunOwn(TransactionRequest request, IActorRef client)
+    public void RunOwn(TransactionRequest request, IActorRef client, bool mayForward = false)
     {
         lock (_lock)
             _rivalries.NoteOwn(request.Operations, Now);
-        run(request, client);
+        runner.Start(request, client, mayForward);
     }
 
     /// <summary>Runs another node's transaction. It is never forwarded again.</summary>
@@ -62,26 +71,34 @@ internal sealed class Forwarder(TransactionContext transactions, Action<Transact
         List<int> contested;
         lock (_lock)
             contested = _rivalries.NoteForwarded(origin, request.Operations, Now);
-        run(request, replyTo(contested));
+        runner.Start(request, replyTo(contested), mayForward: false);
     }
 
-    private bool TryForward(TransactionRequest request, IActorRef client, int home)
+    /// <returns>Null if this node runs the transaction.</returns>
+    private Peer? TargetOf(TransactionRequest request)
     {
-        var (ring, remoting) = (_replication.Ring, transactions.Node.Remoting);
-        var size = ForwardTransaction.SizeOf(request.Operations);
-        var room = Math.Min(ForwardRules.MaxSize, remoting.MaxFrame - FrameSize.Overhead);
-        var owners = ring.Owners(home, _replication.Settings.ReplicasIn(ring));
-        if (size > room / 2 || ForwardRules.TargetOf(owners, Self, IsFit) is not { } member
-            || _replication.Peers[member] is not { Offer: { } offer } target)
+        int? home;
+        lock (_lock)
+            home = _rivalries.HomeOf(request.Operations, Now);
+        if (home is not { } partition || ForwardTransaction.SizeOf(request.Operations) > Room / 2)
+            return null;
+        var ring = _replication.Ring;
+        var owners = ring.Owners(partition, _replication.Settings.ReplicasIn(ring));
+        return ForwardRules.TargetOf(owners, Self, IsFit) is { } member ? _replication.Peers[member] : null;
+    }
+
+    private bool TryForward(TransactionRequest request, IActorRef client)
+    {
+        if (TargetOf(request) is not { Offer: { } offer } target)
             return false;
         return new Forward(this, target, request, client).TrySend(new ForwardTransaction(request.Operations)
         {
-            Origin = ((ulong)(uint)Self.Ordinal << 32) | remoting.Run,
+            Origin = ((ulong)(uint)Self.Ordinal << 32) | transactions.Node.Remoting.Run,
             Number = Interlocked.Increment(ref _forwards),
             TargetRun = offer.Run,
             Until = Now + ForwardRules.TimeoutAtTarget(request.Timeout) + offer.ClockAhead,
-            MaxResultSize = Math.Min(request.MaxResultSize, room - size),
-            Ring = ring.Version,
+            MaxResultSize = Math.Min(request.MaxResultSize, Room - ForwardTransaction.SizeOf(request.Operations)),
+            Ring = _replication.Ring.Version,
         });
     }
 

@@ -69,13 +69,21 @@ internal sealed class GroupQueue
     }
 
     /// <summary>Removes the members that have waited too long. The caller must answer them.</summary>
-    public List<Member> TakeOverdue(TimeSpan now)
-    {
-        var overdue = _waiting.FindAll(IsOverdue);
-        Followers -= _waiting.RemoveAll(IsOverdue);
-        return overdue;
+    public List<Member> TakeOverdue(TimeSpan now) => Take(member => member.QueuesUntil <= now);
 
-        bool IsOverdue(Member member) => member.QueuesUntil <= now;
+    /// <summary>
+    /// Removes the members whose rivals now meet on another node, unless half of their time is gone. No commit has the
+    /// writes of a waiting member, so it may start afresh anywhere. The caller must forward them.
+    /// </summary>
+    public List<Member> TakeForwarded(TimeSpan now, Func<TransactionRequest, bool> hasTarget) => Take(member =>
+        member.Forward is not null && member.Until - now > member.Request.Timeout / 2 && hasTarget(member.Request));
+
+    private List<Member> Take(Predicate<Member> isChosen)
+    {
+        var taken = _waiting.FindAll(isChosen);
+        if (taken.Count > 0)
+            Followers -= _waiting.RemoveAll(taken.ToHashSet().Contains);
+        return taken;
     }
 
     private void RememberBusyKey(Group group)

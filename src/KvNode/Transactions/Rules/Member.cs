@@ -32,6 +32,9 @@ internal sealed class Member(TransactionRequest request, TimeSpan arrival, Actio
     /// <summary>Drawn by its first group, and kept, so that it wins against its rivals in the end.</summary>
     public Version? Age { get; set; }
 
+    /// <summary>Takes it to another node, with the time that it has left; null = it stays on this one.</summary>
+    public Action<TimeSpan>? Forward { get; init; }
+
     public bool IsAnswered { get; private set; }
 
     /// <summary>It shares no group, since it would leave little room for others, or has no time for them.</summary>
