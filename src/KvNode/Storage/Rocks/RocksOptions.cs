@@ -36,7 +36,7 @@ internal static class RocksOptions
 
     /// <summary>
     /// Bytes a second that may be written while 20 flushes or more wait for a compaction. The default, 16 MiB, is more
-    /// than a busy node takes anyway, so it would slow nothing until writes stop.
+    /// than a node on slow cores takes anyway, so it would slow nothing there until writes stop.
     /// </summary>
     private const ulong SlowedWriteRate = 4 << 20;
 
