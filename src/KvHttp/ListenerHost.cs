@@ -30,8 +30,9 @@ internal static class ListenerHost
         var log = loggers.CreateLogger<KvHttpServer>();
         var limit = new ConnectionLimit(settings, node.Meter, log);
         var ring = new RingName(settings.RingIdentity);
+        var slips = new SlipRecorder(settings.TimeProvider, node.Meter, log);
         var kestrel = new KestrelConfiguration(
-            settings, ports, connections, limit, () => new Exchange(settings, meter, connections, ring));
+            settings, ports, connections, limit, () => new Exchange(settings, meter, slips, connections, ring));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services

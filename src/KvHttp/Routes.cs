@@ -51,12 +51,12 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         MapStore(ServerEvents.Route, RoutePolicies.GetOrHead(watch.HandleAsync)).Require(Role.Read);
         Map("/v0/cluster", RoutePolicies.GetOrHead(admin.ClusterAsync)).Require(Role.Monitor);
         Map("/v0/replicas", RoutePolicies.GetOrHead(admin.ReplicasAsync)).Require(Role.Read);
-        Map("/v0/ring", RoutePolicies.GetOrHead(new RingRoute(node.Share).HandleAsync)).Require(Role.Read);
-        Map("/health/live", RoutePolicies.GetOrHead(health.LiveAsync)).AllowAnonymous();
+        Map("/v0/ring", RoutePolicies.GetWithoutQuery(new RingRoute(node.Share).HandleAsync)).Require(Role.Read);
+        Map("/health/live", RoutePolicies.GetWithoutQuery(health.LiveAsync)).AllowAnonymous();
         Map("/health/ready", RoutePolicies.GetOrHead(health.ReadyAsync)).AllowAnonymous();
-        Map("/metrics", RoutePolicies.GetOrHead(metrics.HandleAsync)).Require(Role.Monitor);
+        Map("/metrics", RoutePolicies.GetWithoutQuery(metrics.HandleAsync)).Require(Role.Monitor);
         foreach (var (path, file) in WebFiles.Load())
-            Map(path, RoutePolicies.GetOrHead(file.HandleAsync)).AllowAnonymous();
+            Map(path, RoutePolicies.GetWithoutQuery(file.HandleAsync)).AllowAnonymous();
         // A fallback route would be a candidate for every path, and allocate for each request.
         application.Run(RefuseAsync);
 

@@ -90,7 +90,7 @@ public sealed class EntityQueryTests
     [InlineData("?id=k&replicas=2/3&from=3", "from")]
     [InlineData("?id=k&ttl=-1", "ttl")]
     [InlineData("?id=k&ttl=", "ttl")]
-    [InlineData("?id=k&ttl=1s", "ttl")]
+    [InlineData("?id=k&ttl=1y", "ttl")]
     [InlineData("?id=k&ttl=0&ttl=0", "ttl")]
     [InlineData("?id=k&ttl=9223372036854775808", "ttl")]
     [InlineData("?id=k&timeout=0", "timeout")]

@@ -25,7 +25,7 @@ public sealed class KeepExpiryTests
 
     [Theory]
     [InlineData("PUT", "entity?id=k&keepExpiry=1", "Accept: */*")]
-    [InlineData("PUT", "entity?id=k&keepExpiry=true", "If-Match: *")]
+    [InlineData("PUT", "entity?id=k&keepExpiry=yes", "If-Match: *")]
     [InlineData("PUT", "entity?id=k&keepExpiry=1&keepExpiry=0", "If-Match: *")]
     [InlineData("DELETE", "entity?id=k&keepExpiry=1", "If-Match: *")]
     [InlineData("GET", "entity?id=k&keepExpiry=1", "If-Match: *")]

@@ -63,7 +63,7 @@ public sealed class KeysTests : IAsyncLifetime
     {
         string[] queries =
         [
-            "limit=0", "limit=1001", "limit=", "values=true", "prefix=%C3", "prefix=&prefix=a", "after=%ED%A0%80",
+            "limit=0", "limit=1001", "limit=", "values=yes", "prefix=%C3", "prefix=&prefix=a", "after=%ED%A0%80",
             "after=%", "delimiter=%C3", "sizes=2", "prefix=" + new string('k', Key.MaxBytes + 1),
         ];
 

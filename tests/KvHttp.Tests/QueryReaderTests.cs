@@ -8,13 +8,13 @@ public sealed class QueryReaderTests
 
     [Theory]
     [InlineData("?limit=0&values=2", "limit must be a number from 1 to 50")]
-    [InlineData("?values=2&limit=0", "values must be a number from 0 to 1")]
+    [InlineData("?values=2&limit=0", "values must be 1, true, 0 or false")]
     [InlineData("?limit=0&limit=1", "limit must be a number from 1 to 50")]
     [InlineData("?limit=1&limit=0", "limit is given twice")]
-    [InlineData("?limit=1&values=2&limit=1", "values must be a number from 0 to 1")]
+    [InlineData("?limit=1&values=2&limit=1", "values must be 1, true, 0 or false")]
     [InlineData("?limit=1&limit=1&values=2&limit=1", "limit is given twice")]
     [InlineData("?prefix=&%70refix=", "prefix is given twice")]
-    [InlineData("?view=0000000000000001&delimiter=/&sizes=", "sizes must be a number from 0 to 1")]
+    [InlineData("?view=0000000000000001&delimiter=/&sizes=", "sizes must be 1, true, 0 or false")]
     [InlineData("?other=%&other&&%=1&", null)]
     public void The_leftmost_error_is_reported(string query, string? detail) =>
         Assert.Equal(detail, KeysQuery.Parse(query, MaxLimit, out _)?.Detail);

@@ -17,11 +17,11 @@ public sealed class RangeRefusalTests
     [InlineData("?start=a&limit=ten", "limit", "a number from 1")]
     [InlineData("?start=a&limit=9223372036854775808", "limit", "a number from 1")]
     [InlineData("?start=a&limit=1&limit=2", "limit", "given twice")]
-    [InlineData("?start=a&summary=2", "summary", "a number from 0 to 1")]
+    [InlineData("?start=a&summary=2", "summary", "1, true, 0 or false")]
     [InlineData("?start=a&summary=1", "summary", "Accept: application/x-ndjson")]
-    [InlineData("?start=a&cluster=2", "cluster", "a number from 0 to 1")]
-    [InlineData("?start=a&cluster=true", "cluster", "a number from 0 to 1")]
-    [InlineData("?start=a&%63luster=yes", "cluster", "a number from 0 to 1")]
+    [InlineData("?start=a&cluster=2", "cluster", "1, true, 0 or false")]
+    [InlineData("?start=a&cluster=yes", "cluster", "1, true, 0 or false")]
+    [InlineData("?start=a&%63luster=yes", "cluster", "1, true, 0 or false")]
     public async Task A_bad_parameter_gets_400(string query, string parameter, string detail)
     {
         await using var listener = await Listener.StartAsync();

@@ -76,7 +76,12 @@ internal sealed class RawClient : IDisposable
         _pending = _pending[(end + 4)..];
         var headers = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         foreach (var line in lines[1..])
-            headers.Add(line[..line.IndexOf(':')], line[(line.IndexOf(':') + 1)..].Trim());
+        {
+            var (name, value) = (line[..line.IndexOf(':')], line[(line.IndexOf(':') + 1)..].Trim());
+            // Only this header may be repeated.
+            headers.Add(name, name == "Kv-Warning" && headers.Remove(name, out var past) ? $"{past}\n{value}" : value);
+        }
+
         var status = lines[0].Split(' ', 3);
         var number = int.Parse(status[1], CultureInfo.InvariantCulture);
         var length = toHead || !headers.TryGetValue("Content-Length", out var text)

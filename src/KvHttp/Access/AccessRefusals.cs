@@ -8,23 +8,18 @@ namespace KvHttp.Access;
 /// <summary>Counts and logs the requests that fail an access check, and answers those that reach no route.</summary>
 internal sealed class AccessRefusals
 {
-    private static readonly TimeSpan LogInterval = TimeSpan.FromMinutes(1);
-
     private readonly HttpSettings _settings;
     private readonly ILogger _log;
     private readonly DiscardPace _discards;
-    private readonly Lock _lock = new();
-
-    private readonly Dictionary<string, long> _counts =
-        new() { ["unauthorized"] = 0, ["forbidden"] = 0, ["https-required"] = 0 };
-
-    private long? _loggedAt;
+    private readonly LoggedCounter _counter;
 
     public AccessRefusals(HttpSettings settings, Meter meter, ILogger log)
     {
         (_settings, _log, _discards) = (settings, log, new DiscardPace(settings));
+        _counter = new LoggedCounter(settings.TimeProvider, "unauthorized", "forbidden", "https-required");
         meter.CreateObservableCounter(
-            "kv.access.refusals", Counts, "{request}", "HTTP requests that failed an access check, by reason.");
+            "kv.access.refusals", _counter.Measure, "{request}",
+            "HTTP requests that failed an access check, by reason.");
     }
 
     /// <summary>Counts a request once, although it may fail several checks while they are not enforced.</summary>
@@ -33,15 +28,8 @@ internal sealed class AccessRefusals
         if (!context.Items.TryAdd(this, null))
             return;
         var reason = problem.Type[(problem.Type.LastIndexOf(':') + 1)..];
-        long total;
-        lock (_lock)
-        {
-            _counts[reason]++;
-            if (_loggedAt is { } last && _settings.TimeProvider.GetElapsedTime(last) < LogInterval)
-                return;
-            (_loggedAt, total) = (_settings.TimeProvider.GetTimestamp(), _counts.Values.Sum());
-        }
-
+        if (_counter.Add(reason) is not { } total)
+            return;
         HttpLog.AccessCheckFailed(
             _log, RouteOf(context) ?? "an unknown path", $"{context.Connection.RemoteIpAddress}",
             (context.User as Caller)?.Key.Name ?? "unknown", reason, total);
@@ -80,10 +68,4 @@ internal sealed class AccessRefusals
         (context.GetEndpoint() as RouteEndpoint)?.RoutePattern.RawText is { } path && path == context.Request.Path.Value
             ? path
             : null;
-
-    private Measurement<long>[] Counts()
-    {
-        lock (_lock)
-            return [.. _counts.Select(count => new Measurement<long>(count.Value, [new("reason", count.Key)]))];
-    }
 }

@@ -1,3 +1,6 @@
+using System.Text.Json;
+using Given = KvHttp.Queries.EntityParameters;
+
 namespace KvHttp.Queries;
 
 /// <summary>
@@ -12,26 +15,12 @@ internal struct EntityQuery : IQueryParameters
     private long _from;
     private long _ttl;
     private long _timeout;
-    private long _keepExpiry;
+    private bool _keepExpiry;
     private long _add;
     private long _by;
     private long _min;
     private long _max;
-
-    [Flags]
-    private enum Given
-    {
-        Id = 1,
-        Ack = 2,
-        From = 4,
-        Ttl = 8,
-        Timeout = 16,
-        KeepExpiry = 32,
-        Add = 64,
-        By = 128,
-        Min = 256,
-        Max = 512,
-    }
+    private List<string>? _unknown;
 
     /// <summary>The entity's key; never null after a success.</summary>
     public Key Key { get; private set; }
@@ -47,7 +36,7 @@ internal struct EntityQuery : IQueryParameters
 
     public readonly bool HasTtl => (_given & Given.Ttl) != 0;
 
-    public readonly bool KeepsExpiry => _keepExpiry == 1;
+    public readonly bool KeepsExpiry => _keepExpiry;
 
     /// <summary>An increment's amount; null = not given.</summary>
     public readonly long? Add => (_given & Given.Add) == 0 ? null : _add;
@@ -75,7 +64,7 @@ internal struct EntityQuery : IQueryParameters
     public readonly long Timeout => _timeout;
 
     /// <summary>The first name that is not known; null = none.</summary>
-    public string? UnknownName { get; private set; }
+    public readonly string? UnknownName => _unknown?[0];
 
     /// <param name="query">With or without the question mark.</param>
     /// <returns>Null, or what is wrong.</returns>
@@ -87,6 +76,17 @@ internal struct EntityQuery : IQueryParameters
         return parsed.Key is null ? new ParameterError("id", "id is missing: set it to the key") : null;
     }
 
+    /// <summary>What a request ignores if it takes only these parameters; null = nothing.</summary>
+    public readonly IgnoredParameters? IgnoredBeyond(Given taken)
+    {
+        var unused = _given & ~taken;
+        if (unused == 0 && _unknown is null)
+            return null;
+        if (unused.HasFlag(Given.Replicas))
+            unused &= ~(Given.Ack | Given.From);
+        return new IgnoredParameters([.. NamesOf(unused), .. _unknown ?? []], [.. NamesOf(taken)]);
+    }
+
     public ParameterError? Take(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer) => name switch
     {
         "id" => Once(Given.Id, "id") ?? TakeKey(value, buffer),
@@ -94,13 +94,13 @@ internal struct EntityQuery : IQueryParameters
             ?? QueryText.ReadNumber("ack", value, buffer, min: 1, max: int.MaxValue, out _ack),
         "from" => Once(Given.From, "from")
             ?? QueryText.ReadNumber("from", value, buffer, min: 1, max: int.MaxValue, out _from),
-        "replicas" => Once(Given.Ack | Given.From, "replicas") ?? TakeReplicas(value, buffer),
+        "replicas" => Once(Given.Ack | Given.From | Given.Replicas, "replicas") ?? TakeReplicas(value, buffer),
         "ttl" => Once(Given.Ttl, "ttl")
-            ?? QueryText.ReadNumber("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl),
+            ?? QueryText.ReadDuration("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl),
         "keepExpiry" => Once(Given.KeepExpiry, "keepExpiry")
-            ?? QueryText.ReadNumber("keepExpiry", value, buffer, min: 0, max: 1, out _keepExpiry),
+            ?? QueryText.ReadSwitch("keepExpiry", value, buffer, out _keepExpiry),
         "timeout" => Once(Given.Timeout, "timeout")
-            ?? QueryText.ReadNumber("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
+            ?? QueryText.ReadDuration("timeout", value, buffer, min: 1, max: long.MaxValue, out _timeout),
         "add" => Once(Given.Add, "add") ?? ReadSigned("add", value, buffer, out _add),
         "by" => Once(Given.By, "by") ?? ReadSigned("by", value, buffer, out _by),
         "min" => Once(Given.Min, "min") ?? ReadSigned("min", value, buffer, out _min),
@@ -110,12 +110,16 @@ internal struct EntityQuery : IQueryParameters
 
     private ParameterError? TakeOther(ReadOnlySpan<char> name, ReadOnlySpan<char> value, Span<byte> buffer)
     {
-        var before = _given;
-        var error = QueryText.ReadEscaped(name, value, buffer, ref this);
-        if (_given == before)
-            UnknownName ??= name[..Math.Min(name.Length, QueryText.MaxWord)].ToString();
-        return error;
+        Span<char> plain = stackalloc char[QueryText.MaxWord];
+        if (QueryText.Unescape(name, plain, out var length))
+            return Take(plain[..length], value, buffer);
+        (_unknown ??= []).Add(name[..Math.Min(name.Length, QueryText.MaxWord)].ToString());
+        return null;
     }
+
+    private static IEnumerable<string> NamesOf(Given parameters) => Enum.GetValues<Given>()
+        .Where(one => int.IsPow2((int)one) && parameters.HasFlag(one))
+        .Select(one => JsonNamingPolicy.CamelCase.ConvertName(one.ToString()));
 
     private ParameterError? Once(Given parameter, string name)
     {
@@ -144,10 +148,8 @@ internal struct EntityQuery : IQueryParameters
 
     private ParameterError? TakeReplicas(ReadOnlySpan<char> value, Span<byte> buffer)
     {
-        var outcome = PercentDecoder.Decode(value, buffer[..QueryText.MaxWord], out var length);
-        if (outcome is not (PercentDecoder.Outcome.Done or PercentDecoder.Outcome.TooLong))
-            return ParameterError.Undecodable("replicas", outcome);
-        var text = buffer[..(outcome == PercentDecoder.Outcome.Done ? length : 0)];
+        if (QueryText.ReadWord("replicas", value, buffer, out var text) is { } error)
+            return error;
         var slash = text.IndexOf((byte)'/');
         return slash >= 0 && TryParseCount(text[..slash], out _ack) && TryParseCount(text[(slash + 1)..], out _from)
             ? null

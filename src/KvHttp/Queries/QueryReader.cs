@@ -48,12 +48,17 @@ internal sealed class QueryReader
             ? number
             : null;
 
-    /// <summary>A parameter that is 0 or 1.</summary>
     public bool Switch(string name, bool byDefault = false) =>
-        Number(name, min: 0, max: 1) is { } number ? number == 1 : byDefault;
+        Find(name, out var at) && Check(at, QueryText.ReadSwitch(name, _values[at], _buffer, out var isOn))
+            ? isOn
+            : byDefault;
 
+    /// <summary>A <see cref="DurationText"/>.</summary>
     public TimeSpan? Milliseconds(string name, long min, TimeSpan max) =>
-        Number(name, min, (long)max.TotalMilliseconds) is { } number ? TimeSpan.FromMilliseconds(number) : null;
+        Find(name, out var at)
+        && Check(at, QueryText.ReadDuration(name, _values[at], _buffer, min, (long)max.TotalMilliseconds, out var read))
+            ? TimeSpan.FromMilliseconds(read)
+            : null;
 
     public Version? View(string name) =>
         Find(name, out var at) && Check(at, QueryText.ReadView(name, _values[at], _buffer, out var view)) ? view : null;
@@ -70,6 +75,21 @@ internal sealed class QueryReader
             ? Encoding.UTF8.GetString(buffer, 0, length)
             : null;
     }
+
+    /// <summary>The parameters that have not been read so far; null = none.</summary>
+    public IgnoredParameters? Ignored()
+    {
+        foreach (var name in _names)
+        {
+            if (!_namesRead.Contains(name))
+                return new IgnoredParameters([.. _names.Except(_namesRead)], _namesRead);
+        }
+
+        return null;
+    }
+
+    /// <summary>Counts a parameter as unread: it has been checked, but this request has no use for it.</summary>
+    public void Ignore(string name) => _namesRead.Remove(name);
 
     /// <summary>Makes an error of the first parameter that has not been read.</summary>
     /// <param name="refusal">Gets the name, cut to <see cref="QueryText.MaxWord"/> characters.</param>

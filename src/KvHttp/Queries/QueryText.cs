@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Unicode;
 
 namespace KvHttp.Queries;
@@ -95,12 +96,44 @@ internal static class QueryText
         string name, ReadOnlySpan<char> value, Span<byte> buffer, long min, long max, out long number)
     {
         number = 0;
-        var outcome = PercentDecoder.Decode(value, buffer[..MaxWord], out var length);
-        if (outcome is not (PercentDecoder.Outcome.Done or PercentDecoder.Outcome.TooLong))
-            return ParameterError.Undecodable(name, outcome);
-        return outcome == PercentDecoder.Outcome.Done && Digits.TryParse(buffer[..length], out number)
-            && number >= min && number <= max
+        return ReadWord(name, value, buffer, out var word)
+            ?? (Digits.TryParse(word, out number) && number >= min && number <= max
                 ? null
-                : new ParameterError(name, $"{name} must be a number from {min} to {max}");
+                : new ParameterError(name, $"{name} must be a number from {min} to {max}"));
+    }
+
+    public static ParameterError? ReadDuration(
+        string name, ReadOnlySpan<char> value, Span<byte> buffer, long min, long max, out long milliseconds)
+    {
+        milliseconds = 0;
+        if (ReadWord(name, value, buffer, out var word) is { } error)
+            return error;
+        if (!DurationText.TryParse(word, out milliseconds))
+            return new ParameterError(name, $"{name} must be {DurationText.Forms}");
+        return milliseconds < min ? new ParameterError(name, $"{name} must be at least {min} ms")
+            : milliseconds > max ? new ParameterError(name, $"{name} must be at most {max} ms")
+            : null;
+    }
+
+    /// <summary>Ignores case, since Python and .NET write a boolean as <c>True</c>.</summary>
+    public static ParameterError? ReadSwitch(string name, ReadOnlySpan<char> value, Span<byte> buffer, out bool isOn)
+    {
+        var error = ReadWord(name, value, buffer, out var word);
+        var isBit = Digits.TryParse(word, out var number) && number <= 1;
+        isOn = isBit ? number == 1 : Ascii.EqualsIgnoreCase(word, "true"u8);
+        return isBit || isOn || Ascii.EqualsIgnoreCase(word, "false"u8)
+            ? null
+            : error ?? new ParameterError(name, $"{name} must be 1, true, 0 or false");
+    }
+
+    /// <param name="word">The decoded value; empty after an error, or beyond <see cref="MaxWord"/> bytes.</param>
+    public static ParameterError? ReadWord(
+        string name, ReadOnlySpan<char> value, Span<byte> buffer, out ReadOnlySpan<byte> word)
+    {
+        var outcome = PercentDecoder.Decode(value, buffer[..MaxWord], out var length);
+        word = buffer[..(outcome == PercentDecoder.Outcome.Done ? length : 0)];
+        return outcome is PercentDecoder.Outcome.Done or PercentDecoder.Outcome.TooLong
+            ? null
+            : ParameterError.Undecodable(name, outcome);
     }
 }

@@ -13,12 +13,16 @@ internal sealed class ViewQuery(QueryReader query, TimeSpan maxTimeout)
     /// <summary>Null = not given.</summary>
     public TimeSpan? Timeout { get; } = query.Milliseconds("timeout", min: 1, maxTimeout);
 
+    public IgnoredParameters? Ignored { get; private set; }
+
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(
         ReadOnlySpan<char> text, bool needsId, TimeSpan maxTimeout, out ViewQuery parsed)
     {
         var reader = new QueryReader(text);
         parsed = new ViewQuery(reader, maxTimeout);
+        reader.Ignore(needsId ? "prefix" : "id");
+        parsed.Ignored = reader.Ignored();
         return reader.Error ?? (needsId, parsed._id) switch
         {
             (true, null) => new ParameterError("id", "id is missing: set it to the view"),

@@ -22,8 +22,10 @@ internal sealed class AdminRoute(
             return RefuseAsync(context);
         var query = new QueryReader(context.Request.QueryString.Value);
         var request = new DescribeCluster { IsBrief = query.Switch("brief") };
-        return query.Error is { } malformed
-            ? context.RefuseAsync(Problems.BadParameter(malformed))
+        if (query.Error is { } malformed)
+            return context.RefuseAsync(Problems.BadParameter(malformed));
+        return context.Warn(query.Ignored()) is { } slip
+            ? context.RefuseAsync(slip)
             : AnswerAsync(context, request, AdminJson.Default.ClusterReport);
     }
 
@@ -33,6 +35,8 @@ internal sealed class AdminRoute(
             return RefuseAsync(context);
         if (EntityQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
             return context.RefuseAsync(Problems.BadParameter(malformed));
+        if (context.Warn(query.IgnoredBeyond(EntityParameters.Id)) is { } slip)
+            return context.RefuseAsync(slip);
         return grants.Check(context, query.Key, writes: false) is { } refusal
             ? context.RefuseAsync(refusal)
             : AnswerAsync(context, new InspectKey(query.Key), AdminJson.Default.KeyReport);

@@ -3,6 +3,8 @@ namespace KvHttp.Reports;
 /// <summary><c>/health/live</c> and <c>/health/ready</c>: 200, or 503 with the reason.</summary>
 internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
 {
+    private const string Quorum = "quorum";
+
     private static readonly byte[] Live = """{"status":"live"}"""u8.ToArray();
     private static readonly byte[] Ready = """{"status":"ready"}"""u8.ToArray();
 
@@ -15,12 +17,26 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
     /// </summary>
     public ValueTask ReadyAsync(HttpContext context)
     {
-        var quorum = context.Request.Query["quorum"].ToString();
-        if (quorum is not ("" or "true" or "false"))
-            return context.RefuseAsync(Problems.BadParameter(new("quorum", "quorum must be true or false")));
-        return (WhyNotReady() ?? (quorum is "true" ? WhyNoQuorum() : null)) is { } reason
+        if (CheckQuery(context, out var needsQuorum) is { } problem)
+            return context.RefuseAsync(problem);
+        return (WhyNotReady() ?? (needsQuorum ? WhyNoQuorum() : null)) is { } reason
             ? context.RefuseAsync(Problems.NotReady(reason, settings.RetryAfter))
             : context.SendAsync(200, ContentTypes.Json, Ready);
+    }
+
+    /// <summary>Unlike other switches, this one may be empty, and its name may have any case.</summary>
+    private static ProblemDocument? CheckQuery(HttpContext context, out bool needsQuorum)
+    {
+        needsQuorum = false;
+        var query = context.Request.Query;
+        Span<byte> buffer = stackalloc byte[QueryText.MaxWord];
+        if (query[Quorum].ToString() is { Length: > 0 } value
+            && QueryText.ReadSwitch(Quorum, value, buffer, out needsQuorum) is { } malformed)
+            return Problems.BadParameter(malformed);
+        if (query.Count == (query.ContainsKey(Quorum) ? 1 : 0))
+            return null;
+        var others = query.Keys.Except([Quorum], StringComparer.OrdinalIgnoreCase);
+        return context.Warn(new IgnoredParameters([.. others], [Quorum]));
     }
 
     /// <summary>While some keys are served, a load balancer that dropped every node would fail those too.</summary>

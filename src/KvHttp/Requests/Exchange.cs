@@ -11,7 +11,8 @@ namespace KvHttp.Requests;
 /// Holds a request's state until its response is sent, and sets the headers common to all responses. Each connection
 /// reuses one instance, since it handles one request at a time.
 /// </summary>
-internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenConnections connections, RingName ring)
+internal sealed class Exchange(
+    HttpSettings settings, RequestMeter meter, SlipRecorder slips, OpenConnections connections, RingName ring)
 {
     private static readonly Func<object, Task> Starting = exchange => ((Exchange)exchange).CompleteHeaders();
     private static readonly Func<object, Task> Completed = exchange => ((Exchange)exchange).End();
@@ -21,6 +22,8 @@ internal sealed class Exchange(HttpSettings settings, RequestMeter meter, OpenCo
     public ConnectionSlot Slot { get; private set; } = null!;
 
     public RequestMeter Meter => meter;
+
+    public SlipRecorder Slips => slips;
 
     /// <summary>The listener drains, and will soon abort the requests that are left.</summary>
     public bool IsDraining => connections.AreEnding;

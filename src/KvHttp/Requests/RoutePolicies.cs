@@ -9,6 +9,13 @@ internal static class RoutePolicies
             ? route(context)
             : context.RefuseAsync(Problems.MethodNotAllowed(context.Request.Method, "GET, HEAD"));
 
+    /// <summary>For a route that reads no query: warns of every parameter.</summary>
+    public static Func<HttpContext, ValueTask> GetWithoutQuery(Func<HttpContext, ValueTask> route) => GetOrHead(
+        context => context.Request.QueryString is { HasValue: true, Value: var query }
+            && context.Warn(new QueryReader(query).Ignored()) is { } refusal
+                ? context.RefuseAsync(refusal)
+                : route(context));
+
     public static Func<HttpContext, ValueTask> ReadOrDelete(
         Func<HttpContext, ValueTask> read, Func<HttpContext, ValueTask> delete) =>
         context => context.Request.Method switch

@@ -1,3 +1,4 @@
+using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -15,12 +16,16 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
 {
     public const string ContentType = "application/problem+json" + ContentTypes.InUtf8;
 
+    /// <summary>People read details in a terminal, where the default's escapes would hide each + and &amp;.</summary>
+    private static readonly ProblemJson Readable =
+        new(new(ProblemJson.Default.Options) { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping });
+
     private byte[]? _json;
 
     /// <summary>The body, cached so that a constant problem is serialized only once.</summary>
     [JsonIgnore]
     public ReadOnlyMemory<byte> Json =>
-        _json ??= JsonSerializer.SerializeToUtf8Bytes(this, ProblemJson.Default.ProblemDocument);
+        _json ??= JsonSerializer.SerializeToUtf8Bytes(this, Readable.ProblemDocument);
 
     /// <summary>The query parameter at fault.</summary>
     public string? Parameter { get; init; }

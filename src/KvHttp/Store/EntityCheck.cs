@@ -16,7 +16,7 @@ internal sealed class EntityCheck(HttpSettings settings)
         options = default;
         if (Operations.OfEntity(context.Request.Method) is not { } operation)
             return Problems.MethodNotAllowed(context.Request.Method, Allow);
-        return CheckParameters(operation, context.Request.QueryString, out options)
+        return CheckParameters(operation, context, out options)
             ?? operation switch
             {
                 Operation.Get => null,
@@ -27,17 +27,24 @@ internal sealed class EntityCheck(HttpSettings settings)
             ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) : null);
     }
 
-    private ProblemDocument? CheckParameters(Operation operation, QueryString parameters, out EntityOptions options)
+    private ProblemDocument? CheckParameters(Operation operation, HttpContext context, out EntityOptions options)
     {
         options = default;
-        if (EntityQuery.Parse(parameters.Value, out var query) is { } malformed)
+        if (EntityQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
             return Problems.BadParameter(malformed);
         if (operation == Operation.Add)
             operation = Operations.OfPatch(query);
         return PatchCheck.OfQuery(operation, query) is { } misplaced
             ? Problems.BadParameter(misplaced)
-            : Resolve(operation, query, out options);
+            : context.Warn(query.IgnoredBeyond(TakenBy(operation))) ?? Resolve(operation, query, out options);
     }
+
+    private static EntityParameters TakenBy(Operation operation) => operation switch
+    {
+        Operation.Put => EntityParameters.OfPut,
+        Operation.Add or Operation.Expire => EntityParameters.OfPatch,
+        _ => EntityParameters.OfGetOrDelete,
+    };
 
     private ProblemDocument? CheckPatch(IHeaderDictionary headers, ref EntityOptions options)
     {

@@ -13,7 +13,7 @@ public sealed class LongPollTests
         [
             ("", "id"), ("seen=none", "id"), ("id=&seen=none", "id"), ("id=k&prefix=k", "id"), ("id=k", "seen"),
             ("id=k&seen=", "seen"), ("id=k&seen=12", "seen"), ("id=k&seen=%22", "seen"), ("id=k&seen=%z", "seen"),
-            ("id=k&seen=none&wait=300001", "wait"), ("id=k&seen=none&wait=5s", "wait"), ("prefix=&wait=1", "wait"),
+            ("id=k&seen=none&wait=300001", "wait"), ("id=k&seen=none&wait=6m", "wait"), ("prefix=&wait=1", "wait"),
             ("id=k&seen=none&resume=x", "resume"), ("prefix=a&prefix=", "prefix"), ("prefix=%ff", "prefix"),
             ("prefix=" + new string('k', 1025), "prefix"), ("prefix=&values=2", "values"),
         ];

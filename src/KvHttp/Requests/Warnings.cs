@@ -1,0 +1,57 @@
+namespace KvHttp.Requests;
+
+/// <summary>
+/// Tells a client of a slip that the API tolerates. A route warns before it changes or sends anything, and answers with
+/// the problem that it gets back if the client has asked for strict handling.
+/// </summary>
+internal static class Warnings
+{
+    public const string Header = "Kv-Warning";
+
+    /// <summary>Keeps a response's headers within the 4 KiB that proxies commonly allow.</summary>
+    public const int MaxParameters = 5;
+
+    private const int LongestLoggedName = 20;
+
+    /// <summary>Warns of the parameters that a query's parser has left over.</summary>
+    /// <returns>Null, or why the request is refused.</returns>
+    public static ProblemDocument? Warn(this HttpContext context, IgnoredParameters? ignored) =>
+        ignored is null ? null : WarnOfEach(context, ignored);
+
+    /// <summary>Warns of a slip in the body. Call it once, however many operations have the slip.</summary>
+    /// <param name="slip">The strict refusal. Its detail is the warning, and must quote nothing from the body.</param>
+    /// <returns>Null, or why the request is refused.</returns>
+    public static ProblemDocument? Warn(this HttpContext context, ProblemDocument? slip)
+    {
+        if (slip is null)
+            return null;
+        context.Response.Headers.Append(Header, slip.Detail);
+        Exchange.Of(context).Slips.Record(context, SlipRecorder.InBody, slip.Detail);
+        return IfStrict(context, slip);
+    }
+
+    private static ProblemDocument? WarnOfEach(HttpContext context, IgnoredParameters ignored)
+    {
+        var names = ignored.Slips.Take(MaxParameters).ToArray();
+        if (names is not [var first, ..])
+            return null;
+        var exchange = Exchange.Of(context);
+        var warnings = Array.ConvertAll(names, name =>
+            $"the parameter '{name}' has no effect: {ParameterAdvice.For(name, exchange.Route, ignored.Taken)}");
+        context.Response.Headers.Append(Header, warnings);
+        exchange.Slips.Record(context, SlipRecorder.InQuery, IsWord(first) ? warnings[0] : "a parameter has no effect");
+        return IfStrict(context, Problems.BadParameter(new(first, warnings[0])));
+    }
+
+    /// <summary>Any other name stays out of the log: it may be an API key that was pasted into the URL.</summary>
+    private static bool IsWord(string name) =>
+        name.Length <= LongestLoggedName && name.All(one => char.IsAsciiLetter(one) || one is '-' or '_');
+
+    private static ProblemDocument? IfStrict(HttpContext context, ProblemDocument refusal)
+    {
+        if (!PreferHeader.IsStrict(context.Request.Headers[PreferHeader.Name].ToString()))
+            return null;
+        context.Response.Headers["Preference-Applied"] = "handling=strict";
+        return refusal;
+    }
+}
