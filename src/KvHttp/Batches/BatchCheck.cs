@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace KvHttp.Batches;
 
 /// <summary>Checks everything about a batch that can be known before its body is read.</summary>
@@ -21,18 +19,22 @@ internal class BatchCheck(HttpSettings settings)
     protected virtual string Name => "batch";
 
     /// <summary>For a body that is too large.</summary>
-    protected virtual string Remedy => "split the batch";
+    protected virtual string Remedy => "split the batch, and send text with many escapes as Base64";
 
-    /// <param name="common">The quorum and timeout of all operations; it has no key.</param>
     /// <returns>Null, or why the request is refused.</returns>
-    public ProblemDocument? Check(HttpRequest request, out EntityOptions common, out Encoding charset)
+    public ProblemDocument? Check(HttpRequest request, out BatchHead head)
     {
-        (common, charset) = (default, Encoding.UTF8);
-        return request.Method is not "POST"
-            ? Problems.MethodNotAllowed(request.Method, "POST")
-            : JsonBody.CheckType(request.ContentType, out charset, Name)
-                ?? CheckParameters(request.QueryString, out common)
-                ?? CheckHeaders(request.Headers);
+        head = default;
+        if (request.Method is not "POST")
+            return Problems.MethodNotAllowed(request.Method, "POST");
+        if (JsonBody.CheckType(request.ContentType, out var charset, Name) is { } unsupported)
+            return unsupported;
+        var query = default(EntityQuery);
+        if (QueryText.ReadAll(request.QueryString.Value, ref query) is { } malformed)
+            return Problems.BadParameter(malformed);
+        var problem = Resolve(query, out var common) ?? CheckHeaders(request.Headers);
+        head = new BatchHead(common, charset, EncodingParameter.Read(new QueryReader(request.QueryString.Value)));
+        return problem;
     }
 
     /// <summary>Makes the parser for one body.</summary>
@@ -58,15 +60,6 @@ internal class BatchCheck(HttpSettings settings)
 
     /// <summary>Base64 in PEM's lines, the shortest in use: 48 bytes take 64 characters and an escaped CRLF.</summary>
     private static long EncodedSize(int bytes) => (bytes + 47L) / 48 * 68;
-
-    private ProblemDocument? CheckParameters(QueryString parameters, out EntityOptions common)
-    {
-        common = default;
-        var query = default(EntityQuery);
-        return QueryText.ReadAll(parameters.Value, ref query) is { } malformed
-            ? Problems.BadParameter(malformed)
-            : Resolve(query, out common);
-    }
 
     private ProblemDocument? CheckHeaders(IHeaderDictionary headers)
     {

@@ -45,6 +45,9 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
         ResultSize = size;
     }
 
+    /// <summary>Charges the escapes of the result that is being sent, in place of those of an earlier one.</summary>
+    public void KeepEscapes(long growth) => _results.Resize(2 * ResultSize + growth);
+
     public void Dispose()
     {
         Body.Dispose();

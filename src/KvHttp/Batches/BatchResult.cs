@@ -35,7 +35,10 @@ internal readonly record struct BatchResult(
         };
     }
 
-    public void WriteTo(Utf8JsonWriter json)
+    /// <inheritdoc cref="ValueJson.Growth"/>
+    public long Growth(ValueEncoding encoding) => ValueJson.Growth(Value.GetValueOrDefault().Span, encoding);
+
+    public void WriteTo(Utf8JsonWriter json, ValueEncoding encoding)
     {
         json.WriteStartObject();
         json.WriteString("key"u8, Key.Utf8.Span);
@@ -45,7 +48,7 @@ internal readonly record struct BatchResult(
         if (ExpiresAt is { } expiresAt)
             json.WriteNumber("expiresAt"u8, expiresAt);
         if (Value is { } value)
-            json.WriteBase64String("value"u8, value.Span);
+            ValueJson.Write(json, value.Span, encoding);
         if (Problem is not null)
         {
             json.WritePropertyName("problem"u8);

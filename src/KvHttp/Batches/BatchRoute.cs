@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using KvHttp.Access;
 
@@ -33,32 +32,32 @@ internal sealed class BatchRoute
 
     public ValueTask HandleAsync(HttpContext context)
     {
-        if (_check.Check(context.Request, out var common, out var charset) is { } problem)
+        if (_check.Check(context.Request, out var head) is { } problem)
             return context.RefuseAsync(problem);
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
         return exchange.IsDraining
             ? context.RefuseAsync(Unavailable(Admission.Stopping))
-            : AnswerAsync(context, common, charset);
+            : AnswerAsync(context, head);
     }
 
-    private async ValueTask AnswerAsync(HttpContext context, EntityOptions common, Encoding charset)
+    private async ValueTask AnswerAsync(HttpContext context, BatchHead head)
     {
         using var memory = new BatchMemory(_settings, _admission.Memory);
         // One copy more than a PUT: the JSON itself.
         var (body, left, unread) =
-            await _bodies.ReadAsync(context.Request, memory.Body, common.Copies + 1, common.Timeout);
+            await _bodies.ReadAsync(context.Request, memory.Body, head.Common.Copies + 1, head.Common.Timeout);
         if (unread is not null)
         {
             memory.Body.Resize(0);
             await _discards.RefuseAsync(context, unread);
         }
-        else if (_check.NewParser(common).Parse(body, charset, out var operations) is { } malformed)
+        else if (_check.NewParser(head.Common).Parse(body, head.Charset, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await RefuseAllAsync(context, operations, refusal);
         else
-            await RunAsync(context, operations, memory, left);
+            await RunAsync(context, operations, memory, left, head.Encoding);
     }
 
     private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)
@@ -75,7 +74,8 @@ internal sealed class BatchRoute
     }
 
     private async Task RunAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
+        ValueEncoding encoding)
     {
         var (results, refusal) = await _runner.RunAsync(context, operations, memory, left);
         if (refusal is not null)
@@ -85,7 +85,7 @@ internal sealed class BatchRoute
         }
 
         BatchLoad.AddRun(context, operations, results);
-        await SendAsync(context, results, memory.ResultSize);
+        await SendAsync(context, results, memory, encoding);
     }
 
     private static ValueTask RefuseAllAsync(
@@ -95,9 +95,9 @@ internal sealed class BatchRoute
         return context.RefuseAsync(problem);
     }
 
-    private async Task SendAsync(HttpContext context, BatchResult[] results, long size)
+    private async Task SendAsync(HttpContext context, BatchResult[] results, BatchMemory memory, ValueEncoding encoding)
     {
-        using var transfer = new SlowTransfer(_admission.Memory, _settings, size);
+        using var transfer = new SlowTransfer(_admission.Memory, _settings, memory.ResultSize);
         await using var cutOff = transfer.CutOff.Register(context.Abort);
         context.Response.ContentType = ContentTypes.Json;
         BatchExpiry.TellTime(context.Response, _settings.TimeProvider);
@@ -108,7 +108,9 @@ internal sealed class BatchRoute
         var sent = 0L;
         foreach (var result in results)
         {
-            result.WriteTo(json);
+            if (result.Growth(encoding) is > 0 and var growth)
+                memory.KeepEscapes(growth);
+            result.WriteTo(json, encoding);
             if (json.BytesCommitted + json.BytesPending - sent < FlushSize)
                 continue;
             json.Flush();

@@ -11,8 +11,6 @@ internal static class MemberValues
 
     private const long MaxExactDouble = (1L << 53) - 1;
 
-    private const string NotBase64 = "expected a string of standard Base64, with + and / and padding";
-
     public static string Text(ref Utf8JsonReader json)
     {
         if (json.TokenType is not (JsonTokenType.String or JsonTokenType.PropertyName))
@@ -41,23 +39,6 @@ internal static class MemberValues
 
     public static Key KeyOf(ref Utf8JsonReader json) =>
         Key.TryFrom(Text(ref json), out var key, out var error) ? key : throw new BatchException(error);
-
-    public static byte[]? ValueOf(ref Utf8JsonReader json, int maxSize)
-    {
-        if (json.TokenType == JsonTokenType.Null)
-            return null;
-        try
-        {
-            if (!json.TryGetBytesFromBase64(out var value))
-                throw new BatchException(NotBase64);
-            return value.Length <= maxSize ? value : throw new BatchException(Problems.TooLarge(maxSize));
-        }
-        catch (InvalidOperationException)
-        {
-            // The token is not a string, or has a lone surrogate.
-            throw new BatchException(NotBase64);
-        }
-    }
 
     /// <summary>Also takes <c>60000.0</c> and <c>6e4</c>, as some languages write a computed number.</summary>
     public static long? TimeToLiveOf(ref Utf8JsonReader json) => json.TokenType switch

@@ -7,7 +7,7 @@ internal struct OperationDraft
 {
     private Operation? _operation;
     private Key? _key;
-    private byte[]? _value;
+    private ValueMember _value;
     private AddMembers _add;
     private long? _ttl;
     private bool _keepsExpiry;
@@ -17,20 +17,22 @@ internal struct OperationDraft
     private readonly string? ConditionMember =>
         _ifMatch is not null ? "ifMatch" : _ifNoneMatch is not null ? "ifNoneMatch" : null;
 
-    /// <remarks>Every release refuses a member that it does not know, so none ignores a bound.</remarks>
+    /// <remarks>Every release refuses a member that it does not know, so none ignores a bound or text.</remarks>
     /// <exception cref="BatchException">The member is unknown or malformed.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
     {
         "op" => this with { _operation = MemberValues.OperationOf(ref json) },
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
-        "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
+        "value" or "text" => this with { _value = _value.With(member, ref json, maxValueSize) },
         "by" or "min" or "max" => this with { _add = _add.With(member, ref json) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
         "keepExpiry" => this with { _keepsExpiry = MemberValues.FlagOf(ref json) },
         "ifMatch" => this with { _ifMatch = MemberValues.PatternOf(ref json, comparesWeakly: false) },
         "ifNoneMatch" => this with { _ifNoneMatch = MemberValues.PatternOf(ref json, comparesWeakly: true) },
+        "ifValue" or "ifText" =>
+            throw new BatchException("unknown member in a batch: to compare a value, send a transaction"),
         _ => throw new BatchException(
-            "unknown member; expected op, key, value, by, min, max, ttl, keepExpiry, ifMatch or ifNoneMatch"),
+            "unknown member; expected op, key, text, value, by, min, max, ttl, keepExpiry, ifMatch or ifNoneMatch"),
     };
 
     /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
@@ -49,7 +51,7 @@ internal struct OperationDraft
         var (unfit, member) = operation is Operation.Add or Operation.Expire
             ? (check.UseDefaultQuorum(ref options), "op")
             : (check.AddCondition(WriteCondition(), ref options), ConditionMember);
-        return unfit is null ? new(options, _value) : throw new BatchException(unfit) { Member = member };
+        return unfit is null ? new(options, _value.Bytes) : throw new BatchException(unfit) { Member = member };
     }
 
     private static BatchException Fault(string member, string detail) => new(detail) { Member = member };
@@ -58,8 +60,7 @@ internal struct OperationDraft
     {
         var (isPut, isAdd) = (operation == Operation.Put, operation == Operation.Add);
         var isExpire = operation == Operation.Expire;
-        if (isPut != (_value is not null))
-            throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
+        _value.Check(isPut);
         if (_ttl > 0 && !isPut && !isAdd && !isExpire)
             throw Fault("ttl", "only a put, an add or an expire may have this member");
         if (isExpire && _ttl is null)

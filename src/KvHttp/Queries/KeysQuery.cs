@@ -17,6 +17,8 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
 
     public bool WantsValues { get; } = query.Switch("values");
 
+    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+
     public bool WantsSizes { get; } = query.Switch("sizes");
 
     public Version? View { get; } = query.View("view");

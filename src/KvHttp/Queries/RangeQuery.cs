@@ -16,6 +16,8 @@ internal sealed class RangeQuery(QueryReader query)
 
     public bool WantsSummary { get; } = query.Switch("summary");
 
+    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(ReadOnlySpan<char> text, out RangeQuery parsed)
     {

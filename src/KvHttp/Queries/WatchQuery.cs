@@ -23,6 +23,8 @@ internal sealed class WatchQuery(QueryReader query, TimeSpan maxWait)
 
     public bool WantsValues { get; } = query.Switch("values", byDefault: true);
 
+    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(ReadOnlySpan<char> text, TimeSpan maxWait, out WatchQuery parsed)
     {

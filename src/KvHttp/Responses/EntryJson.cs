@@ -9,8 +9,9 @@ internal static class EntryJson
     /// <summary>Leaves most letters readable, but escapes every line break: the JSON is always a single line.</summary>
     public static JsonWriterOptions Options { get; } = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
+    /// <param name="values">Null = the value is not shown.</param>
     /// <param name="size">The bytes of the value; null = not shown.</param>
-    public static void Write(Utf8JsonWriter json, Entry entry, bool withValue, int? size = null)
+    public static void Write(Utf8JsonWriter json, Entry entry, ValueEncoding? values, int? size = null)
     {
         json.WriteStartObject();
         json.WriteString("key"u8, entry.Key.Utf8.Span);
@@ -19,8 +20,8 @@ internal static class EntryJson
             json.WriteNumber("expiresAt"u8, expiresAt);
         if (size is { } bytes)
             json.WriteNumber("size"u8, bytes);
-        if (withValue)
-            json.WriteBase64String("value"u8, entry.Value.Span);
+        if (values is { } encoding)
+            ValueJson.Write(json, entry.Value.Span, encoding);
         json.WriteEndObject();
     }
 }

@@ -20,7 +20,9 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         if (nodes < 1)
             return context.RefuseAsync(Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter));
         var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
-        return status == 200 ? AnswerAsync(context, RequestOf(query, nodes)) : EntityReply.WriteUnmet(context, status);
+        return status == 200
+            ? AnswerAsync(context, RequestOf(query, nodes), query.Encoding)
+            : EntityReply.WriteUnmet(context, status);
     }
 
     private RangeEntities RequestOf(KeysQuery query, int nodes)
@@ -39,11 +41,11 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         };
     }
 
-    private async ValueTask AnswerAsync(HttpContext context, RangeEntities request)
+    private async ValueTask AnswerAsync(HttpContext context, RangeEntities request, ValueEncoding encoding)
     {
         using var lease = admission.Memory.Lease();
         var body = new ArrayBufferWriter<byte>();
-        if (await ReadPageAsync(context, request with { Memory = lease }, body) is { } failure)
+        if (await ReadPageAsync(context, request with { Memory = lease }, encoding, body) is { } failure)
         {
             await EntityReply.WriteAsync(context, request, failure, settings.TimeProvider);
             return;
@@ -58,14 +60,15 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
 
     /// <returns>Null when the body holds the page; otherwise why there is none.</returns>
     private async ValueTask<ClientReply?> ReadPageAsync(
-        HttpContext context, RangeEntities request, ArrayBufferWriter<byte> body)
+        HttpContext context, RangeEntities request, ValueEncoding encoding, ArrayBufferWriter<byte> body)
     {
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("entries"u8);
         var folders = new List<Key>();
         var listing = request.Listing!;
-        var reply = await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, chunk, folders));
+        var reply =
+            await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, encoding, chunk, folders));
         if (reply is not RangeChunk last)
             return reply;
         context.Response.Headers["Kv-Acks"] = $"{last.Acks}/{last.From}";
@@ -77,14 +80,15 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
     }
 
     /// <param name="folders">Gets the folders, for each of which the chunk has one entry.</param>
-    private static void WriteEntries(Utf8JsonWriter json, ListingPage listing, RangeChunk chunk, List<Key> folders)
+    private static void WriteEntries(
+        Utf8JsonWriter json, ListingPage listing, ValueEncoding encoding, RangeChunk chunk, List<Key> folders)
     {
         for (var i = 0; i < chunk.Entries.Count; i++)
         {
             if (listing.Folders?.FolderOf(chunk.Entries[i].Key) is { } folder)
                 folders.Add(folder);
             else
-                EntryJson.Write(json, chunk.Entries[i], withValue: !listing.KeysOnly, chunk.Sizes?[i]);
+                EntryJson.Write(json, chunk.Entries[i], listing.KeysOnly ? null : encoding, chunk.Sizes?[i]);
         }
     }
 

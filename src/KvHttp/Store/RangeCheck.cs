@@ -9,7 +9,7 @@ internal sealed class RangeCheck(HttpSettings settings)
         (request, form) = (null, default);
         if (RangeQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
             return Problems.BadParameter(malformed);
-        form = RangeForm.Of(context.Request, query.WantsSummary);
+        form = RangeForm.Of(context.Request, query.WantsSummary) with { Encoding = query.Encoding };
         if (form is { IsJson: false, HasSummary: true })
             return Problems.BadParameter(new("summary", $"summary=1 needs the header Accept: {RangeForm.JsonLines}"));
         if (form is { IsJson: false, IsChunked: false })

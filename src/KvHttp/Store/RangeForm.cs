@@ -10,6 +10,9 @@ internal readonly record struct RangeForm(bool IsJson, bool IsChunked, bool HasS
 {
     public const string JsonLines = "application/x-ndjson";
 
+    /// <summary>Of the values in lines of JSON.</summary>
+    public ValueEncoding Encoding { get; init; }
+
     public string ContentType => IsJson ? JsonLines + ContentTypes.InUtf8 : "application/octet-stream";
 
     /// <summary>Chooses JSON lines when <c>Accept</c> names that type with a quality other than 0.</summary>

@@ -123,7 +123,7 @@ internal sealed class RangeRoute(
         for (var chunk = first; ;)
         {
             var size = chunk.Entries.Sum(entry => (long)ScannedPage.SizeOf(entry));
-            request.Memory!.Resize(ChunkReader.ChargeOf(request, size));
+            request.Memory!.Resize(ChunkReader.ChargeOf(request, size) + writer.GrowthOf(chunk));
             var earned = SlowTransfer.TimeFor(Math.Max(size, settings.RangeChunkSize), settings);
             var allowed = Math.Max(earned.Ticks, Math.Min((spare + earned).Ticks, settings.SlowTransfer.Ticks));
             using (var transfer = new SlowTransfer(admission.Memory, settings, TimeSpan.FromTicks(allowed)))

@@ -3,7 +3,6 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Text;
-using System.Text.Encodings.Web;
 
 namespace KvHttp.Store;
 
@@ -16,9 +15,6 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
     /// <summary>A chunk's length in hex, at most 8 digits, and the end of its line.</summary>
     private const int HeadSize = 10;
 
-    /// <summary>The longest escape of a byte of a key in JSON: <c>\u0000</c>.</summary>
-    private const int LongestEscape = 6;
-
     private const int VersionSize = 16;
 
     private long _count;
@@ -27,9 +23,16 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
 
     private static ReadOnlySpan<byte> BeforeValue => "\",\"value\":\""u8;
 
+    private static ReadOnlySpan<byte> BeforeText => "\",\"text\":\""u8;
+
     private static ReadOnlySpan<byte> BeforeVersion => "\",\"version\":\""u8;
 
     private static ReadOnlySpan<byte> End => "\"}\n"u8;
+
+    /// <summary>The bytes that escapes add to the chunk's values.</summary>
+    public long GrowthOf(RangeChunk chunk) => form is { IsJson: true, Encoding: ValueEncoding.Text }
+        ? chunk.Entries.Sum(entry => ValueJson.Growth(entry.Value.Span, ValueEncoding.Text))
+        : 0;
 
     public void Write(Entry entry)
     {
@@ -67,25 +70,31 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
 
     private void WriteLine(Entry entry)
     {
-        Span<byte> escaped = stackalloc byte[LongestEscape * Key.MaxBytes];
-        JavaScriptEncoder.UnsafeRelaxedJsonEscaping.EncodeUtf8(entry.Key.Utf8.Span, escaped, out _, out var length);
         Span<byte> version = stackalloc byte[VersionSize];
         entry.Tag.Value.TryFormat(version, out _, "x16", CultureInfo.InvariantCulture);
-        var base64 = Base64.GetMaxEncodedToUtf8Length(entry.Value.Length);
+        var key = entry.Key.Utf8.Span;
+        var value = entry.Value.Span;
+        var isText = ValueJson.IsText(value, form.Encoding);
+        var beforeValue = isText ? BeforeText : BeforeValue;
+        var valueSize = isText ? ValueJson.Escape(value, output: null) : Base64.GetMaxEncodedToUtf8Length(value.Length);
 
         BeginChunk(
-            BeforeKey.Length + length + BeforeValue.Length + base64 + BeforeVersion.Length + VersionSize + End.Length);
+            BeforeKey.Length + ValueJson.Escape(key, output: null) + beforeValue.Length + valueSize
+            + BeforeVersion.Length + VersionSize + End.Length);
         writer.Write(BeforeKey);
-        writer.Write(escaped[..length]);
-        writer.Write(BeforeValue);
-        WriteBase64(entry.Value.Span);
+        ValueJson.Escape(key, writer);
+        writer.Write(beforeValue);
+        if (isText)
+            ValueJson.Escape(value, writer);
+        else
+            WriteBase64(value);
         writer.Write(BeforeVersion);
         writer.Write(version);
         writer.Write(End);
         EndChunk();
     }
 
-    private void BeginChunk(int length)
+    private void BeginChunk(long length)
     {
         if (!form.IsChunked)
             return;

@@ -6,32 +6,36 @@ namespace KvHttp.Transactions;
 /// <summary>Collects the members of a transaction's operation, and checks that they go together.</summary>
 internal struct TransactionDraft
 {
-    private const string Conditions = "ifMatch, ifNoneMatch or ifValue";
+    private const string Conditions = "ifMatch, ifNoneMatch, ifText or ifValue";
 
     private TransactionVerb? _verb;
     private Key? _key;
-    private byte[]? _value;
+    private ValueMember _value;
     private AddMembers _add;
     private long? _ttl;
     private Condition? _condition;
     private ReadOnlyMemory<byte>? _ifValue;
     private string? _conditionMember;
 
+    /// <summary>The member that gave a put's value; null for other operations.</summary>
+    public readonly string? ValueName => _value.Name;
+
     /// <exception cref="BatchException">The member is unknown or malformed, or a second condition.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
     {
         "op" => this with { _verb = VerbOf(ref json) },
         "key" => this with { _key = MemberValues.KeyOf(ref json) },
-        "value" => this with { _value = MemberValues.ValueOf(ref json, maxValueSize) },
+        "value" or "text" => this with { _value = _value.With(member, ref json, maxValueSize) },
         "by" or "min" or "max" => this with { _add = _add.With(member, ref json) },
         "ttl" => this with { _ttl = MemberValues.TimeToLiveOf(ref json) },
-        "ifMatch" or "ifNoneMatch" or "ifValue" when _conditionMember is not null =>
+        "ifMatch" or "ifNoneMatch" or "ifValue" or "ifText" when _conditionMember is not null =>
             throw new BatchException($"an operation takes only one condition: {Conditions}"),
         "ifMatch" => With(member, MemberValues.PatternOf(ref json, comparesWeakly: false).Match()),
         "ifNoneMatch" => With(member, MemberValues.PatternOf(ref json, comparesWeakly: true).NoneMatch()),
-        "ifValue" => this with { _conditionMember = member, _ifValue = ExpectedValueOf(ref json, maxValueSize) },
+        "ifValue" or "ifText" =>
+            this with { _conditionMember = member, _ifValue = ExpectedValueOf(member, ref json, maxValueSize) },
         _ => throw new BatchException(
-            $"unknown member in a transaction; expected op, key, value, by, min, max, ttl, {Conditions}"),
+            $"unknown member in a transaction; expected op, key, text, value, by, min, max, ttl, {Conditions}"),
     };
 
     /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
@@ -40,8 +44,7 @@ internal struct TransactionDraft
         var verb = _verb ?? throw Fault("op", "the member is missing");
         var key = _key ?? throw Fault("key", "the member is missing");
         var (isPut, isCheck) = (verb == TransactionVerb.Put, verb == TransactionVerb.Check);
-        if (isPut != (_value is not null))
-            throw Fault("value", isPut ? "a put needs a value" : "only a put may have this member");
+        _value.Check(isPut);
         if (_ttl > 0 && !isPut && verb != TransactionVerb.Add)
             throw Fault("ttl", "only a put or an add may have this member");
         if (isCheck && _conditionMember is null)
@@ -49,7 +52,7 @@ internal struct TransactionDraft
 
         var options = common with { Operation = OperationOf(verb), Key = key, Condition = _condition };
         options = check.WithTimeToLive(_add.ApplyTo(options, _conditionMember), _ttl ?? 0);
-        return new(options, _value) { IsCheck = isCheck, IfValue = _ifValue };
+        return new(options, _value.Bytes) { IsCheck = isCheck, IfValue = _ifValue };
     }
 
     private readonly TransactionDraft With(string member, Condition condition) =>
@@ -75,9 +78,9 @@ internal struct TransactionDraft
     };
 
     /// <summary>Null is refused: a value that a client failed to read must not make a write unconditional.</summary>
-    private static ReadOnlyMemory<byte> ExpectedValueOf(ref Utf8JsonReader json, int maxSize) =>
-        MemberValues.ValueOf(ref json, maxSize)
-        ?? throw new BatchException("expected Base64; for a key without a value, send ifNoneMatch with *");
+    private static ReadOnlyMemory<byte> ExpectedValueOf(string member, ref Utf8JsonReader json, int maxSize) =>
+        ValueMember.Read(member, ref json, maxSize)
+        ?? throw new BatchException("expected a string; for a key without a value, send ifNoneMatch with *");
 
     private static BatchException Fault(string member, string detail) => new(detail) { Member = member };
 }

@@ -35,6 +35,6 @@ internal sealed class TransactionParser(HttpSettings settings, EntityOptions com
             return operation;
         var detail = $"the new values up to this one total {_size} bytes, but those of a transaction may total only "
             + $"{_maxSize} (kv.http.max-value-size)";
-        throw new BatchException(Problems.TooLarge(_maxSize).WithDetail(detail)) { Member = isAdd ? "by" : "value" };
+        throw new BatchException(Problems.TooLarge(_maxSize).WithDetail(detail)) { Member = draft.ValueName ?? "by" };
     }
 }

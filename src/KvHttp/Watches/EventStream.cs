@@ -54,6 +54,7 @@ internal sealed class EventStream(
             return null;
         }
 
+        using var escapes = watch.Charge(_writer.GrowthOf(batch.Events));
         _writer.Write(batch.Events);
         var bytes = batch.Events.OfType<WatchPut>().Sum(put => (long)put.Entry.Value.Length);
         return await TryFlushAsync(bytes) ? batch.Stream : null;

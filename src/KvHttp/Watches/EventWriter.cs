@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace KvHttp.Watches;
 
-/// <summary>Writes a watch's events. JSON escapes the line breaks in keys, and values are Base64.</summary>
+/// <summary>Writes a watch's events. JSON escapes the line breaks in keys and text.</summary>
 internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
 {
     /// <summary>
@@ -11,6 +11,12 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
     /// resume a copy that the reset has dropped, so that token is overridden with an unusable one.
     /// </summary>
     private readonly string _resetId = query.Resume is null ? "" : "none";
+
+    /// <summary>The bytes that escapes add to the events' values.</summary>
+    public long GrowthOf(IReadOnlyList<WatchEvent> events) =>
+        query is { WantsValues: true, Encoding: ValueEncoding.Text }
+            ? events.OfType<WatchPut>().Sum(put => ValueJson.Growth(put.Entry.Value.Span, ValueEncoding.Text))
+            : 0;
 
     public void Write(IReadOnlyList<WatchEvent> events)
     {
@@ -42,7 +48,7 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
     {
         if (change is WatchPut put)
         {
-            EntryJson.Write(json, put.Entry, query.WantsValues);
+            EntryJson.Write(json, put.Entry, query.WantsValues ? query.Encoding : null);
             return;
         }
 

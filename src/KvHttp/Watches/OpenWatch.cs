@@ -29,6 +29,15 @@ internal sealed class OpenWatch(
     public Task<ClientReply?> NextAsync(IActorRef stream) =>
         AskAsync(stream, NextEvents.Instance, settings.WatchHeartbeat + Request.Timeout);
 
+    /// <summary>Takes a further lease, since only the watch in the node may resize that of the request.</summary>
+    /// <returns>Null for a small amount, which the limit on open watches bounds.</returns>
+    public MemoryLease? Charge(long bytes)
+    {
+        var lease = bytes > MemoryBudget.SmallValue ? memory.Lease() : null;
+        lease?.Resize(bytes);
+        return lease;
+    }
+
     /// <summary>Until the result is disposed, a slow reader of large values gives way when memory is short.</summary>
     public IDisposable? BeginTransfer(long bytes, HttpContext context) =>
         bytes <= MemoryBudget.SmallValue ? null : GiveWayIfSlow(bytes, context);

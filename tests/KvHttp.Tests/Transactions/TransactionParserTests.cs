@@ -37,6 +37,10 @@ public sealed class TransactionParserTests
     [InlineData("{'ifNoneMatch':'*','ifValue':''}", "ifValue", "only one condition")]
     [InlineData("{'ifValue':null}", "ifValue", "send ifNoneMatch")]
     [InlineData("{'ifValue':'100'}", "ifValue", "Base64")]
+    [InlineData("{'ifValue':'','ifText':''}", "ifText", "only one condition")]
+    [InlineData("{'ifText':null}", "ifText", "send ifNoneMatch")]
+    [InlineData("{'ifText':'\\ud800'}", "ifText", "surrogate")]
+    [InlineData("{'text':'','value':''}", "value", "not both")]
     public void A_fault_names_its_operation_and_member(string operation, string member, string detail)
     {
         var problem = Parse(Batch.Of("{'op':'get','key':'a'}", operation), out var operations)!;
@@ -71,6 +75,22 @@ public sealed class TransactionParserTests
         Assert.Equal(1, problem.Operation);
         Assert.Equal(2 * half, problem.MaxValueSize);
         Assert.Null(Parse(Batch.Puts(2, half), out _));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void Text_counts_by_its_bytes_and_not_by_its_escapes(int puts)
+    {
+        var text = string.Concat(Enumerable.Repeat("\\u00e9", Listener.Settings.MaxValueSize / 2 / puts));
+
+        var problem = Parse(Puts(text + "x"), out _)!;
+
+        Assert.Equal((413, "text"), (problem.Status, problem.Member));
+        Assert.Null(Parse(Puts(text), out _));
+
+        string Puts(string each) =>
+            Batch.Of(Enumerable.Range(0, puts).Select(i => $"{{'op':'put','key':'k{i}','text':'{each}'}}"));
     }
 
     [Fact]

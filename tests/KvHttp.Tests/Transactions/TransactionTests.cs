@@ -46,6 +46,9 @@ public sealed class TransactionTests : IAsyncLifetime
     [InlineData("hi", "'op':'delete','ifMatch':'0000000000000001'", 412)]
     [InlineData("hi", "'op':'get','ifNoneMatch':'*'", 412)]
     [InlineData(null, "'op':'get','ifMatch':'*'", 412)]
+    [InlineData("1000", "'op':'put','text':'','ifText':'1000'", 200)]
+    [InlineData("hi", "'op':'check','ifText':'aGk='", 412)]
+    [InlineData(null, "'op':'check','ifText':''", 412)]
     public async Task A_false_condition_names_its_operation_and_the_present_version(
         string? value, string members, int status)
     {
