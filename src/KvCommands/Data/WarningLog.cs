@@ -3,8 +3,16 @@ using Microsoft.Extensions.Logging;
 namespace KvCommands.Data;
 
 /// <summary>Prints the client's warnings, so that a watch without a ring does not pass for a quiet one.</summary>
-internal sealed class WarningLog : ILoggerFactory, ILogger
+internal sealed class WarningLog(Action<string> report) : ILoggerFactory, ILogger
 {
+    private const int NodeAvoided = 4001;
+
+    /// <summary>
+    /// Leaves out the failures of single attempts, which the client repeats. Those of a lease have little time, so they
+    /// time out even on a healthy ring. A call that fails altogether names its own cause.
+    /// </summary>
+    public bool HidesRetries { get; init; }
+
     public ILogger CreateLogger(string categoryName) => this;
 
     public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
@@ -13,8 +21,8 @@ internal sealed class WarningLog : ILoggerFactory, ILogger
         LogLevel logLevel, EventId eventId, TState state, Exception? exception,
         Func<TState, Exception?, string> formatter)
     {
-        if (IsEnabled(logLevel))
-            DataCommand.Report(formatter(state, exception));
+        if (IsEnabled(logLevel) && !(HidesRetries && eventId.Id == NodeAvoided))
+            report(formatter(state, exception));
     }
 
     public IDisposable? BeginScope<TState>(TState state)

@@ -71,7 +71,7 @@ internal static class LockCommand
             var settings = SettingsIn(parsed);
             var program = Find(settings.Command[0]);
             using var signals = new EndSignals();
-            using var client = DataCommand.Connect(parsed, new WarningLog());
+            using var client = DataCommand.Connect(parsed, new WarningLog(DataCommand.Report) { HidesRetries = true });
             status = await new LockRun(client, settings, signals).RunAsync(program);
         });
         return status ?? failure;
