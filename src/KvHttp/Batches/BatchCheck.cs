@@ -29,12 +29,12 @@ internal class BatchCheck(HttpSettings settings)
             return Problems.MethodNotAllowed(request.Method, "POST");
         if (JsonBody.CheckType(request.ContentType, out var charset, Name) is { } unsupported)
             return unsupported;
-        var query = default(EntityQuery);
+        var query = default(BatchQuery);
         if (QueryText.ReadAll(request.QueryString.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
-        var problem = Resolve(query, out var common) ?? CheckHeaders(request.Headers);
-        head = new BatchHead(common, charset, EncodingParameter.Read(new QueryReader(request.QueryString.Value)));
-        return problem;
+        var problem = Resolve(query.Common, out var common) ?? CheckHeaders(request.Headers);
+        head = new BatchHead(common, charset, query.Encoding);
+        return problem ?? request.HttpContext.Warn(query.Ignored);
     }
 
     /// <summary>Makes the parser for one body.</summary>

@@ -21,6 +21,9 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     private int? _index;
     private string? _member;
 
+    /// <summary>The first member that is valid but probably a mistake, as a strict request's refusal.</summary>
+    public ProblemDocument? Slip { get; private set; }
+
     protected virtual bool MayBeEmpty => true;
 
     protected virtual string WhyKeysDiffer => "operations run in no fixed order";
@@ -70,7 +73,13 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     }
 
     /// <returns>The name of the operation's next member, whose value the reader is at; null at its end.</returns>
-    protected string? NextMember(ref Utf8JsonReader json) => NextMember(ref json, _seen);
+    protected string? NextMember(ref Utf8JsonReader json)
+    {
+        var member = NextMember(ref json, _seen);
+        if (member is not null && Slip is null && ValueMember.WarningOf(member, ref json) is { } warning)
+            Slip = Locate(Malformed(warning), member);
+        return member;
+    }
 
     /// <summary>The reader has the whole body, so it throws if that ends early.</summary>
     private static JsonTokenType Next(ref Utf8JsonReader json) => json.Read() ? json.TokenType : JsonTokenType.None;

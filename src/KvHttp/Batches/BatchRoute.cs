@@ -52,12 +52,19 @@ internal sealed class BatchRoute
             memory.Body.Resize(0);
             await _discards.RefuseAsync(context, unread);
         }
-        else if (_check.NewParser(head.Common).Parse(body, head.Charset, out var operations) is { } malformed)
+        else if (Parse(context, head, body, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await RefuseAllAsync(context, operations, refusal);
         else
             await RunAsync(context, operations, memory, left, head.Encoding);
+    }
+
+    private ProblemDocument? Parse(
+        HttpContext context, BatchHead head, byte[] body, out IReadOnlyList<BatchOperation> operations)
+    {
+        var parser = _check.NewParser(head.Common);
+        return parser.Parse(body, head.Charset, out operations) ?? context.Warn(parser.Slip);
     }
 
     private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)

@@ -46,7 +46,12 @@ internal static class MemberValues
         JsonTokenType.Null => null,
         JsonTokenType.Number when json.TryGetDecimal(out var ttl)
             && decimal.IsInteger(ttl) && ttl is >= 0 and <= long.MaxValue => (long)ttl,
-        _ => throw new BatchException($"expected a whole number of milliseconds, from 0 to {long.MaxValue}"),
+        // Digits alone are refused in a string, where they are most likely seconds that lack their unit.
+        JsonTokenType.String when Text(ref json) is [.., > '9'] text
+            && DurationText.TryParse(Encoding.UTF8.GetBytes(text), out var ttl) => ttl,
+        _ => throw new BatchException(
+            $"expected a whole number of milliseconds, from 0 to {long.MaxValue}, "
+            + "or a string with the unit ms, s, m, h or d, as in 60s"),
     };
 
     /// <summary>

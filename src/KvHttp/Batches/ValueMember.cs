@@ -17,6 +17,13 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
         return bytes.Length <= maxSize ? bytes : throw new BatchException(Problems.TooLarge(maxSize));
     }
 
+    /// <summary>Decoding skips white space, so <c>not found</c> passes for Base64. Line breaks are usual.</summary>
+    /// <returns>Null unless the member is Base64 with spaces or tabs.</returns>
+    public static string? WarningOf(string member, ref Utf8JsonReader json) =>
+        TextMemberFor(member) is { } forText && HasSpaces(ref json)
+            ? $"this member is decoded as Base64, but has spaces; send plain text in the member {forText}"
+            : null;
+
     /// <summary>Takes <c>value</c> or <c>text</c>. Null counts as absent, since serializers send both.</summary>
     /// <exception cref="BatchException">The member is malformed, or the other has given a value.</exception>
     public ValueMember With(string member, ref Utf8JsonReader json, int maxSize)
@@ -43,6 +50,14 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
         _ => null,
     };
 
+    /// <summary>Valid Base64 has no backslash of its own, so each one begins an escape.</summary>
+    private static bool HasSpaces(ref Utf8JsonReader json)
+    {
+        var raw = json.ValueSpan;
+        return raw.Contains((byte)' ') || (json.ValueIsEscaped
+            && (raw.IndexOf("\\t"u8) >= 0 || raw.IndexOf("\\u0009"u8) >= 0 || raw.IndexOf("\\u0020"u8) >= 0));
+    }
+
     private static byte[] FromBase64(ref Utf8JsonReader json, string forText)
     {
         try
@@ -52,7 +67,7 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
         catch (Exception error) when (error is FormatException or InvalidOperationException)
         {
             throw new BatchException(
-                $"expected a string of standard Base64, with + and / and padding; send plain text in {forText}");
+                $"expected a string of standard Base64, with + and / and padding; for plain text, use {forText}");
         }
     }
 

@@ -17,7 +17,9 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
 
     public bool WantsValues { get; } = query.Switch("values");
 
-    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+    public ValueEncoding Encoding { get; private set; }
+
+    public IgnoredParameters? Ignored { get; private set; }
 
     public bool WantsSizes { get; } = query.Switch("sizes");
 
@@ -31,6 +33,8 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
     {
         var reader = new QueryReader(text);
         parsed = new KeysQuery(reader, maxLimit);
+        parsed.Encoding = EncodingParameter.Read(reader, parsed.WantsValues);
+        parsed.Ignored = reader.Ignored();
         if (reader.Error is { } error)
             return error;
         return parsed.View is not null && parsed._delimiter is not null

@@ -10,6 +10,8 @@ internal static class ParameterAdvice
     public static string For(string name, string? route, IReadOnlyList<string> taken)
     {
         var word = string.Concat(name.Where(one => one is not ('-' or '_'))).ToLowerInvariant();
+        if (word is EncodingParameter.Name && OnEncoding(route) is { } advice)
+            return advice;
         if (taken.FirstOrDefault(one => one.Equals(word, StringComparison.OrdinalIgnoreCase)) is { } spelling)
             return $"write it as {spelling}";
         var meant = OwnWordFor(word);
@@ -49,6 +51,16 @@ internal static class ParameterAdvice
         "waitindex" or "watch" => "index",
         "rev" or "revision" or "startrevision" => "version",
         _ => word,
+    };
+
+    /// <summary>The name may be right, and the encoding unknown or the answer without values.</summary>
+    private static string? OnEncoding(string? route) => route switch
+    {
+        "/v0/batch" or "/v0/transaction" => "send encoding=text or encoding=base64",
+        "/v0/keys" => "for values as text, send values=1 and encoding=text",
+        "/v0/entities" => "for values as text, send encoding=text and the header Accept: application/x-ndjson",
+        "/v0/watch" => "a stream with values takes encoding=text, and a long poll answers with the value itself",
+        _ => null,
     };
 
     private static string? OnAnyRoute(string meant) => meant switch

@@ -16,13 +16,17 @@ internal sealed class RangeQuery(QueryReader query)
 
     public bool WantsSummary { get; } = query.Switch("summary");
 
-    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+    public ValueEncoding Encoding { get; private set; }
+
+    public IgnoredParameters? Ignored { get; private set; }
 
     /// <returns>Null, or what is wrong.</returns>
-    public static ParameterError? Parse(ReadOnlySpan<char> text, out RangeQuery parsed)
+    public static ParameterError? Parse(ReadOnlySpan<char> text, bool isJson, out RangeQuery parsed)
     {
         var reader = new QueryReader(text);
         parsed = new RangeQuery(reader);
+        parsed.Encoding = EncodingParameter.Read(reader, hasValues: isJson);
+        parsed.Ignored = reader.Ignored();
         if (reader.Error is { } error)
             return error;
         if (parsed.Start is null)

@@ -23,13 +23,17 @@ internal sealed class WatchQuery(QueryReader query, TimeSpan maxWait)
 
     public bool WantsValues { get; } = query.Switch("values", byDefault: true);
 
-    public ValueEncoding Encoding { get; } = EncodingParameter.Read(query);
+    public ValueEncoding Encoding { get; private set; }
+
+    public IgnoredParameters? Ignored { get; private set; }
 
     /// <returns>Null, or what is wrong.</returns>
     public static ParameterError? Parse(ReadOnlySpan<char> text, TimeSpan maxWait, out WatchQuery parsed)
     {
         var reader = new QueryReader(text);
         parsed = new WatchQuery(reader, maxWait);
+        parsed.Encoding = EncodingParameter.Read(reader, hasValues: parsed is { IsStream: true, WantsValues: true });
+        parsed.Ignored = reader.Ignored();
         if (reader.Error is { } error)
             return error;
         if (parsed is { IsStream: false, Key: null })

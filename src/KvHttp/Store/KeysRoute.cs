@@ -14,6 +14,8 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
     {
         if (KeysQuery.Parse(context.Request.QueryString.Value, settings.MaxListingLimit, out var query) is { } error)
             return context.RefuseAsync(Problems.BadParameter(error));
+        if (context.Warn(query.Ignored) is { } slip)
+            return context.RefuseAsync(slip);
         if (grants.Check(context, caller => caller.MayRead(query.Prefix)) is { } refusal)
             return context.RefuseAsync(refusal);
         var nodes = settings.NodesInRing();

@@ -6,14 +6,16 @@ internal sealed class RangeCheck(HttpSettings settings)
     /// <returns>Null, or why the request is refused.</returns>
     public ProblemDocument? Check(HttpContext context, out RangeEntities? request, out RangeForm form)
     {
-        (request, form) = (null, default);
-        if (RangeQuery.Parse(context.Request.QueryString.Value, out var query) is { } malformed)
+        (request, form) = (null, RangeForm.Of(context.Request));
+        if (RangeQuery.Parse(context.Request.QueryString.Value, form.IsJson, out var query) is { } malformed)
             return Problems.BadParameter(malformed);
-        form = RangeForm.Of(context.Request, query.WantsSummary) with { Encoding = query.Encoding };
+        form = form with { HasSummary = query.WantsSummary, Encoding = query.Encoding };
         if (form is { IsJson: false, HasSummary: true })
             return Problems.BadParameter(new("summary", $"summary=1 needs the header Accept: {RangeForm.JsonLines}"));
         if (form is { IsJson: false, IsChunked: false })
             return ProtocolProblems.NeedsChunks;
+        if (context.Warn(query.Ignored) is { } slip)
+            return slip;
         var nodes = settings.NodesInRing();
         if (nodes < 1)
             return Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter);

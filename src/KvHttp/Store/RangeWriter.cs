@@ -30,7 +30,7 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
     private static ReadOnlySpan<byte> End => "\"}\n"u8;
 
     /// <summary>The bytes that escapes add to the chunk's values.</summary>
-    public long GrowthOf(RangeChunk chunk) => form is { IsJson: true, Encoding: ValueEncoding.Text }
+    public long GrowthOf(RangeChunk chunk) => form.Encoding == ValueEncoding.Text
         ? chunk.Entries.Sum(entry => ValueJson.Growth(entry.Value.Span, ValueEncoding.Text))
         : 0;
 

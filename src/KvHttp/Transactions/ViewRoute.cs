@@ -16,6 +16,8 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
             return context.RefuseAsync(Problems.MethodNotAllowed(method, "POST, PUT, DELETE"));
         if (ViewQuery.Parse(parameters, needsId: method is not "POST", settings.MaxTimeout, out var query) is { } error)
             return context.RefuseAsync(Problems.BadParameter(error));
+        if (context.Warn(query.Ignored) is { } slip)
+            return context.RefuseAsync(slip);
         if ((method is "POST" ? CheckOpening(context, query) : grants.CheckRank(context, query.Id)) is { } refusal)
             return context.RefuseAsync(refusal);
         if (_entities.Resolve(Operation.Get, default, out var usual) is { } notReady)

@@ -13,10 +13,9 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
     private readonly string _resetId = query.Resume is null ? "" : "none";
 
     /// <summary>The bytes that escapes add to the events' values.</summary>
-    public long GrowthOf(IReadOnlyList<WatchEvent> events) =>
-        query is { WantsValues: true, Encoding: ValueEncoding.Text }
-            ? events.OfType<WatchPut>().Sum(put => ValueJson.Growth(put.Entry.Value.Span, ValueEncoding.Text))
-            : 0;
+    public long GrowthOf(IReadOnlyList<WatchEvent> events) => query.Encoding == ValueEncoding.Text
+        ? events.OfType<WatchPut>().Sum(put => ValueJson.Growth(put.Entry.Value.Span, ValueEncoding.Text))
+        : 0;
 
     public void Write(IReadOnlyList<WatchEvent> events)
     {

@@ -14,7 +14,7 @@ internal sealed class WatchRoute(
     public async ValueTask HandleAsync(HttpContext context)
     {
         var problem = Check(context.Request, out var query, out var seen)
-            ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
+            ?? context.Warn(query.Ignored) ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
         if (problem is not null)
         {
             await context.RefuseAsync(problem);

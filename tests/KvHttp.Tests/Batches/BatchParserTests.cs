@@ -28,7 +28,7 @@ public sealed class BatchParserTests
     [InlineData("{'value':'aGk=aGk='}", "value", "Base64")]
     [InlineData("{'value':'\\ud800'}", "value", "Base64")]
     [InlineData("{'value':1234}", "value", "Base64")]
-    [InlineData("{'value':'hello'}", "value", "send plain text in text")]
+    [InlineData("{'value':'hello'}", "value", "for plain text, use text")]
     [InlineData("{'op':'put','key':'k','text':null}", "value", "send text")]
     [InlineData("{'op':'get','key':'k','text':''}", "text", "only a put")]
     [InlineData("{'value':'','text':''}", "text", "not both")]
@@ -46,6 +46,8 @@ public sealed class BatchParserTests
     [InlineData("{'ttl':0.5}", "ttl", "whole number")]
     [InlineData("{'ttl':'5'}", "ttl", "whole number")]
     [InlineData("{'ttl':9223372036854775808}", "ttl", "whole number")]
+    [InlineData("{'ttl':'0.1ms'}", "ttl", "whole number")]
+    [InlineData("{'ttl':'5 weeks'}", "ttl", "as in 60s")]
     [InlineData("{'ttl':1e999}", "ttl", "whole number")]
     [InlineData("{'ifMatch':null}", "ifMatch", "omit the member")]
     [InlineData("{'ifMatch':''}", "ifMatch", "version")]
@@ -121,6 +123,8 @@ public sealed class BatchParserTests
     [InlineData("'text':null,'value':'aGk='", "hi", null)]
     [InlineData("'text':''", "", null)]
     [InlineData("'text':'\\ud83d\\ude00\\n\u00c3\u00a9'", "\U0001F600\né", null)]
+    [InlineData("'text':'','ttl':'1.5s'", "", 1500L)]
+    [InlineData("'text':'','ttl':'0s'", "", null)]
     public void Values_and_numbers_are_accepted_as_common_tools_write_them(string members, string value, long? ttl)
     {
         Assert.Null(Parse(Batch.Of($"{{{members},\r\n\t'key':'k','op':'put'}}"), out var operations));
