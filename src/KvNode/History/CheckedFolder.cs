@@ -71,8 +71,7 @@ internal sealed class CheckedFolder
             check: (state, isNew) => StartGuard.Require(new RingFacts(address, state, isNew)));
         _storage.Remember(address);
         // The other members must not hear of a join that will be refused.
-        if (ring.State.Find(Address) is { Status: RingStatus.Joining } self)
-            (await OpenDataAsync(ring)).NewRestoreCheck().Run(ring.State, self, needsRefill: false);
+        await CheckJoinerAsync(ring.State);
         return ring;
     }
 
@@ -99,9 +98,17 @@ internal sealed class CheckedFolder
         // Such a ring needs a table that keeps tags, and perhaps intents. Opening the table checks that.
         if (entered.Allows(RingLevel.Conditions))
             await OpenOnceAsync(entered);
+        // The member that has answered may be wrong about its ring. After a refusal, the next start must ask again.
+        await CheckJoinerAsync(entered);
         _restore.Hear(news, entered);
         _ringStore.Save(entered.ToString());
         RingJoin.Report(Node, other);
+    }
+
+    private async Task CheckJoinerAsync(RingState ring)
+    {
+        if (ring.Find(Address) is { Status: RingStatus.Joining } self)
+            (await OpenOnceAsync(ring)).NewRestoreCheck().Run(ring, self, needsRefill: false);
     }
 
     private async Task<RecoveredData> OpenOnceAsync(RingState ring) =>

@@ -143,10 +143,12 @@ internal static class StartChecks
         // 8. May restored data mix with the ring's? A joining node checks this before the members hear of its join.
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.HasTransactions && f.Origin.IsForeignTo(f.Ring),
-            _ => $"{ForeignTransactions}. To restore the whole cluster instead, see docs/operate/backup.md"),
+            f => $"{DoubtOf(f)}{ForeignTransactions}. To restore the whole cluster instead, see "
+                + "docs/operate/backup.md"),
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.WhyBroken(f.Ring) is not null && f.OldValue.Value is not null,
-            f => $"this node's data cannot be restored into this ring: {f.Origin.WhyBroken(f.Ring)}. The ring would "
+            f => DoubtOf(f)
+                + $"this node's data cannot be restored into this ring: {f.Origin.WhyBroken(f.Ring)}. The ring would "
                 + $"treat values that it lacks as deleted, and drop them, if they are {AgeOf(f.OldValue.Value!)}. "
                 + "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty "
                 + "data folder, with kv.ring.nodes naming all members, and without --join. To keep the ring's current "
@@ -183,6 +185,12 @@ internal static class StartChecks
                 + "or restore a backup. To continue with the data as it is, move the file 'history' out of the data "
                 + "folder");
     };
+
+    /// <summary>An emptied or restored founder seems to have a new ring until it has heard from its peers.</summary>
+    private static string DoubtOf(RestoreFacts facts) => facts is { Ring.Identity: 0, Origin.Ring: not 0 }
+        ? "the member that has answered does not know its ring's identity. If that member has just been restored or "
+            + "emptied, wait until it is ready, and start this node again. Otherwise, "
+        : "";
 
     private static string MembersOf(RingState ring) => string.Join(", ", ring.Members.Select(member => member.Address));
 

@@ -183,6 +183,15 @@ public sealed class StartChecksTests
         AssertVerdict(verdict, new RestoreFacts(lineage, Three, isToBeFilled, new Lazy<Entry?>(() => null)));
     }
 
+    [Fact]
+    public void A_refusal_advises_another_start_if_the_ring_has_no_identity_yet()
+    {
+        var (lineage, unnamed) = (new Lineage(7, 2000) { HasTransactions = true }, RingState.Of("a:1", "b:1"));
+
+        AssertVerdict(
+            "refuse: start this node again", new RestoreFacts(lineage, unnamed, true, new Lazy<Entry?>(() => null)));
+    }
+
     [Theory]
     [InlineData(8, true, true, true, "refuse: the data is from another ring")]
     [InlineData(8, true, false, true, Serve)]

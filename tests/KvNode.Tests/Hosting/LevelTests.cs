@@ -143,14 +143,12 @@ public sealed class LevelTests : IDisposable
         await RaiseToTransactions("used");
         await using var first = await Start("first");
 
-        // First with the file 'ring', and then without it.
-        for (var attempt = 1; attempt <= 2; attempt++)
-        {
-            var refusal = await Assert.ThrowsAsync<IOException>(() => Start("used", Join(first)));
-            Assert.Contains("includes transactions", refusal.Message);
-            File.Delete(Path.Combine(_root, "used", "ring"));
-        }
+        var withOwnRing = await Assert.ThrowsAsync<IOException>(() => Start("used", Join(first)));
+        File.Delete(Path.Combine(_root, "used", "ring"));
+        var asRestored = await Assert.ThrowsAsync<IOException>(() => Start("used", Join(first)));
 
+        Assert.All([withOwnRing, asRestored], refusal => Assert.Contains("includes transactions", refusal.Message));
+        Assert.False(File.Exists(Path.Combine(_root, "used", "ring")), "the node has kept the ring that it refused");
         await using var founded = await Start("used");
         Assert.True(founded.Replication.Ring.Allows(RingLevel.Transactions));
         Assert.Equal("3", FormatOf("first"));
