@@ -61,6 +61,8 @@ public sealed partial class UpgradeTests : IDisposable
             await _upgrade.Restart(load, node, build);
             await counter.WaitForProgress(5);
             await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], $"watched{_upgrade.Restarts}/");
+            if (build != today)
+                await MixedRingText.NeedsAnUpgradedNode("batch", upgraded: _cluster[1], former: _cluster[0]);
             if (node == 2)
                 await ZonesAreRefusedFor(_cluster[0]);
         }
@@ -100,6 +102,7 @@ public sealed partial class UpgradeTests : IDisposable
         }
 
         await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
+        await MixedRingText.NeedsAnUpgradedNode("batch", upgraded: _cluster[2], former: _cluster[0]);
         Assert.Equal("5", FormatOf(_cluster[0]));
         await _upgrade.Restart(load, 0, today);
         await MixedRingTransactions.WritesWork(_cluster[0]);
@@ -130,6 +133,8 @@ public sealed partial class UpgradeTests : IDisposable
 
         await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
         await MixedRingTransactions.AddsNeedAnUpgradedNode(upgraded: _cluster[2], former: _cluster[0]);
+        await MixedRingText.NeedsAnUpgradedNode("batch", upgraded: _cluster[2], former: _cluster[0]);
+        await MixedRingText.NeedsAnUpgradedNode("transaction", upgraded: _cluster[2], former: _cluster[0]);
         await transfers.WaitForProgress(transfers: 0, audits: 1);
         await transfers.StopAndCheck();
         await _upgrade.AssertNothingLost(load);
