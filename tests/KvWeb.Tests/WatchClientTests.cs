@@ -49,7 +49,7 @@ public sealed class WatchClientTests(WebCluster cluster)
               }
               {{manual.Split("```js")[1].Split("```")[0]}}
               follow('followed/', copy =>
-                window.followed = [...copy.values()].map(e => `${e.key}=${atob(e.value)}`).sort().join(' '));
+                window.followed = [...copy.values()].map(e => `${e.key}=${e.text}`).sort().join(' '));
             }
             """);
     }

@@ -35,4 +35,13 @@ public sealed class TransactionRecipeTests(SharedRing ring)
     [InlineData("for i in {1..4}; do register rival-$i one@example.com && echo mine & done; wait", "mine")]
     public async Task Rivals_keep_to_a_recipe_s_rule(string script, string printed) =>
         Assert.Equal(printed + "\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + script));
+
+    [Fact]
+    public async Task A_rename_keeps_text_that_JSON_must_escape()
+    {
+        const string Text = "\"a\" \\n & b\n\tc";
+        const string Script = $"kv PUT odd --data-raw '{Text}'; rename_key odd odder; kv GET odder; echo \"$body\"";
+
+        Assert.Equal(Text + "\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + Script));
+    }
 }
