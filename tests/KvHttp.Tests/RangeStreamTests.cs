@@ -74,7 +74,7 @@ public sealed class RangeStreamTests
         await using var listener = await StartAsync(range);
         using var client = await listener.ConnectAsync();
 
-        await client.SendAsync(Request);
+        await client.SendAsync(Listener.Request("GET", "/v0/entities?start=a&token=secret"));
 
         Assert.Equal(200, (await client.ReadAsync()).Status);
         await Assert.ThrowsAsync<EndOfStreamException>(client.ReadChunksAsync);
@@ -82,6 +82,7 @@ public sealed class RangeStreamTests
         await Eventually.Holds(
             () => listener.Log.Lines.Any(line => line.Contains("the disk broke", StringComparison.Ordinal)),
             "the log says why");
+        Assert.Contains("The range ?start=a was cut off", string.Concat(listener.Log.Lines));
     }
 
     [Fact]

@@ -139,7 +139,7 @@ internal sealed class RangeRoute(
             var reply = await NextAsync(request, first);
             if (reply is not RangeChunk next)
             {
-                HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, ReasonOf(reply));
+                HttpLog.RangeCutOff(log, LoggedQueryOf(context), ReasonOf(reply));
                 Exchange.Of(context).Fail();
                 return false;
             }
@@ -171,12 +171,16 @@ internal sealed class RangeRoute(
         catch (OperationCanceledException)
         {
             var reason = $"the client did not read a chunk within {settings.RangeIdleTimeout}";
-            HttpLog.RangeCutOff(log, context.Request.QueryString.Value!, reason);
+            HttpLog.RangeCutOff(log, LoggedQueryOf(context), reason);
         }
 
         context.Abort();
         return false;
     }
+
+    /// <summary>Leaves out unknown parameters, which may hold a secret.</summary>
+    private static string LoggedQueryOf(HttpContext context) => QueryString
+        .Create(context.Request.Query.Where(one => one.Key is "start" or "end" or "limit" or "cluster")).ToString();
 
     private static string ReasonOf(ClientReply reply) => reply switch
     {

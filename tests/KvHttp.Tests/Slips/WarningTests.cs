@@ -1,4 +1,5 @@
 using KvHttp.Requests;
+using KvHttp.Tests.Batches;
 using KvHttp.Tests.OpenApi;
 using Microsoft.Extensions.Logging;
 
@@ -56,6 +57,23 @@ public sealed class WarningTests
         var answer = await listener.SendAsync(method, target, "", Strict);
 
         Assert.Equal((status, null), (answer.Status, answer[Warnings.Header]));
+    }
+
+    [Fact]
+    public async Task No_route_overlooks_a_parameter()
+    {
+        await using var listener = await Listener.StartAsync();
+
+        foreach (var path in listener.Server.Paths)
+        {
+            var (method, required) = path is "/v0/batch" or "/v0/transaction" or "/v0/view"
+                ? ("POST", "")
+                : ("GET", "&id=k&start=k&seen=none");
+            var answer = await listener.SendAsync(method, $"{path}?slip{required}", "", Strict, Batch.Json);
+
+            Assert.Equal((path, 400), (path, answer.Status));
+            Assert.Contains("'slip'", answer[Warnings.Header]);
+        }
     }
 
     [Fact]
