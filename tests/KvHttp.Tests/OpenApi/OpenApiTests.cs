@@ -104,6 +104,21 @@ public sealed class OpenApiTests
     public void A_64_bit_parameter_is_described_as_int64(string name) =>
         Assert.Equal("int64", FormatIn(ApiDescription.At("components", "parameters", name, "schema")));
 
+    /// <summary>A generated client may parse only JSON, and hand over any other body as it came.</summary>
+    [Fact]
+    public void A_body_that_is_not_JSON_is_described_as_text_or_bytes()
+    {
+        var bodies =
+            from answer in ApiDescription.Answers
+            let described = ApiDescription.Answer(answer.Method, answer.Path, answer.Status)
+            from type in NamesIn(described, "content").Except(["application/json", "application/problem+json"])
+            select (Type: type, Schema: described.GetProperty("content").GetProperty(type).GetProperty("schema"));
+
+        Assert.All(bodies, body => Assert.Equal(
+            ("string", !body.Type.StartsWith("text/", StringComparison.Ordinal)),
+            (body.Schema.GetProperty("type").GetString(), FormatIn(body.Schema) == "binary")));
+    }
+
     [Theory]
     [InlineData(typeof(ClusterReport))]
     [InlineData(typeof(KeyReport))]
