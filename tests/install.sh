@@ -12,6 +12,7 @@ PATH=$PATH:$tools/bin
 has() { command -v "$1" > /dev/null; }
 has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium-headless-shell; }
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
+has_typescript() { cmp -s tests/typescript/package-lock.json "$tools/typescript/installed.json"; }
 runs_on() { grep -qsx "ID=$1" /etc/os-release; }
 
 from_apt() {
@@ -50,6 +51,13 @@ from_conda_forge() {
   timeout 300 micromamba "$verb" -y -q -p "$tools" -c conda-forge "$@"
 }
 
+# Installs what the lock file in a folder of tests/ pins. installed.json tells which lock file has succeeded.
+from_npm() {
+  mkdir -p "$tools/$1" && cp "tests/$1"/package*.json "$tools/$1/" \
+    && (cd "$tools/$1" && timeout 300 npm ci --engine-strict --ignore-scripts --no-audit --no-fund \
+      && cp package-lock.json installed.json)
+}
+
 # install SOURCE PACKAGE...
 install() {
   local pause output
@@ -76,6 +84,7 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has mkfs.ext4 || missing+=(e2fsprogs)
   has nft || missing+=(nftables)
   has openssl || missing+=(openssl)
+  has python3 || missing+=(python3)
   # The package redis-server adds only a link to a program of this one, and a service on the default port.
   has redis-server || has redis-check-rdb || missing+=(redis-tools)
   has strace || missing+=(strace)
@@ -92,12 +101,16 @@ if has micromamba; then
   has kubectl || missing+=(kubernetes-client)
   # A later release may drop flags that the tests pass, or conda-forge's old etcd.
   { has kube-apiserver && has kube-controller-manager && has kube-scheduler; } || missing+=(kubernetes-server=1.34)
+  has node || missing+=(nodejs)
   has pwsh || missing+=(powershell)
   has weed || missing+=(seaweedfs)
   [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
 fi
 
 # Last, since micromamba begins by emptying artifacts/tools.
+if has npm; then
+  has_typescript || install from_npm typescript
+fi
 if runs_on debian || runs_on ubuntu; then
   has promtool || install from_prometheus_package promtool
   # It is the server when it is called by that name.

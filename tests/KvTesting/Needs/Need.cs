@@ -12,9 +12,13 @@ public enum Need
     Postgres,
     PowerShell,
     Promtool,
+    Python,
     Redis,
     SeaweedFs,
     SystemdAnalyze,
+
+    /// <summary>Node.js, and the packages that tests/typescript pins.</summary>
+    TypeScript,
 
     /// <summary>With <c>script</c>, to type into it.</summary>
     Zsh,

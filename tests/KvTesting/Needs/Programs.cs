@@ -18,6 +18,9 @@ public static class Programs
     public static string? Redis => SearchPath.Append(Downloads)
         .Select(folder => Path.Combine(folder, "redis-server")).FirstOrDefault(File.Exists);
 
+    /// <summary>Where tests/install.sh puts the packages of <see cref="Need.TypeScript"/>.</summary>
+    public static string NodeModules => Repository.PathOf("artifacts/tools/typescript/node_modules");
+
     private static string Downloads => Path.Combine(Repository.Root, "artifacts/tools/bin");
 
     private static string[] SearchPath => (Environment.GetEnvironmentVariable("PATH") ?? "")

@@ -15,6 +15,9 @@ internal static class Requirements
     private const string HasReleases =
         "for one in f1ccff8 7476095 378cccb 1a02457; do git cat-file -e $one^{commit}; done";
 
+    private const string HasTypeScript =
+        "cmp tests/typescript/package-lock.json artifacts/tools/typescript/installed.json";
+
     private const string CanCompile = "cc -E - <<< '#include <stdio.h>'";
 
     private const string CanMount =
@@ -76,9 +79,13 @@ internal static class Requirements
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
         [Need.PowerShell] = CondaForge("pwsh", "powershell"),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
+        [Need.Python] = Apt("python3", "python3"),
         [Need.Redis] = new("Redis (apt install redis-server)", () => Programs.Redis is not null),
         [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
         [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
+        [Need.TypeScript] = new(
+            "the TypeScript tools (tests/install.sh, with npm and Node.js 20.19 or later)", Succeeds(HasTypeScript),
+            CondaForge("node", "nodejs")),
         [Need.Zsh] = new("zsh (apt install zsh)", Has("zsh"), Apt("script", "bsdutils")),
         [Need.ShellTools] = new(
             "awk, cmp, find, grep, sed and xargs (apt install mawk diffutils findutils grep sed)",
