@@ -18,8 +18,13 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
 
     public string Address => options.Address;
 
-    private string OtherRelease =>
-        $"{Address} is not the command port of a node of this release; use the pbm that came with the node";
+    private static string PortAdvice =>
+        $"Use the node's --pbm-port ({PbmOptions.DefaultPort} by default), which its log names after \"Accepting pbm "
+        + "commands at\"";
+
+    private string WrongPort =>
+        $"{Address} does not answer as a command port; it may be a node's port for HTTP or for peers. {PortAdvice}. "
+        + "If the port is right, use the pbm that came with the node";
 
     /// <param name="interrupt">Cancels the command.</param>
     /// <returns>The exit code.</returns>
@@ -105,14 +110,14 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
             $"Cannot connect to {Address}: {failure.Message}",
         HttpRequestError.SecureConnectionError =>
             $"The TLS handshake with {Address} failed. If the node runs without --secure, leave out --ca, KV_CA and "
-            + $"https://. Cause: {failure.GetBaseException().Message}",
-        _ => OtherRelease,
+            + $"https://. {PortAdvice}. Cause: {failure.GetBaseException().Message}",
+        _ => WrongPort,
     };
 
     private async Task<NoAnswerException> RefusalAsync(HttpResponseMessage answer, CancellationToken end)
     {
         if (answer.Content.Headers.ContentType?.MediaType != WireTypes.RefusalType)
-            return new NoAnswerException(OtherRelease);
+            return new NoAnswerException(WrongPort);
         var reason = $"{Address} refused the request: {await answer.Content.ReadAsStringAsync(end)}";
         if (options.WithholdsKey && answer.StatusCode == HttpStatusCode.Unauthorized)
             reason = $"{Address} requires an API key, but pbm sends keys unencrypted only to loopback: add --ca";

@@ -15,7 +15,7 @@ namespace Pbm;
 /// <param name="Command">Words for the node, as they were given; none = a prompt.</param>
 internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 {
-    private const int DefaultPort = 9110;
+    public const int DefaultPort = 9110;
     private const string Https = "https://";
 
     private static readonly Option<TimeSpan?> TimeoutOption = new("--timeout")

@@ -123,6 +123,7 @@ public sealed class GuardTests
         using (var client = await listener.AcceptTcpClientAsync())
             await client.GetStream().WriteAsync("{\"version\":1,\"palettes\":[]}\n"u8.ToArray());
         Assert.Equal(3, await running.WaitAsync(Limit));
+        Assert.Contains("--pbm-port (9110 by default)", errors.ToString(), StringComparison.Ordinal);
         Assert.Contains("use the pbm that came with the node", errors.ToString(), StringComparison.Ordinal);
     }
 }

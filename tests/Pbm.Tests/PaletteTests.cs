@@ -80,6 +80,19 @@ public sealed class PaletteTests : IAsyncLifetime
             tail.Lines.Where(line => line.StartsWith($"{two}", StringComparison.Ordinal)).Take(4));
     }
 
+    [Fact]
+    public async Task A_node_of_the_ring_that_leaves_the_cluster_is_said_to_stay_in_the_ring()
+    {
+        using var inRing = ActorSystem.Create("kv", Settings.Replace("[store]", "[\"b:1\"]"));
+        var first = Cluster.Get(_first);
+        await first.JoinAsync(first.SelfAddress);
+        await Cluster.Get(inRing).JoinAsync(first.SelfAddress);
+        await ShowsAsync("Count: 2 nodes");
+
+        Assert.Matches(
+            "is leaving\n.*stays in the ring.*`kv leave b:1`$", (await _node.RunAsync("cluster leave b:1")).Output);
+    }
+
     [Theory]
     [InlineData("cluster join nowhere", "'nowhere' is not an address of the form akka.tcp://system@host:port")]
     [InlineData("cluster leave", "not yet")]

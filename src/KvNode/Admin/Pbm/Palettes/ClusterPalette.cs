@@ -32,7 +32,10 @@ internal sealed class ClusterPalette(IActorRef joiner, PeerTable peers)
         new NodeCommand("keepers", "Shows the number of repair schedulers on each node", (_, end) => CountAsync(end))
             .ForMonitors(),
         new NodeCommand("join", "Makes this node join the cluster of a member", JoinAsync) { _member },
-        new NodeCommand("leave", "Makes a member leave gracefully", LeaveAsync) { _memberOrSelf },
+        new NodeCommand("leave", "Makes a member leave the cluster; to leave the ring, use `kv leave`", LeaveAsync)
+        {
+            _memberOrSelf,
+        },
         new NodeCommand("down", "Marks a member as down", async (given, end) =>
             Down(await FindClusterAsync(end), cluster => [Find(cluster, _member.In(given)!)])) { _member },
         new NodeCommand("down-unreachable", "Marks all unreachable members as down", async (_, end) =>
@@ -89,8 +92,13 @@ internal sealed class ClusterPalette(IActorRef joiner, PeerTable peers)
     {
         var cluster = await FindClusterAsync(end);
         var member = Find(cluster, _memberOrSelf.In(given) ?? cluster.SelfAddress.ToString());
+        var roles = cluster.State.Members.Where(known => known.Address == member).SelectMany(known => known.Roles);
+        var node = peers.Ring.Members.Select(one => one.Address).Intersect(roles).FirstOrDefault();
         cluster.Leave(member);
-        return new Answer($"{member} is leaving");
+        return new Answer(node is null
+            ? $"{member} is leaving"
+            : $"{member} is leaving\nThe node leaves only the cluster: it stays in the ring, keeps serving, and tries "
+                + $"to rejoin. To take it out of the ring, run `kv leave {node}`");
     }
 
     private async IAsyncEnumerable<Answer> FollowAsync([EnumeratorCancellation] CancellationToken end)
