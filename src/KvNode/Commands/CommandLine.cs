@@ -4,6 +4,7 @@ using KvCommands;
 using KvCommands.Data;
 using KvNode.Access;
 using KvNode.Commands.Secure;
+using KvPlatform;
 using KvPlatform.Text;
 
 namespace KvNode.Commands;
@@ -134,9 +135,30 @@ internal static class CommandLine
         return root.Parse(arguments, configuration);
     }
 
+    /// <returns>The exit code.</returns>
+    public static async Task<int> RunAsync(string[] arguments, InvocationConfiguration invocation)
+    {
+        if (arguments is [] or ["help"])
+        {
+            await (arguments is [] ? invocation.Error : invocation.Output).WriteLineAsync(Overview.Of(Create()));
+            return arguments is [] ? ExitCode.BadUsage : ExitCode.CleanStop;
+        }
+
+        // Only the names of commands are kept: after a "--", the command would run with --help as its argument.
+        if (arguments is ["help", .. var topic])
+            arguments = [.. topic[..UsageAdvice.Follow(Create(), topic).Depth], "--help"];
+        var parsed = Parse(arguments);
+        if (parsed.Errors.Count == 0)
+            return await parsed.InvokeAsync(invocation);
+        foreach (var line in UsageAdvice.For(parsed, arguments))
+            await invocation.Error.WriteLineAsync(Escaping.Message(line));
+        return ExitCode.BadUsage;
+    }
+
     private static Command OwnCommands() => new(Name, "A leaderless, replicated key-value store over HTTP")
     {
-        new HelpOption(), new VersionOption(), Run(), Local(), Backup(), SecureCommand.Create(),
+        new HelpOption { Action = new Overview() }, new VersionOption(),
+        Run(), Local(), Backup(), SecureCommand.Create(),
     };
 
     private static Command Run()
@@ -159,7 +181,7 @@ internal static class CommandLine
 
     private static Command Local()
     {
-        var command = new Command("local", "Runs a local cluster, one process per node, on consecutive ports")
+        var command = new Command("local", "Runs a local ring, one process per node, on consecutive ports")
         {
             Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
         };
