@@ -25,10 +25,11 @@ internal sealed class BulkCommand(
     /// <summary>Says what an early end has left behind, and how to go on; null if there is nothing to say.</summary>
     public Func<string?> Aftermath { get; set; } = () => null;
 
-    public static Option<FileFormat?> FormatOption(string description, params FileFormat[] formats)
+    public static Option<T?> Choice<T>(string name, string description, params T[] choices)
+        where T : struct, Enum
     {
-        var names = formats.Select(format => format.ToString().ToLowerInvariant()).ToArray();
-        return new("--format")
+        var names = choices.Select(choice => choice.ToString().ToLowerInvariant()).ToArray();
+        return new(name)
         {
             Description = description,
             HelpName = string.Join('|', names),
@@ -36,8 +37,8 @@ internal sealed class BulkCommand(
             {
                 var index = Array.IndexOf(names, given.Tokens[^1].Value.ToLowerInvariant());
                 if (index >= 0)
-                    return formats[index];
-                given.AddError($"--format must be one of {string.Join(", ", names)}.");
+                    return choices[index];
+                given.AddError($"{name} must be one of {string.Join(", ", names)}.");
                 return null;
             },
         };

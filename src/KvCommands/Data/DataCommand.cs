@@ -11,7 +11,8 @@ internal static class DataCommand
     public static CommandRunner Runner { get; } = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
     {
         AdviceIfUnknown = " The write can still apply later, even if the key looks unchanged now. "
-            + "Repeat the command only if it has --if-version, or if no other client writes the key.",
+            + "A repeat with the same --if-version is safe, but exits with 6 if this write has applied. "
+            + "Any other repeat can undo a later write, so risk it only if no other client writes the key.",
     };
 
     public static Option<bool> Json { get; } = Flag("--json", "print JSON, one object per line, with versions");

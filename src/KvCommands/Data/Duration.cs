@@ -34,7 +34,8 @@ internal static class Duration
             : $"{name} is {text}, but must be between 1ms and {longest.Days}d.");
     }
 
-    private static double? MillisecondsIn(string text)
+    /// <returns>Null if it is no duration.</returns>
+    public static double? MillisecondsIn(string text)
     {
         var end = text.AsSpan().LastIndexOfAnyInRange('0', '9') + 1;
         long? unit = text[end..].Trim() switch

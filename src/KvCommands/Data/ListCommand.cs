@@ -3,11 +3,7 @@ namespace KvCommands.Data;
 /// <summary><c>akka-kv list</c>.</summary>
 internal static class ListCommand
 {
-    private static readonly Argument<string?> Prefix = new("prefix")
-    {
-        Description = "list only keys with this prefix",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private static readonly PrefixOperand Prefix = new("list only keys with this prefix");
 
     private static readonly Option<bool> Values = DataCommand.Flag("--values", "print each value after its key");
 
@@ -29,7 +25,7 @@ internal static class ListCommand
         new CommandWithExamples(
             "list", "Lists keys in order, one per line", "list shop/ --values", "list shop/ --delimiter /")
         {
-            Prefix, Values, Delimiter, Limit, After, Null,
+            Prefix.Argument, Prefix.Option, Values, Delimiter, Limit, After, Null,
         }.Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
@@ -56,7 +52,7 @@ internal static class ListCommand
 
     private static async IAsyncEnumerable<Row> RowsOf(ParseResult parsed, KvClient client)
     {
-        var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
+        var prefix = Prefix.In(parsed);
         var after = Operands.CheckLength(parsed.GetValue(After) ?? "", "--after");
         if (parsed.GetValue(Delimiter) is { } delimiter)
         {

@@ -35,7 +35,11 @@ internal static class WriteCommands
         new("--if-version") { Description = "only if the value has this version, from --json", HelpName = "VERSION" };
 
     public static Command Put() =>
-        new Command("put", "Stores a value") { Key, Value, ValueFile, Ttl, IfVersion, IfAbsent }.Running(PutAsync);
+        new CommandWithExamples(
+            "put", "Stores a value", "put shop/name 'Corner Shop' --ttl 12h", "put shop/logo --file logo.png --strict")
+        {
+            Key, Value, ValueFile, Ttl, IfVersion, IfAbsent, Warnings.Strict,
+        }.Running(PutAsync);
 
     public static Command Expire() =>
         new CommandWithExamples(
@@ -75,6 +79,15 @@ internal static class WriteCommands
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
         var condition = ConditionOf(parsed);
         var value = ValueInput.Read(parsed.GetValue(Value), parsed.GetValue(ValueFile));
+        if (value.IsEmpty && parsed.GetValue(Value) is null)
+        {
+            var source = parsed.GetValue(ValueFile) is { } file and not "-" ? $"The file '{file}'" : "Standard input";
+            Warnings.Raise(
+                parsed,
+                $"{source} is empty, which means an empty value for the key '{key}'. Check the command that wrote the "
+                + "input. If you want an empty value, give \"\" after the key.");
+        }
+
         Finish(parsed, key, condition, condition is null
             ? new(IsApplied: true, await client.PutAsync(key, value, parsed.GetValue(Ttl)))
             : await client.TryPutAsync(key, value, condition, parsed.GetValue(Ttl)));

@@ -42,14 +42,7 @@ internal static class DeleteCommand
         var prefix = parsed.GetValue(Prefix) ?? "";
         if (prefix.Length == 0)
             throw CommandFailure.Usage("The prefix is empty, which would delete every key. Is a variable unset?");
-        // After an unset variable without quotes, the parser takes the next option for the prefix.
-        if (prefix.StartsWith('-') && !arguments.Contains($"--prefix={prefix}", StringComparer.Ordinal))
-        {
-            throw CommandFailure.Usage(
-                $"The prefix is missing: '{prefix}' looks like an option. Is a variable unset? "
-                + "Join a prefix that begins with '-' to its option, as in --prefix=-old/.");
-        }
-
+        PrefixOperand.RequireGiven(prefix, arguments);
         if (parsed.GetValue(Key) is not null)
             throw CommandFailure.Usage("Give either a key or --prefix, not both. Quote a prefix that has spaces.");
         if (parsed.GetValue(WriteCommands.IfVersion) is not null)

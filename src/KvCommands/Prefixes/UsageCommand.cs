@@ -5,11 +5,7 @@ internal static class UsageCommand
 {
     private const int DefaultLimit = 20;
 
-    private static readonly Argument<string?> Prefix = new("prefix")
-    {
-        Description = "count only keys with this prefix",
-        Arity = ArgumentArity.ZeroOrOne,
-    };
+    private static readonly PrefixOperand Prefix = new("count only keys with this prefix");
 
     private static readonly Option<string> Delimiter =
         new("--delimiter") { Description = "a folder's name ends with this text [default: /]", HelpName = "TEXT" };
@@ -27,14 +23,14 @@ internal static class UsageCommand
             "usage", "Counts keys and the bytes of their values by folder, and names the largest values",
             "usage", "usage cache: --delimiter : --limit 5")
         {
-            Prefix, Delimiter, Limit, Json,
+            Prefix.Argument, Prefix.Option, Delimiter, Limit, Json,
         },
         RunAsync);
 
     private static async Task RunAsync(BulkCommand command)
     {
         var parsed = command.Parsed;
-        var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
+        var prefix = Prefix.In(parsed);
         var tally = new UsageTally(
             prefix, Operands.CheckDelimiter(parsed.GetValue(Delimiter) ?? "/"),
             Operands.Limit(parsed.GetValue(Limit)) ?? DefaultLimit);

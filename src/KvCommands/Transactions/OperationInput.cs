@@ -5,12 +5,12 @@ internal static class OperationInput
 {
     private const long MaxExactDouble = (1L << 53) - 1;
 
-    private static readonly string[] Conditions = ["ifmatch", "ifnonematch", "ifvalue", "iftext"];
-    private static readonly string[] OfPuts = ["value", "text", "ttl"];
+    private static readonly string[] Conditions = ["ifmatch", "ifnonematch", "ifvalue", "iftext", "ifvaluebase64"];
+    private static readonly string[] OfPuts = ["value", "text", "valuebase64", "ttl"];
     private static readonly string[] Known = ["op", "key", "by", "min", "max", .. OfPuts, .. Conditions];
 
-    /// <exception cref="CommandFailure">The key is empty or too long.</exception>
-    public static KvOperation Read(JsonElement element)
+    /// <exception cref="CommandFailure">The key is empty or too long, or a duration is wrong.</exception>
+    public static KvOperation Read(JsonElement element, Action<string> warn)
     {
         var members = new JsonMembers(element);
         if (element.GetRawText().Contains(InputEncoding.Undecodable))
@@ -24,12 +24,12 @@ internal static class OperationInput
         }
 
         var key = Operands.CheckKey(members.Text("key") ?? throw new FormatException("It has no 'key'."));
-        return Operation(members, key, ConditionIn(members));
+        return Operation(members, key, ConditionIn(members, warn), ValueMembers.OfPut.Read(members, warn));
     }
 
-    private static KvOperation Operation(JsonMembers members, string key, KvCondition? condition)
+    private static KvOperation Operation(JsonMembers members, string key, KvCondition? condition, byte[]? value)
     {
-        var (value, ttl) = (ValueIn(members, "value", "text"), TtlIn(members));
+        var ttl = TtlIn(members);
         var (by, min, max) = (NumberIn(members, "by"), BoundIn(members, "min"), BoundIn(members, "max"));
         return members.Text("op") switch
         {
@@ -51,7 +51,7 @@ internal static class OperationInput
     }
 
     /// <summary>Null is refused: a version that a script failed to read must not make a write unconditional.</summary>
-    private static KvCondition? ConditionIn(JsonMembers members)
+    private static KvCondition? ConditionIn(JsonMembers members, Action<string> warn)
     {
         List<string> names = [.. members.Names.Intersect(Conditions)];
         if (names.Count > 1)
@@ -66,18 +66,10 @@ internal static class OperationInput
             "ifnonematch" => members.Text("ifnonematch") == "*"
                 ? KvCondition.Absent
                 : throw new FormatException("'ifNoneMatch' must be *."),
-            _ => KvCondition.Value(ValueIn(members, "ifvalue", "iftext")
+            _ => KvCondition.Value(ValueMembers.OfCondition.Read(members, warn)
                 ?? throw new FormatException("Its condition is null. For no condition, omit the member.")),
         };
     }
-
-    private static byte[]? ValueIn(JsonMembers members, string base64, string text) =>
-        (members.Text(base64), members.Bytes(text)) switch
-        {
-            (null, var plain) => plain,
-            ({ } encoded, null) => Cells.FromBase64(encoded, "value"),
-            _ => throw new FormatException("It has both 'value' and 'text'. Keep one."),
-        };
 
     /// <summary>Null is refused: a bound that a script failed to read must not be passed.</summary>
     private static long? BoundIn(JsonMembers members, string name) => members.Names.Contains(name)
@@ -101,10 +93,12 @@ internal static class OperationInput
     {
         if (members.Bytes("ttl") is not { } number)
             return null;
+        if (Encoding.UTF8.GetString(number) is [.., var last] text && char.IsAsciiLetter(last))
+            return Duration.MillisecondsIn(text) is 0 ? null : Duration.Read("'ttl'", text, Duration.LongestTtl);
         var longest = (long)Duration.LongestTtl.TotalMilliseconds;
         if (!long.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var ttl)
             || ttl < 0 || ttl > longest)
-            throw new FormatException($"'ttl' must be a whole number of milliseconds, from 0 to {longest}.");
+            throw new FormatException($"'ttl' must be whole milliseconds from 0 to {longest}, or text such as 60s.");
         return ttl == 0 ? null : TimeSpan.FromMilliseconds(ttl);
     }
 }

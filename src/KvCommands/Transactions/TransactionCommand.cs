@@ -5,7 +5,7 @@ internal static class TransactionCommand
 {
     private static readonly Option<string> Source = new("--file")
     {
-        Description = "JSON as for /v0/transaction, where text and ifText may replace the Base64 of value and ifValue "
+        Description = "JSON as for /v0/transaction: text and ifText are plain text, value and ifValue are Base64 "
             + "[default: standard input]",
         HelpName = "FILE",
     };
@@ -18,7 +18,7 @@ internal static class TransactionCommand
             """transaction <<< '{"operations":[{"op":"add","key":"a","by":-5,"min":0},"""
             + """{"op":"add","key":"b","by":5}]}'""")
         {
-            Source,
+            Source, Warnings.Strict,
         }.Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
@@ -26,7 +26,9 @@ internal static class TransactionCommand
         var file = parsed.GetValue(Source);
         if (file is null && !Console.IsInputRedirected)
             throw CommandFailure.Usage("The transaction is missing. Give its JSON with --file, or through a pipe.");
-        var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray());
+        var warnings = new List<string>();
+        var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray(), warnings);
+        warnings.ForEach(warning => Warnings.Raise(parsed, warning));
         var result = await SendAsync(client, operations);
         if (TransactionText.Refusal(operations, result) is { } refusal)
             throw refusal;

@@ -8,15 +8,16 @@ internal static class TransactionInput
 
     private const string Shape = """Write one object, as in {"operations":[{"op":"get","key":"a"}]}.""";
 
+    /// <param name="warnings">Gets what looks like a mistake, with its place.</param>
     /// <exception cref="CommandFailure">It is no transaction. The message has the place.</exception>
-    public static List<KvOperation> Read(byte[] input)
+    public static List<KvOperation> Read(byte[] input, List<string>? warnings = null)
     {
         try
         {
             // The caller has limited the whole input, and no part of it grows past this as UTF-8.
             var longest = (3 * input.Length) + 1;
             using var text = new InputText(new MemoryStream(input), chosen: null, longest);
-            return Parse(new JsonStream(text));
+            return Parse(new JsonStream(text), warnings ?? []);
         }
         catch (InvalidDataException e)
         {
@@ -24,28 +25,30 @@ internal static class TransactionInput
         }
     }
 
-    private static List<KvOperation> Parse(JsonStream json)
+    private static List<KvOperation> Parse(JsonStream json, List<string> warnings)
     {
         if (json.Next().Type != JsonTokenType.StartObject || json.Next().Name != "operations"
             || json.Next().Type != JsonTokenType.StartArray)
             throw json.Error($"This is no transaction. {Shape}");
-        List<KvOperation> operations = [.. json.Elements().Select(OperationIn)];
+        List<KvOperation> operations =
+            [.. json.Elements().Select((one, index) => OperationIn(one.Value, one.Location, index, warnings))];
         return json.Next().Type == JsonTokenType.EndObject && json.Next().Type == JsonTokenType.None
             ? operations
             : throw json.Error($"Something follows the operations. {Shape}");
     }
 
-    private static KvOperation OperationIn((Location Location, JsonElement Value) element, int index)
+    private static KvOperation OperationIn(JsonElement element, Location location, int index, List<string> warnings)
     {
+        var place = $"Line {location.Line}, operations[{index}]";
         try
         {
             return index < MaxOperations
-                ? OperationInput.Read(element.Value)
+                ? OperationInput.Read(element, warning => warnings.Add($"{place}: {warning}"))
                 : throw new FormatException($"A transaction has at most {MaxOperations} operations.");
         }
         catch (Exception e) when (e is FormatException or CommandFailure)
         {
-            throw new InvalidDataException($"Line {element.Location.Line}, operations[{index}]: {e.Message}", e);
+            throw new InvalidDataException($"{place}: {e.Message}", e);
         }
     }
 }

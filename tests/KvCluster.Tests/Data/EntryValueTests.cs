@@ -59,6 +59,14 @@ public sealed class EntryValueTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task An_empty_input_is_stored_with_a_warning()
+    {
+        Assert.Contains("Warning: Standard input is empty", await _kv.Succeed("put blanked/k"));
+
+        Assert.Equal("blanked/k\t", await _kv.Succeed("list --prefix blanked/ --values"));
+    }
+
+    [Fact]
     public async Task A_dead_node_among_the_urls_is_passed_over()
     {
         _kv.Variables["KV_URL"] = $"http://127.0.0.1:{FreePorts.Next()},{ring.Cluster[0].Url}";

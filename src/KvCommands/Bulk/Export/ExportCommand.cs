@@ -12,8 +12,8 @@ internal static class ExportCommand
     private static readonly Option<string> Prefix =
         new("--prefix") { Description = "export only keys with this prefix", HelpName = "TEXT" };
 
-    private static readonly Option<FileFormat?> Format = BulkCommand.FormatOption(
-        "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
+    private static readonly Option<FileFormat?> Format = BulkCommand.Choice(
+        "--format", "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
 
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted export to this file, if there is one");

@@ -61,6 +61,15 @@ internal sealed class CsvHeader
     public bool Resembles(string[] row) => row.Length == _cells.Length
         && row[0].TrimStart('\uFEFF') == _cells[0] && row.AsSpan(1).SequenceEqual(_cells.AsSpan(1));
 
+    /// <summary>The key or value of an entry, if it follows a delimiter and a space without quotes.</summary>
+    public string? SpacedCell(string[] row, string raw)
+    {
+        return Spaced(_key) ?? Spaced(_value);
+
+        string? Spaced(int index) => index > 0 && row[index] is [' ', ..] cell
+            && raw.Contains(Delimiter + cell, StringComparison.Ordinal) ? cell : null;
+    }
+
     /// <exception cref="FormatException">The row is no entry; the message says why.</exception>
     public Item Parse(Location location, string[] row)
     {
@@ -108,8 +117,8 @@ internal sealed class CsvHeader
         if (_isPadded && (IsPadded(row[_key]) || IsPadded(row[_value])))
         {
             throw new FormatException(
-                "Its cells have spaces around them, as the header's do. If these belong to the data, remove the "
-                + "header's spaces; otherwise remove all of them.");
+                $"Its cells have spaces around them, as the header's do. Remove the spaces beside each '{Delimiter}'. "
+                + "If they belong to the data, remove only the header's.");
         }
     }
 

@@ -14,7 +14,8 @@ internal sealed class CsvInput(InputText text, Action<string> note) : TextReader
     private CsvParser? _parser;
     private long _line;
     private long _rowSize;
-    private bool _hasStrayQuote;
+    private string? _quoteProblem;
+    private bool _hasNotedSpace;
 
     /// <exception cref="InvalidDataException">There is no header, or the start of the next row is unknown.</exception>
     public IEnumerable<Item> Rows()
@@ -24,16 +25,15 @@ internal sealed class CsvInput(InputText text, Action<string> note) : TextReader
         {
             Delimiter = header.Delimiter,
             IgnoreBlankLines = false,
-            // A quote inside a cell, as in 5" or {"a":1}, is only a character.
-            BadDataFound = bad => _hasStrayQuote |= bad.Field.AsSpan().TrimStart(' ') is ['"', ..],
+            BadDataFound = bad => _quoteProblem ??= QuoteProblem(bad.Field, header.Delimiter),
         });
-        for (_line = header.Line + 1; parser.Read(); (_rowSize, _hasStrayQuote) = (0, false))
+        for (_line = header.Line + 1; parser.Read(); (_rowSize, _quoteProblem) = (0, null))
         {
             var (location, row, raw) = (new Location(_line), parser.Record!, parser.RawRecord);
             var lines = LinesIn(raw);
             _line += lines;
-            if (_hasStrayQuote)
-                yield return StrayQuote(location, lines);
+            if (_quoteProblem is { } problem)
+                yield return StrayQuote(location, lines, problem);
             else if (!row.All(string.IsNullOrWhiteSpace) && !header.IsRepeatedIn(row))
                 yield return Item.Parse(location, () => Parse(header, location, row, raw));
         }
@@ -55,7 +55,15 @@ internal sealed class CsvInput(InputText text, Action<string> note) : TextReader
         text.CheckDecoded(raw);
         if (header.Resembles(row))
             note($"{location} looks like the header again, but is imported as an entry.");
-        return header.Parse(location, row);
+        var item = header.Parse(location, row);
+        if (!_hasNotedSpace && header.SpacedCell(row, raw) is { } cell)
+        {
+            _hasNotedSpace = true;
+            note($"{location}: The space after '{header.Delimiter}' is a part of {Cells.Quote(cell)}, as in any later "
+                + "line. Remove such spaces, or put the cell in double quotes if they belong to the data.");
+        }
+
+        return item;
     }
 
     private CsvHeader ReadHeader()
@@ -78,12 +86,18 @@ internal sealed class CsvInput(InputText text, Action<string> note) : TextReader
     }
 
     /// <summary>A quote that has swallowed other lines cannot be skipped: they would be lost with it.</summary>
-    private static Item StrayQuote(Location location, int lines)
+    private static Item StrayQuote(Location location, int lines, string problem) =>
+        lines == 1 ? Item.Bad(location, problem) : throw new InvalidDataException($"{location}: {problem}");
+
+    /// <returns>Null for a quote inside a cell, as in 5" or {"a":1}, which is only a character.</returns>
+    private static string? QuoteProblem(string cell, string delimiter) => cell.AsSpan().TrimStart(' ') switch
     {
-        const string Problem = "A quote is not closed, or there is text outside a cell's quotes. "
-            + "Put the whole cell in double quotes, and double each quote inside it.";
-        return lines == 1 ? Item.Bad(location, Problem) : throw new InvalidDataException($"{location}: {Problem}");
-    }
+        not ['"', ..] => null,
+        _ when cell[0] == ' ' =>
+            $"There is a space outside a cell's quotes. Remove the space after each '{delimiter}' between cells.",
+        _ => "A quote is not closed, or there is text outside a cell's quotes. "
+            + "Put the whole cell in double quotes, and double each quote inside it.",
+    };
 
     private static int LinesIn(ReadOnlySpan<char> raw) => raw.Count('\n') + raw.Count('\r') - raw.Count("\r\n");
 }

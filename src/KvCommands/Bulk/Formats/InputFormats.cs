@@ -5,19 +5,25 @@ namespace KvCommands.Bulk.Formats;
 /// <summary>Tells the format of an input by its content, and starts its reader.</summary>
 internal static class InputFormats
 {
-    /// <param name="note">Told of what is ignored.</param>
+    public const string WatchAdvice = "Import does not replay a watch. To copy the entries, use 'akka-kv export'.";
+
+    /// <param name="note">Told of what is ignored, or looks like a mistake.</param>
+    /// <param name="values">What the user has said of JSON Lines.</param>
     /// <exception cref="InvalidDataException">While it is read: the rest of the input cannot be understood.</exception>
-    public static IEnumerable<Item> Read(InputText text, FileFormat? format, Action<string> note)
+    public static IEnumerable<Item> Read(
+        InputText text, FileFormat? format, Action<string> note, ValueForm? values = null)
     {
         // An export of no entries looks the same as one that has failed at once.
         if (text.BytesRead == 0)
             note("The input is empty. If you expected entries, check the command that wrote it.");
         return (format ?? Detect(text.Head)) switch
         {
+            not FileFormat.Jsonl when values is not null => throw CommandFailure.Usage(
+                "--values is only for JSON Lines. In CSV, the column 'encoding' marks Base64."),
             FileFormat.Csv => new CsvInput(text, note).Rows(),
             FileFormat.Etcd => EtcdInput.Read(new(text), note),
             FileFormat.Consul => ConsulInput.Read(new(text)),
-            _ => JsonLinesInput.Read(text),
+            _ => new JsonLinesInput(text, values, note).Items(),
         };
     }
 
@@ -29,6 +35,8 @@ internal static class InputFormats
             return FileFormat.Consul;
         if (Has(@"\A\s*(\{\s*""|\z)"))
             return FileFormat.Jsonl;
+        if (Has(@"\A(retry: \d+\s+event: |data: \{)"))
+            throw new InvalidDataException($"The input has the events of /v0/watch. {WatchAdvice}");
         return CsvHeader.Find(head) is null && Has(@"(\A|[\r\n])\s*\{") ? FileFormat.Jsonl : FileFormat.Csv;
 
         bool Has(string pattern) => Regex.IsMatch(head, pattern, RegexOptions.NonBacktracking);

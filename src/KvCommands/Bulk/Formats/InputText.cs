@@ -6,6 +6,7 @@ internal sealed class InputText : TextReader
     private const int BlockSize = 1 << 16;
 
     private readonly Stream _stream;
+    private readonly Stream? _copy;
     private readonly Encoding _encoding;
     private readonly Decoder _decoder;
     private readonly byte[] _bytes = new byte[BlockSize];
@@ -14,10 +15,11 @@ internal sealed class InputText : TextReader
     private int _end;
     private bool _hasEnded;
 
+    /// <param name="copy">Gets each byte that is read.</param>
     /// <exception cref="InvalidDataException">The input is no text.</exception>
-    public InputText(Stream stream, Encoding? chosen, int maxRecordSize)
+    public InputText(Stream stream, Encoding? chosen, int maxRecordSize, Stream? copy = null)
     {
-        (_stream, MaxRecordSize) = (stream, maxRecordSize);
+        (_stream, _copy, MaxRecordSize) = (stream, copy, maxRecordSize);
         TooLong = $"It is longer than {MaxRecordSize:N0} characters. If that is right, raise --max-line-size.";
         var count = stream.ReadAtLeast(_bytes, BlockSize, throwOnEndOfStream: false);
         _encoding = InputEncoding.Detect(_bytes.AsSpan(0, count), chosen);
@@ -106,6 +108,7 @@ internal sealed class InputText : TextReader
 
     private void Decode(int count, bool isLast)
     {
+        _copy?.Write(_bytes, 0, count);
         BytesRead += count;
         (_start, _end, _hasEnded) = (0, _decoder.GetChars(_bytes.AsSpan(0, count), _chars, isLast), isLast);
         // Without it, CsvHelper takes an open field that ends with an escaped quote for a closed one.

@@ -1,12 +1,16 @@
 namespace KvCommands.Bulk.Formats;
 
-/// <summary>Reads one JSON object a line.</summary>
-internal static class JsonLinesInput
+/// <summary>Reads one JSON object a line: an entry, or a page of <c>/v0/keys</c>.</summary>
+/// <param name="form">Null if the lines are to tell it.</param>
+internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<string> note)
 {
-    /// <summary>The version, which <c>list --json</c> prints, is dropped: the ring gives each put a new one.</summary>
-    private static readonly string[] Known = ["key", "value", "valuebase64", "expiresat", "version"];
+    private readonly ValueFormChoice _choice = new(Preview(text.Head), note);
+    private bool _lacksKeys;
 
-    public static IEnumerable<Item> Read(InputText text)
+    /// <summary>Reads the lines that an <see cref="EntryWriter"/> has written, which cause no notes.</summary>
+    public static IEnumerable<Item> Read(InputText text) => new JsonLinesInput(text, ValueForm.Text, _ => { }).Items();
+
+    public IEnumerable<Item> Items()
     {
         for (var number = 1L; text.NextLine(out var isWhole) is { } line; number++)
         {
@@ -20,34 +24,67 @@ internal static class JsonLinesInput
             }
             else if (line.TrimStart('\uFEFF') is var json && !string.IsNullOrWhiteSpace(json))
             {
-                yield return Item.Parse(location, () => Parse(text, location, json));
+                foreach (var item in Parse(location, json))
+                    yield return item;
             }
+        }
+
+        if (_lacksKeys)
+            note("The listing has more pages than this input holds. To get all keys, use 'akka-kv export'.");
+    }
+
+    private Item[] Parse(Location location, string line)
+    {
+        try
+        {
+            text.CheckDecoded(line);
+            using var json = Document(line);
+            var members = new JsonMembers(json.RootElement);
+            if (IsPage(members))
+                return EntriesOf(location, members);
+            var chosen = form ?? _choice.For(location, members);
+            return ValueFormChoice.IsSummary(members)
+                ? []
+                : [Item.Parse(location, () => JsonEntry.Parse(location, members, chosen))];
+        }
+        catch (FormatException e)
+        {
+            return [Item.Bad(location, e.Message)];
         }
     }
 
-    private static Item Parse(InputText text, Location location, string line)
-    {
-        text.CheckDecoded(line);
-        using var json = Document(line);
-        var members = new JsonMembers(json.RootElement);
-        // Ignoring a member would lose a misspelled expiry, or take another program's Base64 for text.
-        if (members.Names.FirstOrDefault(name => !Known.Contains(name)) is { } unknown)
-        {
-            throw new FormatException(
-                $"The member {Cells.Quote(unknown)} is unknown. A line has key, value or valueBase64, and expiresAt.");
-        }
+    /// <summary>In somebody's own array, without versions, a value such as "test" only looks like Base64.</summary>
+    private static bool IsPage(JsonMembers members) => members["entries"].ValueKind == JsonValueKind.Array
+        && members.Names.All(name => name is "entries" or "next" or "folders")
+        && members["entries"].EnumerateArray().All(entry => ValueFormChoice.HasVersion(new(entry)));
 
-        var key = members.Text("key") ?? throw new FormatException("It has no 'key'.");
-        var value = (members.Bytes("value"), members.Text("valuebase64")) switch
+    private Item[] EntriesOf(Location line, JsonMembers page)
+    {
+        _lacksKeys = page.Has("next");
+        if (page["folders"] is { ValueKind: JsonValueKind.Array } folders && folders.GetArrayLength() > 0)
+            note($"{line}: The keys in the listing's folders are missing. To get them, list without a delimiter.");
+        return [.. page["entries"].EnumerateArray().Select((entry, index) =>
         {
-            ({ } plain, null) => plain,
-            (null, { } encoded) => Cells.FromBase64(encoded, "value"),
-            (null, null) when members.Names.Contains("version") => throw new FormatException(
-                "It has a version but no value. If it comes from 'akka-kv list --json', add --values to that command."),
-            (null, null) => throw new FormatException("It has neither 'value' nor 'valueBase64'."),
-            _ => throw new FormatException("It has both 'value' and 'valueBase64'. Keep one."),
-        };
-        return new(location, key, value, Cells.ParseTime(members.Text("expiresat") ?? "")) { HasValue = true };
+            var location = line with { Entry = index + 1 };
+            return Item.Parse(location, () => JsonEntry.Parse(location, new(entry), ValueForm.Base64));
+        })];
+    }
+
+    private static IEnumerable<JsonMembers> Preview(string head) =>
+        head.Split(['\r', '\n', '\uFEFF'], StringSplitOptions.RemoveEmptyEntries).Select(Peek).OfType<JsonMembers>();
+
+    /// <returns>Null for a line that is cut off by the preview, or is bad and will be reported in its turn.</returns>
+    private static JsonMembers? Peek(string line)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(Encoding.UTF8.GetBytes(line));
+            return new(json.RootElement.Clone());
+        }
+        catch (Exception e) when (e is JsonException or FormatException)
+        {
+            return null;
+        }
     }
 
     private static JsonDocument Document(string line)

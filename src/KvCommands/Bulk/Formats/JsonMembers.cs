@@ -7,7 +7,7 @@ internal sealed class JsonMembers
 {
     private const int MaxReasonLength = 160;
 
-    private readonly Dictionary<string, JsonElement> _members = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, JsonElement> _members = new(StringComparer.OrdinalIgnoreCase);
 
     public JsonMembers(JsonElement entry)
     {
@@ -24,8 +24,29 @@ internal sealed class JsonMembers
     /// <summary>As <see cref="Cells.Name"/> spells them.</summary>
     public IEnumerable<string> Names => _members.Keys;
 
+    /// <summary>Its kind is <see cref="JsonValueKind.Undefined"/> if the member is missing.</summary>
+    public JsonElement this[string name] => _members.GetValueOrDefault(name);
+
+    /// <summary>Whether the member is there, and is not null.</summary>
+    public bool Has(string name) => this[name].ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null);
+
+    /// <summary>Of members that exclude each other, the one that is there.</summary>
+    /// <param name="names">As the manual spells them.</param>
+    public string? OneOf(params ReadOnlySpan<string> names)
+    {
+        string? found = null;
+        foreach (var name in names)
+        {
+            if (found is not null && Has(name))
+                throw new FormatException($"It has both '{found}' and '{name}'. Keep one.");
+            found ??= Has(name) ? name : null;
+        }
+
+        return found;
+    }
+
     /// <returns>Null if the member is missing or null.</returns>
-    public string? Text(string name) => _members.GetValueOrDefault(name) switch
+    public string? Text(string name) => this[name] switch
     {
         { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
         { ValueKind: JsonValueKind.String } text => Unescape(() => text.GetString()!),
@@ -34,7 +55,7 @@ internal sealed class JsonMembers
 
     /// <summary>A string as its UTF-8, and any other JSON as it is written.</summary>
     /// <returns>Null if the member is missing or null.</returns>
-    public byte[]? Bytes(string name) => _members.GetValueOrDefault(name) switch
+    public byte[]? Bytes(string name) => this[name] switch
     {
         { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
         { ValueKind: JsonValueKind.String } => Cells.Utf8.GetBytes(Text(name)!),

@@ -12,7 +12,11 @@ internal static class ImportCommand
         new("--prefix") { Description = "import only keys with this prefix", HelpName = "TEXT" };
 
     private static readonly Option<FileFormat?> Format =
-        BulkCommand.FormatOption("[default: detected from the content]", Enum.GetValues<FileFormat>());
+        BulkCommand.Choice("--format", "[default: detected from the content]", Enum.GetValues<FileFormat>());
+
+    private static readonly Option<ValueForm?> Values = BulkCommand.Choice(
+        "--values", "what 'value' holds in JSON Lines [default: text, unless the lines are clearly from the HTTP API]",
+        Enum.GetValues<ValueForm>());
 
     private static readonly Option<string> TextEncoding = new("--encoding")
     {
@@ -51,8 +55,8 @@ internal static class ImportCommand
     public static Command Create() => BulkCommand.Running(
         new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
         {
-            Source, Prefix, Format, TextEncoding, SkipBadLines, NoOverwrite, AllowBlanking, Resume, AssumeStopped,
-            State, MaxLineSize,
+            Source, Prefix, Format, Values, TextEncoding, Warnings.Strict, SkipBadLines, NoOverwrite, AllowBlanking,
+            Resume, AssumeStopped, State, MaxLineSize,
         },
         RunAsync);
 
@@ -72,17 +76,21 @@ internal static class ImportCommand
         var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= MaxLineMiB
             ? size << 20
             : throw CommandFailure.Usage($"--max-line-size must be from 1 to {MaxLineMiB}.");
+        if (parsed.GetValue(Warnings.Strict) && settings.SkipBadLines)
+            throw CommandFailure.Usage("Give either --strict or --skip-bad-lines, not both.");
 
         await using var stream = Open(path, parsed);
         var length = stream.CanSeek ? stream.Length : 0;
         using var checkpoints = new Checkpoints(
             StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note, TimeProvider.System);
-        using var text = new InputText(stream, encoding, limit);
-        var items = InputFormats.Read(text, parsed.GetValue(Format), progress.Note);
+        using var input = new ImportInput(stream, encoding, limit, parsed.GetValue(Format), parsed.GetValue(Values));
+        if (parsed.GetValue(Warnings.Strict))
+            input.RequireFlawless(settings.Prefix);
+        var items = input.Read(progress.Note);
         var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);
         command.Aftermath = () => importer.Aftermath;
         var tally = await importer.RunAsync(
-            items, parsed.GetValue(Resume), () => length > 0 ? (double)text.BytesRead / length : null);
+            items, parsed.GetValue(Resume), () => length > 0 ? (double)input.BytesRead / length : null);
         foreach (var line in tally.Describe())
             progress.Note(line);
     }

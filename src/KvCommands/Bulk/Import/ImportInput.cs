@@ -1,0 +1,57 @@
+namespace KvCommands.Bulk.Import;
+
+/// <summary>The file or pipe of an import, and what the user has said about it.</summary>
+internal sealed class ImportInput(
+    Stream source, Encoding? encoding, int maxRecordSize, FileFormat? format, ValueForm? values) : IDisposable
+{
+    private FileStream? _copy;
+    private InputText? _text;
+
+    public long BytesRead => _text?.BytesRead ?? 0;
+
+    /// <summary>Reads the whole input in advance, for <c>--strict</c>. A pipe is kept in a temporary file.</summary>
+    /// <param name="prefix">Other keys are not imported, so they lose nothing.</param>
+    /// <exception cref="CommandFailure">Importing it would cause a warning, or stop at a bad line.</exception>
+    /// <exception cref="InvalidDataException">The input cannot be understood.</exception>
+    public void RequireFlawless(string prefix)
+    {
+        var start = source.CanSeek ? source.Position : 0;
+        _copy = source.CanSeek ? null : CreateNamelessFile();
+        using var text = new InputText(source, encoding, maxRecordSize, _copy);
+        foreach (var item in InputFormats.Read(text, format, note => throw Warnings.Refusal(note), values))
+        {
+            if (item.Problem is not null)
+                throw Warnings.Refusal($"{item.Location}: {item.Problem}");
+            if (item.Loss is not null && item.Key.StartsWith(prefix, StringComparison.Ordinal))
+                throw Warnings.Refusal($"{item.Location}: The key {Cells.Quote(item.Key)} {item.Loss}.");
+        }
+
+        (_copy ?? source).Position = start;
+    }
+
+    public IEnumerable<Item> Read(Action<string> note) =>
+        InputFormats.Read(_text = new(_copy ?? source, encoding, maxRecordSize), format, note, values);
+
+    public void Dispose()
+    {
+        _text?.Dispose();
+        _copy?.Dispose();
+    }
+
+    /// <summary>It is deleted while open, so that even a killed process leaves no values behind.</summary>
+    private static FileStream CreateNamelessFile()
+    {
+        try
+        {
+            var path = Path.GetTempFileName();
+            var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Delete, bufferSize: 0);
+            File.Delete(path);
+            return file;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new IOException(
+                $"--strict cannot keep a copy of the pipe in {Path.GetTempPath()}, so import a file. {e.Message}", e);
+        }
+    }
+}

@@ -1,0 +1,20 @@
+namespace KvCommands.Data;
+
+/// <summary>What a command does about input that is valid, but looks like a mistake.</summary>
+internal static class Warnings
+{
+    public static Option<bool> Strict { get; } =
+        DataCommand.Flag("--strict", "refuse input that would cause a warning, and write nothing");
+
+    /// <summary>Call it before the command's first write.</summary>
+    /// <exception cref="CommandFailure">The command has <c>--strict</c>.</exception>
+    public static void Raise(ParseResult parsed, string warning)
+    {
+        if (parsed.GetValue(Strict))
+            throw Refusal(warning);
+        DataCommand.Report($"Warning: {warning} To refuse such input, add --strict.");
+    }
+
+    public static CommandFailure Refusal(string warning) =>
+        new(ExitCode.Failure, $"Nothing was written, because of --strict. {warning}");
+}
