@@ -1,3 +1,4 @@
+using System.Net.Security;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -31,6 +32,23 @@ internal static class TlsKeyStore
     {
         if (OperatingSystem.IsWindows())
             Stored.AddOrUpdate(stored, null);
+    }
+
+    /// <summary>
+    /// On Windows, .NET copies the issuers to the store of intermediate certificates, and never removes them. A root is
+    /// not sent to the other side, so it need not get there.
+    /// </summary>
+    public static SslStreamCertificateContext ContextOf(X509Certificate2 own, X509Certificate2Collection issuers) =>
+        SslStreamCertificateContext.Create(
+            own, OperatingSystem.IsWindows() ? [.. issuers.Where(issuer => !IsRoot(issuer))] : issuers, offline: true);
+
+    /// <summary>An authority's new key, signed with its old one, has the same name as its issuer too.</summary>
+    public static bool IsRoot(X509Certificate2 issuer)
+    {
+        var signer = issuer.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
+        var own = issuer.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault();
+        return issuer.Subject == issuer.Issuer
+            && (signer is not { } key || own is null || key.Span.SequenceEqual(own.SubjectKeyIdentifierBytes.Span));
     }
 
     private static ConditionalWeakTable<X509Certificate2, object?> NewTable()

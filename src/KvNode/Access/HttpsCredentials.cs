@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using KvPlatform;
 
 namespace KvNode.Access;
 
@@ -64,7 +65,7 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
             file.Require(CertificateChecks.Validity(link, now) ?? CertificateChecks.Usage(link, asClient: false));
         if (!isValid)
             throw file.Fault($"the chain is invalid ({CertificateChecks.StatusOf(chain)}); reissue the certificate");
-        var context = SslStreamCertificateContext.Create(own, issuers, offline: true);
+        var context = TlsKeyStore.ContextOf(own, issuers);
         return new(
             context, path.MinBy(link => link.NotAfter)!,
             [.. ClientRules.FlawsOf(path), .. GapsIn(path), .. TrialHandshake.FlawsOf(context)]);

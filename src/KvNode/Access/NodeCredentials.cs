@@ -1,5 +1,6 @@
 using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
+using KvPlatform;
 
 namespace KvNode.Access;
 
@@ -12,8 +13,7 @@ internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collec
     /// <summary>Checks nothing.</summary>
     public NodeCredentials(
         X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities)
-        : this(new(SslStreamCertificateContext.Create(certificate, intermediates, offline: true), certificate, []),
-            authorities)
+        : this(new(TlsKeyStore.ContextOf(certificate, intermediates), certificate, []), authorities)
     {
     }
 
@@ -37,7 +37,7 @@ internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collec
                 file.Require(CertificateChecks.Usage(link, asClient: peerHost is not null));
             if (peerHost is not null)
                 file.Require(CertificateChecks.Name(own, peerHost));
-            var context = SslStreamCertificateContext.Create(own, issuers, offline: true);
+            var context = TlsKeyStore.ContextOf(own, issuers);
             var chain = new ServedChain(
                 context, FirstToExpire(path, [.. context.IntermediateCertificates], authorities),
                 [.. ClientRules.FlawsOf(path), .. FlawsOfName(own, peerHost), .. TrialHandshake.FlawsOf(context)]);

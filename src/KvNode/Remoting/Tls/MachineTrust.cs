@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using Akka.Configuration;
 using Akka.Remote.Transport.DotNetty;
 using KvNode.Access;
+using KvPlatform;
 
 namespace KvNode.Remoting.Tls;
 
@@ -30,7 +31,7 @@ internal sealed class MachineTrust : IPeerTrust
         _checksHost = config.GetBoolean(TlsKeys.ValidateHost, true);
         if (!_trustsAll)
             _files.Check(now);
-        Own = SslStreamCertificateContext.Create(_files.Certificate, _files.Intermediates, offline: true);
+        Own = TlsKeyStore.ContextOf(_files.Certificate, _files.Intermediates);
         using var chain = new X509Chain { ChainPolicy = NewPolicy() };
         // A chain that fails ends at no trusted root, so no valid peer shares its end.
         _ = chain.Build(_files.Certificate);
