@@ -233,6 +233,8 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         {
             TargetHost = "localhost",
             CertificateChainPolicy = TestSecureFolder.Trusting(_folders[0].CaFile),
+            // On Windows, .NET 10 gives a client without a certificate that of an earlier one with the same options.
+            AllowTlsResume = folder is null,
             ClientCertificateContext = folder is null ? null : SslStreamCertificateContext.Create(
                 X509Certificate2.CreateFromPemFile(folder.FileOf("node.pem"), folder.FileOf("node.key")).ForTls(),
                 [], offline: true),
