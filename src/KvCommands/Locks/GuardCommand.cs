@@ -10,6 +10,7 @@ internal static class GuardCommand
 {
     public const string Name = "lock-guard";
     public const string Ready = "ready";
+    public const string Started = "started";
 
     public static TimeSpan Now => TimeProvider.System.GetElapsedTime(0);
 
@@ -23,7 +24,8 @@ internal static class GuardCommand
     private static TimeSpan TimeIn(string ticks) => new(long.Parse(ticks, CultureInfo.InvariantCulture));
 
     /// <returns>What has become of the holder.</returns>
-    private static async Task<string> FollowAsync(StreamReader orders, TimeSpan deadline, TimeSpan timeout)
+    private static async Task<string> FollowAsync(
+        StreamReader orders, ProcessTree tree, TimeSpan deadline, TimeSpan timeout)
     {
         while (true)
         {
@@ -33,7 +35,11 @@ internal static class GuardCommand
                 return "has stalled";
             if (await next is not { } line)
                 return "was killed";
-            deadline = TimeIn(line);
+            if (line.Split(' ') is [Started, var id])
+                tree.SetRoot(int.Parse(id, CultureInfo.InvariantCulture));
+            else
+                deadline = TimeIn(line);
+            tree.NoteOrphans();
         }
     }
 
@@ -46,21 +52,26 @@ internal static class GuardCommand
 
     private static async Task<int> GuardAsync()
     {
-        // The signals of a terminal or a service manager reach this process too, and are the command's business.
+        // The signals of a console or a service manager reach this process too, and are the command's business.
         using var ignored = new EndSignals();
+        Enclosure.LeaveProcessGroup();
         using var orders = new StreamReader(Console.OpenStandardInput());
         using (var output = new Output())
             output.WriteLine(Ready);
-        if ((await orders.ReadLineAsync())?.Split(' ') is not [var id, var mark, var ticks, var deadline])
+        if ((await orders.ReadLineAsync())?.Split(' ') is not [var origin, var mark, var ticks, var deadline])
             return ExitCode.CleanStop;
 
-        using var tree = new ProcessTree(int.Parse(id, CultureInfo.InvariantCulture), mark);
+        var lineage = Lineage.Parse(origin);
+        using var tree = new ProcessTree(mark, lineage);
         var grace = TimeIn(ticks);
-        var fate = await FollowAsync(orders, TimeIn(deadline), timeout: grace / 2);
-        var hasEnded = await tree.EndAsync(grace);
-        DataCommand.Report(hasEnded
+        var fate = await FollowAsync(orders, tree, TimeIn(deadline), timeout: grace / 2);
+        var left = await tree.EndAsync(grace);
+        DataCommand.Report(left is []
             ? $"The holder of the lock {fate}, so its command has been ended. The lock will expire."
-            : $"The holder of the lock {fate}, and a process of its command ({id}) still runs. End it yourself.");
+            : $"The holder of the lock {fate}, and {Survivors.Name(left)} of its command could not be ended. "
+                + "The lock will expire, so end the command yourself.");
+        if (left is [] && !lineage.IsTight)
+            DataCommand.Report(Survivors.Doubt);
         return ExitCode.LockLost;
     }
 }

@@ -11,8 +11,9 @@ internal sealed class LockGuard : IDisposable
     private readonly Process _process;
     private readonly PeriodicTimer _beat = new(Timeout.InfiniteTimeSpan);
     private readonly TaskCompletionSource _lapsed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lock _telling = new();
     private long _deadline = long.MaxValue;
-    private volatile bool _isDisposed;
+    private volatile bool _isGone;
 
     /// <exception cref="CommandFailure">The system refuses another process.</exception>
     public LockGuard()
@@ -34,6 +35,8 @@ internal sealed class LockGuard : IDisposable
         }
     }
 
+    public int Id => _process.Id;
+
     /// <summary>Ends once a deadline has passed unrenewed, so that the guard may have ended the command.</summary>
     public Task CheckDeadline()
     {
@@ -54,39 +57,44 @@ internal sealed class LockGuard : IDisposable
         return false;
     }
 
-    /// <summary>Names the command, and keeps telling the guard until when the lease is held, until disposal.</summary>
+    /// <summary>Keeps telling the guard until when the lease is held, from before the command starts.</summary>
     /// <remarks>It goes on after a loss: while this process runs, it ends the command itself.</remarks>
-    public async Task WatchAsync(int command, string mark, TimeSpan grace, KvLease lease)
+    public async Task WatchAsync(Lineage lineage, TimeSpan grace, KvLease lease)
     {
-        var orders = _process.StandardInput.BaseStream;
         _beat.Period = grace / 4;
-        try
-        {
-            Tell($"{command} {mark} {grace.Ticks} {NextDeadline(lease)}\n");
-            while (await _beat.WaitForNextTickAsync())
-                Tell($"{NextDeadline(lease)}\n");
-        }
-        catch (Exception e) when (e is IOException or ObjectDisposedException)
-        {
-            // The command runs already, and must keep its lease.
-            if (!_isDisposed && lease.IsHeld)
-                DataCommand.Report("The command's guard has ended: if this process is killed, the command runs on.");
-        }
-
-        void Tell(string line)
-        {
-            orders.Write(Encoding.ASCII.GetBytes(line));
-            orders.Flush();
-        }
+        Tell($"{lineage} {LockedProcess.MarkOf(lease)} {grace.Ticks} {NextDeadline(lease)}", lease);
+        while (await _beat.WaitForNextTickAsync())
+            Tell($"{NextDeadline(lease)}", lease);
     }
+
+    public void Announce(LockedProcess command, KvLease lease) => Tell($"{GuardCommand.Started} {command.Id}", lease);
 
     public void Dispose()
     {
-        _isDisposed = true;
+        _isGone = true;
         _beat.Dispose();
         _process.Kill();
         _process.WaitForExit();
         _process.Dispose();
+    }
+
+    private void Tell(string line, KvLease lease)
+    {
+        if (_isGone)
+            return;
+        using var turn = _telling.EnterScope();
+        try
+        {
+            _process.StandardInput.BaseStream.Write(Encoding.ASCII.GetBytes($"{line}\n"));
+            _process.StandardInput.BaseStream.Flush();
+        }
+        catch (Exception e) when (e is IOException or InvalidOperationException)
+        {
+            // The command may run already, and must keep its lease.
+            if (!_isGone && lease.IsHeld)
+                DataCommand.Report("The command's guard has ended: if this process is killed, the command runs on.");
+            _isGone = true;
+        }
     }
 
     /// <summary>The clock is read after the lease, so that a stall in between cannot make the deadline early.</summary>

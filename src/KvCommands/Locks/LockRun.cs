@@ -5,11 +5,17 @@ namespace KvCommands.Locks;
 /// <summary>Acquires a lease, runs a command under it, and releases it.</summary>
 internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals signals)
 {
+    /// <summary>For a process that ends with the command, as a <c>tee</c> of its output does.</summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromMilliseconds(100);
+
+    private static readonly TimeSpan SurvivorInterval = TimeSpan.FromMilliseconds(250);
+
     /// <param name="program">The full path of the command's program.</param>
     /// <returns>The exit status of the command, or that of a signal which came before it began.</returns>
     /// <exception cref="CommandFailure">The lock is taken or was lost, or the program cannot run.</exception>
     public async Task<int> RunAsync(string program)
     {
+        using var enclosure = new Enclosure();
         // It starts while the ring is asked.
         using var guard = new LockGuard();
         await using var lease = await AcquireUnlessSignalledAsync();
@@ -21,12 +27,15 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         if (!lease.IsHeld)
             throw Lost("before the command began");
 
-        using var command = new LockedProcess(program, settings, lease);
-        _ = guard.WatchAsync(command.Id, command.Mark, settings.Grace, lease);
-        return await SuperviseAsync(command, lease, guard);
+        var lineage = enclosure.Seal(guard.Id);
+        _ = guard.WatchAsync(lineage, settings.Grace, lease);
+        using var command = new LockedProcess(program, settings, lease, lineage);
+        guard.Announce(command, lease);
+        enclosure.LookAfter(command.Id, lineage);
+        return await SuperviseAsync(command, lease, guard, lineage);
     }
 
-    private async Task<int> SuperviseAsync(LockedProcess command, KvLease lease, LockGuard guard)
+    private async Task<int> SuperviseAsync(LockedProcess command, KvLease lease, LockGuard guard, Lineage lineage)
     {
         var lost = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var notice = lease.Lost.Register(() => lost.SetResult());
@@ -41,15 +50,49 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         // A signal to the whole group may end the command before this process hears of it.
         wasSignalled |= !isLost && ExitCode.IsOfSignal(await command.Status);
         // A shell that ends at a signal leaves its children running, and they must not meet the next holder.
-        if ((isLost || wasSignalled) && !await command.EndAsync())
+        if (isLost || wasSignalled)
         {
-            throw new CommandFailure(
-                ExitCode.LockLost,
-                $"The lock '{settings.Name}' is no longer held, but a process of the command ({command.Id}) could not "
-                + "be ended. It may be another user's. End it yourself.");
+            await EndAsync(command.Tree, lease, lineage);
+        }
+        else if (await command.Tree.WaitAsync(SettleTime) is [_, ..] left)
+        {
+            DataCommand.Report(
+                $"The command has left {Survivors.Name(left)} running without the lock '{settings.Name}'. "
+                + "To keep the lock for work in the background, let the command wait for that work.");
         }
 
         return isLost ? throw Lost("while the command ran, which has been ended") : await command.Status;
+    }
+
+    private async Task EndAsync(ProcessTree tree, KvLease lease, Lineage lineage)
+    {
+        var left = await tree.EndAsync(settings.Grace);
+        if (left is not [] && lease.IsHeld)
+            left = await OutwaitAsync(tree, left, lease);
+        if (left is not [])
+        {
+            throw new CommandFailure(
+                ExitCode.LockLost,
+                $"The lock '{settings.Name}' is no longer held, but {Survivors.Name(left)} of the command could not "
+                + "be ended. End the command yourself; it may run as another user.");
+        }
+
+        if (!lineage.IsTight)
+            DataCommand.Report(Survivors.Doubt);
+    }
+
+    /// <returns>The processes that still run when the lease is lost, or another signal comes.</returns>
+    private async Task<IReadOnlyList<int>> OutwaitAsync(ProcessTree tree, IReadOnlyList<int> left, KvLease lease)
+    {
+        while (signals.Next.IsCompleted)
+            await signals.TakeAsync();
+        DataCommand.Report(
+            $"Cannot end {Survivors.Name(left)} of the command, which may run as another user. The lock "
+            + $"'{settings.Name}' stays held meanwhile. To release it now, press Ctrl+C or send SIGTERM.");
+        using var timer = new PeriodicTimer(SurvivorInterval);
+        while (left is not [] && lease.IsHeld && !signals.Next.IsCompleted && await timer.WaitForNextTickAsync())
+            left = await tree.WaitAsync(TimeSpan.Zero, kills: true);
+        return left;
     }
 
     /// <returns>Null after a signal.</returns>

@@ -10,12 +10,10 @@ internal sealed class LockedProcess : IDisposable
     private const string TokenVariable = "KV_FENCING_TOKEN";
 
     private readonly Process _process;
-    private readonly ProcessTree _tree;
     private readonly SignalRelay _relay;
-    private readonly TimeSpan _grace;
 
     /// <exception cref="CommandFailure">The system refuses to run the program.</exception>
-    public LockedProcess(string program, LockSettings settings, KvLease lease)
+    public LockedProcess(string program, LockSettings settings, KvLease lease, Lineage lineage)
     {
         var token = lease.FencingToken.ToString(CultureInfo.InvariantCulture);
         var start = new ProcessStartInfo(program, settings.Command.Skip(1));
@@ -26,39 +24,31 @@ internal sealed class LockedProcess : IDisposable
             start.Environment.Remove("KV_API_KEY");
         WarnOfDamage(start.Environment);
 
-        (Mark, _grace) = ($"{TokenVariable}={token}", settings.Grace);
         _process = Start(start);
-        _tree = new(_process.Id, Mark);
+        Tree = new(_process.Id, MarkOf(lease), lineage);
         _relay = new(_process);
         Status = WaitAsync();
     }
 
     public int Id => _process.Id;
 
-    /// <summary>An entry of its environment that no other holder has.</summary>
-    public string Mark { get; }
+    public ProcessTree Tree { get; }
 
     /// <summary>.NET reports an end by a signal as a shell does, as 128 plus its number.</summary>
     public Task<int> Status { get; }
 
+    /// <summary>An entry of the command's environment that no other holder has.</summary>
+    public static string MarkOf(KvLease lease) => $"{TokenVariable}={lease.FencingToken}";
+
     public void PassOn(int signal)
     {
-        _tree.Look();
+        Tree.Look();
         _relay.PassOn(signal);
-    }
-
-    /// <inheritdoc cref="ProcessTree.EndAsync"/>
-    public async Task<bool> EndAsync()
-    {
-        var hasEnded = await _tree.EndAsync(_grace);
-        if (hasEnded)
-            await Status;
-        return hasEnded;
     }
 
     public void Dispose()
     {
-        _tree.Dispose();
+        Tree.Dispose();
         _process.Dispose();
     }
 

@@ -1,81 +1,40 @@
-using System.ComponentModel;
-using System.Diagnostics;
-
 namespace KvPlatform.Processes;
 
-/// <summary>
-/// A process that was started after this one, and its descendants. They have no process group of their own, which
-/// would cut them off from the terminal, and from Ctrl+Z.
-/// </summary>
-internal sealed class ProcessTree : IDisposable
+/// <summary>A process that was started after this one, and its descendants.</summary>
+/// <param name="mark">An entry of the root's environment, as <c>NAME=value</c>, that no other process has.</param>
+/// <param name="lineage">Null if the root runs in no <see cref="Enclosure"/>.</param>
+internal sealed class ProcessTree(string mark, Lineage? lineage) : IDisposable
 {
-    private const int NoSignal = 0;
     private const int Kill = 9;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(25);
 
-    private readonly string _mark;
-    private readonly Process? _rootOnWindows;
-    private HashSet<(int Id, string Started)> _known = [];
+    private readonly IProcessFamily _family =
+        OperatingSystem.IsWindows() ? new WindowsFamily(lineage) : new UnixFamily(mark, lineage);
 
-    /// <param name="mark">An entry of the root's environment. On Linux it finds those whose parent has ended.</param>
-    public ProcessTree(int root, string mark)
-    {
-        _mark = mark;
-        if (OperatingSystem.IsWindows())
-            _rootOnWindows = Open(root);
-        else
-            Find(process => process.Id == root);
-    }
+    public ProcessTree(int root, string mark, Lineage? lineage = null)
+        : this(mark, lineage) => SetRoot(root);
+
+    public void SetRoot(int id) => _family.SetRoot(id);
 
     /// <summary>Notes the present descendants, so that they are still known when their parents have ended.</summary>
-    public void Look()
-    {
-        if (!OperatingSystem.IsWindows())
-            Find(process => process.IsMarked || _known.Contains((process.Id, process.Started)));
-    }
+    /// <returns>The ids of those that run.</returns>
+    /// <remarks>One look misses a process whose parent starts it and ends meanwhile.</remarks>
+    public IReadOnlyList<int> Look() => _family.Look() is { Count: > 0 } running ? running : _family.Look();
+
+    /// <summary>Notes whom the owner has adopted, which the system forgets if the owner is killed. Cheap.</summary>
+    public void NoteOrphans() => (_family as UnixFamily)?.NoteOrphans();
 
     /// <summary>Sends SIGTERM to all, and SIGKILL after the grace. Windows has only the second.</summary>
-    /// <returns>False if one still runs, such as another user's.</returns>
-    public async Task<bool> EndAsync(TimeSpan grace)
+    /// <returns>The ids of those that still run, such as another user's.</returns>
+    public async Task<IReadOnlyList<int>> EndAsync(TimeSpan grace)
     {
-        if (OperatingSystem.IsWindows())
-            return KillOnWindows(grace);
-        Send(EndSignals.Terminate);
-        return await RepeatUntilEndedAsync(NoSignal, grace) || await RepeatUntilEndedAsync(Kill, grace);
+        Send(Look(), EndSignals.Terminate);
+        return await WaitAsync(grace) is [] ? [] : await WaitAsync(grace, kills: true);
     }
 
-    public void Dispose() => _rootOnWindows?.Dispose();
-
-    /// <returns>Null if it has ended.</returns>
-    private static Process? Open(int id)
-    {
-        try
-        {
-            var process = Process.GetProcessById(id);
-            // While the handle is open, no other process gets the id.
-            _ = process.SafeHandle;
-            return process;
-        }
-        catch (Exception e) when (e is ArgumentException or InvalidOperationException or Win32Exception)
-        {
-            return null;
-        }
-    }
-
-    private void Find(Func<RunningProcess, bool> isChosen) => _known =
-        [.. RunningProcess.Families(RunningProcess.All(_mark), isChosen).Select(one => (one.Id, one.Started))];
-
-    /// <returns>Whether any was left.</returns>
-    private bool Send(int signal)
-    {
-        Look();
-        foreach (var (id, _) in _known)
-            SignalRelay.Send(id, signal);
-        return _known.Count > 0;
-    }
-
-    private async Task<bool> RepeatUntilEndedAsync(int signal, TimeSpan limit)
+    /// <returns>The ids of those that still run after the limit.</returns>
+    public async Task<IReadOnlyList<int>> WaitAsync(TimeSpan limit, bool kills = false)
     {
         var start = TimeProvider.System.GetTimestamp();
         using var timer = new PeriodicTimer(LookInterval);
@@ -83,24 +42,20 @@ internal sealed class ProcessTree : IDisposable
         {
             // The clock comes first, so that a stall is followed by one more look.
             var isLate = TimeProvider.System.GetElapsedTime(start) >= limit;
-            if (!Send(signal))
-                return true;
-            if (isLate)
-                return false;
+            var running = Look();
+            if (kills)
+                Send(running, Kill);
+            if (isLate || running is [])
+                return running;
             await timer.WaitForNextTickAsync();
         }
     }
 
-    private bool KillOnWindows(TimeSpan limit)
+    public void Dispose() => (_family as IDisposable)?.Dispose();
+
+    private void Send(IReadOnlyList<int> processes, int signal)
     {
-        try
-        {
-            _rootOnWindows?.Kill(entireProcessTree: true);
-            return _rootOnWindows?.WaitForExit(limit) ?? true;
-        }
-        catch (Exception e) when (e is AggregateException or Win32Exception)
-        {
-            return false;
-        }
+        foreach (var id in processes)
+            _family.Send(id, signal);
     }
 }

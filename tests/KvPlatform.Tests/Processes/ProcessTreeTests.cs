@@ -11,6 +11,7 @@ public sealed class ProcessTreeTests
     [Theory]
     [InlineData("7 (a) Z (b) S 3 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 99 0", true)]
     [InlineData("7 (sh) Z 3 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 99 0", false)]
+    [InlineData("7 (threads) Z 3 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 2 0 99 0", true)]
     [InlineData("", false)]
     public void A_process_is_read_whatever_its_name_unless_it_has_ended(string stat, bool runs) =>
         Assert.Equal(runs ? new RunningProcess(7, 3, "99") : null, RunningProcess.FromStat(stat));
