@@ -17,7 +17,7 @@ internal sealed class ComparisonBenchmark(
     {
         var loads = loadsByName.Where(load => options.Includes(load.Key)).Select(load => load.Value).ToList();
         foreach (var ring in rings)
-            await WarmUp(ring, loads.Count > 0 ? loads : [Puts]);
+            await WarmUp(ring, loads.Count > 0 ? loads : [Puts], options);
         foreach (var load in loads)
             await MeasureLoad(await BestRuns(load), run => Turn(run, options.Turn));
         if (options.Includes(ComparisonOptions.Idle))
@@ -60,7 +60,7 @@ internal sealed class ComparisonBenchmark(
     }
 
     /// <summary>Goes through the loads twice, so that the runtime has seen them all when it optimizes.</summary>
-    private async Task WarmUp(Ring ring, List<Workload> loads)
+    public static async Task WarmUp(Ring ring, List<Workload> loads, ComparisonOptions options)
     {
         Console.WriteLine($"{ring.Name}: filling and warming up");
         await ring.Start();

@@ -1,3 +1,5 @@
+using KvBench.Charts;
+
 namespace KvBench.Comparison;
 
 /// <summary>The first two rings as a bar chart.</summary>

@@ -15,6 +15,7 @@ internal static class ComparisonCommand
             "measure only these rows");
         var seconds = options.OptionalNumber("--seconds", "length of each turn [default: 3; without etcd 10]");
         var rounds = options.OptionalNumber("--rounds", "turns for each ring and row [default: 4; without etcd 8]");
+        var trials = options.OptionalNumber("--trials", "short turns for each way to ask a store [default: --rounds]");
         var warmUp = options.Seconds(60, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
         var keys = options.Number("--keys", "keys with small values, and YCSB's records", 100_000, Workloads.BatchSize);
         var newRings = Rings(options);
@@ -25,7 +26,10 @@ internal static class ComparisonCommand
             var hasEtcd = rings.Any(ring => ring is EtcdRing);
             var plan = new ComparisonOptions(
                 TimeSpan.FromSeconds(seconds() ?? (hasEtcd ? 3 : 10)), rounds() ?? (hasEtcd ? 4 : 8), warmUp(),
-                only() ?? [], TriesWays: hasEtcd);
+                only() ?? [], TriesWays: hasEtcd)
+            {
+                TrialRounds = trials(),
+            };
             var comparing = new ComparisonBenchmark(rings, Workloads.ByName(keys()), plan).Run();
             var result = await Finish(comparing, rings, options.Cancellation);
             if (chart() is { } file)

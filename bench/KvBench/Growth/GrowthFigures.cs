@@ -1,3 +1,4 @@
+using KvBench.Charts;
 using KvBench.Phases;
 
 namespace KvBench.Growth;

@@ -7,15 +7,14 @@ namespace KvBench.Loads;
 /// Sends requests at a fixed rate, whatever the answers, as many independent clients do. Latency counts from the moment
 /// a request was due (as in wrk2), which avoids coordinated omission.
 /// </summary>
-/// <param name="servers">How many are asked, in turn.</param>
-/// <param name="connect">Makes a client for the server with this index.</param>
-internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Workload load) : IDisposable
+/// <param name="clients"><see cref="Connections"/> for each server. The last ones are used first.</param>
+internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, Workload load) : IDisposable
 {
     /// <summary>
     /// For each server. A request fails at once if none is free: after waiting, it would reach the node just before its
     /// client gives up.
     /// </summary>
-    private const int Connections = 4_000;
+    public const int Connections = 4_000;
 
     /// <summary>
     /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
@@ -29,10 +28,14 @@ internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Wo
     private readonly Random _random = new(1);
 
     private readonly ConcurrentStack<IStoreClient>[] _idle =
-    [
-        .. Enumerable.Range(0, servers).Select(server =>
-            new ConcurrentStack<IStoreClient>(Enumerable.Repeat(server, Connections).Select(connect))),
-    ];
+        [.. clients.Select(ofServer => new ConcurrentStack<IStoreClient>(ofServer))];
+
+    /// <param name="servers">How many are asked, in turn.</param>
+    /// <param name="connect">Makes a client for the server with this index.</param>
+    public PacedLoad(int servers, Func<int, IStoreClient> connect, Workload load)
+        : this(Enumerable.Range(0, servers).Select(each => Enumerable.Repeat(each, Connections).Select(connect)), load)
+    {
+    }
 
     public Task<Timeline> Run(double rate, TimeSpan length) => Run(rate, Task.Delay(length));
 
@@ -62,7 +65,7 @@ internal sealed class PacedLoad(int servers, Func<int, IStoreClient> connect, Wo
         for (var sent = 0; !end.IsCompleted; Thread.Sleep(1))
         {
             for (var due = (_clock.Elapsed - start).TotalSeconds * rate; sent < due; sent++)
-                _ = Ask(_idle[sent % servers], TimeSpan.FromSeconds(sent / rate));
+                _ = Ask(_idle[sent % _idle.Length], TimeSpan.FromSeconds(sent / rate));
         }
 
         return new Timeline(done, _clock.Elapsed - start);

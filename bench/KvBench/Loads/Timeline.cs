@@ -3,11 +3,16 @@ namespace KvBench.Loads;
 /// <summary>The requests of one phase of a paced load.</summary>
 internal sealed class Timeline(IReadOnlyCollection<Exchange> exchanges, TimeSpan length)
 {
+    public IReadOnlyCollection<Exchange> Exchanges => exchanges;
+
     public TimeSpan Length => length;
 
     public int Count => exchanges.Count;
 
     public int Failed => exchanges.Count(exchange => !exchange.Answer.IsSuccess);
+
+    public int SuccessesBeforeEnd =>
+        exchanges.Count(exchange => exchange.Answer.IsSuccess && exchange.Due + exchange.Took <= length);
 
     /// <summary>Those of the failed ones that got 503.</summary>
     public int Refused => exchanges.Count(exchange => exchange.Answer.IsRefusal);
@@ -15,6 +20,10 @@ internal sealed class Timeline(IReadOnlyCollection<Exchange> exchanges, TimeSpan
     /// <inheritdoc cref="Tally.Failures"/>
     public IEnumerable<KeyValuePair<string, int>> Failures =>
         exchanges.Select(exchange => exchange.Answer.Failure).OfType<string>().CountBy(reason => reason);
+
+    /// <summary>For counts and latencies over several phases. A request keeps its time within its own phase.</summary>
+    public static Timeline Pool(IReadOnlyList<Timeline> phases) => new(
+        [.. phases.SelectMany(phase => phase.Exchanges)], TimeSpan.FromTicks(phases.Sum(phase => phase.Length.Ticks)));
 
     public Timeline Between(TimeSpan from, TimeSpan to) =>
         new([.. exchanges.Where(exchange => exchange.Due >= from && exchange.Due < to)], to - from);

@@ -4,7 +4,7 @@ namespace KvBench.Rings;
 internal static class RingLoads
 {
     /// <summary>Unmeasured load before a turn, which opens the connections and lets their buffers grow.</summary>
-    private static readonly TimeSpan LeadIn = Scale.Seconds(0.3);
+    public static readonly TimeSpan LeadIn = Scale.Seconds(0.3);
 
     /// <summary>Writes every key once. A cold node may miss a deadline, so failed writes are repeated.</summary>
     public static Task Fill(this Ring ring, DataSet data) => Parallel.ForEachAsync(

@@ -1,15 +1,11 @@
 using System.Xml.Linq;
 
-namespace KvBench;
+namespace KvBench.Charts;
 
-/// <summary>
-/// An SVG bar chart. Each row has its own scale. The colours are mid-tones without a background, since an embedded
-/// image cannot know whether its page is light or dark.
-/// </summary>
+/// <summary>An SVG bar chart. Each row has its own scale.</summary>
 internal static class BarChart
 {
     // In pixels.
-    private const int Width = 760;
     private const int BarsLeft = 330;
     private const int LongestBar = 300;
     private const int BarHeight = 13;
@@ -18,20 +14,12 @@ internal static class BarChart
     private const int HeadingHeight = 24;
     private const int LegendHeight = 36;
 
-    private const string Ink = "#747d88";
-
-    private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
-    private static readonly string[] Colours = ["#2f81f7", "#c9852b", "#3fa06b", "#a371f7"];
-
     /// <param name="sides">The names of a row's bars.</param>
     public static string Draw(string title, IReadOnlyList<string> sides, IReadOnlyList<Bars> all)
     {
         var (groups, rowHeight) = (all.ToLookup(row => row.Heading), sides.Count * BarPitch + RowGap);
         var height = LegendHeight + groups.Count * HeadingHeight + all.Count * rowHeight;
-        var chart = Element(
-            "svg", ("width", Width), ("height", height), ("viewBox", $"0 0 {Width} {height}"), ("role", "img"),
-            ("font-family", "system-ui, sans-serif"), ("font-size", 13), ("fill", Ink));
-        chart.Add(new XElement(Svg + "title", title));
+        var chart = Svg.Image(title, height);
         chart.Add(Legend(sides));
         var top = LegendHeight;
         foreach (var rows in groups)
@@ -65,20 +53,13 @@ internal static class BarChart
         }
     }
 
-    private static XElement Bar(int side, int left, int top, int length) => Element(
+    private static XElement Bar(int side, int left, int top, int length) => Svg.Element(
         "rect", ("x", left), ("y", top), ("width", length), ("height", BarHeight), ("rx", 2),
-        ("fill", Colours[side % Colours.Length]));
+        ("fill", Svg.ColourOf(side)));
 
     /// <param name="top">That of a bar on the same line.</param>
-    private static XElement Text(string text, int x, int top, string anchor = "start")
-    {
-        var element = Element("text", ("x", x), ("y", top + BarHeight - 2), ("text-anchor", anchor));
-        element.Add(text);
-        return element;
-    }
-
-    private static XElement Element(string name, params (string Name, object Value)[] attributes) =>
-        new(Svg + name, attributes.Select(attribute => new XAttribute(attribute.Name, attribute.Value)));
+    private static XElement Text(string text, int x, int top, string anchor = "start") =>
+        Svg.Text(text, x, top + BarHeight - 2, anchor);
 }
 
 /// <summary>A row of a <see cref="BarChart"/>.</summary>
