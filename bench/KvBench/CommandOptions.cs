@@ -65,7 +65,8 @@ internal sealed class CommandOptions(Command command)
         command.SetAction(async (parsed, cancellation) =>
         {
             (_parsed, Cancellation) = (parsed, cancellation);
-            var report = $"{await measure()}\nCache-line hand-over: {CacheLine.HandOversPerSecond() / 1e6:F1} M/s.\n";
+            var report = $"{await measure()}\nThe machine's present speed: two threads exchange a cache line "
+                + $"{CacheLine.HandOversPerSecond() / 1e6:F1} million times a second.\n";
             Console.WriteLine(report);
             if (output() is { } file)
                 await File.WriteAllTextAsync(file, report, cancellation);
