@@ -6,7 +6,19 @@ internal sealed class StopSignal : IDisposable
     private readonly TaskCompletionSource<string> _given = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly StopNotice _notice;
 
-    public StopSignal() => _notice = new(cause => _given.TrySetResult(cause.Name), keepsRunning: true);
+    /// <param name="ignoresKeys">
+    /// For a process that its parent stops. A terminal sends Ctrl+C to both, and the parent may still need the child.
+    /// </param>
+    public StopSignal(bool ignoresKeys = false)
+    {
+        _notice = new(Take, keepsRunning: true);
+
+        void Take(StopCause cause)
+        {
+            if (!(ignoresKeys && cause.IsKey))
+                _given.TrySetResult(cause.Name);
+        }
+    }
 
     /// <summary>Completes with the cause of the stop.</summary>
     public Task<string> Given => _given.Task;

@@ -56,7 +56,7 @@ internal static class LocalCommand
             if (await Task.WhenAny(ended, signal.Given) == signal.Given)
                 return ExitCode.CleanStop;
 
-            // Ctrl+C also reaches the nodes, which may exit before this process sees the signal.
+            // A SIGTERM for the process group also reaches the nodes, which may exit before this process sees it.
             if (running.TrueForAll(EndedCleanly))
                 return ExitCode.CleanStop;
 

@@ -46,7 +46,7 @@ internal static class RunCommand
         RocksLibrary.Register(typeof(RocksDbSharp.Native).Assembly);
         EnsureTwoPoolThreads();
         using var trimming = NativeHeap.KeepTrimmed(TimeProvider.System);
-        using var signal = new StopSignal();
+        using var signal = new StopSignal(ignoresKeys: endWithStdin);
         using var host = BuildHost(settings, restore, signal);
         var log = host.Services.GetRequiredService<ILogger>();
         var sinks = host.Services.GetServices<ILoggerProvider>().ToList();

@@ -38,6 +38,27 @@ public sealed class TestNodeTests
         Assert.Contains("--end-with-stdin", LinuxProcess.Of(node.ProcessId).CommandLine);
     }
 
+    [Fact, OnlyOn(Systems.Unix)]
+    public async Task A_node_that_ends_with_its_parent_leaves_an_interrupt_to_the_parent()
+    {
+        using var folder = new TestFolder();
+        string[] run =
+        [
+            KvNodeBinary.Path, "run", "--end-with-stdin", "--data", folder.Path,
+            "--http-port", "0", "--remote-port", "0", "--pbm-port", "0",
+        ];
+        using var node = new ChildProcess(run, hasInput: true);
+        // The node logs only once it handles signals, and the rest of its start gives this one time to arrive.
+        await Eventually.Holds(() => node.Output.Length > 0, "the node logs");
+
+        node.Send(Signal.Interrupt);
+        await Eventually.Holds(() => node.HasExited || node.Output.Contains("Ready at"), "the node is ready");
+        node.Input.Close();
+        await node.WaitForExit(Eventually.Patience);
+
+        Assert.Contains("Stopping on end of standard input", node.Output);
+    }
+
     [Fact]
     public async Task A_failed_start_is_explained_by_the_log()
     {
