@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.DataProtection;
 using OpenTelemetry.Trace;
 
 var builder = WebApplication.CreateBuilder(args);
-var ring = builder.Configuration.GetSection("ConnectionStrings:kv");
+var ring = new KvClientOptions().ReadConnectionString(builder.Configuration, "kv");
 
 // As in Aspire's template: retries, timeouts and a circuit breaker for every HttpClient.
 builder.Services.ConfigureHttpClientDefaults(http => http.AddStandardResilienceHandler());
@@ -16,7 +16,7 @@ if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null)
         .AddOtlpExporter());
 }
 
-builder.Configuration.AddKv(new KvClientOptions().Read(ring), "visits/config/");
+builder.Configuration.AddKv(ring, "visits/config/");
 builder.Services.AddKvClient("kv");
 builder.Services.AddKvDistributedCache("visits/cache/");
 builder.Services.AddDataProtection().SetApplicationName("visits").PersistKeysToKv("visits/keys/");

@@ -65,12 +65,13 @@ public static class KvClientServiceCollectionExtensions
     private static bool IsName(string text) =>
         text.Length > 0 && text.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.');
 
-    private static string ConnectionStringNamed(string name, IServiceProvider provider) =>
-        provider.GetService<IConfiguration>()?.GetConnectionString(name) is { Length: > 0 } text
-            ? text
-            : throw new ArgumentException(
-                $"'{name}' is not an HTTP URL, and ConnectionStrings:{name} is not set. Write a URL as "
-                + "http://host:port, or set the connection string, as WithReference does in an Aspire AppHost.");
+    private static string ConnectionStringNamed(string text, IServiceProvider provider)
+    {
+        var name = new ConnectionName(text);
+        return name.FindIn(provider.GetService<IConfiguration>()) ?? throw new ArgumentException(
+            $"'{text}' is not an HTTP URL, and {name.IsNotSet}. Write a URL as http://host:port, or set the "
+            + "connection string, as WithReference does in an Aspire AppHost.");
+    }
 
     private static Action<KvClientOptions> From(IConfiguration section)
     {

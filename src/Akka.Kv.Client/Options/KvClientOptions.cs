@@ -73,6 +73,19 @@ public sealed class KvClientOptions
     public KvClientOptions WithConnectionString(string connectionString) =>
         WithNodes(NotNull([connectionString], nameof(connectionString)));
 
+    /// <summary>Takes the connection string with this name, as <c>AddKvClient(name)</c> does.</summary>
+    /// <remarks>If <c>orders-kv</c> is not set, Aspire's spelling for variables is tried: <c>orders_kv</c>.</remarks>
+    /// <returns>These options.</returns>
+    /// <exception cref="ArgumentException">The connection string is missing or malformed.</exception>
+    public KvClientOptions ReadConnectionString(IConfiguration configuration, string name)
+    {
+        ArgumentNullException.ThrowIfNull(configuration);
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        var connection = new ConnectionName(name);
+        return WithConnectionString(connection.FindIn(configuration) ?? throw new ArgumentException(
+            $"{connection.IsNotSet}. Set the connection string, as WithReference does in an Aspire AppHost."));
+    }
+
     /// <summary>Takes the options that a section sets. <c>Nodes</c> is a list, or one text with commas.</summary>
     /// <remarks>A section with a value, such as <c>ConnectionStrings:Kv</c>, is a connection string.</remarks>
     /// <returns>These options.</returns>
