@@ -31,8 +31,7 @@ public sealed class AppHostTests : IDisposable
         Assert.EndsWith("All visits: 2.\n", await VisitAsync(app));
 
         await CommandAsync(app, "kv-1", KnownResourceCommands.StartCommand);
-        // A health report from before the stop may still stand, but the log is in order.
-        await LogOf(app, "kv-1").Where(line => line.Content.Contains("Ready at")).Skip(1).FirstAsync(_limit.Token);
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("kv-1", _limit.Token);
         await CommandAsync(app, "kv-2", KnownResourceCommands.StopCommand);
         Assert.EndsWith("All visits: 3.\n", await VisitAsync(app));
 
@@ -40,6 +39,26 @@ public sealed class AppHostTests : IDisposable
         var ring = await app.ResourceNotifications
             .WaitForResourceAsync("kv", change => change.Snapshot.State?.Text == "No quorum", _limit.Token);
         Assert.Equal($"{urls[2]}/", Assert.Single(ring.Snapshot.Urls).Url);
+    }
+
+    [Fact]
+    public async Task A_restarted_node_or_ring_answers_once_it_is_healthy_and_has_kept_the_count()
+    {
+        await using var app = await StartAsync();
+        var urls = (await app.GetConnectionStringAsync("kv", _limit.Token))!.Split(',');
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        await VisitAsync(app);
+        await app.ResourceNotifications.WaitForResourceHealthyAsync("kv-1", _limit.Token);
+
+        foreach (var resource in new[] { "kv-1", "kv" })
+        {
+            await CommandAsync(app, resource, KnownResourceCommands.RestartCommand);
+            await app.ResourceNotifications.WaitForResourceHealthyAsync(resource, _limit.Token);
+            Assert.Equal("1", await http.GetStringAsync($"{urls[0]}/v0/entity?id=visits/total", _limit.Token));
+        }
+
+        // The node has started three times.
+        await LogOf(app, "kv-1").Where(line => line.Content.Contains("Ready at")).ElementAtAsync(2, _limit.Token);
     }
 
     [Fact]
@@ -99,9 +118,9 @@ public sealed class AppHostTests : IDisposable
         return await browser.GetStringAsync("/", _limit.Token);
     }
 
-    private async Task CommandAsync(DistributedApplication app, string node, string command)
+    private async Task CommandAsync(DistributedApplication app, string resource, string command)
     {
-        var result = await app.ResourceCommands.ExecuteCommandAsync(node, command, _limit.Token);
+        var result = await app.ResourceCommands.ExecuteCommandAsync(resource, command, _limit.Token);
         Assert.True(result.Success, result.Message);
     }
 }

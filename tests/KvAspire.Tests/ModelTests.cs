@@ -82,6 +82,19 @@ public sealed class ModelTests
         Assert.Contains("a ring of 3 nodes", refusal.Message);
     }
 
+    /// <summary>Reads Aspire's internal options, so that an upgrade which renames the key fails here.</summary>
+    [Fact]
+    public async Task The_app_host_waits_for_its_applications_to_end()
+    {
+        var builder = Builder("--DcpPublisher:CliPath=unused", "--DcpPublisher:DashboardPath=unused");
+        builder.AddAkkaKv("kv");
+        await using var services = builder.Services.BuildServiceProvider();
+        var type = typeof(DistributedApplication).Assembly.GetType("Aspire.Hosting.Dcp.DcpOptions")!;
+        var options = (IOptions<object>)services.GetRequiredService(typeof(IOptions<>).MakeGenericType(type));
+
+        Assert.True((bool?)type.GetProperty("WaitForResourceCleanup")?.GetValue(options.Value));
+    }
+
     private static IDistributedApplicationBuilder Builder(params string[] arguments) =>
         DistributedApplication.CreateBuilder(
             new DistributedApplicationOptions { Args = arguments, DisableDashboard = true });

@@ -12,6 +12,8 @@ internal sealed class RingDisplay(
 
     private static DateTime Now => TimeProvider.System.GetUtcNow().UtcDateTime;
 
+    public static bool IsStopping(CustomResourceSnapshot shown) => shown.State?.Text == KnownResourceStates.Stopping;
+
     /// <summary>Aspire shows a line as standard error from the level Error on.</summary>
     public Action<LogLevel, string> LogOf(IResource resource)
     {
@@ -23,25 +25,36 @@ internal sealed class RingDisplay(
     public Task ShowRingAsync() => aspire.Notifications.PublishUpdateAsync(ring, shown =>
     {
         if (nodes.Where(isRunning).ToList() is not [var first, ..] running)
-            return shown with { State = KnownResourceStates.Exited };
-        return shown with
+            return shown with { State = KnownResourceStates.Exited, StopTimeStamp = Now };
+        if (IsStopping(shown))
+            return shown;
+        var next = running.Count > nodes.Count / 2
+            ? AsRunning(shown)
+            : shown with { State = new("No quorum", KnownResourceStateStyles.Error) };
+        return next with
         {
-            State = running.Count > nodes.Count / 2
-                ? KnownResourceStates.Running
-                : new ResourceStateSnapshot("No quorum", KnownResourceStateStyles.Error),
             Urls = [.. shown.Urls.Select(link => IsOfNode(link.Url) ? link with { Url = $"{first.Url}/" } : link)],
         };
     });
 
     public Task ShowStartAsync(NodeResource node, int processId) =>
-        aspire.Notifications.PublishUpdateAsync(node, shown => shown with
+        aspire.Notifications.PublishUpdateAsync(node, shown => AsRunning(shown) with
         {
-            State = KnownResourceStates.Running,
-            StartTimeStamp = Now,
-            StopTimeStamp = null,
             ExitCode = null,
             Properties = [.. shown.Properties.Where(property => property.Name != ProcessId), new(ProcessId, processId)],
         });
+
+    public async Task ShowStoppingAsync(IReadOnlyList<NodeResource> chosen)
+    {
+        if (chosen.Count == nodes.Count)
+            await ShowAsync(ring, nodes).ConfigureAwait(false);
+        foreach (var node in chosen)
+            await ShowAsync(node, [node]).ConfigureAwait(false);
+
+        // Asked within the update, since nothing would replace this state after the processes' end has been shown.
+        Task ShowAsync(IResource resource, IEnumerable<NodeResource> parts) => aspire.Notifications.PublishUpdateAsync(
+            resource, shown => parts.Any(isRunning) ? shown with { State = KnownResourceStates.Stopping } : shown);
+    }
 
     public async Task ShowEndAsync(NodeResource node, Task<int> ended)
     {
@@ -64,6 +77,20 @@ internal sealed class RingDisplay(
                 .PublishUpdateAsync(resource, shown => shown with { State = KnownResourceStates.FailedToStart })
                 .ConfigureAwait(false);
         }
+    }
+
+    /// <summary>
+    /// Aspire keeps health reports across a stop, and calls a resource without any healthy. So each loses its result,
+    /// until the check that the change of state triggers.
+    /// </summary>
+    private static CustomResourceSnapshot AsRunning(CustomResourceSnapshot shown)
+    {
+        if (shown.State?.Text == KnownResourceStates.Running)
+            return shown;
+        var pending = shown.HealthReports.Select(
+            report => new HealthReportSnapshot(report.Name, Status: null, Description: null, ExceptionText: null));
+        var running = shown with { State = KnownResourceStates.Running, StartTimeStamp = Now, StopTimeStamp = null };
+        return running.WithHealthReports([.. pending]);
     }
 
     private bool IsOfNode(string url) => nodes.Any(node => url == $"{node.Url}/");

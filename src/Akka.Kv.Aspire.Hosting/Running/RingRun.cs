@@ -14,6 +14,9 @@ internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> n
 
     public bool HasBegun => _begun is not null;
 
+    private (RingPlan Plan, RingDisplay Display) Begun =>
+        _begun ?? throw new InvalidOperationException($"The ring {ring.Name} has not started. See its console log.");
+
     public bool IsRunning(NodeResource node) =>
         _started.TryGetValue(node, out var started) && !started.Process.Ended.IsCompleted;
 
@@ -30,10 +33,7 @@ internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> n
             {
                 _temporary = Directory.CreateTempSubdirectory("akka-kv-aspire-").FullName;
                 _begun = (new RingPlan(ring, nodes.Count, _temporary, telemetry), display);
-                foreach (var node in nodes)
-                    await LaunchAsync(node).ConfigureAwait(false);
-                // Only now, so that the health check waits for all nodes.
-                await display.ShowRingAsync().ConfigureAwait(false);
+                await LaunchAsync(nodes).ConfigureAwait(false);
             }).ConfigureAwait(false);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
@@ -43,13 +43,15 @@ internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> n
         }
     }
 
-    public Task StartAsync(NodeResource node) => InTurnAsync(async () =>
-    {
-        var display = await LaunchAsync(node).ConfigureAwait(false);
-        await display.ShowRingAsync().ConfigureAwait(false);
-    });
+    public Task StartAsync(IReadOnlyList<NodeResource> chosen) => InTurnAsync(() => LaunchAsync(chosen));
 
-    public Task StopAsync(NodeResource node) => InTurnAsync(() => EndAsync(node));
+    public Task StopAsync(IReadOnlyList<NodeResource> chosen) => InTurnAsync(() => ShowAndEndAsync(chosen));
+
+    public Task RestartAsync(IReadOnlyList<NodeResource> chosen) => InTurnAsync(async () =>
+    {
+        await ShowAndEndAsync(chosen).ConfigureAwait(false);
+        await LaunchAsync(chosen).ConfigureAwait(false);
+    });
 
     public async ValueTask DisposeAsync() => await InTurnAsync(async () =>
     {
@@ -73,19 +75,27 @@ internal sealed class RingRun(AkkaKvResource ring, IReadOnlyList<NodeResource> n
         }
     }
 
-    private async Task<RingDisplay> LaunchAsync(NodeResource node)
+    private async Task LaunchAsync(IReadOnlyList<NodeResource> chosen)
     {
-        var (plan, display) = _begun
-            ?? throw new InvalidOperationException($"The ring {ring.Name} has not started. See its console log.");
-        if (IsRunning(node))
-            return display;
-        await EndAsync(node).ConfigureAwait(false);
-        var process = new RunningNode(plan.CommandFor(node), display.LogOf(node));
-        // Before the display, whose commands ask whether the node runs.
-        _started[node] = (process, Task.CompletedTask);
-        await display.ShowStartAsync(node, process.Id).ConfigureAwait(false);
-        _started[node] = (process, display.ShowEndAsync(node, process.Ended));
-        return display;
+        var (plan, display) = Begun;
+        foreach (var node in chosen.Where(node => !IsRunning(node)))
+        {
+            await EndAsync(node).ConfigureAwait(false);
+            var process = new RunningNode(plan.CommandFor(node), display.LogOf(node));
+            // Before the display, whose commands ask whether the node runs.
+            _started[node] = (process, Task.CompletedTask);
+            await display.ShowStartAsync(node, process.Id).ConfigureAwait(false);
+            _started[node] = (process, display.ShowEndAsync(node, process.Ended));
+        }
+
+        // Only now, so that the health check waits for all nodes.
+        await display.ShowRingAsync().ConfigureAwait(false);
+    }
+
+    private async Task ShowAndEndAsync(IReadOnlyList<NodeResource> chosen)
+    {
+        await Begun.Display.ShowStoppingAsync(chosen).ConfigureAwait(false);
+        await Task.WhenAll(chosen.Select(EndAsync)).ConfigureAwait(false);
     }
 
     private async Task EndAsync(NodeResource node)

@@ -60,6 +60,7 @@ public sealed class SampleTests(SharedRing ring, BuiltSamples built) : IClassFix
 
     [Theory]
     [InlineData("Visits_are_counted_while")]
+    [InlineData("A_restarted_node_or_ring")]
     [InlineData("A_data_folder_keeps")]
     [InlineData("Traces_and_metrics_arrive")]
     public async Task A_test_of_the_app_host_passes_and_leaves_no_folder(string name)
