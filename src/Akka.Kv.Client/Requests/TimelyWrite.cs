@@ -5,7 +5,8 @@ namespace Akka.Kv.Client;
 /// <summary>One put or delete with <see cref="KvCondition.Timely"/>.</summary>
 /// <remarks>
 /// Each attempt names a window for its version. After one without an outcome, the call waits for the window's end, and
-/// repeats the write above it. The key then has a version that the first attempt can never reach.
+/// repeats the write above it. The key then has a version that the first attempt can never reach. A node chooses the
+/// version once it has the whole value, so the window must outlast the upload.
 /// </remarks>
 /// <param name="request">The write without a condition.</param>
 internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWriteResult> read)
@@ -16,19 +17,25 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     /// <summary>A larger value may need a whole attempt's time to be sent.</summary>
     private const int SmallValue = 64 * 1024;
 
+    private static readonly TimeSpan LongestWindow = TimeSpan.FromMinutes(1);
+
     private StampWindow _window;
+    private TimeSpan _perAttempt;
+    private TimeSpan _length;
     private TimeSpan _sentAt;
     private int _misses;
     private Failure? _open;
 
     private StampWindows Windows => ring.Windows;
 
+    private bool IsLarge => request.Body is { Length: > SmallValue };
+
     public async Task<KvWriteResult> RunAsync(Deadline deadline, CancellationToken cancellationToken)
     {
         if (Windows.AreUnknown(ring.Clock.Now))
             return new(false, null);
-        var perAttempt = request.Body is { Length: > SmallValue } ? deadline.PerAttempt : deadline.PerAttempt / 2;
-        var limits = deadline with { PerAttempt = perAttempt, FailsFast = true, IsWrite = true };
+        _perAttempt = IsLarge ? deadline.PerAttempt : deadline.PerAttempt / 2;
+        var limits = deadline with { PerAttempt = _perAttempt, FailsFast = true, IsWrite = true };
         try
         {
             return await RepeatAsync(new(ring, limits, request.Key, cancellationToken), cancellationToken)
@@ -44,7 +51,8 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     private async Task<KvWriteResult> RepeatAsync(Call call, CancellationToken cancellationToken)
     {
         Failure? last = null;
-        while (await call.AttemptAsync(_ => Next(), ReplyIn).ConfigureAwait(false) is var (node, (reply, failure)))
+        while (await call.AttemptAsync(_ => Next(call.Left), ReplyIn).ConfigureAwait(false)
+            is var (node, (reply, failure)))
         {
             if (failure is null)
             {
@@ -70,12 +78,26 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     private static Failure Unmet(Node node) => new(FailureKind.NotApplied, $"{node} did not meet the write's window.");
 
     /// <summary>Called when the attempt has left the client's queue, whose wait would use up the window.</summary>
-    private Request Next()
+    private Request Next(TimeSpan left)
     {
         _sentAt = ring.Clock.Now;
-        _window = Windows.Next(_sentAt);
-        return request with { IfMatch = _window.ToTag() };
+        _length = IsLarge || Windows.IsLinkSlow(_sentAt) ? LongWindow(left) : StampWindows.Length;
+        _window = Windows.Next(_sentAt, _length);
+        return request with
+        {
+            IfMatch = _window.ToTag(),
+            Body = _window.IsEmpty ? ReadOnlyMemory<byte>.Empty : request.Body,
+        };
     }
+
+    /// <summary>The whole attempt, provided that this leaves as much time for a repeat.</summary>
+    private TimeSpan LongWindow(TimeSpan left) => TimeSpan.FromTicks(
+        Math.Clamp(Math.Min(_perAttempt.Ticks, left.Ticks / 2), StampWindows.Length.Ticks, LongestWindow.Ticks));
+
+    /// <summary>A slow answer alone may be the disk's doing, so only a miss makes the windows long.</summary>
+    private bool ShowsSlowLink(Reply reply, TimeSpan now) =>
+        !IsLarge && !_window.IsEmpty && now - _sentAt > StampWindows.Length
+        && (reply.Time is not null || Windows.IsLinkSlow(now));
 
     private Reply ReplyIn(Answer answer) => new(
         read(answer),
@@ -85,7 +107,10 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     private KvWriteResult? Conclude(Reply reply)
     {
         var now = ring.Clock.Now;
-        if (reply.Result.IsApplied)
+        if (ShowsSlowLink(reply, now))
+            Windows.MetSlowLink(now);
+        // A proxy that drops the window has had an empty value stored, so the caller must write in another way.
+        if (reply.Result.IsApplied && !_window.IsEmpty)
         {
             if (reply.Result.Version is { } version)
                 Windows.Applied(version, now);
@@ -104,7 +129,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     private async Task OutwaitAsync(Failure failure, CancellationToken cancellationToken)
     {
         _open ??= failure;
-        await ring.PauseAsync(_sentAt + StampWindows.Length - ring.Clock.Now, cancellationToken).ConfigureAwait(false);
+        await ring.PauseAsync(_sentAt + _length - ring.Clock.Now, cancellationToken).ConfigureAwait(false);
         Windows.Close(_window);
     }
 

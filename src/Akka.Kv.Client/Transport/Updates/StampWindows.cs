@@ -8,7 +8,7 @@ internal sealed class StampWindows
 {
     private const int VersionTimeShift = 20;
 
-    /// <summary>Long enough for a request to reach its node. A repeat has to wait for its end.</summary>
+    /// <summary>Long enough for a small request to reach its node. A repeat has to wait for its end.</summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(1);
 
     /// <summary>For so long, a reading outranks those that lag more, as after a slow write.</summary>
@@ -19,10 +19,13 @@ internal sealed class StampWindows
 
     private static readonly TimeSpan Rest = TimeSpan.FromSeconds(30);
 
+    private static readonly TimeSpan SlowFor = TimeSpan.FromMinutes(1);
+
     private readonly Lock _gate = new();
     private (long Offset, TimeSpan At)? _reading;
     private long _floor;
     private TimeSpan _restsUntil;
+    private TimeSpan _slowUntil;
 
     /// <summary>Whether a node has lately turned out not to know windows.</summary>
     public bool AreUnknown(TimeSpan now)
@@ -37,13 +40,26 @@ internal sealed class StampWindows
             _restsUntil = now + Rest;
     }
 
+    /// <summary>Whether a small write has lately needed more than the usual <see cref="Length"/>.</summary>
+    public bool IsLinkSlow(TimeSpan now)
+    {
+        lock (_gate)
+            return now < _slowUntil;
+    }
+
+    public void MetSlowLink(TimeSpan now)
+    {
+        lock (_gate)
+            _slowUntil = now + SlowFor;
+    }
+
     /// <returns>An empty window, which only asks for the time, if that is not known.</returns>
-    public StampWindow Next(TimeSpan now)
+    public StampWindow Next(TimeSpan now, TimeSpan length)
     {
         lock (_gate)
         {
             return _reading is { } reading && now - reading.At < Trusted
-                ? new(_floor, Math.Max(_floor, reading.Offset + Milliseconds(now)) + Milliseconds(Length))
+                ? new(_floor, Math.Max(_floor, reading.Offset + Milliseconds(now)) + Milliseconds(length))
                 : default;
         }
     }
