@@ -16,6 +16,9 @@ internal sealed class CacheKeys(string prefix)
 
     private readonly int _room = MaxKeySize - Encoding.UTF8.GetByteCount(prefix);
 
+    /// <summary>The key of the <see cref="ClockCheck"/>, which no entry can have.</summary>
+    public string Clock => $"{prefix}{HashMark}clock";
+
     public static bool IsPrefix(string? text) => text is not null && Fits(text, MaxPrefixSize);
 
     /// <remarks>A key that starts with the mark is hashed too, so none can pose as the hash of another.</remarks>

@@ -28,6 +28,14 @@ internal sealed record CacheRecord(ulong WriteId, Lifetime Lifetime, ReadOnlySeq
         long Number(int index) => BinaryPrimitives.ReadInt64LittleEndian(Field(stored, index));
     }
 
+    /// <summary>Lets readers with other clocks find the limit, if there is one.</summary>
+    /// <param name="lead">The writer's <see cref="RingClock.Lead"/>.</param>
+    public CacheRecord WithLead(long lead) =>
+        Lifetime.HasLimit ? this with { WriteId = WriterClock.Stamp(WriteId, lead) } : this;
+
+    /// <inheritdoc cref="WriterClock.Skew"/>
+    public long? SkewAt(long lead) => Lifetime.HasLimit ? WriterClock.Skew(WriteId, lead) : null;
+
     public byte[] ToBytes()
     {
         var stored = new byte[HeaderSize + Value.Length];

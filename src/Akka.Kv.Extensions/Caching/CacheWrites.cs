@@ -2,8 +2,12 @@ namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>Sends Sets and Removes, and sees to it that a failed one leaves no old value to be served.</summary>
 /// <remarks>None is cancelled: a write that is abandoned midway could overtake the next.</remarks>
-internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, TimeProvider time, ILogger log)
+internal sealed partial class CacheWrites(
+    IKvClient client, StaleKeys stale, RingClock clock, ClockCheck check, ILogger log)
 {
+    /// <summary>A limit that is wrong by fewer milliseconds is not worth a second write.</summary>
+    private const long ToleratedError = 250;
+
     public async Task<WriteOutcome> SendAsync(string key, NewEntry entry)
     {
         if (await TryWriteAsync(key, entry.Stored, entry.Record).ConfigureAwait(false) is not { } error)
@@ -35,12 +39,14 @@ internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, Tim
     {
         try
         {
-            var ttl = record?.Lifetime.TtlAt(time.GetUtcNow().ToUnixTimeMilliseconds());
-            var timely = stored is null
-                ? client.TryDeleteAsync(key, KvCondition.Timely)
-                : client.TryPutAsync(key, stored, KvCondition.Timely, ttl);
-            if (!(await timely.ConfigureAwait(false)).IsApplied)
-                await new ReadThenWrite(client, key, record, time).RunAsync().ConfigureAwait(false);
+            var sentAt = clock.Elapsed;
+            if (await WriteAsync(key, stored, record).ConfigureAwait(false) is { } version)
+            {
+                clock.Confirm(version, sentAt);
+                if (record is { Lifetime.HasLimit: true })
+                    await CorrectLeadAsync(key, record, version).ConfigureAwait(false);
+            }
+
             stale.Remove(key);
             return null;
         }
@@ -49,5 +55,25 @@ internal sealed partial class CacheWrites(IKvClient client, StaleKeys stale, Tim
         {
             return e;
         }
+    }
+
+    /// <summary>The first Sets on a machine whose clock is wrong have stored a wrong guess.</summary>
+    private async Task CorrectLeadAsync(string key, CacheRecord record, KvVersion version)
+    {
+        await check.RunIfDueAsync(version).ConfigureAwait(false);
+        if (Math.Abs(record.SkewAt(clock.Lead) ?? 0) <= ToleratedError)
+            return;
+        var corrected = record.WithLead(clock.Lead);
+        await WriteAsync(key, corrected.ToBytes(), corrected).ConfigureAwait(false);
+    }
+
+    private async Task<KvVersion?> WriteAsync(string key, byte[]? stored, CacheRecord? record)
+    {
+        var timely = stored is null
+            ? client.TryDeleteAsync(key, KvCondition.Timely)
+            : client.TryPutAsync(key, stored, KvCondition.Timely, record?.Lifetime.TtlAt(clock.Now));
+        return await timely.ConfigureAwait(false) is { IsApplied: true } result
+            ? result.Version
+            : await new ReadThenWrite(client, key, record, clock).RunAsync().ConfigureAwait(false);
     }
 }

@@ -21,6 +21,7 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
     private readonly CacheWrites _writes;
     private readonly Renewals _renewals;
     private readonly TimeProvider _time;
+    private readonly RingClock _clock;
 
     /// <param name="readTimeout">The time of a read that has to wait for a write.</param>
     public KvDistributedCache(IKvClient client, string prefix, TimeSpan readTimeout, TimeProvider time, ILogger log)
@@ -29,12 +30,12 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
         _keys = new(prefix);
         _order = Orders.GetValue(client, _ => new());
         _reads = new(client, _order, stale, readTimeout, time, log);
-        _writes = new(client, stale, time, log);
-        _renewals = new(client, log);
+        _clock = new(time, TimeProvider.System);
+        var check = new ClockCheck(client, _keys.Clock, _clock, log);
+        _writes = new(client, stale, _clock, check, log);
+        _renewals = new(client, _clock, check, log);
         _time = time;
     }
-
-    private long Now => _time.GetUtcNow().ToUnixTimeMilliseconds();
 
     public byte[]? Get(string key) => Blocking.Wait(() => GetAsync(key));
 
@@ -73,7 +74,7 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
         CancellationToken token = default)
     {
         ArgumentNullException.ThrowIfNull(options);
-        return new(WriteAsync(_keys.For(key), new(() => NewEntry.Of(value, options, Now)), token));
+        return new(WriteAsync(_keys.For(key), new(() => NewEntry.Of(value, options, _clock)), token));
     }
 
     public void Refresh(string key) => Blocking.Wait(() => RefreshAsync(key));
@@ -116,10 +117,17 @@ internal sealed class KvDistributedCache : IBufferDistributedCache
     {
         var stored = _keys.For(key);
         var (record, entry) = await _reads.ReadAsync(stored, token).ConfigureAwait(false);
-        var now = Now;
-        // A ttl starts when its write arrives, so the store may keep an entry a little beyond its limit.
-        if (record is null || record.Lifetime.IsOver(now))
+        if (record is null || IsOver(record, entry))
             return (null, Task.CompletedTask);
-        return (record, entry is null ? Task.CompletedTask : _renewals.RenewAsync(stored, entry, record, now));
+        return (record, entry is null ? Task.CompletedTask : _renewals.RenewAsync(stored, entry, record));
+    }
+
+    /// <summary>A ttl starts when its write arrives, so the store may keep an entry beyond its limit.</summary>
+    private bool IsOver(CacheRecord record, KvEntry? entry)
+    {
+        if (_clock.SkewOf(record, entry) is not { } skew)
+            return record.Lifetime.IsOver(_clock.Now);
+        // A clock that may be wrong leaves the decision to the store.
+        return (_clock.IsChecked || _clock.IsFastForwarded) && record.Lifetime.IsOver(_clock.Now + skew);
     }
 }

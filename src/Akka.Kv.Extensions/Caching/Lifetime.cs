@@ -2,7 +2,7 @@ using Microsoft.Extensions.Caching.Distributed;
 
 namespace Akka.Kv.Extensions.Caching;
 
-/// <summary>How long an entry lives. Times are Unix milliseconds by the application's clock.</summary>
+/// <summary>How long an entry lives. Times are Unix milliseconds by the clock of its writer.</summary>
 /// <param name="Window">The sliding expiration; 0 for none.</param>
 /// <param name="Limit">The absolute expiration, or <see cref="Never"/>.</param>
 /// <param name="KeptUntil">The store keeps the entry at least until then: its ttl starts after this is set.</param>
@@ -14,6 +14,10 @@ internal readonly record struct Lifetime(long Window, long Limit, long KeptUntil
 
     /// <summary>Keeps the renewals of a busy entry with a short window from starving its writers.</summary>
     private const long MinSlack = 250;
+
+    public bool HasLimit => Limit != Never;
+
+    public bool CanSlide => Window > 0 && KeptUntil < Limit;
 
     /// <exception cref="ArgumentOutOfRangeException">The absolute expiration has passed.</exception>
     public static Lifetime Of(DistributedCacheEntryOptions options, long now)

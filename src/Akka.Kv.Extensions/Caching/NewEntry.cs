@@ -10,11 +10,11 @@ internal sealed record NewEntry(byte[]? Stored, CacheRecord? Record, Exception? 
 {
     public static Lazy<NewEntry> None { get; } = new(new NewEntry(null, null));
 
-    public static NewEntry Of(ReadOnlySequence<byte> value, DistributedCacheEntryOptions options, long now)
+    public static NewEntry Of(ReadOnlySequence<byte> value, DistributedCacheEntryOptions options, RingClock clock)
     {
         try
         {
-            var stored = CacheRecord.New(Lifetime.Of(options, now), value).ToBytes();
+            var stored = CacheRecord.New(Lifetime.Of(options, clock.Now), value).WithLead(clock.Lead).ToBytes();
             return new(stored, CacheRecord.Parse(stored));
         }
         catch (Exception e) when (e is ArgumentOutOfRangeException or OverflowException)

@@ -9,7 +9,7 @@ namespace Akka.Kv.Extensions.Caching;
 /// that the key is absent, and the value on the placeholder's version.
 /// </remarks>
 /// <param name="record">Null to remove the entry.</param>
-internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? record, TimeProvider time)
+internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? record, RingClock clock)
 {
     private const int MaxAttempts = 20;
     private const int MaxUnknownOutcomes = 3;
@@ -19,12 +19,15 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
     private readonly byte[]? _bytes = record?.ToBytes();
     private int _unknownOutcomes;
     private Doubt? _doubt;
+    private KvVersion? _written;
 
-    public async Task RunAsync()
+    /// <returns>The new version, if a node has confirmed one.</returns>
+    public async Task<KvVersion?> RunAsync()
     {
         try
         {
             await RepeatAsync().ConfigureAwait(false);
+            return _written;
         }
         catch (KvException e) when (_doubt is not null && e is not KvOutcomeUnknownException)
         {
@@ -95,11 +98,13 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
     {
         try
         {
-            var ttl = record?.Lifetime.TtlAt(time.GetUtcNow().ToUnixTimeMilliseconds());
+            var ttl = record?.Lifetime.TtlAt(clock.Now);
             var write = _bytes is null
                 ? client.TryDeleteAsync(key, KvCondition.Version(basis))
                 : client.TryPutAsync(key, _bytes, KvCondition.Version(basis), ttl);
-            return (await write.ConfigureAwait(false)).IsApplied;
+            var result = await write.ConfigureAwait(false);
+            _written = result.IsApplied ? result.Version : null;
+            return result.IsApplied;
         }
         catch (KvOutcomeUnknownException e) when (++_unknownOutcomes <= MaxUnknownOutcomes)
         {

@@ -5,7 +5,7 @@ namespace Akka.Kv.Extensions.Caching;
 
 /// <summary>Extends sliding entries, each on the condition that it is still the one that was read.</summary>
 /// <remarks>The readers of one version share one write, so none of them may cancel it.</remarks>
-internal sealed partial class Renewals(IKvClient client, ILogger log)
+internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockCheck check, ILogger log)
 {
     /// <summary>For so many milliseconds, whole entries are sent after an expiry change was of no use.</summary>
     private const long PutsFor = 10 * 60 * 1000;
@@ -15,9 +15,9 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
     private long _putsUntil;
 
     /// <returns>A task whose failure is logged already.</returns>
-    public Task RenewAsync(string key, KvEntry entry, CacheRecord record, long now) =>
-        (_store?.Update(record.Lifetime, entry.ExpiresAt, now) ?? record.Lifetime).NeedsRenewal(now)
-            ? _running.GetOrAdd((key, entry.Version), _ => new(() => WriteAsync(key, entry.Version, record, now))).Value
+    public Task RenewAsync(string key, KvEntry entry, CacheRecord record) =>
+        record.Lifetime.CanSlide && (check.IsDue(entry.Version) || IsDue(entry, record))
+            ? _running.GetOrAdd((key, entry.Version), _ => new(() => RunAsync(key, entry, record))).Value
             : Task.CompletedTask;
 
     // Without the key, which may be a session's.
@@ -31,17 +31,38 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
         or KvUnavailableException { StatusCode: >= HttpStatusCode.BadRequest and <= HttpStatusCode.MethodNotAllowed }
         or KvUnavailableException { StatusCode: HttpStatusCode.NotImplemented };
 
-    /// <returns>False if the whole entry has to be sent.</returns>
-    private async Task<bool> TryExtendAsync(string key, KvCondition unchanged, Lifetime renewed, long now)
+    /// <summary>By the ring's time or by the application's clock, since an early renewal does no harm.</summary>
+    private bool IsDue(KvEntry entry, CacheRecord record)
     {
-        // The last renewal goes into the record: an estimate could fall short of the limit again and again.
-        if (renewed.KeptUntil == renewed.Limit || now < Volatile.Read(ref _putsUntil))
+        var (lifetime, now, skew) = (record.Lifetime, clock.Now, clock.SkewOf(record, entry) ?? 0);
+        var left = lifetime.KeptUntil - (now + skew);
+        if (entry.ExpiresAt?.ToUnixTimeMilliseconds() is { } end)
+        {
+            if (_store is { } store && store.Holds(now, lifetime.Window))
+                left = Math.Max(left, end - store.Lead - now);
+            if (clock.IsChecked)
+                left = Math.Min(left, end - clock.RingNow);
+        }
+
+        return (lifetime with { KeptUntil = now + skew + left }).NeedsRenewal(now + skew);
+    }
+
+    /// <returns>False if the whole entry has to be sent.</returns>
+    private async Task<bool> TryExtendAsync(string key, KvCondition unchanged, TimeSpan ttl)
+    {
+        var (now, sentAt) = (clock.Now, clock.Elapsed);
+        if (now < Volatile.Read(ref _putsUntil))
             return false;
         try
         {
-            var result = await client.TryExpireAsync(key, renewed.TtlAt(now), unchanged).ConfigureAwait(false);
-            if (result.ExpiresAt is { } end)
-                _store = new(end.ToUnixTimeMilliseconds() - renewed.KeptUntil, now);
+            var result = await client.TryExpireAsync(key, ttl, unchanged).ConfigureAwait(false);
+            if (result is { IsApplied: true, ExpiresAt: { } end, Version: var version })
+            {
+                _store = new(end.ToUnixTimeMilliseconds() - (long)ttl.TotalMilliseconds - now, now);
+                if (RingClock.HasTime(version ?? default))
+                    clock.Correct(end, ttl, sentAt);
+            }
+
             // A client that tells no expiry would have to renew at every access.
             if (result is { IsApplied: true, ExpiresAt: null })
                 Volatile.Write(ref _putsUntil, now + PutsFor);
@@ -54,16 +75,32 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
         }
     }
 
-    private async Task WriteAsync(string key, KvVersion version, CacheRecord record, long now)
+    /// <remarks>If the condition fails, the entry is already renewed, replaced or gone.</remarks>
+    private async Task WriteAsync(string key, KvEntry entry, CacheRecord record)
+    {
+        var now = clock.Now + (clock.SkewOf(record, entry) ?? 0);
+        var (renewed, unchanged) = (record.Lifetime.RenewedAt(now), KvCondition.Version(entry.Version));
+        var ttl = renewed.TtlAt(now);
+        // The last renewal goes into the record: an estimate could fall short of the limit again and again.
+        if (renewed.CanSlide && ttl is { } span && await TryExtendAsync(key, unchanged, span).ConfigureAwait(false))
+            return;
+        var (bytes, sentAt) = ((record with { Lifetime = renewed }).ToBytes(), clock.Elapsed);
+        var result = await client.TryPutAsync(key, bytes, unchanged, ttl).ConfigureAwait(false);
+        if (result is not { IsApplied: true, Version: { } version })
+            return;
+        clock.Confirm(version, sentAt);
+        await check.RunIfDueAsync(version).ConfigureAwait(false);
+    }
+
+    private async Task RunAsync(string key, KvEntry entry, CacheRecord record)
     {
         try
         {
-            // If the condition fails, the entry is already renewed, replaced or gone.
-            var (renewed, unchanged) = (record.Lifetime.RenewedAt(now), KvCondition.Version(version));
-            if (await TryExtendAsync(key, unchanged, renewed, now).ConfigureAwait(false))
-                return;
-            var bytes = (record with { Lifetime = renewed }).ToBytes();
-            await client.TryPutAsync(key, bytes, unchanged, renewed.TtlAt(now)).ConfigureAwait(false);
+            // The renewal itself tells the ring's time, but too late to respect a limit.
+            if (record.Lifetime.HasLimit)
+                await check.RunIfDueAsync(entry.Version).ConfigureAwait(false);
+            if (!record.Lifetime.HasLimit || IsDue(entry, record))
+                await WriteAsync(key, entry, record).ConfigureAwait(false);
         }
         // Any type: a decorator throws its own.
         catch (Exception e)
@@ -73,7 +110,7 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
         }
         finally
         {
-            _running.TryRemove((key, version), out _);
+            _running.TryRemove((key, entry.Version), out _);
         }
     }
 
@@ -87,12 +124,9 @@ internal sealed partial class Renewals(IKvClient client, ILogger log)
     private sealed record StoreClock(long Lead, long At)
     {
         /// <summary>
-        /// The lifetime with what the entry's expiry adds to it. A measurement holds for one window: one that a clock's
-        /// jump has spoilt could otherwise prevent the very renewals that would correct it.
+        /// A measurement holds for one window: one that a clock's jump has spoilt could otherwise prevent the very
+        /// renewals that would correct it.
         /// </summary>
-        public Lifetime Update(Lifetime stored, DateTimeOffset? expiresAt, long now) =>
-            expiresAt is { } end && now >= At && now - At <= stored.Window
-                ? stored with { KeptUntil = Math.Max(stored.KeptUntil, end.ToUnixTimeMilliseconds() - Lead) }
-                : stored;
+        public bool Holds(long now, long window) => now >= At && now - At <= window;
     }
 }

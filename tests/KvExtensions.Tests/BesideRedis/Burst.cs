@@ -9,12 +9,13 @@ namespace KvExtensions.Tests.BesideRedis;
 internal sealed record Burst(CacheCall[] Calls, string[] Answers, double Start, double End)
 {
     /// <remarks>The thread is its own, since the synchronous calls of many keys would drain the pool.</remarks>
-    public static Task<Burst> Send(IBufferDistributedCache cache, string key, CacheCall[] calls) =>
+    /// <param name="skew">Of the caller's clock, from which it works out its dates.</param>
+    public static Task<Burst> Send(IBufferDistributedCache cache, string key, CacheCall[] calls, TimeSpan skew) =>
         Task.Factory.StartNew(
             async () =>
             {
                 var start = DateTimeOffset.UtcNow;
-                var answers = await Task.WhenAll(Array.ConvertAll(calls, call => Ask(cache, key, call, start)));
+                var answers = await Task.WhenAll(Array.ConvertAll(calls, call => Ask(cache, key, call, start + skew)));
                 return new Burst(calls, answers, SecondsOf(start), SecondsOf(DateTimeOffset.UtcNow));
             },
             CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();

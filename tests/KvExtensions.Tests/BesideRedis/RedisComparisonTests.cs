@@ -15,7 +15,18 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
     private readonly int _seed = LongRun.Number("KV_CACHE_SEED", 1);
 
     [Fact, Needs(Need.Redis)]
-    public async Task The_same_random_calls_get_the_same_answers_as_from_Redis()
+    public Task The_same_random_calls_get_the_same_answers_as_from_Redis() => Run(ring.Configure, TimeSpan.Zero);
+
+    /// <summary>Redis keeps its right clock and its quick link, so its answers are still the ones to match.</summary>
+    [Fact, Needs(Need.Redis)]
+    public async Task The_answers_are_the_same_with_clocks_that_differ_and_over_a_slow_link()
+    {
+        using var link = new SlowLink(ring, bytesPerSecond: 500_000);
+        await Run(link.Configure, TimeSpan.FromSeconds(15));
+    }
+
+    /// <param name="skew">One application's clock is ahead by so much, and the other's is behind.</param>
+    private async Task Run(Action<KvClientOptions> client, TimeSpan skew)
     {
         using var server = new RedisServer();
         await server.WaitUntilReady();
@@ -25,7 +36,7 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
         // A wrong answer fails at once. Only a round in which stalls left too little to judge is followed by another.
         for (var round = 0; round < MostRounds && !IsEnough(reads); round++)
         {
-            reads = await RunRound(server, random);
+            reads = await RunRound(server, random, client, skew);
             output.WriteLine(Summary(reads));
         }
 
@@ -40,16 +51,17 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
         ", ", reads.GroupBy(read => read?.ToString() ?? "not judged").Select(kind => $"{kind.Key}: {kind.Count()}"));
 
     /// <returns>What each read has shown; null unless both caches had to give the same answer.</returns>
-    private async Task<List<Evidence?>> RunRound(RedisServer server, Random random)
+    private async Task<List<Evidence?>> RunRound(
+        RedisServer server, Random random, Action<KvClientOptions> client, TimeSpan skew)
     {
         var prefix = SharedRing.NewPrefix();
-        using var one = NewApplication(prefix);
-        using var other = NewApplication(prefix);
+        using var one = NewApplication(client, prefix, skew);
+        using var other = NewApplication(client, prefix, -skew);
         using var redis = new RedisCache(
             new RedisCacheOptions { Configuration = server.ConnectionString, InstanceName = prefix });
-        IBufferDistributedCache[] ours = [(IBufferDistributedCache)one.Cache, (IBufferDistributedCache)other.Cache];
+        Instance[] ours = [new(one.Cache, skew), new(other.Cache, -skew)];
         // Until it has connected, RedisCache keeps no order.
-        foreach (var cache in ours.Append(redis))
+        foreach (var cache in new[] { one.Cache, other.Cache, redis })
             Assert.Null(await cache.GetAsync("connect"));
 
         var scripts = Script.Keys.Select(_ => Script.Draw(random)).ToList();
@@ -57,11 +69,11 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
         return [.. reads.SelectMany(ofKey => ofKey)];
     }
 
-    private Application NewApplication(string prefix) =>
-        new(ring.Configure, services => services.AddSingleton(TimeProvider.System).AddKvDistributedCache(prefix));
+    private static Application NewApplication(Action<KvClientOptions> client, string prefix, TimeSpan skew) =>
+        new(client, all => all.AddSingleton<TimeProvider>(new ShiftedTime(skew)).AddKvDistributedCache(prefix));
 
     private async Task<List<Evidence?>> RunKey(
-        int key, List<CacheCall[]> script, IBufferDistributedCache[] ours, IBufferDistributedCache redis)
+        int key, List<CacheCall[]> script, Instance[] ours, IBufferDistributedCache redis)
     {
         var (ourModel, redisModel) = (new KeyModel(isRedis: false), new KeyModel(isRedis: true));
         var history = new StringBuilder($"seed {_seed}, Script.Keys[{key}]:\n");
@@ -76,8 +88,10 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
             if (calls.Length == 0)
                 continue;
             // Two applications take turns, so what one of them remembers of a key is often out of date.
+            var (cache, skew) = ours[tick / 2 % 2];
             var bursts = await Task.WhenAll(
-                Burst.Send(ours[tick / 2 % 2], Script.Keys[key], calls), Burst.Send(redis, Script.Keys[key], calls));
+                Burst.Send((IBufferDistributedCache)cache, Script.Keys[key], calls, skew),
+                Burst.Send(redis, Script.Keys[key], calls, TimeSpan.Zero));
             var (ofOurs, ofRedis) = (ourModel.Follow(bursts[0]), redisModel.Follow(bursts[1]));
             var isOursRight = Judge("Akka.Kv", bursts[0], ofOurs, history);
             var isRedisRight = Judge("Redis", bursts[1], ofRedis, history);
@@ -109,4 +123,6 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
 
         return isRight;
     }
+
+    private sealed record Instance(IDistributedCache Cache, TimeSpan Skew);
 }
