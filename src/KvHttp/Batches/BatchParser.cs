@@ -76,9 +76,16 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     protected string? NextMember(ref Utf8JsonReader json)
     {
         var member = NextMember(ref json, _seen);
-        if (member is not null && Slip is null && ValueMember.WarningOf(member, ref json) is { } warning)
+        if (member is not null && Slip is null && WarningOf(member, ref json) is { } warning)
             Slip = Locate(Malformed(warning), member);
         return member;
+    }
+
+    private static string? WarningOf(string member, ref Utf8JsonReader json)
+    {
+        if (member != "ttl" || json.TokenType != JsonTokenType.Number)
+            return ValueMember.WarningOf(member, ref json);
+        return json.TryGetDouble(out var ttl) && DurationText.LooksLikeSeconds(ttl) ? DurationText.UnitWarning : null;
     }
 
     /// <summary>The reader has the whole body, so it throws if that ends early.</summary>

@@ -8,8 +8,14 @@ internal static class DurationText
     /// <summary>Completes a message that begins "ttl must be".</summary>
     public const string Forms = "whole milliseconds, or a number with the unit ms, s, m, h or d, as in 60s";
 
+    public const string UnitWarning =
+        "a ttl without a unit is in milliseconds, so this one is less than a second; add a unit, as in 60s or 500ms";
+
     /// <summary>A decimal holds a number of this length exactly, even as the milliseconds of so many days.</summary>
     private const int MaxDigits = 20;
+
+    /// <summary>Whether a time to live without a unit is so short that its sender probably means seconds.</summary>
+    public static bool LooksLikeSeconds(double ttl) => ttl is > 0 and < TimeSpan.MillisecondsPerSecond;
 
     /// <summary>Fails on a fraction of a millisecond: rounded to 0, a time to live would never end.</summary>
     public static bool TryParse(ReadOnlySpan<byte> text, out long milliseconds)

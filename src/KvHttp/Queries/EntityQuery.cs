@@ -36,6 +36,8 @@ internal struct EntityQuery : IQueryParameters
 
     public readonly bool HasTtl => (_given & Given.Ttl) != 0;
 
+    public bool TtlLooksLikeSeconds { get; private set; }
+
     public readonly bool KeepsExpiry => _keepExpiry;
 
     /// <summary>An increment's amount; null = not given.</summary>
@@ -95,8 +97,7 @@ internal struct EntityQuery : IQueryParameters
         "from" => Once(Given.From, "from")
             ?? QueryText.ReadNumber("from", value, buffer, min: 1, max: int.MaxValue, out _from),
         "replicas" => Once(Given.Ack | Given.From | Given.Replicas, "replicas") ?? TakeReplicas(value, buffer),
-        "ttl" => Once(Given.Ttl, "ttl")
-            ?? QueryText.ReadDuration("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl),
+        "ttl" => Once(Given.Ttl, "ttl") ?? TakeTtl(value, buffer),
         "keepExpiry" => Once(Given.KeepExpiry, "keepExpiry")
             ?? QueryText.ReadSwitch("keepExpiry", value, buffer, out _keepExpiry),
         "timeout" => Once(Given.Timeout, "timeout")
@@ -132,6 +133,13 @@ internal struct EntityQuery : IQueryParameters
     {
         var error = QueryText.ReadKey("id", value, buffer, out var key);
         Key = key!;
+        return error;
+    }
+
+    private ParameterError? TakeTtl(ReadOnlySpan<char> value, Span<byte> buffer)
+    {
+        var error = QueryText.ReadDuration("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl);
+        TtlLooksLikeSeconds = DurationText.LooksLikeSeconds(_ttl) && !value.ContainsAnyExceptInRange('0', '9');
         return error;
     }
 

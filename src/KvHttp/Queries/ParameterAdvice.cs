@@ -35,7 +35,7 @@ internal static class ParameterAdvice
             or "expiresin" or "kvexpiresat" or "lease" or "ttlms" or "ttlseconds" => "ttl",
         "keepttl" or "keepexpiry" => "keepExpiry",
         "nx" or "ifnotexists" or "ifabsent" or "ifnonematch" => "ifNoneMatch",
-        "xx" or "ifexists" or "previndex" or "etag" or "ifmatch" => "ifMatch",
+        "xx" or "ifexists" or "previndex" or "etag" or "ifversion" or "ifmatch" => "ifMatch",
         "prevvalue" or "ifeq" or "iftext" or "ifvalue" => "ifValue",
         "prevexist" => "cas",
         "incr" or "incrby" or "decr" or "decrby" or "increment" => "add",
@@ -106,7 +106,7 @@ internal static class ParameterAdvice
     {
         "id" => "send prefix, or read one key from /v0/entity",
         "recurse" => "omit it, since a listing without delimiter has all keys of its prefix",
-        "keys" or "value" => "a listing has values only with values=1",
+        "keys" or "value" => "a listing has values only with values=1, and as text with encoding=text",
         "start" or "end" => "send prefix and after, or read a range from /v0/entities",
         "offset" or "page" => "send after, with the member next of the previous page",
         "wait" or "index" => "to wait for a change, use /v0/watch",

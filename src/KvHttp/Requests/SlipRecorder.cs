@@ -7,6 +7,7 @@ namespace KvHttp.Requests;
 internal sealed class SlipRecorder
 {
     public const string InQuery = "parameter";
+    public const string InHeader = "header";
     public const string InBody = "body";
 
     private readonly LoggedCounter _counter;
@@ -14,7 +15,7 @@ internal sealed class SlipRecorder
 
     public SlipRecorder(TimeProvider time, Meter meter, ILogger log)
     {
-        (_counter, _log) = (new LoggedCounter(time, InQuery, InBody), log);
+        (_counter, _log) = (new LoggedCounter(time, InQuery, InHeader, InBody), log);
         meter.CreateObservableCounter(
             "kv.requests.warned", _counter.Measure, "{request}", "HTTP requests with a Kv-Warning, by reason.");
     }

@@ -18,15 +18,18 @@ internal static class Warnings
     public static ProblemDocument? Warn(this HttpContext context, IgnoredParameters? ignored) =>
         ignored is null ? null : WarnOfEach(context, ignored);
 
-    /// <summary>Warns of a slip in the body. Call it once, however many operations have the slip.</summary>
-    /// <param name="slip">The strict refusal. Its detail is the warning, and must quote nothing from the body.</param>
+    /// <summary>Warns of any other slip. Call it once, however many operations have the slip.</summary>
+    /// <param name="slip">The strict refusal. Its detail is the warning, and must quote no input.</param>
+    /// <param name="reason">The metric's tag. A request is counted once, for its first slip.</param>
     /// <returns>Null, or why the request is refused.</returns>
-    public static ProblemDocument? Warn(this HttpContext context, ProblemDocument? slip)
+    public static ProblemDocument? Warn(
+        this HttpContext context, ProblemDocument? slip, string reason = SlipRecorder.InBody)
     {
         if (slip is null)
             return null;
+        if (!context.Response.Headers.ContainsKey(Header))
+            Exchange.Of(context).Slips.Record(context, reason, slip.Detail);
         context.Response.Headers.Append(Header, slip.Detail);
-        Exchange.Of(context).Slips.Record(context, SlipRecorder.InBody, slip.Detail);
         return IfStrict(context, slip);
     }
 

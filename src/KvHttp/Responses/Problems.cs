@@ -30,8 +30,10 @@ internal static class Problems
     public static ProblemDocument BadParameter(ParameterError error) =>
         new(Kind + "bad-parameter", "Bad Parameter", 400, error.Detail) { Parameter = error.Parameter };
 
-    public static ProblemDocument NoSuchRoute(string path) =>
-        new(Kind + "no-such-route", "No Such Route", 400, $"{path} is not a route of this API");
+    public static ProblemDocument BadHeader(string detail) => new(Kind + "bad-parameter", "Bad Parameter", 400, detail);
+
+    public static ProblemDocument NoSuchRoute(string path) => new(
+        Kind + "no-such-route", "No Such Route", 400, $"{path} is not a route of this API: {RouteAdvice.For(path)}");
 
     public static ProblemDocument ConditionUnsupported(string condition) => new(
         Kind + "condition-unsupported", "Condition Unsupported", 400,

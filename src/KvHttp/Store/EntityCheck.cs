@@ -24,7 +24,7 @@ internal sealed class EntityCheck(HttpSettings settings)
                 _ => CheckCondition(context.Request.Headers, ref options),
             }
             ?? CheckKeepExpiry(options)
-            ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) : null);
+            ?? (operation == Operation.Put ? CheckContent(context.Request.Headers) ?? PutSlips.Check(context) : null);
     }
 
     private ProblemDocument? CheckParameters(Operation operation, HttpContext context, out EntityOptions options)
@@ -36,7 +36,16 @@ internal sealed class EntityCheck(HttpSettings settings)
             operation = Operations.OfPatch(query);
         return PatchCheck.OfQuery(operation, query) is { } misplaced
             ? Problems.BadParameter(misplaced)
-            : context.Warn(query.IgnoredBeyond(TakenBy(operation))) ?? Resolve(operation, query, out options);
+            : WarnOfSlips(context, query, TakenBy(operation)) ?? Resolve(operation, query, out options);
+    }
+
+    private static ProblemDocument? WarnOfSlips(HttpContext context, in EntityQuery query, EntityParameters taken)
+    {
+        if (context.Warn(query.IgnoredBeyond(taken)) is { } refusal)
+            return refusal;
+        return query.TtlLooksLikeSeconds && taken.HasFlag(EntityParameters.Ttl)
+            ? context.Warn(Problems.BadParameter(new("ttl", DurationText.UnitWarning)), SlipRecorder.InQuery)
+            : null;
     }
 
     private static EntityParameters TakenBy(Operation operation) => operation switch

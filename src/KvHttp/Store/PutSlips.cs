@@ -1,0 +1,37 @@
+namespace KvHttp.Store;
+
+/// <summary>Warns of headers which show that a PUT will store something other than its sender expects.</summary>
+internal static class PutSlips
+{
+    private const string OnExpiry = "send the parameter ttl, as in ttl=60s";
+
+    private static readonly ProblemDocument Form = Problems.BadHeader(
+        "a multipart form is stored whole, with its boundaries: send only the value, as with curl --data-binary @FILE; "
+        + "to store the form, send Content-Type: application/octet-stream");
+
+    private static readonly (string Name, string Advice)[] Ignored =
+    [
+        ("ETag", "to require a version, send it in the header If-Match"),
+        ("TTL", OnExpiry),
+        ("X-TTL", OnExpiry),
+        ("Kv-TTL", OnExpiry),
+        ("Kv-Expires-At", OnExpiry),
+    ];
+
+    /// <returns>Null, or why the request is refused.</returns>
+    public static ProblemDocument? Check(HttpContext context) =>
+        context.Warn(FirstIn(context.Request.Headers), SlipRecorder.InHeader);
+
+    private static ProblemDocument? FirstIn(IHeaderDictionary headers)
+    {
+        if (headers.ContentType.ToString().StartsWith("multipart/form-data", StringComparison.OrdinalIgnoreCase))
+            return Form;
+        foreach (var (name, advice) in Ignored)
+        {
+            if (headers.ContainsKey(name))
+                return Problems.BadHeader($"the header {name} has no effect: {advice}");
+        }
+
+        return null;
+    }
+}

@@ -1,0 +1,74 @@
+using KvHttp.Requests;
+using KvHttp.Tests.Batches;
+
+namespace KvHttp.Tests.Slips;
+
+/// <summary>The paths, units and headers that users of other stores try first.</summary>
+public sealed class FirstGuessTests : IAsyncLifetime
+{
+    private const string Strict = "Prefer: handling=strict";
+
+    private Listener _listener = null!;
+
+    public async Task InitializeAsync() => _listener = await Listener.StartAsync();
+
+    public async Task DisposeAsync() => await _listener.DisposeAsync();
+
+    [Theory]
+    [InlineData("/v1/kv/status", "/v0/entity?id=KEY")]
+    [InlineData("/v0/entity/a/b/c", "/v0/entity?id=KEY")]
+    [InlineData("/v3/kv/txn", "/v0/transaction")]
+    [InlineData("/INCR/n", "add=1")]
+    [InlineData("/v1/agent/members", "/v0/cluster")]
+    [InlineData("/health", "/health/ready")]
+    [InlineData("/other", "API: /openapi/v1.json")]
+    [InlineData("/v0/keys?values=1&text=1", "encoding=text")]
+    [InlineData("/v0/entity?id=k&ifVersion=3", "If-Match")]
+    public async Task A_refusal_names_the_right_way(string target, string advice)
+    {
+        var answer = await _listener.SendAsync("GET", target, null, Strict);
+
+        Assert.Equal(400, answer.Status);
+        Assert.Contains(advice, answer.Problem().GetProperty("detail").GetString());
+    }
+
+    [Theory]
+    [InlineData("&ttl=60", "Accept: */*", "milliseconds", "parameter")]
+    [InlineData("&ttl=999&nx", "Accept: */*", "milliseconds", "parameter")]
+    [InlineData("", "x-ttl: 60", "ttl=60s", "header")]
+    [InlineData("", "ETag: \"0000000000000001\"", "If-Match", "header")]
+    [InlineData("", "Content-Type: multipart/form-data; boundary=b", "--data-binary", "header")]
+    public async Task A_doubtful_put_warns_or_is_refused_and_counts_once(
+        string query, string header, string advice, string reason)
+    {
+        var refusal = await _listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v", header, Strict);
+        Assert.Empty(_listener.Front.Requests);
+        var answer = await _listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v", header);
+
+        Assert.Equal((400, 201), (refusal.Status, answer.Status));
+        Assert.Contains(advice, answer[Warnings.Header]);
+        var metrics = await _listener.SendAsync("GET", "/metrics");
+        Assert.Contains($"kv_requests_warned_total{{reason=\"{reason}\"}} 2\n", metrics.Text);
+    }
+
+    [Theory]
+    [InlineData("60", true)]
+    [InlineData("'60ms'", false)]
+    [InlineData("0", false)]
+    [InlineData("1000", false)]
+    public async Task A_ttl_below_a_second_warns_on_every_route_unless_it_has_a_unit(string ttl, bool warns)
+    {
+        var target = "/v0/entity?id=k&ttl=" + ttl.Trim('\'');
+        var body = Batch.Of($"{{'op':'put','key':'k','text':'v','ttl':{ttl}}}");
+
+        RawResponse[] answers =
+        [
+            await _listener.SendAsync("PUT", target, "v"),
+            await _listener.SendAsync("PATCH", target),
+            await _listener.PostAsync(body),
+            await _listener.PostAsync(body, path: "/v0/transaction"),
+        ];
+
+        Assert.All(answers, answer => Assert.Equal(warns, answer[Warnings.Header] is not null));
+    }
+}
