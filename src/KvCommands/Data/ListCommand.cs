@@ -35,7 +35,8 @@ internal static class ListCommand
             throw CommandFailure.Usage("Give either --json or --null, not both.");
         if (parsed.GetValue(Values) && parsed.GetValue(Delimiter) is not null)
             throw CommandFailure.Usage("Give either --values or --delimiter, not both.");
-        var left = Operands.Limit(parsed.GetValue(Limit)) ?? long.MaxValue;
+        var limit = Operands.Limit(parsed.GetValue(Limit));
+        var listed = 0L;
 
         var closed = ClosedPipe.WaitAsync();
         using var output = new Output();
@@ -45,9 +46,12 @@ internal static class ListCommand
                 output.Write(EndedWithNul(row));
             else
                 output.WriteLine(row.ToLine(asJson));
-            if (--left == 0 || closed.IsCompleted)
+            if (++listed == limit || closed.IsCompleted)
                 break;
         }
+
+        if (listed == 0)
+            Warnings.Note(OperandSlips.OfEmptyListing(Prefix.In(parsed)));
     }
 
     private static async IAsyncEnumerable<Row> RowsOf(ParseResult parsed, KvClient client)

@@ -15,6 +15,13 @@ internal static class Warnings
         DataCommand.Report($"Warning: {warning} To refuse such input, add --strict.");
     }
 
+    /// <summary>For a slip that harms no data, in a command without <c>--strict</c>.</summary>
+    public static void Note(string? warning)
+    {
+        if (warning is not null)
+            DataCommand.Report($"Warning: {warning}");
+    }
+
     public static CommandFailure Refusal(string warning) =>
         new(ExitCode.Failure, $"Nothing was written, because of --strict. {warning}");
 }

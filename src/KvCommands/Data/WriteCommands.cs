@@ -79,6 +79,8 @@ internal static class WriteCommands
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
         var condition = ConditionOf(parsed);
         var value = ValueInput.Read(parsed.GetValue(Value), parsed.GetValue(ValueFile));
+        if (OperandSlips.OfValue(parsed.GetValue(Value)) is { } slip)
+            Warnings.Raise(parsed, slip);
         if (value.IsEmpty && parsed.GetValue(Value) is null)
         {
             var source = parsed.GetValue(ValueFile) is { } file and not "-" ? $"The file '{file}'" : "Standard input";

@@ -53,6 +53,7 @@ internal static class DeleteCommand
     private static async Task DeleteKeyAsync(ParseResult parsed)
     {
         var key = KeyIn(parsed);
+        Warnings.Note(OperandSlips.OfOneKey(key));
         using var client = DataCommand.Connect(parsed, log: null);
         await WriteCommands.DeleteAsync(parsed, client, key);
     }

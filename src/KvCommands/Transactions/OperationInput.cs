@@ -24,12 +24,13 @@ internal static class OperationInput
         }
 
         var key = Operands.CheckKey(members.Text("key") ?? throw new FormatException("It has no 'key'."));
-        return Operation(members, key, ConditionIn(members, warn), ValueMembers.OfPut.Read(members, warn));
+        return Operation(
+            members, key, ConditionIn(members, warn), ValueMembers.OfPut.Read(members, warn), TtlIn(members, warn));
     }
 
-    private static KvOperation Operation(JsonMembers members, string key, KvCondition? condition, byte[]? value)
+    private static KvOperation Operation(
+        JsonMembers members, string key, KvCondition? condition, byte[]? value, TimeSpan? ttl)
     {
-        var ttl = TtlIn(members);
         var (by, min, max) = (NumberIn(members, "by"), BoundIn(members, "min"), BoundIn(members, "max"));
         return members.Text("op") switch
         {
@@ -89,7 +90,7 @@ internal static class OperationInput
             $"'{name}' must be a whole number from {long.MinValue} to {long.MaxValue}, written in digits.");
     }
 
-    private static TimeSpan? TtlIn(JsonMembers members)
+    private static TimeSpan? TtlIn(JsonMembers members, Action<string> warn)
     {
         if (members.Bytes("ttl") is not { } number)
             return null;
@@ -99,6 +100,8 @@ internal static class OperationInput
         if (!long.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var ttl)
             || ttl < 0 || ttl > longest)
             throw new FormatException($"'ttl' must be whole milliseconds from 0 to {longest}, or text such as 60s.");
+        if (ttl is > 0 and < TimeSpan.MillisecondsPerSecond)
+            warn($"A 'ttl' without a unit is in milliseconds. Write \"{ttl}s\" or \"{ttl}ms\".");
         return ttl == 0 ? null : TimeSpan.FromMilliseconds(ttl);
     }
 }

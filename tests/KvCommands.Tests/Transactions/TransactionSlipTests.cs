@@ -36,6 +36,13 @@ public sealed class TransactionSlipTests
         Assert.Equal(TimeSpan.FromMinutes(1), Put($"'text':'','ttl':'{ttl}'").Lifetime);
 
     [Fact]
+    public void A_ttl_below_a_second_warns_unless_it_has_a_unit()
+    {
+        Assert.Equal(Put("'text':'','ttl':'60ms'").Lifetime, Put("'text':'','ttl':60").Lifetime);
+        Assert.Contains("60s", Assert.Single(_warnings));
+    }
+
+    [Fact]
     public void A_ttl_of_zero_never_ends_as_over_HTTP() => Assert.Null(Put("'text':'','ttl':'0s'").Lifetime);
 
     [Theory]
