@@ -19,7 +19,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         {
             if (await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent))
                 .ConfigureAwait(false) is not var (node, (results, failure)))
-                return Ring.Unavailable(last, call.Count);
+                return call.Unavailable(last);
             if (failure is { Status: HttpStatusCode.RequestEntityTooLarge } && sent.Count > 1)
             {
                 _limit = (sent.Count + 1) / 2;

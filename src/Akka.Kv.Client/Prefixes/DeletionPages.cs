@@ -45,7 +45,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         {
             if (await call.AttemptAsync(to => RequestFor(to, after, call.Left), Read).ConfigureAwait(false)
                 is not var (node, (page, failure)))
-                throw Ring.Unavailable(last, call.Count);
+                throw call.Unavailable(last);
             if (failure is null)
                 return page;
             if (IsUnsupported(failure))

@@ -72,7 +72,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
                 await OutwaitAsync(failure, cancellationToken).ConfigureAwait(false);
         }
 
-        throw _open?.AsUnknownOutcome() ?? Ring.Unavailable(last, call.Count);
+        throw _open?.AsUnknownOutcome() ?? call.Unavailable(last);
     }
 
     private static Failure Unmet(Node node) => new(FailureKind.NotApplied, $"{node} did not meet the write's window.");

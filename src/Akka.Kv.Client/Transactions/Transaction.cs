@@ -67,7 +67,7 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
             }
         }
 
-        throw Ring.Unavailable(last, call.Count);
+        throw call.Unavailable(last);
     }
 
     private Request RequestWithin(TimeSpan left)

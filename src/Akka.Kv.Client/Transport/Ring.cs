@@ -109,7 +109,7 @@ internal sealed class Ring : IDisposable
             call.Failed(node, failure);
         }
 
-        throw open?.AsUnknownOutcome() ?? Unavailable(last, call.Count);
+        throw open?.AsUnknownOutcome() ?? call.Unavailable(last);
 
         async Task<(Node Node, Attempt<(HttpStatusCode, T)> Attempt)?> AttemptAsync()
         {

@@ -20,7 +20,7 @@ internal static class ViewCalls
             call.Failed(node, last = failure);
         }
 
-        throw Ring.Unavailable(last, call.Count);
+        throw call.Unavailable(last);
     }
 
     /// <summary>

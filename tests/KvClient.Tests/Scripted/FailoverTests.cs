@@ -45,6 +45,21 @@ public sealed class FailoverTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_missing_majority_is_reported_rather_than_a_URL_without_a_node(bool isLiveFirst)
+    {
+        const string Never = "Retry-After: 3600\r\n";
+        using var live = new ScriptedNode(Reply.Problem(504, "not-enough-replicas", "not-applied", Never));
+        using var proxy = new ScriptedNode(Reply.Of(429, "<html>", Never));
+        using var kv = isLiveFirst ? Clients.Of(live, proxy) : Clients.Of(proxy, live);
+
+        var error = await Assert.ThrowsAsync<KvUnavailableException>(() => kv.GetAsync("k"));
+
+        Assert.Equal("not-enough-replicas", error.ProblemType);
+    }
+
+    [Theory]
     [InlineData(false, typeof(KvUnavailableException))]
     [InlineData(true, typeof(KvOutcomeUnknownException))]
     public async Task A_silent_node_holds_a_call_until_its_deadline(bool writes, Type expected)

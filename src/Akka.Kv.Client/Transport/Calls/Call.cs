@@ -11,6 +11,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private TimeSpan _endsAt = deadline.At;
     private int _missedQuorums;
+    private Failure? _missedQuorum;
 
     /// <summary>The attempts so far.</summary>
     public int Count { get; private set; }
@@ -25,11 +26,17 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     public void Failed(Node node, Failure failure)
     {
         _attempts.Failed(node, failure, ring.Clock.Now);
+        if (failure.ProblemType != "not-enough-replicas")
+            return;
+        _missedQuorum = failure;
         // The ring is down for this key, however well it serves others. Fewer nodes could just be cut off.
-        if (deadline.FailsFast && failure.ProblemType == "not-enough-replicas"
-            && ++_missedQuorums > Math.Max(2, ring.Pool.Nodes.Count / 2))
+        if (deadline.FailsFast && ++_missedQuorums > Math.Max(2, ring.Pool.Nodes.Count / 2))
             _endsAt = ring.Clock.Now;
     }
+
+    /// <summary>A live node that lacks a majority explains more than a later attempt that reached no node.</summary>
+    public KvException Unavailable(Failure? last) => Ring.Unavailable(
+        last is { Kind: FailureKind.NotApplied, ProblemType: null } ? _missedQuorum ?? last : last, Count);
 
     /// <summary>Asks the node no more.</summary>
     /// <returns>False if no other node is left.</returns>
