@@ -30,6 +30,9 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
 
     private bool IsLarge => request.Body is { Length: > SmallValue };
 
+    /// <summary>An empty window only asks for the time. Should that request apply, the value must follow.</summary>
+    private bool OmitsValue => _window.IsEmpty && request.Body is { Length: > 0 } && _open is null;
+
     public async Task<KvWriteResult> RunAsync(Deadline deadline, CancellationToken cancellationToken)
     {
         if (Windows.AreUnknown(ring.Clock.Now))
@@ -58,7 +61,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
             {
                 if (Conclude(reply) is { } result)
                     return result;
-                if (reply.Time is null || _misses >= MaxMisses)
+                if (!reply.Result.IsApplied && (reply.Time is null || _misses >= MaxMisses))
                     call.Failed(node, Unmet(node));
                 continue;
             }
@@ -86,7 +89,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
         return request with
         {
             IfMatch = _window.ToTag(),
-            Body = _window.IsEmpty ? ReadOnlyMemory<byte>.Empty : request.Body,
+            Body = OmitsValue ? ReadOnlyMemory<byte>.Empty : request.Body,
         };
     }
 
@@ -109,12 +112,14 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
         var now = ring.Clock.Now;
         if (ShowsSlowLink(reply, now))
             Windows.MetSlowLink(now);
-        // A proxy that drops the window has had an empty value stored, so the caller must write in another way.
-        if (reply.Result.IsApplied && !_window.IsEmpty)
+        if (reply.Result.IsApplied)
         {
             if (reply.Result.Version is { } version)
                 Windows.Applied(version, now);
-            return reply.Result;
+            if (!OmitsValue)
+                return reply.Result;
+            _open ??= new(FailureKind.Unknown, "A proxy has dropped the header If-Match, so the key may be empty.");
+            return null;
         }
 
         if (reply.Time is { } time)
