@@ -90,7 +90,7 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
         change.Commit();
 
         notes.WriteLine($"{(before == "" ? "Created" : "Updated")} {folder.Keys}"
-            + $"{(copies.Length > 0 ? " and each host's folder" : "")}. Copy it to every node.");
+            + $"{(copies.Length > 0 ? " and each host's folder" : "")}. Copy that file to every node.");
         foreach (var path in differing)
             notes.WriteLine($"Warning: {path} differed from {folder.Keys}, and was replaced.");
         var parent = new AuthorityFolder(Path.GetFullPath(Path.Combine(folder.Root, "..")));
