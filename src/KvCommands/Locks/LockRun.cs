@@ -5,8 +5,11 @@ namespace KvCommands.Locks;
 /// <summary>Acquires a lease, runs a command under it, and releases it.</summary>
 internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals signals)
 {
-    /// <summary>For a process that ends with the command, as a <c>tee</c> of its output does.</summary>
-    private static readonly TimeSpan SettleTime = TimeSpan.FromMilliseconds(100);
+    /// <summary>
+    /// If a command leaves processes behind: the time for those that end with it, as a <c>tee</c> of its output does,
+    /// and for the runtime to report a signal that the command has handled first.
+    /// </summary>
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan SurvivorInterval = TimeSpan.FromMilliseconds(250);
 
@@ -49,12 +52,15 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         var isLost = !lease.IsHeld || guard.CheckDeadline().IsCompleted;
         // A signal to the whole group may end the command before this process hears of it.
         wasSignalled |= !isLost && ExitCode.IsOfSignal(await command.Status);
+        var left = isLost || wasSignalled ? [] : await command.Tree.WaitAsync(SettleTime);
+        // A script that traps the signal may exit with any status.
+        wasSignalled |= signals.Next.IsCompleted;
         // A shell that ends at a signal leaves its children running, and they must not meet the next holder.
         if (isLost || wasSignalled)
         {
             await EndAsync(command.Tree, lease, lineage);
         }
-        else if (await command.Tree.WaitAsync(SettleTime) is [_, ..] left)
+        else if (left is not [])
         {
             DataCommand.Report(
                 $"The command has left {Survivors.Name(left)} running without the lock '{settings.Name}'. "

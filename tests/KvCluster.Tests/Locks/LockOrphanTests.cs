@@ -70,6 +70,21 @@ public sealed class LockOrphanTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task A_signal_that_is_heard_only_after_the_script_has_exited_still_ends_its_worker()
+    {
+        using var holder = await Start(
+            """
+            exec akka-kv lock trapped -- sh -c '
+              (echo started; while kill -0 $$ 2> /dev/null; do :; done; kill $PPID; exec sleep 600) & exit 3'
+            """);
+
+        await holder.WaitForExit(Shell.Limit);
+
+        Assert.Equal(3, holder.ExitCode);
+        Assert.DoesNotContain("without the lock", holder.Output);
+    }
+
+    [Fact]
     public async Task An_orphan_that_ends_leaves_no_zombie() => Assert.Equal("42", await _shell.Run(
         """
         akka-kv lock zombie --ttl 10m -- sh -c '
