@@ -51,11 +51,19 @@ public sealed class EntryValueTests(SharedRing ring) : IDisposable
     [InlineData("/h", "-5")]
     public async Task Keys_and_values_may_look_like_options_or_response_files(string key, string value)
     {
-        _kv.Write("value", "wrong");
-
         Assert.Equal("", await _kv.Succeed($"put {key} {value}"));
 
         Assert.Equal(value, await _kv.Succeed($"get {key}"));
+    }
+
+    [Fact]
+    public async Task The_name_of_a_file_after_an_at_sign_is_stored_as_text_with_a_warning()
+    {
+        _kv.Write("present", "wrong");
+
+        Assert.Contains("Use --file", await _kv.Succeed("put @file @present"));
+
+        Assert.Equal("@present", await _kv.Succeed("get @file"));
     }
 
     [Fact]
