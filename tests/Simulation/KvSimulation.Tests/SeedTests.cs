@@ -4,7 +4,7 @@ namespace KvSimulation.Tests;
 
 /// <summary>
 /// Runs with all faults. The seeds are always the same, so that a change is judged by what it does; new ones are one
-/// command away (tests/README.md).
+/// command away (tests/Simulation/README.md).
 /// </summary>
 public sealed class SeedTests
 {

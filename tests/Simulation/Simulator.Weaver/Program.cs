@@ -1,7 +1,7 @@
 using Simulator.Weaver;
 
 // Simulator.Weaver <Simulator.Hooks.dll> <folder for the results> <assembly>...
-// Writes each assembly anew so that time, chance and waiting go through the hooks; see tests/README.md.
+// Writes each assembly anew so that time, chance and waiting go through the hooks; see tests/Simulation/README.md.
 var (hooksPath, output, inputs) = (args[0], args[1], args[2..]);
 using var hooks = HookTable.Read(hooksPath);
 var weaver = new AssemblyWeaver(hooks);
