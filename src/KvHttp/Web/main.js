@@ -62,7 +62,7 @@ function hideCluster(reason) {
     found();
     document.body.classList.add('unmonitored');
     render(byId('place'));
-    render(byId('summary'), `The node refused the cluster report: ${reason}.`);
+    render(byId('summary'), `The node refused the ring's report: ${reason}.`);
 }
 
 async function showReplicas(asked) {
