@@ -69,6 +69,7 @@ public sealed class AkkaKvLease : Lease
     /// <summary>Acquires the lease unless another holds it.</summary>
     /// <param name="leaseLostCallback">
     /// Called once if the lease is lost before it is released. It replaces the callback of an earlier call.
+    /// It may block, throw or call the lease.
     /// </param>
     public override Task<bool> Acquire(Action<Exception>? leaseLostCallback)
     {
