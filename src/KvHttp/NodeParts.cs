@@ -26,7 +26,8 @@ public sealed record NodeParts
     /// <summary>Bounds the bodies and responses in flight; beyond it, requests wait and then get 503.</summary>
     public MemoryBudget Memory { get; init; } = new(long.MaxValue);
 
-    internal JournalBacklog Journal { get; init; } = new();
+    /// <summary>Gets the client and the cost of each request that overload has refused. Called under a lock.</summary>
+    internal Action<string, long> OnRefused { get; init; } = static (_, _) => { };
 
     /// <summary>The node's zone and partitions now. Called from any thread.</summary>
     internal Func<RingShare> Share { get; init; } = static () => new(Zone: null, []);

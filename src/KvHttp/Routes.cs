@@ -20,15 +20,15 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
     {
         application.UseRouting();
         var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
-        var admission = new Admission(settings, node.Memory, node.Journal, stopping);
+        var admission = new Admission(settings, node.Memory, node.OnRefused, stopping);
         node.Meter.CreateObservableUpDownCounter(
             "kv.requests.waiting", () => admission.Waiting, "{request}", "Requests waiting for admission.");
-        var gate = new EntityGate(settings, admission, node.Front, log) { FrontTakesBatches = node.FrontTakesBatches };
+        var gate = new EntityGate(settings, node.Front, log) { FrontTakesBatches = node.FrontTakesBatches };
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
         var batches = new BatchRunner(settings, gate, admission, node.Meter, log);
         var batch = new BatchRoute(settings, grants, new BatchCheck(settings), batches, admission, discards);
-        var transactions = new TransactionRunner(settings, gate, admission);
+        var transactions = new TransactionRunner(settings, gate, admission.Windows);
         var transaction =
             new BatchRoute(settings, grants, new TransactionCheck(settings), transactions, admission, discards);
         var view = new ViewRoute(settings, grants, gate, admission);

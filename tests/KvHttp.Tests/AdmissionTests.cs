@@ -16,7 +16,7 @@ public sealed class AdmissionTests
     private readonly MemoryBudget _budget = new(16 * Mebibyte);
 
     public AdmissionTests() => _admission =
-        new Admission(Listener.Settings with { TimeProvider = _time }, _budget, new(), CancellationToken.None);
+        new Admission(Listener.Settings with { TimeProvider = _time }, _budget, (_, _) => { }, CancellationToken.None);
 
     [Fact]
     public async Task A_cheap_request_does_not_overtake_a_costly_one_and_the_wait_counts_against_the_timeout()
@@ -95,6 +95,21 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    public void Clients_take_turns_at_a_lane()
+    {
+        var room = new WaitingRoom(_budget);
+        var flood = Enumerable.Range(0, 14).Select(_ => room.Add(Upload(), "flood")).ToList();
+        Assert.Equal((false, true), (room.HasRoomFor(Upload(), "flood"), room.HasRoomFor(Upload(), "modest")));
+        var modest = room.Add(Upload(), "modest");
+
+        room.Admit();
+
+        Assert.Equal((2, true), (flood.Count(waiter => waiter.Task.IsCompleted), modest.Task.IsCompleted));
+
+        Cost Upload() => new(_lane, 1) { Unread = Mebibyte };
+    }
+
+    [Fact]
     public async Task A_request_holds_neither_permits_nor_memory_while_it_lacks_the_other()
     {
         var running = await Enter(Memory(8) with { Lane = _lane, Permits = 3 });
@@ -133,13 +148,13 @@ public sealed class AdmissionTests
     }
 
     [Fact]
-    public async Task Waiting_bodies_add_up_to_at_most_one_budget()
+    public async Task Waiting_bodies_add_up_to_at_most_one_budget_whose_end_is_for_other_clients()
     {
         await Enter(Memory(10));
 
         var uploads = Enumerable.Range(0, 17).Select(_ => Enter(Memory(4) with { Unread = Mebibyte })).ToList();
 
-        Assert.Equal((MemoryLease.Refusal, 16), ((await uploads[^1]).Refusal, _admission.Waiting));
+        Assert.Equal((MemoryLease.Refusal, 14), ((await uploads[^1]).Refusal, _admission.Waiting));
         Assert.Null((await Enter(Memory(0.01))).Refusal);
     }
 

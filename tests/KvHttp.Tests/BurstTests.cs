@@ -63,10 +63,10 @@ public sealed class BurstTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_large_value_waits_for_memory_and_for_the_journal_while_small_ones_pass()
+    public async Task A_large_value_waits_for_memory_and_for_its_turn_while_small_ones_pass()
     {
+        var finish = await FillWindowAsync();
         var free = Fill();
-        _listener.Node.Journal.IsFull = true;
         var put = _listener.SendAsync("PUT", Entity, Large);
         await _listener.WaitingAsync(1);
         Assert.Equal(201, (await _listener.SendAsync("PUT", Entity, "v")).Status);
@@ -74,7 +74,7 @@ public sealed class BurstTests : IAsyncLifetime
         free();
         await _listener.WaitingAsync(1);
 
-        _listener.Node.Journal.IsFull = false;
+        await finish();
 
         Assert.Equal(201, (await put).Status);
         Assert.Equal(1700, _listener.Front.Requests.Last().Timeout.TotalMilliseconds);
@@ -83,13 +83,13 @@ public sealed class BurstTests : IAsyncLifetime
     [Fact]
     public async Task An_operation_that_has_waited_does_not_start_after_its_client_has_given_up()
     {
-        _listener.Node.Journal.IsFull = true;
+        var finish = await FillWindowAsync();
         var headers = $"{Batch.Json}\r\nKv-Not-After: {_time.GetUtcNow().ToUnixTimeMilliseconds()}";
-        var batch = _listener.PostAsync(Batch.Puts(1, 9000), "", headers);
+        var batch = _listener.PostAsync(Batch.Puts(1, 20_000), "", headers);
         await _listener.WaitingAsync(1);
 
         _time.Advance(TimeSpan.FromMilliseconds(1));
-        _listener.Node.Journal.IsFull = false;
+        await finish();
 
         Assert.Equal("503 not-applied", (await batch).Outcomes());
     }
@@ -157,30 +157,62 @@ public sealed class BurstTests : IAsyncLifetime
         Assert.Equal((503, 201), ((await stalled.ReadAsync()).Status, (await put).Status));
     }
 
+    [Fact]
+    public async Task A_batch_that_is_larger_than_the_window_passes_through_it_in_parts()
+    {
+        var front = _listener.Front;
+        front.Answer = _ => null;
+        var batch = _listener.PostAsync(Batch.Puts(8, 300_000));
+        await Eventually.Holds(() => front.Requests.Count >= 3, "the first part has started");
+        var later = _listener.SendAsync("PUT", Entity, new string('v', 300_000));
+        await _listener.WaitingAsync(1);
+        Assert.Equal(3, front.Requests.Count);
+
+        front.Answer = _ => Done;
+        front.Askers.ToList().ForEach(asker => asker.Tell(Done));
+
+        Assert.Equal(string.Join(", ", Enumerable.Repeat(201, 8)), (await batch).Outcomes());
+        Assert.Equal(201, (await later).Status);
+    }
+
     [Theory]
     [InlineData(false, true, 503)]
+    [InlineData(false, false, 503)]
     [InlineData(true, true, 201)]
-    [InlineData(false, false, 201)]
-    public async Task Late_answers_mean_overload_unless_they_are_of_one_key_and_failures_do_not_count(
-        bool isOneKey, bool isServed, int status)
+    public async Task Late_answers_mean_overload_unless_they_are_of_one_key(bool isOneKey, bool isServed, int status)
     {
         var (front, writes) = (_listener.Front, new List<Task<RawResponse>>());
-        front.Answer = request => request.Condition is null ? Done : null;
+        front.Answer = _ => null;
         while (writes.Count < 70)
         {
             writes.Add(_listener.SendAsync("PUT", Entity + (isOneKey ? 0 : writes.Count), "v", "If-Match: *"));
-            await Eventually.Holds(() => front.Requests.Count == writes.Count, "the write is in flight");
+            await Eventually.Holds(() => front.Askers.Count == writes.Count, "the write is in flight");
         }
 
         _time.Advance(TimeSpan.FromSeconds(1));
         front.Askers.Last().Tell(isServed ? Done : new NotEnoughReplicas(2, 1, 3, true, "late"));
         await writes[^1];
-        _time.Advance(TimeSpan.FromMilliseconds(300));
+        front.Answer = _ => Done;
 
-        Assert.Equal(status, (await _listener.SendAsync("PUT", Entity, "v")).Status);
+        // Half of this timeout is no time to wait.
+        Assert.Equal(status, (await _listener.SendAsync("PUT", Entity + "&timeout=1", "v", "If-Match: *")).Status);
         foreach (var asker in front.Askers)
             asker.Tell(Done);
         await Task.WhenAll(writes);
+    }
+
+    /// <summary>Fills the window of writes with one PUT, until the returned function is called.</summary>
+    private async Task<Func<Task>> FillWindowAsync()
+    {
+        var front = _listener.Front;
+        front.Answer = request => request is PutEntity { Value.Length: Mebibyte } ? null : Done;
+        var put = _listener.SendAsync("PUT", Entity, new string('v', Mebibyte));
+        await Eventually.Holds(() => front.Askers.Count == 1, "the window is full");
+        return () =>
+        {
+            front.Askers.First().Tell(Done);
+            return put;
+        };
     }
 
     /// <summary>Takes all memory for large requests, until the returned action is called.</summary>

@@ -15,6 +15,17 @@ internal sealed record BatchOperation(
     /// <inheritdoc cref="TransactionOperation.IfValue"/>
     public ReadOnlyMemory<byte>? IfValue { get; init; }
 
+    /// <summary>Operations share a coordinator, so each costs less than a single request.</summary>
+    public Work Work
+    {
+        get
+        {
+            var needsBallot = Options is { Operation: Operation.Add or Operation.Expire } or { Condition: not null };
+            var single = Options.IsWrite ? Work.OfWrite(Value.Length, needsBallot) : Work.OfRead(0);
+            return single with { Cost = single.Cost - Work.Unit / 2 };
+        }
+    }
+
     /// <summary>It needs no ballot, and no memory beyond the batch's body.</summary>
     public bool IsSmallPlainWrite => Options is { Operation: Operation.Put or Operation.Delete, Condition: null }
         && Value.Length <= MemoryBudget.SmallValue;

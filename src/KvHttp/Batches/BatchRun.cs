@@ -4,8 +4,8 @@ using KvHttp.Logging;
 namespace KvHttp.Batches;
 
 /// <summary>
-/// Runs the operations of one batch, each under the limits of an ordinary request. Those that can start at the same
-/// time go to the front in one message, and so share a coordinator. One that ends makes room for the next.
+/// Runs the operations of one batch, as many at once as its permits and its turn allow. Those that start
+/// together go to the front in one message, and so share a coordinator. One that ends makes room for the next.
 /// While the node has room, none waits for that: on a slow link, a late wave would start after the timeout.
 /// </summary>
 /// <param name="expiry">See <see cref="BatchExpiry"/>.</param>
@@ -35,6 +35,8 @@ internal sealed class BatchRun(
     /// <summary>One permit for each operation that may run at once. The run returns them.</summary>
     public required Admission.Pass Pass { get; set; }
 
+    public required BatchTurn Turn { get; init; }
+
     public async Task<BatchResult[]> RunAsync(IReadOnlyList<BatchOperation> operations)
     {
         _results = new BatchResult[operations.Count];
@@ -57,6 +59,8 @@ internal sealed class BatchRun(
                 else
                     TakeReply(running, running.Request);
             }
+
+            Turn.Trim();
         }
     }
 
@@ -75,17 +79,16 @@ internal sealed class BatchRun(
     private TimeSpan LeftFor(RunningOperation running) => TimeLeft
         - settings.TimeProvider.GetElapsedTime(_beganAt, running.BeganAt) - running.Spent - running.ValuePass.Waited;
 
+    private bool TryMakeRoom(BatchOperation operation, int running) =>
+        (operation.Options.IsWrite || _reads.IsOpen) && TryGetPermit(running) && Turn.TryBegin(operation);
+
     /// <summary>Takes a further permit if need be, but leaves half of the node's limit to single requests.</summary>
-    private bool TryMakeRoom(BatchOperation operation, int running)
+    private bool TryGetPermit(int running)
     {
-        var isWrite = operation.Options.IsWrite;
-        if (!isWrite && !_reads.IsOpen)
-            return false;
         if (running < Pass.Permits)
             return true;
-        var lane = isWrite ? admission.Lanes.Writes : admission.Lanes.Reads;
         if (!settings.Batch.IsConcurrencyAuto || running >= settings.Batch.MaxOperations
-            || Math.Max(running, lane.Taken) >= lane.Limit / 2 || Pass.TryWiden() is not { } wider)
+            || running >= settings.MaxInFlight / 2 || Pass.TryWiden() is not { } wider)
             return false;
         Pass = wider;
         return true;
@@ -95,11 +98,7 @@ internal sealed class BatchRun(
     {
         if (!running.Operation.Options.IsWrite)
             _reads = _reads.Begin();
-        var size = running.Operation.Value.Length;
-        if (size <= MemoryBudget.SmallValue)
-            Start(running);
-        else
-            _ = AdmitAsync(running, new Cost(admission.Lanes.LargeWrites, size), LeftFor(running));
+        Start(running);
     }
 
     /// <summary>The stored value did not fit. As a single request does, it waits for the memory.</summary>
@@ -143,19 +142,12 @@ internal sealed class BatchRun(
         }
 
         var lease = running.Lease ??= memory.LeaseFor(operation);
-        // An operation must not wait for more memory while it holds a large value's pass.
+        // An operation must not wait for more memory while it holds a large value.
         lease.CanWait = operation.Value.Length <= MemoryBudget.SmallValue && running.Restarts < EntityRoute.Restarts;
         var request = operation.Options.ToRequest(operation.Value, lease);
         running.Request = request = exchange.Span is { } span ? request with { Span = span } : request;
-        if (gate.Enter(request) is { } ticket)
-        {
-            running.Ticket = ticket;
-            _unsent.Add(new BatchedRequest(request, running));
-        }
-        else
-        {
-            Finish(running, BatchResult.Of(request.Key, gate.RefusalOf(request)));
-        }
+        running.Departure = Turn.Depart(operation, request);
+        _unsent.Add(new BatchedRequest(request, running));
     }
 
     private void Send()
@@ -182,7 +174,9 @@ internal sealed class BatchRun(
     {
         try
         {
-            var reply = gate.Leave(request, running.Ticket, running.TakeOutcome());
+            var outcome = running.TakeOutcome();
+            Turn.Answer(request, running.Departure, outcome as ClientReply);
+            var reply = gate.ReplyOf(request, outcome);
             if (request.Memory!.MustRestart(reply))
                 return request is GetEntity && memory.WhyFull is { } full ? BatchResult.Of(request.Key, full) : null;
             if (request is GetEntity && reply is Found or NotFound)
@@ -207,6 +201,7 @@ internal sealed class BatchRun(
     {
         _results[running.Index] = result;
         _finished++;
+        Turn.End(running.Operation);
         if (!running.Operation.Options.IsWrite)
             _reads = _reads.End();
         running.Lease?.Dispose();

@@ -31,6 +31,18 @@ internal sealed class BatchRunner : IBatchRunner
         if (pass.Refusal is { } reason)
             return ([], Problems.Unavailable(reason, _settings.RetryAfter, isWrite: true));
 
+        left = pass.LeftOf(left);
+        var windows = _admission.Windows;
+        var window = operations.Any(operation => operation.Options.IsWrite) ? windows.Writes : windows.Reads;
+        var work = BatchTurn.WorkOf(operations, (int)pass.Permits);
+        var turn = await windows.EnterAsync(window, Requester.Of(context), work, left);
+        if (turn.IsRefused)
+        {
+            pass.Dispose();
+            return ([], Problems.Unavailable(windows.Refusal.Detail, _settings.RetryAfter, isWrite: true));
+        }
+
+        using var batchTurn = new BatchTurn(windows, window, turn, operations);
         Interlocked.Increment(ref _open);
         try
         {
@@ -38,7 +50,8 @@ internal sealed class BatchRunner : IBatchRunner
             var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
             using var run = new BatchRun(_settings, _gate, _admission, exchange, memory, expiry, _log)
             {
-                TimeLeft = pass.LeftOf(left),
+                TimeLeft = turn.LeftOf(left),
+                Turn = batchTurn,
                 Pass = pass,
             };
             return (await run.RunAsync(operations), null);
@@ -57,7 +70,6 @@ internal sealed class BatchRunner : IBatchRunner
         var (batch, lanes) = (_settings.Batch, _admission.Lanes);
         if (!batch.IsConcurrencyAuto || !operations.All(operation => operation.IsSmallPlainWrite))
             return batch.Concurrency;
-        // A fair share of the writes that the node takes now, since any beyond that limit would be refused.
-        return Math.Clamp(lanes.Writes.Limit / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
+        return Math.Clamp(_settings.MaxInFlight / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
     }
 }

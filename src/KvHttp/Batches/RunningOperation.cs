@@ -25,13 +25,14 @@ internal sealed class RunningOperation(
 
     public MemoryLease? Lease { get; set; }
 
-    /// <summary>For a large value, its own or the stored one.</summary>
+    /// <summary>For the memory of a large stored value.</summary>
     public Admission.Pass ValuePass { get; set; }
 
     /// <summary>Null while it waits for <see cref="ValuePass"/>.</summary>
     public ClientRequest? Request { get; set; }
 
-    public EntityGate.Ticket Ticket { get; set; }
+    /// <summary>See <see cref="BatchTurn.Depart"/>.</summary>
+    public Departure? Departure { get; set; }
 
     protected override IActorRef Owner => front;
 

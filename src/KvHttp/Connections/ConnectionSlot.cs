@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.AspNetCore.Connections;
 
 namespace KvHttp.Connections;
@@ -7,6 +8,11 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
 {
     private const long Busy = long.MaxValue;
 
+    private readonly string _address = connection.RemoteEndPoint is IPEndPoint { Address: var address }
+        ? (address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address).ToString()
+        : "unknown";
+
+    private volatile string? _apiKey;
     private long _idleSince = time.GetTimestamp();
     private volatile bool _isSpare;
 
@@ -16,6 +22,9 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
     public CancellationToken InputClosed { get; } = connection.ConnectionClosed;
 
     public ConnectionLimit Limit => limit;
+
+    /// <summary>Whose share the latest request uses: the name of its API key, or else its address.</summary>
+    public string Client => _apiKey ?? _address;
 
     /// <summary>Whether the connection is beyond the limit.</summary>
     public bool IsSpare
@@ -29,7 +38,12 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
 
     public bool IsIdleFor(TimeSpan span) => IdleSince is not Busy and var since && time.GetElapsedTime(since) >= span;
 
-    public void BeginRequest() => Volatile.Write(ref _idleSince, Busy);
+    /// <param name="apiKey">The name of the request's API key; null = it has none.</param>
+    public void BeginRequest(string? apiKey)
+    {
+        _apiKey = apiKey;
+        Volatile.Write(ref _idleSince, Busy);
+    }
 
     public void EndRequest() => Volatile.Write(ref _idleSince, time.GetTimestamp());
 }

@@ -1,12 +1,9 @@
-using KvHttp.Connections;
-
 namespace KvHttp.Load;
 
 /// <summary>
-/// Admits the requests of all routes by their <see cref="Cost"/>. One that does not fit waits in the
+/// Gives requests the memory and the permits of their <see cref="Cost"/>. One that does not fit waits in the
 /// <see cref="WaitingRoom"/>, and is refused only when its time is up. While none waits, no lock is taken.
-/// System.Threading.RateLimiting does not fit: its leases cannot grow, shrink or be split as memory is, and the limit
-/// of its ConcurrencyLimiter is fixed.
+/// System.Threading.RateLimiting does not fit: its leases cannot grow, shrink or be split as memory is.
 /// </summary>
 internal sealed class Admission
 {
@@ -16,22 +13,28 @@ internal sealed class Admission
     private readonly HttpSettings _settings;
     private readonly WaitingRoom _room;
     private readonly CancellationToken _stopping;
+    private readonly Action<string, long> _onRefused;
     private volatile int _waiting;
 
-    public Admission(HttpSettings settings, MemoryBudget memory, JournalBacklog journal, CancellationToken stopping)
+    /// <param name="onRefused">See <see cref="FairWindow"/>.</param>
+    public Admission(
+        HttpSettings settings, MemoryBudget memory, Action<string, long> onRefused, CancellationToken stopping)
     {
         (_settings, Memory, _stopping) = (settings, memory, stopping);
         _room = new WaitingRoom(memory);
-        Lanes = new Lanes(settings, journal);
+        _onRefused = onRefused;
+        Lanes = new Lanes(settings);
+        Windows = new FairWindows(settings, onRefused, stopping);
         memory.Returned += OnFreed;
-        journal.Drained += OnFreed;
     }
 
     public Lanes Lanes { get; }
 
+    public FairWindows Windows { get; }
+
     public MemoryBudget Memory { get; }
 
-    public int Waiting => _waiting;
+    public int Waiting => _waiting + Windows.Waiting;
 
     /// <param name="timeout">
     /// The request's remaining time. It waits for half of it: a write that started later might end with an unknown
@@ -44,7 +47,27 @@ internal sealed class Admission
             return new(EnterNow(cost));
         return _waiting == 0 && cost.Take() == Shortage.None
             ? new(new Pass(this, cost.Lane, cost.Permits))
-            : Enqueue(cost, timeout / 2, client);
+            : Enqueue(cost, timeout / 2, client is null ? new Requester("") : Requester.Of(client));
+    }
+
+    /// <summary>Reads a page or a chunk once it has its cost, and its turn in the window of reads.</summary>
+    /// <param name="size">The most bytes that it may read.</param>
+    /// <param name="read">Gets the time that is left.</param>
+    public async ValueTask<ClientReply> ScanAsync(
+        HttpContext context, Cost cost, long size, TimeSpan timeout, Func<TimeSpan, ValueTask<ClientReply>> read)
+    {
+        using var pass = await EnterAsync(cost, timeout, cost.IsUnderway ? null : context);
+        if (pass.Refusal is { } reason)
+            return new Unavailable(reason, _settings.RetryAfter);
+        var (from, work, left) = (Requester.Of(context), Work.OfScan(size), pass.LeftOf(timeout));
+        using var turn = await (cost.IsUnderway
+            ? Windows.Reads.EnterAsync(Windows.Reads.FlowOf(from.Client, work), work, left)
+            : Windows.EnterAsync(Windows.Reads, from, work, left));
+        if (turn.IsRefused)
+            return Windows.Refusal;
+        var reply = await read(turn.LeftOf(left));
+        turn.Report(reply);
+        return reply;
     }
 
     /// <summary>For a lane without a queue.</summary>
@@ -57,15 +80,15 @@ internal sealed class Admission
         return new Pass { Refusal = MemoryLease.Refusal };
     }
 
-    private ValueTask<Pass> Enqueue(in Cost cost, TimeSpan maxWait, HttpContext? client)
+    private ValueTask<Pass> Enqueue(in Cost cost, TimeSpan maxWait, in Requester from)
     {
         var began = _settings.TimeProvider.GetTimestamp();
         WaitingRoom.Waiter waiter;
         lock (_lock)
         {
-            if (!_room.HasRoomFor(cost))
+            if (!_room.HasRoomFor(cost, from.Client))
                 return new(Refuse(cost, Shortage.Memory));
-            waiter = _room.Add(cost);
+            waiter = _room.Add(cost, from.Client);
             // A full fence: whoever frees something either sees the waiter, or has freed it before Admit looks.
             Interlocked.Increment(ref _waiting);
             Admit();
@@ -75,7 +98,7 @@ internal sealed class Admission
 
         return waiter.Task.IsCompleted
             ? new(new Pass(this, cost.Lane, cost.Permits))
-            : WaitAsync(waiter, began, maxWait, client?.Features.Get<ConnectionSlot>()?.InputClosed ?? default);
+            : WaitAsync(waiter, began, maxWait, from.Gone);
     }
 
     private async ValueTask<Pass> WaitAsync(
@@ -93,6 +116,8 @@ internal sealed class Admission
                 return new Pass(this, cost.Lane, cost.Permits) { Waited = waited };
             var refusal = Refuse(cost, waiter.Line.Shortage);
             waiter.Line.IsOverloaded |= waited >= _settings.OverloadWait && !end.IsCancellationRequested;
+            if (waited >= FairWindow.LongWait && waiter.Line.Name.Client is { Length: > 0 } client)
+                _onRefused(client, Work.Unit + cost.Unread);
             _room.Remove(waiter);
             Admit();
             return refusal;
@@ -128,9 +153,7 @@ internal sealed class Admission
 
         public long Permits => permits;
 
-        /// <summary>What the wait has left of a timeout: whole milliseconds, and at least one.</summary>
-        public TimeSpan LeftOf(TimeSpan timeout) =>
-            TimeSpan.FromMilliseconds(Math.Max(1, (timeout - Waited).Ticks / TimeSpan.TicksPerMillisecond));
+        public TimeSpan LeftOf(TimeSpan timeout) => Turn.LeftOf(timeout, Waited);
 
         /// <summary>Returns all permits but <paramref name="most"/>. Dispose the result instead of this pass.</summary>
         public Pass Keep(long most)

@@ -1,43 +1,42 @@
 namespace KvHttp.Load;
 
-/// <summary>Counts each key's unanswered writes of one kind. Thread-safe.</summary>
-internal sealed class BusyKeys
+/// <summary>
+/// Counts each key's admitted ballots, or its transactions. They run one after another, so a crowd on one key is no
+/// more work at a time than its first requests. Only those are charged to the window of writes. Thread-safe.
+/// </summary>
+/// <param name="charged">How many requests of a key are charged before further ones are not.</param>
+internal sealed class BusyKeys(int charged)
 {
-    private readonly Lock _lock = new();
-    private readonly Dictionary<Key, int> _requests = [];
+    private const int Stripes = 32;
 
-    /// <returns>Whether another request is ahead. In either case the caller must <see cref="Leave"/>.</returns>
-    public bool Enter(Key key)
+    private readonly Dictionary<Key, (int All, int Charged)>[] _stripes =
+        [.. Enumerable.Range(0, Stripes).Select(_ => new Dictionary<Key, (int, int)>())];
+
+    public bool IsBusy(Key key)
     {
-        lock (_lock)
-            return (_requests[key] = _requests.GetValueOrDefault(key) + 1) > 1;
+        var counts = StripeOf(key);
+        lock (counts)
+            return counts.GetValueOrDefault(key).Charged >= charged;
     }
 
-    /// <summary>Enters all keys that a transaction writes. The caller must <see cref="Leave"/> each of them.</summary>
-    /// <returns>The most requests that are ahead on one of its keys, written or not.</returns>
-    public int Enter(TransactionRequest transaction)
-    {
-        var most = 0;
-        lock (_lock)
-        {
-            foreach (var operation in transaction.Operations)
-            {
-                var ahead = _requests.GetValueOrDefault(operation.Key);
-                most = Math.Max(most, ahead);
-                if (operation.Writes)
-                    _requests[operation.Key] = ahead + 1;
-            }
-        }
+    /// <returns>Whether a rival is ahead. In either case the caller must <see cref="Leave"/>.</returns>
+    public bool Enter(Key key, bool isCharged) => Add(key, 1, isCharged) > 1;
 
-        return most;
-    }
+    public void Leave(Key key, bool isCharged) => Add(key, -1, isCharged);
 
-    public void Leave(Key key)
+    private int Add(Key key, int change, bool isCharged)
     {
-        lock (_lock)
+        var counts = StripeOf(key);
+        lock (counts)
         {
-            if (--_requests[key] == 0)
-                _requests.Remove(key);
+            var before = counts.GetValueOrDefault(key);
+            if (before.All + change == 0)
+                counts.Remove(key);
+            else
+                counts[key] = (before.All + change, before.Charged + (isCharged ? change : 0));
+            return before.All + change;
         }
     }
+
+    private Dictionary<Key, (int All, int Charged)> StripeOf(Key key) => _stripes[(uint)key.GetHashCode() % Stripes];
 }

@@ -6,8 +6,7 @@ internal sealed class Lane(long limit, string whyFull)
 {
     private long _taken;
 
-    /// <summary>Lowering the limit does not evict admitted requests.</summary>
-    public long Limit { get; set; } = limit;
+    public long Limit => limit;
 
     public long Taken => Volatile.Read(ref _taken);
 
@@ -16,15 +15,10 @@ internal sealed class Lane(long limit, string whyFull)
     /// <summary>False if a burst fits into the lane itself, so that a request beyond it would wait in vain.</summary>
     public bool HasQueue { get; init; } = true;
 
-    /// <summary>While true, no permit is given out.</summary>
-    public Func<bool>? IsPaused { get; init; }
-
     public bool TryTake(long permits)
     {
         if (permits == 0)
             return true;
-        if (IsPaused?.Invoke() == true)
-            return false;
         for (var taken = Taken; taken + permits <= Limit; taken = Taken)
         {
             if (Interlocked.CompareExchange(ref _taken, taken + permits, taken) == taken)

@@ -1,26 +1,22 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// All limits of <see cref="Admission"/>. A request that needs several lanes enters them in the order below, and waits
-/// for memory only while it has no permit that others wait for. So requests never wait for each other in a circle.
+/// The fixed ceilings of <see cref="Admission"/>, and its queues for memory. A request that needs several lanes enters
+/// them in the order below, and then one of the <see cref="FairWindows"/>. It waits for memory only while it has no
+/// permit that others wait for, so requests never wait for each other in a circle.
 /// </summary>
-internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
+internal sealed class Lanes(HttpSettings settings)
 {
-    public const string Overloaded = "the node is overloaded and cannot answer more requests in time";
-
     /// <summary>The permits of a scan that may return a full page. The smallest scan takes one.</summary>
     public const int FullScan = 8;
 
-    /// <summary>The permits of the largest transaction: the ballots for writing all its keys.</summary>
-    public const int FullTransaction = 2 * TransactionRequest.MaxOperations + 2;
-
-    /// <summary>Keeps a journal busy; more would only use up its deadline at the replicas.</summary>
-    private const long UnansweredBytes = 32 << 20;
-
     /// <summary>A watch's connection is never idle, so watches alone could lock all other clients out.</summary>
-    public Lane Watches { get; } = WithoutQueue(
+    public Lane Watches { get; } = new(
         settings.MaxConnections / 2,
-        $"the node has reached its limit of {settings.MaxConnections / 2} open watches, half of its connection limit");
+        $"the node has reached its limit of {settings.MaxConnections / 2} open watches, half of its connection limit")
+    {
+        HasQueue = false,
+    };
 
     public Lane Bodies { get; } = OnlyMemory();
 
@@ -48,37 +44,11 @@ internal sealed class Lanes(HttpSettings settings, JournalBacklog journal)
         "batches arrive faster than the node can run them (kv.batch.max-open)");
 
     /// <summary>
-    /// They wait for their rivals, which is no sign of load, so they stay out of <see cref="Writes"/>. Each arrival
-    /// sets the limit, never below the first.
-    /// </summary>
-    public Lane Transactions { get; } = new(FullTransaction, "transactions arrive faster than the node can run them");
-
-    /// <summary>The same for those behind several writers of one key, so that they hold up no others.</summary>
-    public Lane Crowds { get; } = new(
-        FullTransaction, "transactions for busy keys arrive faster than the node can run them");
-
-    /// <summary>
     /// Apart from transactions and from each other, so that no crowd keeps a higher rank from renewing its view. All
     /// these requests take turns on one hidden key, so more permits would only lengthen that shared queue.
     /// </summary>
     public IReadOnlyDictionary<ViewRank, Lane> Views { get; } = Enum.GetValues<ViewRank>().ToDictionary(
         rank => rank, _ => new Lane(2, "requests for views arrive faster than the node can serve them"));
 
-    /// <summary>One permit for each byte of a large value, until its write is answered.</summary>
-    public Lane LargeWrites { get; } = new(
-        Math.Max(UnansweredBytes, 8L * settings.MaxValueSize), "values arrive faster than the journals can write them")
-    {
-        IsPaused = () => journal.IsFull,
-    };
-
-    public Lane Reads { get; } = WithoutQueue(settings.MaxInFlight, Overloaded);
-
-    public Lane Writes { get; } = WithoutQueue(settings.MaxInFlight, Overloaded);
-
-    /// <summary>Conditional writes and increments behind another of their key: slow, but not from load.</summary>
-    public Lane HotKeys { get; } = WithoutQueue(settings.MaxInFlight / 2, Overloaded);
-
     private static Lane OnlyMemory() => new(0, MemoryLease.Refusal);
-
-    private static Lane WithoutQueue(int limit, string whyFull) => new(limit, whyFull) { HasQueue = false };
 }

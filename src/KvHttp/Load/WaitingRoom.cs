@@ -1,29 +1,36 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// Decides which waiting request goes next. Each lane has a queue for small requests and one for large ones, and the
-/// queues take turns. What the first of a queue lacks is kept from those with a later turn, so none starves.
-/// Not thread-safe.
+/// Decides which waiting request goes next. In each lane, a client has a queue for small requests and one for large
+/// ones, and the queues take turns. What the first of a queue lacks is kept from those with a later turn, so none
+/// starves. Not thread-safe.
 /// </summary>
 internal sealed class WaitingRoom(MemoryBudget memory)
 {
     private readonly LinkedList<Line> _turns = [];
-    private readonly Dictionary<(Lane, bool IsLarge), Line> _lines = [];
+    private readonly Dictionary<(Lane, bool IsLarge, string Client), Line> _lines = [];
     private readonly HashSet<Lane> _full = [];
     private long _unread;
 
     public int Count { get; private set; }
 
-    /// <summary>Connections bound the number of waiters. Their bodies may add up to one more budget.</summary>
-    public bool HasRoomFor(in Cost cost) => _unread == 0 || cost.Unread <= Math.Max(0, memory.Limit - _unread);
+    /// <summary>
+    /// Connections bound the number of waiters. Their bodies may add up to one more budget, of which the last eighth is
+    /// for clients that have none waiting.
+    /// </summary>
+    public bool HasRoomFor(in Cost cost, string client)
+    {
+        var reserved = _lines.ContainsKey((cost.Lane, cost.IsLarge, client)) ? memory.Limit / 8 : 0;
+        return _unread == 0 || cost.Unread <= Math.Max(0, memory.Limit - reserved - _unread);
+    }
 
-    public Waiter Add(in Cost cost)
+    public Waiter Add(in Cost cost, string client)
     {
         // A response that is underway queues alone, since one ahead of it might be waiting for its memory.
-        var key = (cost.Lane, cost.IsLarge);
+        var key = (cost.Lane, cost.IsLarge, client);
         if (cost.IsUnderway || !_lines.TryGetValue(key, out var line))
         {
-            line = new Line();
+            line = new Line(key);
             if (!cost.IsUnderway)
                 _lines[key] = line;
         }
@@ -44,7 +51,8 @@ internal sealed class WaitingRoom(MemoryBudget memory)
         if (line.Waiters.Count > 0)
             return;
         _turns.Remove(line.Turn);
-        line.IsOverloaded = false;
+        if (!waiter.Cost.IsUnderway)
+            _lines.Remove(line.Name);
     }
 
     /// <summary>Admits every waiter whose turn has come and whose cost fits.</summary>
@@ -82,8 +90,10 @@ internal sealed class WaitingRoom(MemoryBudget memory)
     private bool MayOvertake(in Cost cost) =>
         cost.Bytes == 0 || (cost.IsUnderway ? cost.Lane.Taken == 0 : !cost.IsLarge && memory.HasSmallShare);
 
-    internal sealed class Line
+    internal sealed class Line((Lane, bool, string) name)
     {
+        public (Lane Lane, bool IsLarge, string Client) Name => name;
+
         public LinkedListNode<Line> Turn => field ??= new(this);
 
         public LinkedList<Waiter> Waiters { get; } = [];

@@ -61,7 +61,8 @@ internal sealed class Exchange(
 
     public void Begin(HttpContext context, string? route)
     {
-        Slot.BeginRequest();
+        // Without access control, asking for the user would create one.
+        Slot.BeginRequest(settings.Secure is null ? null : (context.User as IKeyHolder)?.Key.Name);
         Context = context;
         BeganAt = settings.TimeProvider.GetTimestamp();
         Route = route;

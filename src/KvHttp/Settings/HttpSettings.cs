@@ -43,9 +43,15 @@ public sealed record HttpSettings
     /// <summary>Maximum number of requests waiting for the front actor; further ones get 503.</summary>
     public int MaxInFlight { get; init; } = 8192;
 
+    /// <summary>The reads, and likewise the writes, that may be open at one replica. Admission stays below.</summary>
+    internal int MaxInFlightPerPeer { get; init; } = 2048;
+
+    /// <summary>The same for the bytes of values.</summary>
+    internal long MaxBytesPerPeer { get; init; } = 256 << 20;
+
     /// <summary>
-    /// The node is overloaded when even the quickest recent request queued for longer than this. It then keeps waits
-    /// near half this time; the other requests get 503. Null turns the detection off.
+    /// When admitted requests queue in the ring for longer than this, the node admits only as many as keep that delay
+    /// near half this time. The others wait, and may get 503. Null leaves only the fixed limits.
     /// </summary>
     public TimeSpan? OverloadWait { get; init; } = TimeSpan.FromMilliseconds(500);
 

@@ -11,10 +11,9 @@ internal sealed class ChunkReader(HttpSettings settings, IActorRef front, ILogge
     /// <summary>A range holds its chunk, the chunk's text, and a page from each node that it reads.</summary>
     public static long ChargeOf(RangeEntities request, long chunkSize) => chunkSize * (2 + request.Quorum.From);
 
-    /// <summary>Asks the front, unless the pass is a refusal.</summary>
-    public ValueTask<ClientReply> FirstAsync(RangeEntities request, in Admission.Pass pass) => pass.Refusal is { } why
-        ? new(new Unavailable(why, settings.RetryAfter))
-        : AskAsync(front, request with { FirstTimeout = pass.LeftOf(request.Timeout) }, request);
+    /// <param name="left">What the wait for admission has left of the timeout.</param>
+    public ValueTask<ClientReply> FirstAsync(RangeEntities request, TimeSpan left) =>
+        AskAsync(front, request with { FirstTimeout = left }, request);
 
     public ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk previous) =>
         AskAsync(previous.Stream, NextChunk.Instance, request);

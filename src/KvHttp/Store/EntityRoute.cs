@@ -17,6 +17,9 @@ internal sealed class EntityRoute(
 
     private readonly TimeProvider _time = settings.TimeProvider;
     private readonly EntityCheck _check = new(settings);
+    private readonly Func<ClientRequest, ValueTask<ClientReply>> _ask = request => gate.AskAsync(request, queue);
+    private readonly ProblemDocument _noReads = Overloaded(settings, isWrite: false);
+    private readonly ProblemDocument _noWrites = Overloaded(settings, isWrite: true);
     private readonly BodyReader _bodies =
         new(settings, admission, settings.MaxValueSize, Problems.TooLarge(settings.MaxValueSize));
 
@@ -24,6 +27,10 @@ internal sealed class EntityRoute(
         (_check.Check(context, out var options) ?? grants.Check(context, options.Key, options.IsWrite)) is { } problem
             ? context.RefuseAsync(problem)
             : AnswerAsync(context, options);
+
+    /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
+    private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) =>
+        Problems.Unavailable(FairWindows.Overloaded, settings.RetryAfter, isWrite);
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
@@ -43,16 +50,10 @@ internal sealed class EntityRoute(
 
         // A request must not wait for more memory while it holds a large value.
         lease.CanWait = value.Length <= MemoryBudget.SmallValue;
-        ClientRequest request;
-        ClientReply? reply;
-        using (var pass = await gate.AdmitValueAsync(value.Length, left, context))
-        {
-            request = (options with { Timeout = pass.LeftOf(left) }).ToRequest(value, lease);
-            if (Spans.AreWanted)
-                request = request with { Span = Exchange.Of(context).Span };
-            reply = RefusalIn(pass) ?? await gate.AskAsync(request, queue);
-        }
-
+        var request = (options with { Timeout = left }).ToRequest(value, lease);
+        if (Spans.AreWanted)
+            request = request with { Span = Exchange.Of(context).Span };
+        var reply = await admission.Windows.RunAsync(request, Requester.Of(context), _ask);
         await (lease.MustRestart(reply)
             ? RestartAsync(context, request, options.Timeout)
             : RespondAsync(context, request, reply));
@@ -72,7 +73,7 @@ internal sealed class EntityRoute(
                 ? await admission.EnterAsync(new(admission.Lanes.StoredValues, Permits: 0, lease, bytes), left, context)
                 : admission.RefuseMemory();
             request = request with { Memory = lease, Timeout = pass.LeftOf(left) };
-            var reply = RefusalIn(pass) ?? await gate.AskAsync(request, queue);
+            var reply = RefusalIn(pass) ?? await admission.Windows.RunAsync(request, Requester.Of(context), _ask);
             if (lease.MustRestart(reply))
                 continue;
             await RespondAsync(context, request, reply);
@@ -80,9 +81,10 @@ internal sealed class EntityRoute(
         }
     }
 
-    private ValueTask RespondAsync(HttpContext context, ClientRequest request, ClientReply? reply) => reply switch
+    private ValueTask RespondAsync(HttpContext context, ClientRequest request, ClientReply reply) => reply switch
     {
-        null => context.RefuseAsync(gate.RefusalOf(request)),
+        Unavailable { Detail: FairWindows.Overloaded } =>
+            context.RefuseAsync(request is GetEntity ? _noReads : _noWrites),
         Found { Entry.Value.Length: > MemoryBudget.SmallValue } large => SendLargeAsync(context, request, large),
         _ => EntityReply.WriteAsync(context, request, reply, _time),
     };

@@ -7,10 +7,13 @@ internal sealed class PageReader(HttpSettings settings, IActorRef front, Admissi
 
     /// <param name="take">Gets each chunk.</param>
     /// <returns>The last <see cref="RangeChunk"/>, or why there is no page.</returns>
-    public async ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take)
+    public ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take) =>
+        admission.ScanAsync(
+            context, CostOf(request), SizeOf(request), request.Timeout, left => FetchAsync(request, left, take));
+
+    private async ValueTask<ClientReply> FetchAsync(RangeEntities request, TimeSpan left, Action<RangeChunk> take)
     {
-        using var pass = await admission.EnterAsync(CostOf(request), request.Timeout, context);
-        var reply = await _chunks.FirstAsync(request, pass);
+        var reply = await _chunks.FirstAsync(request, left);
         while (reply is RangeChunk chunk)
         {
             take(chunk);
@@ -25,14 +28,16 @@ internal sealed class PageReader(HttpSettings settings, IActorRef front, Admissi
     }
 
     /// <summary>The page's real size is not known yet, so it counts as the largest possible.</summary>
+    private long SizeOf(RangeEntities request) => request.Listing!.KeysOnly
+        ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
+        : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+
     private Cost CostOf(RangeEntities request)
     {
-        var size = request.Listing!.KeysOnly
-            ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
-            : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
+        var size = SizeOf(request);
         var permits = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
         // Through a view, it holds the keys' images as well.
-        var bytes = ChunkReader.ChargeOf(request, request.Listing.View is null ? size : 2 * size);
+        var bytes = ChunkReader.ChargeOf(request, request.Listing!.View is null ? size : 2 * size);
         return new Cost(admission.Lanes.Listings, permits, request.Memory, bytes);
     }
 }

@@ -61,20 +61,14 @@ internal sealed class RangeRoute(
         }
     }
 
-    private async ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request)
-    {
-        using var pass = await admission.EnterAsync(CostOfChunk(request), request.Timeout, context);
-        return await _chunks.FirstAsync(request, pass);
-    }
+    private ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request) => admission.ScanAsync(
+        context, CostOfChunk(request), settings.RangeChunkSize, request.Timeout,
+        left => _chunks.FirstAsync(request, left));
 
-    private async ValueTask<ClientReply> NextAsync(RangeEntities request, RangeChunk first)
-    {
-        using var pass =
-            await admission.EnterAsync(CostOfChunk(request) with { IsUnderway = true }, settings.RangeIdleTimeout);
-        return pass.Refusal is { } reason
-            ? new Unavailable(reason, settings.RetryAfter)
-            : await _chunks.NextAsync(request, first);
-    }
+    private ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first) =>
+        admission.ScanAsync(
+            context, CostOfChunk(request) with { IsUnderway = true }, settings.RangeChunkSize,
+            settings.RangeIdleTimeout, _ => _chunks.NextAsync(request, first));
 
     /// <summary>Until it is read, a chunk counts as the largest possible.</summary>
     private Cost CostOfChunk(RangeEntities request) => new(
@@ -136,7 +130,7 @@ internal sealed class RangeRoute(
 
             if (chunk.IsLast)
                 return true;
-            var reply = await NextAsync(request, first);
+            var reply = await NextAsync(context, request, first);
             if (reply is not RangeChunk next)
             {
                 HttpLog.RangeCutOff(log, LoggedQueryOf(context), ReasonOf(reply));

@@ -67,6 +67,6 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
         using var pass = await admission.EnterAsync(new(lane, Permits: 1), request.Timeout, context);
         return pass.Refusal is { } reason
             ? new Unavailable(reason, settings.RetryAfter)
-            : await gate.AskAdmittedAsync(request with { Timeout = pass.LeftOf(request.Timeout) });
+            : await gate.AskAsync(request with { Timeout = pass.LeftOf(request.Timeout) });
     }
 }

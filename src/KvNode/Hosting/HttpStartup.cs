@@ -29,6 +29,8 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     public static HttpSettings Configured(NodeSettings settings) => settings.Http.ToHttpSettings() with
     {
         DefaultTimeout = settings.Replication.Deadline,
+        MaxInFlightPerPeer = settings.Replication.Health.MaxInFlight,
+        MaxBytesPerPeer = settings.Replication.Health.MaxBytesInFlight,
         RangePageTimeout = settings.Range.PageTimeout,
         RangeIdleTimeout = settings.Range.IdleTimeout,
         RangeChunkSize = settings.Range.ChunkSize,
@@ -84,7 +86,6 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Traffic = traffic,
             Meter = node.Meter,
             Memory = node.ClientMemory,
-            Journal = node.Backlog,
             Share = OwnShare,
             QueueResponse = static response => ReaderThread.Queue(response),
         };

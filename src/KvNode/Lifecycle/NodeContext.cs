@@ -14,8 +14,6 @@ internal sealed record NodeContext(
     /// <summary>A part registers its shutdown steps here.</summary>
     public NodeStop Stop => NodeStop.Of(System);
 
-    public JournalBacklog Backlog { get; } = new();
-
     /// <summary>Where the listener's requests can be sampled.</summary>
     public LoadTap Load { get; init; } = new();
 

@@ -118,7 +118,9 @@ public sealed class BatchLimitTests
         var single = listener.SendAsync("PUT", "/v0/entity?id=k", "v");
         await StartedAsync(listener, 1);
 
-        Assert.Equal("503 not-applied", (await listener.PostAsync(Batch.Puts(1))).Outcomes());
+        var refused = await listener.PostAsync(Batch.Puts(1), "?timeout=1");
+
+        Assert.Equal((503, "not-applied"), (refused.Status, refused.Problem().GetProperty("outcome").GetString()));
         release();
         Assert.Equal(201, (await single).Status);
     }

@@ -1,4 +1,3 @@
-using KvHttp.Load;
 using KvHttp.Tests.Batches;
 
 namespace KvHttp.Tests.Transactions;
@@ -7,8 +6,8 @@ public sealed class TransactionLimitTests : IAsyncLifetime
 {
     private const int Mebibyte = 1 << 20;
 
-    /// <summary>Of the largest transactions, for the same keys: the first four, and a lane full of the crowd.</summary>
-    private const int LargeOnesAdmitted = 4 + 7;
+    /// <summary>Of those that write the same 32 keys: the first four, and a window full of the crowd.</summary>
+    private const int LargeOnesAdmitted = 4 + 58;
 
     private static readonly TransactionRefused Refused = new(0, null, 2, 3);
 
@@ -29,8 +28,8 @@ public sealed class TransactionLimitTests : IAsyncLifetime
     [Fact]
     public async Task A_crowd_of_large_transactions_waits_at_its_own_expense_while_plain_requests_go_on()
     {
-        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(128)));
-        var late = _listener.TransactAsync(Batch.Puts(128));
+        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(32)));
+        var late = _listener.TransactAsync(Batch.Puts(32));
         await _listener.WaitingAsync(1);
         Assert.Equal(201, (await _listener.SendAsync("PUT", "/v0/entity?id=k0", "v", "If-None-Match: *")).Status);
         Assert.Equal(201, (await _listener.SendAsync("POST", "/v0/view")).Status);
@@ -46,8 +45,8 @@ public sealed class TransactionLimitTests : IAsyncLifetime
     [Fact]
     public async Task A_crowd_on_some_keys_does_not_hold_up_a_transaction_of_others()
     {
-        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(128)));
-        var late = _listener.TransactAsync(Batch.Puts(128));
+        await HoldAsync<TransactionRequest>(LargeOnesAdmitted, Transaction(Batch.Puts(32)));
+        var late = _listener.TransactAsync(Batch.Puts(32));
         await _listener.WaitingAsync(1);
         _listener.Front.Answer = _ => Refused;
 
@@ -68,7 +67,7 @@ public sealed class TransactionLimitTests : IAsyncLifetime
             Assert.Equal(412, (await client.ReadAsync()).Status);
         _time.Advance(TimeSpan.FromSeconds(1));
 
-        await HoldAsync<PutEntity>(2 * StandingQueue.MinLimit, Listener.Request("PUT", "/v0/entity?id=k", "v"));
+        await HoldAsync<PutEntity>(128, Listener.Request("PUT", "/v0/entity?id=k", "v"));
 
         Release(new Written(new(1), 2, 3));
     }
@@ -76,17 +75,17 @@ public sealed class TransactionLimitTests : IAsyncLifetime
     [Fact]
     public async Task When_plain_writes_find_the_node_overloaded_transactions_give_way()
     {
-        await HoldAsync<PutEntity>(1, Listener.Request("PUT", "/v0/entity?id=k&timeout=9000", "v"));
-        _time.Advance(TimeSpan.FromSeconds(5));
-        Release(new Written(new(1), 2, 3));
-        Assert.Equal(201, (await _clients[0].ReadAsync()).Status);
-        await HoldAsync<TransactionRequest>(1, Transaction(Batch.Puts(128)));
+        await HoldAsync<PutEntity>(1, Listener.Request("PUT", "/v0/entity?id=k", "v"));
+        _time.Advance(TimeSpan.FromSeconds(2));
+        Release(new NotEnoughReplicas(2, 1, 3, true, "late"));
+        Assert.Equal(504, (await _clients[0].ReadAsync()).Status);
+        await HoldAsync<TransactionRequest>(1, Transaction(Batch.Puts(16)));
 
         // Half of this timeout is no time to wait.
-        var response = await _listener.TransactAsync(Batch.Puts(1), "?timeout=1");
+        var response = await _listener.TransactAsync(Batch.Puts(16), "?timeout=1");
 
         Assert.Equal(503, response.Status);
-        Assert.Contains("transactions arrive faster", response.Text);
+        Assert.Contains("the node is overloaded", response.Text);
         Release(Refused);
     }
 
@@ -118,9 +117,8 @@ public sealed class TransactionLimitTests : IAsyncLifetime
         {
             _clients.Add(await _listener.ConnectAsync());
             await _clients[^1].SendAsync(request);
+            await Eventually.Holds(() => front.Requests.Count(one => one is T) > i, $"request {i} has started");
         }
-
-        await Eventually.Holds(() => front.Requests.Count(one => one is T) == count, $"{count} requests have started");
     }
 
     /// <summary>Those that have their answer already ignore this one.</summary>

@@ -28,7 +28,7 @@ public sealed class CoreTests
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
-        "SpaceSaving", "Ranking", "TopReport",
+        "SpaceSaving", "Ranking", "TopReport", "WindowSize", "FairQueue",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",

@@ -103,8 +103,6 @@ internal sealed class Journal(
                 Unhandled(message);
                 break;
         }
-
-        node.Backlog.IsFull = _groups.Backlog >= settings.MemtableSize;
     }
 
     private void OnNews(JournalMessage news)

@@ -1,0 +1,63 @@
+namespace KvHttp.Batches;
+
+/// <summary>
+/// A batch's part of a window. The batch waits for it once, and then passes it from one operation to the next. So a
+/// batch that has begun gets on with its work, and one that is larger than the window does not flood the replicas.
+/// </summary>
+internal sealed class BatchTurn(
+    FairWindows windows, FairWindow window, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
+{
+    private Turn _turn = turn;
+    private bool _isAlone = turn.Departure.IsAlone;
+    private (long Cost, int Count) _running;
+    private (long Cost, int Count) _unfinished = (operations.Sum(one => one.Work.Cost), operations.Count);
+
+    /// <summary>What a batch waits for, if it begins with so many operations.</summary>
+    public static Work WorkOf(IReadOnlyList<BatchOperation> operations, int atOnce) =>
+        new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce) { IsDivisible = true };
+
+    /// <summary>One operation may always run. On true, the caller must <see cref="End"/> it.</summary>
+    public bool TryBegin(BatchOperation operation)
+    {
+        var (cost, count) = (_running.Cost + operation.Work.Cost, _running.Count + 1);
+        if (_turn.TryGrowTo(cost, count) is { } grown)
+            _turn = grown;
+        else if (count > 1)
+            return false;
+        _running = (cost, count);
+        return true;
+    }
+
+    public void End(BatchOperation operation)
+    {
+        var cost = operation.Work.Cost;
+        _running = (_running.Cost - cost, _running.Count - 1);
+        _unfinished = (_unfinished.Cost - cost, _unfinished.Count - 1);
+    }
+
+    /// <summary>Returns what the batch no longer needs, and follows a window that has shrunk.</summary>
+    public void Trim() =>
+        _turn = _turn.Keep(Math.Clamp(window.Size, _running.Cost, _unfinished.Cost), _unfinished.Count);
+
+    /// <summary>Notes that a request goes to the front. The caller must report its <see cref="Answer"/>.</summary>
+    /// <returns>Null if its latency will say nothing about this window.</returns>
+    public Departure? Depart(BatchOperation operation, ClientRequest request)
+    {
+        var hasRival = request.NeedsBallot && windows.Ballots.Enter(request.Key, isCharged: true);
+        if (hasRival || operation.Options.IsWrite != (window == windows.Writes))
+            return null;
+        var departure = window.Depart(operation.Work, _isAlone);
+        _isAlone = false;
+        return departure;
+    }
+
+    public void Answer(ClientRequest request, Departure? departure, ClientReply? reply)
+    {
+        if (request.NeedsBallot)
+            windows.Ballots.Leave(request.Key, isCharged: true);
+        if (departure is { } measured && reply is not null)
+            window.Learn(measured, reply);
+    }
+
+    public void Dispose() => _turn.Dispose();
+}

@@ -1,0 +1,177 @@
+namespace KvHttp.Load;
+
+/// <summary>
+/// Keeps the work in flight within a <see cref="WindowSize"/>. Further requests wait in a <see cref="FairQueue{T}"/>
+/// before anything is written, and are refused if their turn does not come in time. Thread-safe. While no request
+/// waits for room, none waits for the lock either.
+/// </summary>
+/// <param name="onRefused">Gets the client and the cost of each request that has waited long and in vain.</param>
+internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<string, long> onRefused)
+{
+    /// <summary>A request that gives up sooner, because of its short timeout, is no sign of overload.</summary>
+    public static readonly TimeSpan LongWait = TimeSpan.FromMilliseconds(100);
+
+    private readonly Lock _lock = new();
+    private readonly Flows _flows = new(limits.MaxRequests);
+    private readonly FairQueue<QueuedWork> _queue = new();
+
+    private readonly WindowSize? _size =
+        limits.OverloadWait is { } wait ? new(limits.FirstSize, limits.MaxSize, wait) : null;
+
+    private volatile int _waiting;
+
+    public int Waiting => _waiting;
+
+    public long Size => _size?.Current ?? limits.MaxSize;
+
+    /// <summary>The cost in flight.</summary>
+    public long Load => _flows.Cost;
+
+    private TimeSpan Now => time.GetElapsedTime(0);
+
+    public Flow FlowOf(string client, in Work work) => _flows.Of(client, work);
+
+    /// <param name="timeout">The request's remaining time, of which it may wait for half.</param>
+    /// <param name="gone">Ends the wait when the client has left.</param>
+    /// <param name="stopping">Ends the wait when the node stops.</param>
+    public ValueTask<Turn> EnterAsync(
+        Flow flow, in Work work, TimeSpan timeout, CancellationToken gone = default,
+        CancellationToken stopping = default)
+    {
+        var granted = Fit(work);
+        return TryTake(flow, granted, out var load)
+            ? new(TurnOf(flow, granted, load))
+            : WaitAsync(new QueuedWork(flow, work, Now, timeout), gone, stopping);
+    }
+
+    /// <summary>Takes room that is nobody else's due. The caller must <see cref="Return"/> it.</summary>
+    public bool TryTake(Flow flow, in Work work, out long load)
+    {
+        load = 0;
+        var mayGo = (_waiting == 0 && _flows.HasRoom(work, Size))
+            || (!flow.IsWaiting && _flows.IsWithinShare(flow, work, Size));
+        return mayGo && _flows.TryTake(flow, work, out load);
+    }
+
+    public void Return(Flow flow, long cost, int requests)
+    {
+        _flows.Return(flow, cost, requests);
+        if (_waiting == 0)
+            return;
+        lock (_lock)
+            Admit(flow);
+    }
+
+    /// <summary>For an operation that starts within the turn of its batch.</summary>
+    public Departure Depart(in Work work, bool isAlone) => new(work, Now, Math.Max(Load, work.Cost), isAlone);
+
+    /// <summary>Skips the sample if another thread has the lock: there are plenty of samples then.</summary>
+    public void Learn(in Departure request, ClientReply reply)
+    {
+        if (_size is null || reply is Unavailable or Unsupported || !_lock.TryEnter())
+            return;
+        try
+        {
+            _size.OnAnswer(request, isServed: reply is not NotEnoughReplicas, Load, Now);
+        }
+        finally
+        {
+            _lock.Exit();
+        }
+    }
+
+    private async ValueTask<Turn> WaitAsync(QueuedWork queued, CancellationToken gone, CancellationToken stopping)
+    {
+        LinkedListNode<QueuedWork> place;
+        ITimer timer;
+        lock (_lock)
+        {
+            _size?.OnFull(queued.Arrived);
+            place = _queue.Add(queued.Flow.Line, queued);
+            timer = time.CreateTimer(GiveUp, place, queued.MaxWait, Timeout.InfiniteTimeSpan);
+            // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
+            Interlocked.Increment(ref _waiting);
+            Admit(queued.Flow);
+        }
+
+        using (timer)
+        using (gone.UnsafeRegister(GiveUp, place))
+        using (stopping.UnsafeRegister(GiveUp, place))
+            return await queued.Task;
+    }
+
+    private void GiveUp(object? state)
+    {
+        var place = (LinkedListNode<QueuedWork>)state!;
+        lock (_lock)
+        {
+            if (place.Value.Task.IsCompleted)
+                return;
+            Refuse(place, Now);
+            Admit(place.Value.Flow);
+        }
+    }
+
+    /// <param name="changed">A flow that may have fallen below its share.</param>
+    private void Admit(Flow changed)
+    {
+        var now = Now;
+        _size?.Advance(now, time.GetUtcNow());
+        var goesOn = true;
+        while (goesOn && _queue.Next() is { } line)
+            goesOn = TryDecide(NextOf(line, now), now, isItsTurn: true);
+        for (goesOn = true; goesOn && changed.IsWaiting;)
+            goesOn = TryDecide(NextOf(changed.Line, now), now, isItsTurn: false);
+        _waiting = _queue.Count;
+    }
+
+    /// <summary>If not all can be served, the newest goes first, since it has the most time left.</summary>
+    private LinkedListNode<QueuedWork> NextOf(FairQueue<QueuedWork>.Line line, TimeSpan now) =>
+        IsStale(line.Requests.First!.Value, now) ? line.Requests.Last! : line.Requests.First;
+
+    private bool IsStale(QueuedWork queued, TimeSpan now) =>
+        _size?.IsOverloaded(now) == true && now - queued.Arrived > queued.MaxWait / 2;
+
+    /// <returns>False if the request must go on waiting.</returns>
+    private bool TryDecide(LinkedListNode<QueuedWork> place, TimeSpan now, bool isItsTurn)
+    {
+        var queued = place.Value;
+        var (flow, work, waited) = (queued.Flow, Fit(queued.Work), now - queued.Arrived);
+        if (!(isItsTurn ? _flows.HasRoom(work, Size) : _flows.IsWithinShare(flow, work, Size)))
+            return false;
+        // On a busy node the timer may be late.
+        if (waited > queued.MaxWait || (IsStale(queued, now) && !_size!.CanFinish(work, queued.Timeout - waited)))
+        {
+            Refuse(place, now);
+            return true;
+        }
+
+        if (!_flows.TryTake(flow, work, out var load))
+            return false;
+        _queue.Remove(flow.Line, place, isItsTurn ? work.Cost : 0);
+        queued.SetResult(TurnOf(flow, work, load) with { Waited = waited });
+        return true;
+    }
+
+    private void Refuse(LinkedListNode<QueuedWork> place, TimeSpan now)
+    {
+        var queued = place.Value;
+        _queue.Remove(queued.Flow.Line, place, cost: 0);
+        if (now - queued.Arrived >= LongWait)
+        {
+            _size?.OnRefused(now);
+            onRefused(queued.Flow.Client, queued.Work.Cost);
+        }
+
+        queued.SetResult(default);
+    }
+
+    private Work Fit(in Work work) => work with
+    {
+        Cost = work.IsDivisible ? Math.Min(work.Cost, Size) : work.Cost,
+        Requests = Math.Max(1, Math.Min(work.Requests, _flows.MaxRequestsOfOne)),
+    };
+
+    private Turn TurnOf(Flow flow, in Work work, long load) =>
+        new(this, flow, new Departure(work, Now, load, IsAlone: load == work.Cost));
+}

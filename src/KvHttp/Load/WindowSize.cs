@@ -1,0 +1,148 @@
+namespace KvHttp.Load;
+
+/// <summary>
+/// Decides how much work a node has in flight. By Little's law, the load divided by its latency is the rate at which
+/// the ring works for this node, whatever limits it. The window is that rate times a target latency: what requests take
+/// without load, plus half of <paramref name="overloadWait"/>. It grows while answers beat the target, and shrinks once
+/// they miss it by as much again.
+/// </summary>
+internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
+{
+    /// <summary>Enough small requests to keep a node busy, and too few to form a queue.</summary>
+    public const long Smallest = 64 * Work.Unit;
+
+    /// <summary>No window is inferred from a load that is smaller by more than this factor.</summary>
+    private const int MaxGrowth = 4;
+
+    /// <summary>Unlike a lone write, one among many first waits for the commit that is under way.</summary>
+    private const double BusyFactor = 1.5;
+
+    private readonly double _allowance = overloadWait.TotalSeconds / 2;
+    private readonly long _max = max;
+    private readonly long _min = Math.Min(Smallest, max);
+    private readonly long _first = first;
+    private long _size = first;
+    private Averages? _recent;
+
+    /// <summary>The seconds that one trip to the replicas takes without load; null = not seen yet.</summary>
+    private double? _baseline;
+
+    /// <summary>Answers have been late since the node was last calm, so the ring's limit is near.</summary>
+    private bool _hasMetLimit;
+
+    private TimeSpan _calmAt;
+    private TimeSpan _overloadedUntil;
+    private long _period;
+    private (TimeSpan From, TimeSpan Until)? _measuring;
+
+    public long Current => _measuring is null ? _size : _min;
+
+    /// <summary>Whether a request has lately waited in vain.</summary>
+    public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
+
+    /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
+    public bool CanFinish(in Work work, TimeSpan left) => _recent is not { } recent
+        || left.TotalSeconds > BusyFactor * recent.Latency * Math.Min(1, work.Trips / recent.Trips);
+
+    /// <summary>A request has found no room. After a calm time, an old shortage must not refuse a burst.</summary>
+    public void OnFull(TimeSpan now)
+    {
+        if (now >= _calmAt)
+        {
+            _size = Math.Max(_size, _first);
+            _hasMetLimit = false;
+        }
+
+        PostponeCalm(now);
+    }
+
+    /// <summary>A request has waited long and in vain.</summary>
+    public void OnRefused(TimeSpan now)
+    {
+        PostponeCalm(now);
+        _overloadedUntil = now + 4 * overloadWait;
+    }
+
+    /// <summary>
+    /// An overloaded node never sees the latency without load, so now and then it lets its window run empty, as BBR
+    /// does (Cardwell et al., 2016). All nodes do so at the same time of day. Otherwise each would take the others'
+    /// queue for slow hardware, and add its own allowance on top.
+    /// </summary>
+    public void Advance(TimeSpan now, DateTimeOffset timeOfDay)
+    {
+        var (period, intoPeriod) = Math.DivRem(timeOfDay.UtcTicks, 10 * overloadWait.Ticks);
+        if (period != _period && intoPeriod < overloadWait.Ticks && IsOverloaded(now))
+            _measuring = (now, now + overloadWait + TimeSpan.FromSeconds(2 * (_recent?.Latency ?? 0)));
+        else if (now >= _measuring?.Until)
+            _measuring = null;
+        _period = period;
+    }
+
+    /// <param name="load">The cost in flight now, with the answered request.</param>
+    public void OnAnswer(in Departure request, bool isServed, long load, TimeSpan now)
+    {
+        var (work, latency) = (request.Work, Math.Max(1e-6, (now - request.At).TotalSeconds));
+        // A quick failure says nothing about the load.
+        if (!isServed && latency < UsualFor(work.Trips) + 2 * _allowance)
+            return;
+        var isLight = Math.Max(request.Load, load) <= Math.Max(_min + Work.Unit, work.Cost);
+        if (isServed && (request.IsAlone || isLight))
+            LearnBaseline(latency / work.Trips, request.At);
+
+        var seen = new Averages(request.Load, work.Cost, latency, work.Trips);
+        // The averages span about half a window.
+        var recent = _recent?.Toward(seen, Math.Min(0.5, 2.0 * work.Cost / request.Load)) ?? seen;
+        _recent = recent;
+        if (recent.Latency / recent.Trips < _baseline)
+            _baseline = recent.Latency / recent.Trips;
+        Resize(recent, mayShrink: !isLight || !isServed, now);
+    }
+
+    private void LearnBaseline(double trip, TimeSpan began)
+    {
+        if (began >= _measuring?.From)
+            (_baseline, _measuring) = (trip, null);
+        else
+            _baseline = (trip + (_baseline ?? trip)) / 2;
+    }
+
+    private void Resize(in Averages recent, bool mayShrink, TimeSpan now)
+    {
+        var usual = UsualFor(recent.Trips);
+        var queued = recent.Latency - usual;
+        var fitting = recent.Load * Math.Min(MaxGrowth, (usual + _allowance) / recent.Latency);
+        if (queued > 2 * _allowance && mayShrink)
+        {
+            _size = Math.Clamp((long)fitting, _min, Math.Max(_min, _size));
+            _hasMetLimit = true;
+            PostponeCalm(now);
+        }
+        else if (queued < _allowance)
+        {
+            // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
+            var hoped = (recent.Load - recent.Cost) * _allowance / Math.Max(queued, _allowance / MaxGrowth);
+            _size = Math.Clamp((long)(_hasMetLimit ? fitting : Math.Max(fitting, hoped)), _size, _max);
+        }
+    }
+
+    /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
+    private double UsualFor(double trips) =>
+        Math.Min(BusyFactor * trips * (_baseline ?? 0), 2 * _allowance * Math.Max(2, trips));
+
+    private void PostponeCalm(TimeSpan now) => _calmAt = now + 4 * overloadWait;
+
+    /// <summary>Of the latest answers, weighted by their cost. The latency is in seconds.</summary>
+    private readonly record struct Averages(double Load, double Cost, double Latency, double Trips)
+    {
+        public Averages Toward(in Averages seen, double weight) => new(
+            double.Lerp(Load, seen.Load, weight),
+            double.Lerp(Cost, seen.Cost, weight),
+            double.Lerp(Latency, seen.Latency, weight),
+            double.Lerp(Trips, seen.Trips, weight));
+    }
+}
+
+/// <summary>The moment at which a request went to the replicas.</summary>
+/// <param name="Load">The cost in flight then, with this request.</param>
+/// <param name="IsAlone">Nothing of this node was ahead of it.</param>
+internal readonly record struct Departure(Work Work, TimeSpan At, long Load, bool IsAlone);

@@ -1,0 +1,42 @@
+namespace KvHttp.Load;
+
+/// <summary>What a request takes of a <see cref="FairWindow"/>.</summary>
+/// <param name="Cost">The bytes of its values, and a <see cref="Unit"/> for each step.</param>
+/// <param name="Requests">How many requests it may have open at one replica.</param>
+/// <param name="Trips">How often in a row it waits for the replicas.</param>
+internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
+{
+    /// <summary>A small request takes about as much processor time as so many bytes of a large value.</summary>
+    public const int Unit = 2 << 10;
+
+    /// <summary>Two trips each for the intents, the decision and the values.</summary>
+    private const int TransactionTrips = 6;
+
+    /// <summary>It may wait for other requests of its keys.</summary>
+    public bool HasBallots { get; init; }
+
+    /// <summary>A batch can make do with less, by running fewer operations at once.</summary>
+    public bool IsDivisible { get; init; }
+
+    public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
+
+    /// <param name="size">The bytes that the answer is expected to have.</param>
+    public static Work OfRead(long size) => new(Unit + size);
+
+    /// <summary>A page is fetched in several parts.</summary>
+    public static Work OfScan(long size) => new(8 * Unit + size, Trips: 4);
+
+    /// <summary>A ballot has two phases, and a large value first asks for the key's version.</summary>
+    public static Work OfWrite(int size, bool needsBallot) => needsBallot
+        ? new(2 * Unit + size, Trips: 2) { HasBallots = true }
+        : new(Unit + size, Trips: size > MemoryBudget.SmallValue ? 2 : 1);
+
+    /// <summary>Each written key takes two ballots, which both carry its value.</summary>
+    public static Work Of(TransactionRequest request) => new(
+        request.Operations.Sum(operation => operation.Writes ? 4L * Unit + 2L * operation.Value.Length : Unit),
+        request.Operations.Sum(operation => operation.Writes ? 2 : 1) + (request.Writes ? 2 : 0),
+        request.Writes ? TransactionTrips : 2)
+    {
+        HasBallots = true,
+    };
+}

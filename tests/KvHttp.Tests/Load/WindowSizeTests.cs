@@ -1,0 +1,121 @@
+using KvHttp.Load;
+
+namespace KvHttp.Tests.Load;
+
+public sealed class WindowSizeTests
+{
+    private const long First = 1 << 20;
+
+    private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
+
+    private readonly WindowSize _size = new(First, 32 * First, Second / 2);
+
+    [Theory]
+    [InlineData(1000, 100, 0, 2, 800)]
+    [InlineData(5000, 100, 0, 2, 800)]
+    [InlineData(1000, 100, 300, 2, 1200)]
+    [InlineData(1000, 100, 600, 2, 1600)]
+    [InlineData(40, 100_000, 0, 20, 900)]
+    [InlineData(200, 100_000, 0, 2, 800)]
+    [InlineData(200, 100_000, 300, 2, 1600)]
+    [InlineData(25, 1_000_000, 0, 2, 900)]
+    [InlineData(4, 1_000_000, 0, 20, 1600)]
+    public void At_ten_times_its_capacity_a_ring_keeps_working_and_leaves_no_backlog(
+        int capacity, int size, int link, int sync, int latency)
+    {
+        var ring = new ModelRing(capacity, size) { Link = link, Sync = sync };
+        var before = ring.Run(seconds: 10, load: 0.2);
+
+        var (onset, lasting) = (ring.Run(seconds: 5, load: 10), ring.Run(seconds: 30, load: 10));
+        ring.Run(seconds: 3, load: 0.5);
+        var after = ring.Run(seconds: 10, load: 0.5);
+
+        Assert.True(lasting is { Useful: >= 70, Unknown: 0 } && lasting.Percentile95 <= latency, $"{lasting}");
+        Assert.True(onset.Unknown <= onset.Refused / 50, $"{onset}");
+        Assert.Equal((0, 0), (before.Refused + before.Unknown, after.Refused + after.Unknown));
+    }
+
+    [Theory]
+    [InlineData(300, 2)]
+    [InlineData(1200, 2)]
+    [InlineData(0, 300)]
+    [InlineData(300, 300)]
+    public void Slow_hardware_is_no_overload_from_the_start_on(int link, int sync)
+    {
+        var tally = new ModelRing(10_000, 100) { Link = link, Sync = sync }.Run(seconds: 30, load: 0.08, nodes: 1);
+
+        Assert.Equal((0, 0), (tally.Refused, tally.Unknown));
+    }
+
+    [Fact]
+    public void Hardware_that_turns_slow_under_load_is_measured_anew()
+    {
+        var ring = new ModelRing(1000, 100) { Link = 100 };
+        ring.Run(seconds: 5, load: 0.8, nodes: 1);
+
+        ring.Link = 700;
+
+        ring.Run(seconds: 10, load: 0.8, nodes: 1);
+        Assert.Equal(0, ring.Run(seconds: 10, load: 0.8, nodes: 1).Refused);
+    }
+
+    [Theory]
+    [InlineData(1000, 100)]
+    [InlineData(40, 100_000)]
+    public void A_stall_at_the_start_of_an_overload_does_not_leave_a_longer_queue(int capacity, int size)
+    {
+        var ring = new ModelRing(capacity, size);
+        ring.Stall(seconds: 1);
+        ring.Run(seconds: 10, load: 3);
+
+        Assert.InRange(ring.Run(seconds: 20, load: 3).Percentile95, 0, 800);
+    }
+
+    [Fact]
+    public void Nodes_that_join_an_overload_do_not_take_its_queue_for_slow_hardware()
+    {
+        var ring = new ModelRing(1000, 100);
+
+        for (var nodes = 1; nodes <= 3; nodes++)
+            ring.Run(seconds: 7, load: 5, nodes);
+
+        Assert.InRange(ring.Run(seconds: 30, load: 5).Percentile95, 0, 800);
+    }
+
+    [Theory]
+    [InlineData(10_000, 100, 0, 2000)]
+    [InlineData(10_000, 100, 300, 2000)]
+    [InlineData(500, 100_000, 0, 300)]
+    public void A_burst_on_an_idle_ring_succeeds(int capacity, int size, int link, int burst)
+    {
+        var tally = new ModelRing(capacity, size) { Link = link }.Run(seconds: 5, load: 0, nodes: 1, burst);
+
+        Assert.Equal(burst, tally.Latencies.Count);
+    }
+
+    [Fact]
+    public void Requests_that_fail_at_once_do_not_hide_a_queue()
+    {
+        for (var request = 0; request < 100; request++)
+        {
+            Answer(Second / 1000, isServed: false);
+            Answer(Second, isServed: true);
+        }
+
+        Assert.Equal(First / 4, _size.Current);
+    }
+
+    [Fact]
+    public void Missed_deadlines_shrink_the_window_until_the_node_has_been_calm()
+    {
+        Answer(2 * Second, isServed: false);
+
+        _size.OnFull(3 * Second);
+        Assert.Equal(WindowSize.Smallest, _size.Current);
+        _size.OnFull(5 * Second);
+        Assert.Equal(First, _size.Current);
+    }
+
+    private void Answer(TimeSpan latency, bool isServed) =>
+        _size.OnAnswer(new Departure(new Work(Work.Unit), TimeSpan.Zero, First, false), isServed, First, latency);
+}
