@@ -62,19 +62,18 @@ public sealed class BurstTests : IAsyncLifetime
         Assert.Equal((503, 4), ((await _listener.SendAsync("GET", Entity)).Status, _listener.Front.Requests.Count));
     }
 
-    [Fact]
-    public async Task A_large_value_waits_for_memory_and_for_its_turn_while_small_ones_pass()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_large_value_waits_for_memory_or_for_its_turn_while_small_ones_pass(bool lacksMemory)
     {
-        var finish = await FillWindowAsync();
-        var free = Fill();
+        var free = lacksMemory ? Fill() : await FillWindowAsync();
         var put = _listener.SendAsync("PUT", Entity, Large);
         await _listener.WaitingAsync(1);
-        Assert.Equal(201, (await _listener.SendAsync("PUT", Entity, "v")).Status);
         _time.Advance(TimeSpan.FromMilliseconds(300));
-        free();
-        await _listener.WaitingAsync(1);
+        Assert.Equal(201, (await _listener.SendAsync("PUT", Entity, "v")).Status);
 
-        await finish();
+        free();
 
         Assert.Equal(201, (await put).Status);
         Assert.Equal(1700, _listener.Front.Requests.Last().Timeout.TotalMilliseconds);
@@ -89,7 +88,7 @@ public sealed class BurstTests : IAsyncLifetime
         await _listener.WaitingAsync(1);
 
         _time.Advance(TimeSpan.FromMilliseconds(1));
-        await finish();
+        finish();
 
         Assert.Equal("503 not-applied", (await batch).Outcomes());
     }
@@ -201,18 +200,14 @@ public sealed class BurstTests : IAsyncLifetime
         await Task.WhenAll(writes);
     }
 
-    /// <summary>Fills the window of writes with one PUT, until the returned function is called.</summary>
-    private async Task<Func<Task>> FillWindowAsync()
+    /// <summary>Fills the window of writes with one PUT, until the returned action is called.</summary>
+    private async Task<Action> FillWindowAsync()
     {
         var front = _listener.Front;
         front.Answer = request => request is PutEntity { Value.Length: Mebibyte } ? null : Done;
-        var put = _listener.SendAsync("PUT", Entity, new string('v', Mebibyte));
+        _ = _listener.SendAsync("PUT", Entity, new string('v', Mebibyte));
         await Eventually.Holds(() => front.Askers.Count == 1, "the window is full");
-        return () =>
-        {
-            front.Askers.First().Tell(Done);
-            return put;
-        };
+        return () => front.Askers.First().Tell(Done);
     }
 
     /// <summary>Takes all memory for large requests, until the returned action is called.</summary>

@@ -33,7 +33,8 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
     private long _period;
-    private (TimeSpan From, TimeSpan Until)? _measuring;
+    private bool _wasMeasuredSlow;
+    private (TimeSpan From, TimeSpan Until, bool HasSample)? _measuring;
 
     public long Current => _measuring is null ? _size : _min;
 
@@ -71,10 +72,13 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     public void Advance(TimeSpan now, DateTimeOffset timeOfDay)
     {
         var (period, intoPeriod) = Math.DivRem(timeOfDay.UtcTicks, 10 * overloadWait.Ticks);
-        if (period != _period && intoPeriod < overloadWait.Ticks && IsOverloaded(now))
-            _measuring = (now, now + overloadWait + TimeSpan.FromSeconds(2 * (_recent?.Latency ?? 0)));
+        var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
+        var isDue = period != _period && intoPeriod < overloadWait.Ticks;
+        // On slow hardware an empty window idles for long, so most periods are left out.
+        if (isDue && (_size == _min || (IsOverloaded(now) && (!_wasMeasuredSlow || period % 4 == 0))))
+            _measuring = (now + drain, now + 2 * drain + overloadWait, HasSample: false);
         else if (now >= _measuring?.Until)
-            _measuring = null;
+            EndMeasuring();
         _period = period;
     }
 
@@ -87,7 +91,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
             return;
         var isLight = Math.Max(request.Load, load) <= Math.Max(_min + Work.Unit, work.Cost);
         if (isServed && (request.IsAlone || isLight))
-            LearnBaseline(latency / work.Trips, request.At);
+            LearnBaseline(latency / work.Trips, request.At, now);
 
         var seen = new Averages(request.Load, work.Cost, latency, work.Trips);
         // The averages span about half a window.
@@ -98,12 +102,30 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         Resize(recent, mayShrink: !isLight || !isServed, now);
     }
 
-    private void LearnBaseline(double trip, TimeSpan began)
+    private void EndMeasuring()
     {
-        if (began >= _measuring?.From)
-            (_baseline, _measuring) = (trip, null);
+        _wasMeasuredSlow = _measuring is { HasSample: true } && _baseline > _allowance;
+        _measuring = null;
+    }
+
+    private void LearnBaseline(double trip, TimeSpan began, TimeSpan now)
+    {
+        if (_measuring is not { } measuring || began < measuring.From)
+        {
+            // In a crowded ring, even a lone request meets the queue of other nodes.
+            if (_baseline is null || trip < _baseline || now >= _calmAt)
+                _baseline = (trip + (_baseline ?? trip)) / 2;
+        }
+        else if (measuring.HasSample)
+        {
+            _baseline = Math.Min(trip, _baseline ?? trip);
+        }
         else
-            _baseline = (trip + (_baseline ?? trip)) / 2;
+        {
+            _baseline = trip;
+            // The other nodes' windows may take a little longer to run empty.
+            _measuring = measuring with { Until = began + overloadWait / 2, HasSample = true };
+        }
     }
 
     private void Resize(in Averages recent, bool mayShrink, TimeSpan now)
@@ -120,14 +142,18 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         else if (queued < _allowance)
         {
             // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
-            var hoped = (recent.Load - recent.Cost) * _allowance / Math.Max(queued, _allowance / MaxGrowth);
+            var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), _allowance / MaxGrowth);
+            var hoped = (recent.Load - recent.Cost) * _allowance / added;
             _size = Math.Clamp((long)(_hasMetLimit ? fitting : Math.Max(fitting, hoped)), _size, _max);
         }
     }
 
     /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
-    private double UsualFor(double trips) =>
-        Math.Min(BusyFactor * trips * (_baseline ?? 0), 2 * _allowance * Math.Max(2, trips));
+    private double UsualFor(double trips)
+    {
+        var (alone, cap) = (trips * (_baseline ?? 0), 2 * _allowance * Math.Max(2, trips));
+        return Math.Min(BusyFactor * alone, Math.Clamp(alone, cap, cap + _allowance));
+    }
 
     private void PostponeCalm(TimeSpan now) => _calmAt = now + 4 * overloadWait;
 

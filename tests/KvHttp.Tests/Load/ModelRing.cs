@@ -74,7 +74,8 @@ internal sealed class ModelRing(int capacity, int size)
     {
         if (_diskFreeAt > _now || _unwritten.Count == 0)
             return;
-        var group = Math.Min(_unwritten.Count, Math.Max(1, (8 << 20) / size));
+        // Small requests are limited by the processor, which hands them on as it gets to them.
+        var group = Math.Min(_unwritten.Count, _work.Trips == 1 ? capacity * (50 + Sync) / 1000 : (8 << 20) / size);
         _diskFreeAt = _now + Sync + 1000.0 * group / capacity;
         for (; group > 0; group--)
             _answers.Enqueue((_unwritten.Dequeue(), true), _diskFreeAt + _work.Trips * Link);
@@ -92,6 +93,7 @@ internal sealed class ModelRing(int capacity, int size)
             tally.Latencies.Add((Now - request.Departure.At).TotalMilliseconds);
         else
             tally.Unknown++;
+        Admit(node, tally);
     }
 
     internal sealed record Tally(int Capacity)
