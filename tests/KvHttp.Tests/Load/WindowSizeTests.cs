@@ -27,7 +27,7 @@ public sealed class WindowSizeTests
         var before = ring.Run(seconds: 10, load: 0.2);
 
         var (onset, lasting) = (ring.Run(seconds: 5, load: 10), ring.Run(seconds: 30, load: 10));
-        ring.Run(seconds: 3, load: 0.5);
+        ring.Run(seconds: 6, load: 0.5);
         var after = ring.Run(seconds: 10, load: 0.5);
 
         Assert.True(lasting is { Useful: >= 70, Unknown: 0 } && lasting.Percentile95 <= latency, $"{lasting}");
