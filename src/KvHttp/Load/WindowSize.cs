@@ -33,7 +33,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
     private long _period;
-    private int _slowMeasurements;
+    private bool _wasMeasuredSlow;
     private (TimeSpan From, TimeSpan Until, bool HasSample)? _measuring;
 
     public long Current => _measuring is null ? _size : _min;
@@ -75,7 +75,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
         var isDue = period != _period && intoPeriod < overloadWait.Ticks;
         // On slow hardware an empty window idles for long, so most periods are left out.
-        if (isDue && (_size == _min || (IsOverloaded(now) && (_slowMeasurements < 2 || period % 4 == 0))))
+        if (isDue && (_size == _min || (IsOverloaded(now) && (!_wasMeasuredSlow || period % 4 == 0))))
             _measuring = (now + drain, now + 2 * drain + overloadWait, HasSample: false);
         else if (now >= _measuring?.Until)
             EndMeasuring();
@@ -104,7 +104,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
 
     private void EndMeasuring()
     {
-        _slowMeasurements = _measuring is { HasSample: true } && _baseline > _allowance ? _slowMeasurements + 1 : 0;
+        _wasMeasuredSlow = _measuring is { HasSample: true } && _baseline > _allowance;
         _measuring = null;
     }
 
