@@ -16,7 +16,7 @@ var onThisSystem = $"NotOn!={(OperatingSystem.IsWindows() ? "Windows" : Operatin
 // None of these can run without a browser.
 const string BrowserTests = "KvWeb.Tests";
 
-string[] releasedCommits = ["f1ccff8", "7476095", "378cccb", "1a02457"];
+string[] releasedCommits = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5"];
 
 string[] onlyCompute =
     ["KvSimulation.Tests", "Style.Tests", "KvHistory.Tests", "KvMutants.Tests", "Simulator.Tests", "KvMessages.Tests"];

@@ -18,6 +18,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
     [InlineData("7476095")]
     [InlineData("378cccb")]
     [InlineData("1a02457")]
+    [InlineData("ffebee5")]
     public async Task Released_packages_share_cache_entries_and_a_lease_with_those_of_today(string commit)
     {
         var options = ring.Options();

@@ -22,6 +22,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ["7476095"] = new(2026, 12, 28, 13, 30, 0, TimeSpan.Zero),
         ["378cccb"] = new(2026, 12, 30, 13, 30, 0, TimeSpan.Zero),
         ["1a02457"] = new(2027, 1, 1, 5, 30, 0, TimeSpan.Zero),
+        ["ffebee5"] = new(2027, 1, 2, 6, 30, 0, TimeSpan.Zero),
     };
 
     /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
@@ -39,7 +40,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("killed", "abc", 0)]
     [InlineData("backup", "a", 30)]
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
-        AssertWhole("1a02457", archive, letters, days);
+        AssertWhole("ffebee5", archive, letters, days);
 
     [Theory, Needs(Need.Time)]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -51,6 +52,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("378cccb", "stopped", "a", 30)]
     [InlineData("378cccb", "killed", "abc", 0)]
     [InlineData("378cccb", "backup", "a", 30)]
+    [InlineData("1a02457", "stopped", "a", 30)]
+    [InlineData("1a02457", "killed", "abc", 0)]
+    [InlineData("1a02457", "backup", "a", 30)]
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 

@@ -6,7 +6,7 @@ namespace KvCluster.Tests.Releases;
 
 /// <summary>
 /// A crowd on a few accounts of five nodes. Three run transactions in groups, forward them and add. The other two are
-/// of the latest release, which does none of that, but finishes and aborts what the three have begun.
+/// of 1.1.0-alpha.0.1421, which does none of that, but finishes and aborts what the three have begun.
 /// </summary>
 public sealed class MixedBankTests : IDisposable
 {
@@ -15,7 +15,7 @@ public sealed class MixedBankTests : IDisposable
     /// <summary>They ask the first two nodes: one of each build, and never both dead.</summary>
     private const int Auditors = 2;
 
-    private static readonly ReleasedBuild Released = new(ReleasedBuild.Latest);
+    private static readonly ReleasedBuild Released = new(ReleasedBuild.BeforeHealth);
 
     private readonly Cluster _cluster = new(new RingOptions { JoinsCluster = false });
     private readonly Stopwatch _clock = Stopwatch.StartNew();

@@ -12,8 +12,11 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>1.1.0-alpha.0.1104: it has no transactions.</summary>
     public const string BeforeTransactions = "378cccb";
 
-    /// <summary>1.1.0-alpha.0.1421.</summary>
-    public const string Latest = "1a02457";
+    /// <summary>1.1.0-alpha.0.1421: it has no adds in transactions, values as text or checks of health.</summary>
+    public const string BeforeHealth = "1a02457";
+
+    /// <summary>1.1.0-alpha.0.1664.</summary>
+    public const string Latest = "ffebee5";
 
     private string Folder => Path.Combine(Repository.Root, "artifacts", "released", commit);
 
@@ -21,7 +24,7 @@ internal sealed class ReleasedBuild(string commit)
 
     public string Pbm => Path.Combine(Folder, "Pbm", "Pbm.dll");
 
-    /// <summary>Does nothing if <c>./build.sh test --all</c> or an earlier run has built it.</summary>
+    /// <summary>Does nothing if the build script or an earlier run has built it.</summary>
     public async Task Make()
     {
         // Released nodes log these retries as errors while a member is away.

@@ -9,7 +9,9 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
     private const string Client = "Akka.Kv.Client.dll";
 
     private readonly ReleasedBuild _released = new(ReleasedBuild.BeforeZones);
-    private readonly ReleasedBuild[] _later = [new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.Latest)];
+    private readonly ReleasedBuild[] _later =
+        [new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.BeforeHealth), new(ReleasedBuild.Latest)];
+
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;
 
     [Fact, Needs(Need.Releases)]

@@ -37,7 +37,11 @@ public sealed class SurfaceTests
             await File.WriteAllLinesAsync(file, present.Distinct().Order(StringComparer.Ordinal));
         var released = await File.ReadAllLinesAsync(file);
         Assert.NotEmpty(released);
-        string[] earlier = [ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones, ReleasedBuild.BeforeTransactions];
+        string[] earlier =
+        [
+            ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones, ReleasedBuild.BeforeTransactions,
+            ReleasedBuild.BeforeHealth,
+        ];
         return released.Union(earlier.SelectMany(commit => File.ReadLines(FileOf(commit)))).Except(present);
 
         string FileOf(string commit) => Path.Combine(Repository.Root, "tests", "Released", commit, list + ".txt");

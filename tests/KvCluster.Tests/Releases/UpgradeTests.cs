@@ -114,9 +114,23 @@ public sealed partial class UpgradeTests : IDisposable
     }
 
     [Fact, Needs(Need.Releases)]
-    public async Task A_ring_of_the_latest_release_keeps_running_transactions_and_can_go_back_after_its_last_node()
+    public async Task A_ring_from_before_health_keeps_running_transactions_and_adds_through_upgraded_nodes()
     {
-        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        await UpgradeBankAndTakeFirstNodeBack(new ReleasedBuild(ReleasedBuild.BeforeHealth));
+
+        await MixedRingTransactions.AddsNeedAnUpgradedNode(upgraded: _cluster[2], former: _cluster[0]);
+        await MixedRingText.NeedsAnUpgradedNode("batch", upgraded: _cluster[2], former: _cluster[0]);
+        await MixedRingText.NeedsAnUpgradedNode("transaction", upgraded: _cluster[2], former: _cluster[0]);
+    }
+
+    [Fact, Needs(Need.Releases)]
+    public Task A_ring_of_the_latest_release_keeps_running_transactions_and_can_go_back_after_its_last_node() =>
+        UpgradeBankAndTakeFirstNodeBack(new ReleasedBuild(ReleasedBuild.Latest));
+
+    public void Dispose() => _cluster.Dispose();
+
+    private async Task UpgradeBankAndTakeFirstNodeBack(ReleasedBuild released)
+    {
         await using var load = await _upgrade.StartUnderLoad(released);
         using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await MixedRingTransactions.WritesWork(_cluster[0]);
@@ -132,17 +146,12 @@ public sealed partial class UpgradeTests : IDisposable
         }
 
         await MixedRingWatches.SeeWrite(_cluster[0], through: _cluster[2], "watched/");
-        await MixedRingTransactions.AddsNeedAnUpgradedNode(upgraded: _cluster[2], former: _cluster[0]);
-        await MixedRingText.NeedsAnUpgradedNode("batch", upgraded: _cluster[2], former: _cluster[0]);
-        await MixedRingText.NeedsAnUpgradedNode("transaction", upgraded: _cluster[2], former: _cluster[0]);
         await transfers.WaitForProgress(transfers: 0, audits: 1);
         await transfers.StopAndCheck();
         await _upgrade.AssertNothingLost(load);
         Assert.All(_cluster.Nodes, node => Assert.Equal((identity, "6"), (IdentityOf(node), FormatOf(node))));
         Assert.Contains(identity, await StatusByPbmOf(released, through: _cluster[2]));
     }
-
-    public void Dispose() => _cluster.Dispose();
 
     /// <summary>Empty while the node's ring has none.</summary>
     private static string IdentityOf(Node node) => IdentityLine().Match(RingOf(node)).Groups[1].Value;

@@ -90,6 +90,7 @@ public sealed class DeployFileSpecs
         + "nameOverride=null,fullnameOverride=null,podLabels=null,serviceAccountName=null")]
     [InlineData("378cccb", null)]
     [InlineData("1a02457", null)]
+    [InlineData("ffebee5", null)]
     public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed(string release, string? newer)
     {
         var values = $"--values=tests/Released/{release}/values.yaml";
