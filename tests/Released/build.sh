@@ -12,10 +12,13 @@ mkdir -p artifacts/released
 work=$(mktemp -d "$PWD/$built.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 git archive "$commit" | tar -x -C "$work"
-for program in KvNode Pbm; do
-  # The version would otherwise come from the enclosing repository. A reused MSBuild node would keep this priority.
-  dotnet build "$work/src/$program" --configuration Release --output "$work/built/$program" --nologo --verbosity quiet \
-    -nodeReuse:false -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
-done
+# The version would otherwise come from the enclosing repository. A reused MSBuild node would keep this priority.
+options=(
+  --configuration Release --nologo --verbosity quiet
+  -nodeReuse:false -p:RunAnalyzers=false -p:MinVerVersionOverride="1.1.0-$commit"
+)
+# Publishing compiles the node ahead, which halves the time of each start.
+dotnet publish "$work/src/KvNode" --no-self-contained --output "$work/built/KvNode" "${options[@]}"
+dotnet build "$work/src/Pbm" --output "$work/built/Pbm" "${options[@]}"
 mv "$work/built" "$built"
 to_cache "$commit" "$built"
