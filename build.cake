@@ -5,6 +5,9 @@
 #load "build/archive.cake"
 #load "build/release.cake"
 #load "build/upload.cake"
+#load "build/filter.cake"
+#load "build/tiers.cake"
+#load "build/test.cake"
 #load "build/suite.cake"
 #load "build/results.cake"
 
@@ -17,7 +20,6 @@ const string Configuration = "Release";
 var target = Argument("target", "build");
 var phases = new Phases();
 var results = new TestResults();
-var runsOtherTests = target == "test" && (HasArgument("all") || HasArgument("rest"));
 
 // Compilers and tests end before profiling their hot code pays off, and spend much of their time writing new code.
 // They recompile only what was called 0x400 times.
@@ -25,20 +27,22 @@ Environment.SetEnvironmentVariable("DOTNET_TieredPGO", "0");
 Environment.SetEnvironmentVariable("DOTNET_EnableWriteXorExecute", "0");
 Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "400");
 
-if (runsOtherTests && !OperatingSystem.IsLinux())
-    Refuse("The tests that --all and --rest add need Linux: leave that option out, or run them there.");
+if (target == "test")
+    CheckTestOptions();
+
+var toBuild = target == "test" && isFirstTierAlone ? WriteFirstTierSolution() : Solution;
 
 Task("_restore").Does(() =>
 {
-    phases.Time("restore", () => DotNetRestore(Solution, new() { Verbosity = DotNetVerbosity.Quiet }));
+    phases.Time("restore", () => DotNetRestore(toBuild, new() { Verbosity = DotNetVerbosity.Quiet }));
 });
 
-// The analyzers take half of a build's time. Only the tests that need nothing but the SDK do without them.
-var lints = target != "test" || runsOtherTests;
+// The analyzers take half of a build's time.
+var lints = target != "test" || testsWithAnalyzers;
 
 Task("_compile").IsDependentOn("_restore").Does(() =>
 {
-    phases.Time("build", () => DotNetBuild(Solution, new()
+    phases.Time("build", () => DotNetBuild(toBuild, new()
     {
         Configuration = Configuration,
         NoRestore = true,
@@ -51,17 +55,12 @@ Task("_compile").IsDependentOn("_restore").Does(() =>
 Task("_node").Does(() => DotNetBuild("src/KvNode", new()
 {
     Configuration = Configuration,
+    MSBuildSettings = new DotNetMSBuildSettings().WithProperty("RunAnalyzers", "false"),
     NoLogo = true,
     Verbosity = DotNetVerbosity.Quiet,
 }));
 
-Task("_run-tests").IsDependentOn("_compile").Does(() =>
-{
-    if (!HasArgument("rest"))
-        RunBasicTests(Argument("only", ""), HasArgument("quick"));
-    if (runsOtherTests)
-        RunOtherTests(Argument("only", ""));
-});
+Task("_run-tests").IsDependentOn("_compile").Does(RunTests);
 
 Task("_publish").WithCriteria(!HasArgument("runtime")).Does(() => Publish("KvNode", PublishedNode));
 
@@ -91,13 +90,7 @@ RunTarget(target);
 
 if (target == "test")
 {
-    if (runsOtherTests)
-    {
-        phases.Print();
-        results.PrintSlowest(20);
-    }
-
-    results.Print();
+    PrintTestReport();
     // Not an exception: Cake would print it below the line that has to be the last.
     Environment.Exit(results.IsSuccess ? 0 : 1);
 }

@@ -15,6 +15,9 @@ sealed class TestResults
 
     public bool IsSuccess => _failures.Count == 0 && _passed + _skipReasons.Count > 0;
 
+    public static bool IsEmpty(string trxFile) =>
+        System.IO.File.Exists(trxFile) && !XDocument.Load(trxFile).Descendants(Trx + "UnitTestResult").Any();
+
     // Returns the counts of this run.
     public string Add(string run, string trxFile, int exit, IEnumerable<string> output, bool inBackground)
     {

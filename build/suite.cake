@@ -6,17 +6,14 @@ using Threads = System.Threading.Tasks;
 
 const string ResultsFolder = "artifacts/test-results";
 
-// Filters of `dotnet test`. tests/KvTesting/Needs gives the traits.
-const string NeedsMore = "Needs=More";
-const string NeedsOnlySdk = "Needs!=More";
-const string DefaultLimits = ".Defaults.";
-const string ManyRings = "KvCluster.Tests.Health.";
-var onThisSystem = $"NotOn!={(OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux")}";
+var defaultLimits = Filter.Name(".Defaults.");
+var manyRings = Filter.Name("KvCluster.Tests.Health.");
+var needsBuilds = Filter.Needs("Packages", "Releases");
+var onThisSystem =
+    !Filter.Trait("NotOn", OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux");
 
 // None of these can run without a browser.
 const string BrowserTests = "KvWeb.Tests";
-
-string[] releasedCommits = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5"];
 
 string[] onlyCompute =
     ["KvSimulation.Tests", "Style.Tests", "KvHistory.Tests", "KvMutants.Tests", "Simulator.Tests", "KvMessages.Tests"];
@@ -27,12 +24,15 @@ string[] withRings =
 
 var isPublished = false;
 
-// The tests that need only the SDK.
-void RunBasicTests(string only, bool isQuick)
+void RunFirstTier(List<string> projects) => InTwoLanes(
+    [], [],
+    Tiers.First.Keys.Intersect(projects)
+        .Select(project => (Action)(() => Test(project, $"{project}.First", Tiers.FirstOf(project)))));
+
+// The other tests that need only the SDK.
+void RunBasicTests(List<string> candidates)
 {
-    var projects = TestProjects(only).Where(project => !isQuick || !withRings.Contains(project)).ToList();
-    projects.Remove(BrowserTests);
-    var filter = $"{NeedsOnlySdk}&FullyQualifiedName!~{DefaultLimits}";
+    var projects = candidates.Where(project => project != BrowserTests).ToList();
     var (rings, others) = (withRings.Intersect(projects), projects.Except(withRings).Except(onlyCompute));
     var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
     var background = Threads.Task.Run(Compute);
@@ -41,49 +41,60 @@ void RunBasicTests(string only, bool isQuick)
         if (rings.Any())
             PublishForTests();
     });
-    var withoutRings = Threads.Task.Run(() => others.ToList().ForEach(project => Test(project, project, filter)));
+    var withoutRings = Threads.Task.Run(() => others.ToList().ForEach(project => TestRest(project)));
     InTwoLanes(
         [published], [published, withoutRings],
-        rings.Select(project => (Action)(() => Test(project, project, filter))).Append(Compute));
+        rings.Select(project => (Action)(() => TestRest(project))).Append(Compute));
     background.Wait();
 
     // Last and alone: these nodes would take the stalls that other tests cause for failures.
     if (projects.Contains("KvCluster.Tests"))
-        Test("KvCluster.Tests", "KvCluster.Tests.Defaults", $"FullyQualifiedName~{DefaultLimits}");
+        Test("KvCluster.Tests", "KvCluster.Tests.Defaults", Tiers.AfterFirstOf("KvCluster.Tests") & defaultLimits);
 
     void Compute()
     {
         while (computing.TryDequeue(out var project))
-            Test(project, project, filter, inBackground: true);
+            TestRest(project, inBackground: true);
+    }
+
+    void TestRest(string project, bool inBackground = false)
+    {
+        var filter = Tiers.AfterFirstOf(project);
+        Test(
+            project, project, project == "KvCluster.Tests" ? filter & !defaultLimits : filter, inBackground,
+            mayBeEmpty: Tiers.First.ContainsKey(project));
     }
 }
 
 // The tests that need root, tools, packages, older releases or much time.
-void RunOtherTests(string only)
+void RunOtherTests(List<string> candidates, Selection selection)
 {
-    var projects = TestProjects(only).Where(HasNeeds).ToList();
-    var needsBuilds = projects.Contains("KvCluster.Tests");
-    var installed = Threads.Task.Run(() => phases.Time("install tools", InstallTools));
-    PublishForTests();
+    var projects = candidates.Where(HasNeeds).ToList();
+    var hasProcesses = projects.Contains("KvCluster.Tests");
+    var installed = Threads.Task.Run(() => phases.Time("install tools", () => InstallTools(selection.Tools)));
+    if (withRings.Intersect(projects).Any())
+        PublishForTests();
     var built = Threads.Task.Run(() =>
     {
-        if (!needsBuilds)
+        if (!hasProcesses)
             return;
-        phases.Time("pack", Pack);
+        if (selection.Packs)
+            phases.Time("pack", Pack);
         installed.Wait();
-        phases.Time("build released commits", () => Array.ForEach(releasedCommits, BuildReleased));
-        Test("KvCluster.Tests", "KvCluster.Tests.Builds", "Needs=Packages|Needs=Releases");
+        foreach (var commit in selection.Releases)
+            phases.Time($"build release {commit}", () => BuildReleased(commit));
+        TestPart("KvCluster.Tests", "Builds", selection.Tests & needsBuilds & !manyRings);
     });
     var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
     var background = Threads.Task.Run(Compute);
     InTwoLanes(
         [installed], [installed, built],
         withRings.Intersect(projects).Union(projects).Except(onlyCompute)
-            .Select(project => (Action)(() => Test(project, $"{project}.More", FilterOf(project)))));
+            .Select(project => (Action)(() => TestPart(project, "More", FilterOf(project)))));
 
-    // Beside no other ring: a table of faults runs up to five at once, and would starve the tests of the other lane.
-    if (needsBuilds)
-        Test("KvCluster.Tests", "KvCluster.Tests.Health", $"FullyQualifiedName~{ManyRings}");
+    // Beside no other ring: a table of faults runs several at once, and would starve the tests of the other lane.
+    if (hasProcesses)
+        TestPart("KvCluster.Tests", "Health", selection.Tests & manyRings);
     Compute();
     background.Wait();
 
@@ -91,15 +102,14 @@ void RunOtherTests(string only)
     {
         installed.Wait();
         while (computing.TryDequeue(out var project))
-            Test(project, $"{project}.More", FilterOf(project), inBackground: true);
+            TestPart(project, "More", selection.Tests, inBackground: true);
     }
 
-    string FilterOf(string project) => project switch
-    {
-        BrowserTests => "",
-        "KvCluster.Tests" => $"{NeedsMore}&Needs!=Packages&Needs!=Releases&FullyQualifiedName!~{ManyRings}",
-        _ => NeedsMore,
-    };
+    Filter FilterOf(string project) =>
+        project == "KvCluster.Tests" ? selection.Tests & !needsBuilds & !manyRings : selection.Tests;
+
+    void TestPart(string project, string part, Filter filter, bool inBackground = false) =>
+        Test(project, $"{project}.{part}", filter, inBackground, mayBeEmpty: selection != Tiers.All);
 }
 
 // Compiling the node ahead takes less time than its processes would spend on compiling.
@@ -110,9 +120,9 @@ void PublishForTests()
     isPublished = true;
 }
 
-void InstallTools()
+void InstallTools(string packages)
 {
-    var exit = StartProcess("tests/install.sh");
+    var exit = StartProcess("tests/install.sh", packages);
     if (exit != 0)
         throw new CakeException($"tests/install.sh ended with status {exit}");
 }
@@ -151,7 +161,7 @@ bool HasNeeds(string project) => System.IO.Directory
     .EnumerateFiles(FolderOf(project).FullPath, "*.cs", SearchOption.AllDirectories)
     .Any(file => System.IO.File.ReadAllText(file).Contains("Needs(Need."));
 
-void Test(string project, string name, string filter, bool inBackground = false)
+void Test(string project, string name, Filter filter, bool inBackground = false, bool mayBeEmpty = false)
 {
     // The assembly, not the project, whose files a packing may be rewriting.
     var assembly = GetSubDirectories($"{FolderOf(project)}/bin/{Configuration}").Single().CombineWithFilePath($"{project}.dll");
@@ -160,7 +170,7 @@ void Test(string project, string name, string filter, bool inBackground = false)
         DeleteFile(trx);
     string[] arguments =
     [
-        "test", assembly.FullPath, "--filter", filter == "" ? onThisSystem : $"({filter})&{onThisSystem}",
+        "test", assembly.FullPath, "--filter", (filter & onThisSystem).Text,
         // On a slow machine, a background test hardly runs until the others have ended.
         $"--blame:CollectHangDump;HangDumpType=None;TestTimeout={(inBackground ? "60m" : "5m")}",
         "--logger", $"trx;LogFileName={name}.trx",
@@ -169,6 +179,8 @@ void Test(string project, string name, string filter, bool inBackground = false)
     (int Exit, List<string> Output) run = default;
     var time = phases.Time(
         inBackground ? $"{name}, in the background" : name, () => run = DotNet(arguments, inBackground));
+    if (mayBeEmpty && run.Exit == 0 && TestResults.IsEmpty(trx))
+        return;
     var counts = results.Add(name, trx, run.Exit, run.Output, inBackground);
     Console.WriteLine($"{name} ({time.TotalSeconds:0} s): {counts}");
 }

@@ -7,10 +7,12 @@ const string Usage = """
 
       build   builds everything (Release)
       run     builds the node and starts a cluster of three on this machine; arguments as for `akka-kv local`
-      test    builds and runs the tests that need only the SDK; the last line is `N passed, N failed, N skipped`.
-              On Linux, --all adds those that need root, tools, older releases or much time, installs the tools
-              (tests/install.sh), and prints where the time went; --rest runs only what --all adds. --quick leaves out
-              those that start rings of nodes; --only=NAME takes the projects with NAME in their name
+      test    builds and runs the quick tests, which need only the SDK; the last line is `N passed, N failed, N skipped`.
+              --gate       adds what every change must pass: analyzers, rings, the simulation, crashes and an upgrade
+              --all        runs every test; --rest leaves out the quick ones
+              --area NAME  runs commands, deploy, long, packages, postgres, releases, s3 or web, which the gate leaves out
+              --only NAME  takes the projects with NAME in their name; alone, it runs their tests that need only the SDK
+              --gate, --all and --area install the tools that they need (tests/install.sh); the last two need Linux
       bench   builds and runs the benchmarks, on the node as it is packed; arguments as for bench/KvBench
       pack    makes the node and pbm as .NET tools in artifacts/packages, as one folder with a runtime of its own in
               artifacts/standalone, and as one without in artifacts/KvNode and artifacts/Pbm.

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what it can of the optional programs that tests start (KvTesting/Needs/Need.cs): system packages as root on
 # Debian or Ubuntu, and the rest into artifacts/tools, mostly with micromamba. A failure does not stop the tests:
-# those that lack a program name it.
+# those that lack a program name it. With arguments, it installs only the packages of those names.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -9,6 +9,9 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 tools=$PWD/artifacts/tools
 PATH=$PATH:$tools/bin
 
+wanted=$*
+
+is_wanted() { [[ -z $wanted || " $wanted " == *" ${1%%=*} "* ]]; }
 has() { command -v "$1" > /dev/null; }
 has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium-headless-shell; }
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
@@ -60,15 +63,21 @@ from_npm() {
 
 # install SOURCE PACKAGE...
 install() {
-  local pause output
-  echo "installing for the tests: ${*:2}"
+  local pause output package packages=()
+  for package in "${@:2}"; do
+    if is_wanted "$package"; then
+      packages+=("$package")
+    fi
+  done
+  [ ${#packages[@]} -gt 0 ] || return 0
+  echo "installing for the tests: ${packages[*]}"
   for pause in 0 3 10; do
     sleep "$pause"
-    if output=$("$@" 2>&1 < /dev/null); then
+    if output=$("$1" "${packages[@]}" 2>&1 < /dev/null); then
       return
     fi
   done
-  printf '%s\n' "$output" "could not install ${*:2}" >&2
+  printf '%s\n' "$output" "could not install ${packages[*]}" >&2
 }
 
 if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then

@@ -12,8 +12,28 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  all-tests:
+    uses: ./.github/workflows/nightly.yml
+
+  seeded-bugs:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      - run: ./build.sh
+
+      - run: dotnet run -c Release --no-build --project tests/Simulation/KvMutants
+
   release:
-    needs: test
+    needs: [test, all-tests, seeded-bugs]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:

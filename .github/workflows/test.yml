@@ -16,7 +16,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,13 +28,8 @@ jobs:
         with:
           global-json-file: global.json
 
-      # tests/install.sh takes from conda-forge what Ubuntu has no package for.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-
-      # Some tests mount disks and create network namespaces.
-      - name: Build and test as root
+      # Some tests mount disks and trace processes.
+      - name: Run the gate as root
         run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/run
 
       - uses: actions/upload-artifact@v4
@@ -43,7 +38,7 @@ jobs:
           name: test-results
           path: artifacts/test-results
 
-  # The tests that need only the SDK.
+  # Without root. On Windows and macOS, the gate has only the tests that need nothing but the SDK.
   test-elsewhere:
     strategy:
       fail-fast: false
@@ -65,7 +60,7 @@ jobs:
         with:
           global-json-file: global.json
 
-      - run: ${{ matrix.build }} test
+      - run: ${{ matrix.build }} test --gate
 
       - uses: actions/upload-artifact@v4
         if: failure()

@@ -19,7 +19,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact, Needs(Need.Time)]
+    [Fact, Needs(Need.Time), InGate]
     public async Task A_takeover_that_is_killed_at_any_moment_loses_nothing()
     {
         output.WriteLine($"KV_TAKEOVER_SEED={Seed}");

@@ -42,7 +42,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
         AssertWhole("ffebee5", archive, letters, days);
 
-    [Theory, Needs(Need.Time)]
+    [Theory, Needs(Need.Time), InGate]
     [InlineData("f1ccff8", "stopped", "a", 30)]
     [InlineData("f1ccff8", "killed", "abc", 0)]
     [InlineData("f1ccff8", "backup", "a", 30)]

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 namespace Pbm.Tests;
 
 /// <summary>The real commands of a secured node.</summary>
+[InGate]
 public sealed class RoleTests
 {
     private const string Readers = "read write admin";

@@ -6,7 +6,7 @@ namespace KvCluster.Tests.Crash;
 /// kill -9 at any moment loses no acknowledged write: clients record what they were told, nodes are killed again and
 /// again, and the history is judged afterwards. <see cref="CrashSettings"/> says how to make the runs longer.
 /// </summary>
-[Needs(Need.Time)]
+[Needs(Need.Time), InGate]
 public sealed class CrashTests(ITestOutputHelper output)
 {
     /// <summary>Kills beyond the asked for, while some step was not hit.</summary>

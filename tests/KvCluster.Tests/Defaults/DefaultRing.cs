@@ -1,7 +1,7 @@
 namespace KvCluster.Tests.Defaults;
 
 /// <summary>
-/// The usual ring with the time limits that users run. <c>./build.sh test</c> runs this namespace alone, since those
+/// The usual ring with the time limits that users run. The build script runs this namespace alone, since those
 /// limits take a stall of a second for a failure. A test that stops a node starts it again.
 /// </summary>
 [CollectionDefinition(nameof(DefaultRing))]

@@ -36,15 +36,22 @@ public sealed class FaultTests(ITestOutputHelper output)
         new("read-only majority", Fault.ReadOnlyDatabase, Loaded, Struck: 2, NotReady, Unavailable, "cannot-write"),
     ];
 
+    [Fact, Needs(Need.LoopDevices, Need.Mounts, Need.Postgres), InGate]
+    public Task Every_consumer_tells_of_read_only_storage_and_of_the_recovery() => Run([Machines[0], Databases[0]]);
+
     [Fact, Needs(Need.LoopDevices, Need.Mounts)]
-    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery() => Run(Machines);
+    public Task Every_consumer_tells_of_a_failed_disk_or_machine_and_of_the_recovery() => Run(Machines[1..]);
 
     [Fact, Needs(Need.Postgres)]
-    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery() => Run(Databases);
+    public Task Every_consumer_tells_of_a_failed_database_and_of_the_recovery() => Run(Databases[1..]);
 
     private async Task Run(Row[] table)
     {
         var only = Environment.GetEnvironmentVariable(Only) ?? "";
+        var names = Machines.Concat(Databases).Select(row => row.Name).ToList();
+        Assert.True(
+            names.Exists(name => name.Contains(only, StringComparison.Ordinal)),
+            $"{Only}={only} matches no row. Use a part of one of these names: {string.Join(", ", names)}");
         var trials = new List<Trial>();
         try
         {

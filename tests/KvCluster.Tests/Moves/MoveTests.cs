@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 namespace KvCluster.Tests.Moves;
 
 /// <summary>One quick run in the suite; tests/README.md has the variables for long ones.</summary>
-[Needs(Need.Time)]
+[Needs(Need.Time), InGate]
 public sealed class MoveTests(ITestOutputHelper output)
 {
     public static TheoryData<int> Seeds =>

@@ -8,7 +8,7 @@ public sealed class ReleasedExportTests(SharedRing ring)
 {
     private static readonly string[] Texts = ["=1+1", "a,b;c", "\"q\"", "1\r\n2\n", " 50%41 ", "é😀"];
 
-    [Theory, Needs(Need.ShellTools)]
+    [Theory, Needs(Need.ShellTools), InGate]
     [InlineData("jsonl")]
     [InlineData("csv")]
     public async Task Every_byte_and_expiry_is_imported(string format)

@@ -1,7 +1,7 @@
 namespace KvCluster.Tests.Releases;
 
 /// <summary><c>KV_RELEASED=write</c> takes the latest release's lists from its build.</summary>
-[Needs(Need.Time)]
+[Needs(Need.Time), InGate]
 public sealed class SurfaceTests
 {
     private static readonly bool IsWriting = Environment.GetEnvironmentVariable("KV_RELEASED") == "write";

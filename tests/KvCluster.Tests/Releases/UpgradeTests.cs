@@ -123,7 +123,7 @@ public sealed partial class UpgradeTests : IDisposable
         await MixedRingText.NeedsAnUpgradedNode("transaction", upgraded: _cluster[2], former: _cluster[0]);
     }
 
-    [Fact, Needs(Need.Releases)]
+    [Fact, Needs(Need.Releases), InGate]
     public Task A_ring_of_the_latest_release_keeps_running_transactions_and_can_go_back_after_its_last_node() =>
         UpgradeBankAndTakeFirstNodeBack(new ReleasedBuild(ReleasedBuild.Latest));
 

@@ -43,7 +43,7 @@ public sealed class BankTests : IDisposable
         _cluster.Dispose();
     }
 
-    [Fact, Needs(Need.Time)]
+    [Fact, Needs(Need.Time), InGate]
     public async Task The_books_add_up_while_nodes_are_paused_and_killed_and_one_joins_and_links_are_slow()
     {
         var bank = new Bank("bank/", Accounts: 32);

@@ -7,7 +7,7 @@ namespace KvCluster.Tests.Tutorial;
 /// the block of text that follows it, if there is one.
 /// </summary>
 [Collection(nameof(Packages))]
-[Needs(Need.Packages, Need.Curl, Need.ShellTools)]
+[Needs(Need.Packages, Need.Curl, Need.ShellTools), InGate]
 public sealed class TutorialTests(Packages packages) : IDisposable
 {
     private const string EndOfStep = "--- exit code ";

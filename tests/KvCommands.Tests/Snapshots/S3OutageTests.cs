@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace KvCommands.Tests.Snapshots;
 
+[InGate]
 public sealed class S3OutageTests : S3Test
 {
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);

@@ -4,6 +4,7 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.Tests.Backup;
 
 /// <summary>What a node acknowledged before a backup began is there after a restore.</summary>
+[InGate]
 public sealed class RunningNodeTests : BackupTest
 {
     private const int Keys = 400;

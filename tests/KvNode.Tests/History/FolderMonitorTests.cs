@@ -14,6 +14,7 @@ namespace KvNode.Tests.History;
 /// its state stays open, and RocksDB lets a process open a path only once.
 /// </summary>
 [OnlyOn(Systems.Unix)]
+[InGate]
 public sealed class FolderMonitorTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("kv-vanish-").FullName;

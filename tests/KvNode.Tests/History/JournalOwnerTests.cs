@@ -4,6 +4,7 @@ using KvTesting.Platform;
 namespace KvNode.Tests.History;
 
 /// <summary>A journal and a state that do not belong together, or of which one is missing or older.</summary>
+[InGate]
 public sealed class JournalOwnerTests : IDisposable
 {
     private const string Async = "kv.storage.durability=async";

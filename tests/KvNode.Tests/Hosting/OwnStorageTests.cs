@@ -7,6 +7,7 @@ using ReleasedStorage;
 namespace KvNode.Tests.Hosting;
 
 /// <summary>A program that embeds a node with its own storage class, and configures no journal.</summary>
+[InGate]
 public sealed class OwnStorageTests : IDisposable
 {
     private const int Keys = 200;

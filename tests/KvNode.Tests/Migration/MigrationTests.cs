@@ -7,6 +7,7 @@ using KvTesting.Releases;
 namespace KvNode.Tests.Migration;
 
 /// <summary>What commit 14a8683 has stored is there, or is refused with the reason and stays as it was.</summary>
+[InGate]
 public sealed class MigrationTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("kv-migration-").FullName;

@@ -3,6 +3,7 @@ using static KvNode.Tests.Storage.Samples;
 namespace KvNode.Tests.Watches;
 
 /// <summary>Writes, bursts, restarts, pauses and reconnections, also between any request and its reply.</summary>
+[InGate]
 public sealed class StreamPropertyTests
 {
     [Theory]

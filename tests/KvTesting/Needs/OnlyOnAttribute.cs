@@ -4,7 +4,7 @@ namespace KvTesting.Needs;
 
 /// <summary>
 /// Keeps a test, or all tests of a class, from running on other systems, where it does not count as skipped either.
-/// On its own systems it stays in the plain <c>./build.sh test</c>, unlike one with <see cref="NeedsAttribute"/>.
+/// On its own systems it stays in its tier, unlike one with <see cref="NeedsAttribute"/>.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 [TraitDiscoverer("KvTesting.Needs.OnlyOnTrait", "KvTesting")]

@@ -47,7 +47,7 @@ public sealed class SeedTests
             Run(Profile.Of(seed));
     }
 
-    [SimulatedFact, Needs(Need.Time)]
+    [SimulatedFact, Needs(Need.Time), InGate]
     public void All_promises_are_kept_and_all_kinds_are_reached()
     {
         foreach (var options in Runs().TakeWhile(_ => _runs < FewestRuns || Missing().Any()))

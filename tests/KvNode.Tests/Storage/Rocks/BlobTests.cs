@@ -6,6 +6,7 @@ using KvNode.Storage.Scrub;
 namespace KvNode.Tests.Storage.Rocks;
 
 /// <summary>Values that are large enough for blob files, which hold about a dozen each.</summary>
+[InGate]
 public sealed class BlobTests : IDisposable
 {
     private const int Rows = 200;

@@ -1,0 +1,40 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: '23 2 * * *'
+  workflow_dispatch:
+  workflow_call:
+
+permissions:
+  contents: read
+
+jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The version counts the commits, and the upgrade tests build earlier releases.
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      # tests/install.sh takes from conda-forge what Ubuntu has no package for.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+
+      # Some tests mount disks and create network namespaces.
+      - name: Run all tests as root
+        run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/run --all
+
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-results-all
+          path: artifacts/test-results

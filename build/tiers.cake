@@ -1,0 +1,79 @@
+// Says which tests belong to each tier and area; tests/README.md explains them.
+// Each set is what the earlier ones leave, so no test can fall between two of them.
+
+// Tests that need more than the SDK, and what is prepared for them. Tools are packages of tests/install.sh.
+sealed record Selection(Filter Tests, string Tools)
+{
+    public bool Packs { get; init; }
+
+    public string[] Releases { get; init; } = [];
+}
+
+static class Tiers
+{
+    private static readonly string[] Releases = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5"];
+
+    private static readonly Filter InGate = Filter.Trait("Tier", "Gate");
+    private static readonly Filter Web = Filter.Name("KvWeb.Tests.");
+    private static readonly Filter NeedsMore = Filter.Needs("More") | Web;
+
+    public static readonly Filter NeedsOnlySdk = !NeedsMore;
+
+    // The first tier builds only these projects, and runs these of their tests.
+    public static readonly Dictionary<string, Filter> First = new()
+    {
+        ["KvNode.Tests"] = !InGate,
+        ["KvHttp.Tests"] = !InGate,
+        ["KvClient.Tests"] = !InGate & !Filter.Name(".Live."),
+        ["KvCommands.Tests"] = !InGate,
+        ["Pbm.Tests"] = !InGate,
+        ["KvMessages.Tests"] = !InGate,
+        ["KvPlatform.Tests"] = !InGate,
+        ["KvAspire.Tests"] = !InGate,
+        ["KvCluster.Tests"] = Filter.Name("HintTests.A_node_killed_under_write_load"),
+    };
+
+    private static readonly Filter Deploy =
+        Filter.Needs("Helm", "DockerCompose", "Kubernetes", "Sandboxes", "SystemdAnalyze", "Promtool");
+
+    private static readonly Filter Packages =
+        Filter.Needs("Packages", "Redis", "TypeScript", "Python") | (NeedsMore & Filter.Name(".Generated."));
+
+    private static readonly Filter S3 = Filter.Needs("SeaweedFs");
+
+    private static readonly Filter Shell =
+        Filter.Needs("ShellTools", "Curl", "Terminal", "Zsh", "PowerShell", "OpenSsl", "Bubblewrap");
+
+    public static readonly SortedDictionary<string, Selection> Areas = new()
+    {
+        ["commands"] = new(Shell & !(Deploy | Web | Packages | S3), "bubblewrap curl openssl powershell zsh"),
+        ["deploy"] = new(
+            Deploy,
+            "bubblewrap curl docker-compose etcd git iproute2 kubernetes-client kubernetes-helm kubernetes-server "
+            + "nftables openssl promtool systemd"),
+        ["long"] = new(
+            Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !Packages,
+            "e2fsprogs gcc iproute2 libc6-dev nftables postgresql"),
+        ["packages"] = new(Packages, "curl nodejs python3 redis-tools typescript") { Packs = true },
+        ["postgres"] = new(Filter.Needs("Postgres"), "e2fsprogs postgresql"),
+        ["releases"] = new(Filter.Needs("Releases"), "git") { Releases = Releases },
+        ["s3"] = new(S3, "curl seaweedfs"),
+        ["web"] = new(Web, "chromium-headless-shell curl"),
+    };
+
+    public static readonly Selection Gate = new(
+        NeedsMore & (InGate | !Filter.Any(Areas.Values.Select(area => area.Tests))),
+        "curl e2fsprogs git postgresql strace")
+    {
+        Packs = true,
+        Releases = [Releases[^1]],
+    };
+
+    // Without names, the script installs everything.
+    public static readonly Selection All = new(NeedsMore, Tools: "") { Packs = true, Releases = Releases };
+
+    public static Filter FirstOf(string project) => NeedsOnlySdk & First[project];
+
+    public static Filter AfterFirstOf(string project) =>
+        First.TryGetValue(project, out var first) ? NeedsOnlySdk & !first : NeedsOnlySdk;
+}
