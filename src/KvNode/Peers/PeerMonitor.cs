@@ -223,8 +223,8 @@ internal sealed class PeerMonitor(
     private void Poll()
     {
         _polls.BeginPoll();
-        var (witnesses, due) = (_plan.WitnessesToTell(), _plan.Due(Now));
-        var isIdle = settled.Task.IsCompleted && witnesses.Count == 0 && _plan.IsSettled(Now);
+        var (reports, due) = (_plan.DueCommitReports(), _plan.Due(Now));
+        var isIdle = settled.Task.IsCompleted && reports.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
         _connections.BeginPoll();
         foreach (var peer in peers.Others)
@@ -234,7 +234,7 @@ internal sealed class PeerMonitor(
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (witnesses.Contains(peer.Member) || due.Contains(peer))
+            if (reports.Contains(peer.Member) || due.Contains(peer))
                 Probe(peer);
         }
 

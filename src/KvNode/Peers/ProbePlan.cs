@@ -35,8 +35,8 @@ internal sealed class ProbePlan(PeerSettings settings, PeerTable peers, IRollbac
         return due;
     }
 
-    /// <inheritdoc cref="Witnesses.ToTell"/>
-    public HashSet<RingMember> WitnessesToTell()
+    /// <inheritdoc cref="CommitReports.Recipients"/>
+    public HashSet<RingMember> DueCommitReports()
     {
         var ring = peers.Ring;
         var zone = ring.ZoneOf(peers.Self.Member);
@@ -44,10 +44,10 @@ internal sealed class ProbePlan(PeerSettings settings, PeerTable peers, IRollbac
             from peer in peers.Others
             let own = detector.OwnFor(peer.Member.Address)
             where own is not null && peer.State != HealthState.Open
-            select new Witnesses.Candidate(
+            select new CommitReports.Candidate(
                 peer.Member, IsInOwnZone: zone is not null && ring.ZoneOf(peer.Member) == zone,
                 IsTold: Of(peer).Reported == own, Of(peer).LastExchange);
-        return [.. Witnesses.ToTell(live)];
+        return [.. CommitReports.Recipients(live)];
     }
 
     /// <summary>Whether no peer needs more than its routine probes.</summary>

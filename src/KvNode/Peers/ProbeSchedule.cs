@@ -27,8 +27,8 @@ internal sealed class ProbeSchedule(PeerSettings settings)
         LastExchange is not null && Unanswered(now, silence) is null && !IsNewRun(progress);
 
     /// <param name="progress">
-    /// What a probe would tell the peer. A new run is told to every peer at once; a commit only to the
-    /// <see cref="Witnesses"/>.
+    /// What a probe would tell the peer. A new run is told to every peer at once; a commit only by
+    /// <see cref="CommitReports"/>.
     /// </param>
     public bool IsDue(TimeSpan now, TimeSpan silence, bool awaitsProbe, FolderProgress? progress) =>
         awaitsProbe || UntilRoutine(now, silence) <= TimeSpan.Zero || IsNewRun(progress);

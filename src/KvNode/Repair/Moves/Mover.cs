@@ -66,7 +66,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
             }
             else if (!poll.IsRoutine || await transfer.IsWorthTryingAsync())
             {
-                transfer.Vigil.BeginAttempt();
+                transfer.Polling.BeginAttempt();
                 if (transfer.Stage == TransferStage.Restoring)
                     await _restore.CheckAsync(transfer.Ring);
                 await transfer.RunAsync();
@@ -83,7 +83,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         }
         catch (IOException e)
         {
-            _transfer?.Vigil.AfterFailure(_transfer.Absent, _transfer.Meter.Done);
+            _transfer?.Polling.AfterFailure(_transfer.Absent, _transfer.Meter.Done);
             Wait(e is RepairException ? e.Message : $"{repair.Self}: {e.Message}");
         }
 
@@ -134,7 +134,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         {
             repair.Status.MovedFor = ring.Version;
             var busy = await transfer.FindBusyAsync();
-            transfer.Vigil.AfterFinishing(busy);
+            transfer.Polling.AfterFinishing(busy);
             if (busy.Length > 0)
                 transfer.Meter.Wait($"{string.Join(", ", busy.AsEnumerable())} to finish this stage");
             // As the last member, this node would acknowledge quorum writes whose tags are still to change.

@@ -35,7 +35,7 @@ internal sealed class Transfer(
 
     public TransferMeter Meter { get; } = new(stage, repair.Status, repair.Node.Time);
 
-    public Vigil Vigil { get; } = new(ring, repair.Self);
+    public TransferPolling Polling { get; } = new(ring, repair.Self);
 
     /// <summary>The nodes that have not answered the last survey.</summary>
     public RingMember[] Absent { get; private set; } = [];
@@ -92,16 +92,16 @@ internal sealed class Transfer(
             : [.. roots.Answers.Where(answer => !answer.Roots.HasMoved).Select(answer => answer.Node)];
     }
 
-    /// <summary>Whether this poll should make an attempt. See <see cref="Moves.Vigil"/>.</summary>
+    /// <summary>Whether this poll should make an attempt. See <see cref="TransferPolling"/>.</summary>
     public async Task<bool> IsWorthTryingAsync()
     {
-        if (!Vigil.SkipsPoll())
+        if (!Polling.SkipsPoll())
             return true;
-        if (Vigil.Holdout(node => repair.Replication.Peers[node].State != HealthState.Open) is not { } holdout)
+        if (Polling.Holdout(node => repair.Replication.Peers[node].State != HealthState.Open) is not { } holdout)
             return false;
         // A node whose trees are still being built fails only a request that names a partition.
-        var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), [holdout], Vigil.AwaitsBusy ? [] : [0]);
-        return roots.Answers.Any(answer => Vigil.IsReady(answer.Roots));
+        var roots = await TreeRoots.TakeAsync(new Caller(repair, ring), [holdout], Polling.AwaitsBusy ? [] : [0]);
+        return roots.Answers.Any(answer => Polling.IsReady(answer.Roots));
     }
 
     private void NoteAbsent(TreeRoots roots) =>

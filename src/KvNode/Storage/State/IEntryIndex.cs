@@ -30,7 +30,7 @@ internal interface IEntryIndex
     /// <param name="step">How finely ages are counted; the same in every call.</param>
     /// <param name="cutoff">In Unix milliseconds, and a multiple of the step.</param>
     /// <param name="settled">Of each partition.</param>
-    TombstoneSurvey SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled);
+    DueTombstones SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled);
 
     /// <summary>Lists a run of a survey for its tombstones below <see cref="BranchRun.Below"/>.</summary>
     IReadOnlyList<EntryStamp> OldTombstones(BranchRun run);

@@ -64,7 +64,7 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
             return page;
         });
 
-    public TombstoneSurvey SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled) => Answer(() =>
+    public DueTombstones SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled) => Answer(() =>
     {
         // The cutoff falls when a clock is put right, and all tombstones are then counted again.
         if (Trees.Census is not { } census || cutoff < census.Cutoff)

@@ -47,7 +47,7 @@ internal sealed class TombstoneCensus
 
     /// <param name="cutoff">In Unix milliseconds: a multiple of the step, and at least <see cref="Cutoff"/>.</param>
     /// <param name="settled">Of each partition.</param>
-    public TombstoneSurvey Survey(long cutoff, IReadOnlyList<Version> settled)
+    public DueTombstones Survey(long cutoff, IReadOnlyList<Version> settled)
     {
         Cutoff = cutoff;
         foreach (var (start, count) in _young.Where(step => step.Key < cutoff).ToList())
@@ -66,7 +66,7 @@ internal sealed class TombstoneCensus
             mayGo += tally?.Oldest < below ? _totals(branch).Tombstones : tally?.Old ?? 0;
         }
 
-        return new TombstoneSurvey(due, _backlog, Math.Max(0, _backlog - mayGo));
+        return new DueTombstones(due, _backlog, Math.Max(0, _backlog - mayGo));
     }
 
     /// <summary>Returns the run's tombstones below <see cref="BranchRun.Below"/>.</summary>

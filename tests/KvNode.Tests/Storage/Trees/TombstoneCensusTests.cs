@@ -141,7 +141,7 @@ public sealed class TombstoneCensusTests
             .Select(row => row.Key).ToList();
     }
 
-    private TombstoneSurvey Survey(long cutoff, long settled) => _index.SurveyTombstones(
+    private DueTombstones Survey(long cutoff, long settled) => _index.SurveyTombstones(
         TimeSpan.FromMilliseconds(Step), cutoff, [.. Enumerable.Repeat(Version.Of(settled, 0, 0), Key.Partitions)]);
 
     private List<string> Collect(long cutoff, long settled)

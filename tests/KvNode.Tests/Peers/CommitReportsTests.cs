@@ -2,7 +2,7 @@ using KvNode.Peers;
 
 namespace KvNode.Tests.Peers;
 
-public sealed class WitnessesTests
+public sealed class CommitReportsTests
 {
     /// <param name="peers">
     /// Those that have waited longest come first. A star marks the node's own zone, and a plus a peer that was told.
@@ -18,9 +18,10 @@ public sealed class WitnessesTests
     [InlineData("a*+ b*+ c*+ d", "d")]
     public void Three_peers_are_told_and_those_of_other_zones_first(string peers, string told)
     {
-        var live = peers.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select((peer, i) => new Witnesses.Candidate(
+        var names = peers.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var live = names.Select((peer, i) => new CommitReports.Candidate(
             new RingMember(peer[..1], i), peer.Contains('*'), peer.Contains('+'), TimeSpan.FromSeconds(i)));
 
-        Assert.Equal(told, string.Concat(Witnesses.ToTell(live.Reverse())));
+        Assert.Equal(told, string.Concat(CommitReports.Recipients(live.Reverse())));
     }
 }

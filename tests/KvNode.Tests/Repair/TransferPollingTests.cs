@@ -3,7 +3,7 @@ using KvNode.Repair.Moves;
 
 namespace KvNode.Tests.Repair;
 
-public sealed class VigilTests
+public sealed class TransferPollingTests
 {
     private const int Polls = 600;
 
@@ -18,7 +18,7 @@ public sealed class VigilTests
 
         foreach (var self in ring.Members[..^1])
         {
-            var (attempts, asks) = Wait(new Vigil(ring, self), busy);
+            var (attempts, asks) = Wait(new TransferPolling(ring, self), busy);
             Assert.InRange((attempts * (nodes - 1)) + asks, Polls, 3 * Polls);
             answers += attempts + asks;
         }
@@ -31,67 +31,68 @@ public sealed class VigilTests
     {
         var ring = RingOf(3);
 
-        Assert.Equal((Polls, 0), Wait(new Vigil(ring, ring.Members[0]), ring.Members[2]));
+        Assert.Equal((Polls, 0), Wait(new TransferPolling(ring, ring.Members[0]), ring.Members[2]));
     }
 
     [Fact]
     public void A_watcher_tries_again_as_soon_as_the_busy_node_has_finished()
     {
         var ring = RingOf(9);
-        var vigil = new Vigil(ring, ring.Members[0]);
+        var polling = new TransferPolling(ring, ring.Members[0]);
 
-        vigil.AfterFinishing([ring.Members[8]]);
+        polling.AfterFinishing([ring.Members[8]]);
 
-        Assert.Equal(ring.Members[8], vigil.Holdout(_ => true));
-        Assert.Equal((false, true), (vigil.IsReady(Answer(hasMoved: false)), vigil.IsReady(Answer(hasMoved: true))));
+        Assert.Equal(ring.Members[8], polling.Holdout(_ => true));
+        Assert.False(polling.IsReady(Answer(hasMoved: false)));
+        Assert.True(polling.IsReady(Answer(hasMoved: true)));
     }
 
     [Fact]
     public void Any_node_tries_again_as_soon_as_one_of_the_absent_nodes_answers()
     {
         var ring = RingOf(9);
-        var vigil = new Vigil(ring, ring.Members[5]);
+        var polling = new TransferPolling(ring, ring.Members[5]);
 
-        vigil.AfterFailure([ring.Members[0], ring.Members[1]], done: 0);
+        polling.AfterFailure([ring.Members[0], ring.Members[1]], done: 0);
 
-        Assert.True(vigil.SkipsPoll());
-        Assert.Null(vigil.Holdout(_ => false));
-        Assert.Equal(ring.Members[1], vigil.Holdout(node => node == ring.Members[1]));
-        Assert.True(vigil.IsReady(Answer(hasMoved: false)));
+        Assert.True(polling.SkipsPoll());
+        Assert.Null(polling.Holdout(_ => false));
+        Assert.Equal(ring.Members[1], polling.Holdout(node => node == ring.Members[1]));
+        Assert.True(polling.IsReady(Answer(hasMoved: false)));
     }
 
     [Fact]
     public void An_attempt_that_got_work_done_is_repeated_at_the_next_poll()
     {
         var ring = RingOf(9);
-        var vigil = new Vigil(ring, ring.Members[0]);
+        var polling = new TransferPolling(ring, ring.Members[0]);
 
-        vigil.AfterFailure([], done: 1);
-        Assert.False(vigil.SkipsPoll());
+        polling.AfterFailure([], done: 1);
+        Assert.False(polling.SkipsPoll());
 
-        vigil.BeginAttempt();
-        vigil.AfterFailure([], done: 1);
-        Assert.True(vigil.SkipsPoll());
+        polling.BeginAttempt();
+        polling.AfterFailure([], done: 1);
+        Assert.True(polling.SkipsPoll());
     }
 
     private static HashRing RingOf(int nodes) => HashRing.Of(Enumerable.Range(0, nodes).Select(i => $"n{i}:1"));
 
     private static Roots Answer(bool hasMoved) => new([], 3, Version.None, hasMoved);
 
-    private static (int Attempts, int Asks) Wait(Vigil vigil, RingMember busy)
+    private static (int Attempts, int Asks) Wait(TransferPolling polling, RingMember busy)
     {
         var (attempts, asks) = (0, 0);
         for (var poll = 0; poll < Polls; poll++)
         {
-            if (vigil.SkipsPoll())
+            if (polling.SkipsPoll())
             {
-                asks += vigil.Holdout(_ => true) is null ? 0 : 1;
+                asks += polling.Holdout(_ => true) is null ? 0 : 1;
                 continue;
             }
 
             attempts++;
-            vigil.BeginAttempt();
-            vigil.AfterFinishing([busy]);
+            polling.BeginAttempt();
+            polling.AfterFinishing([busy]);
         }
 
         return (attempts, asks);
