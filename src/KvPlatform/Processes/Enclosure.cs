@@ -27,7 +27,7 @@ internal sealed class Enclosure : IDisposable
     public static void LeaveProcessGroup()
     {
         if (!OperatingSystem.IsWindows())
-            _ = NewSession();
+            _ = SetSid();
     }
 
     /// <summary>Whatever this process starts from now on is inside.</summary>
@@ -61,30 +61,30 @@ internal sealed class Enclosure : IDisposable
         OperatingSystem.IsLinux()
         && ProcFolder.ListsChildren
         && ProcFolder.ChildrenOf(Environment.ProcessId).TrueForAll(child => child == guard)
-        && Control(SetChildSubreaper, 1, 0, 0, 0) == 0;
+        && Prctl(SetChildSubreaper, 1, 0, 0, 0) == 0;
 
     /// <summary>The runtime reaps only the children that it has started, and aborts if they are gone.</summary>
     private static void ReapAllBut(params int[] started)
     {
         foreach (var orphan in ProcFolder.ChildrenOf(Environment.ProcessId).Except(started))
-            _ = Reap(orphan, status: 0, NoHang);
+            _ = WaitPid(orphan, status: 0, NoHang);
     }
 
     /// <summary>
     /// macOS reports a stopped child among those that have ended. Until that report is collected, .NET 10 spins, and
     /// starts no process.
     /// </summary>
-    private static void CollectStop(int child) => _ = WaitFor(ById, child, new byte[128], StoppedOnMacOS | NoHang);
+    private static void CollectStop(int child) => _ = WaitId(ById, child, new byte[128], StoppedOnMacOS | NoHang);
 
     [DllImport("libc", EntryPoint = "setsid")]
-    private static extern int NewSession();
+    private static extern int SetSid();
 
     [DllImport("libc", EntryPoint = "prctl")]
-    private static extern int Control(int option, nint second, nint third, nint fourth, nint fifth);
+    private static extern int Prctl(int option, nint second, nint third, nint fourth, nint fifth);
 
     [DllImport("libc", EntryPoint = "waitpid")]
-    private static extern int Reap(int child, nint status, int options);
+    private static extern int WaitPid(int child, nint status, int options);
 
     [DllImport("libc", EntryPoint = "waitid")]
-    private static extern int WaitFor(int kind, int child, [Out] byte[] report, int options);
+    private static extern int WaitId(int kind, int child, [Out] byte[] report, int options);
 }
