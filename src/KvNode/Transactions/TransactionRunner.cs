@@ -19,7 +19,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
     public void Start(TransactionRequest request, IActorRef replyTo, bool mayForward)
     {
         var memory = request.Memory?.Share();
-        var member = new Member(request, Now, reply =>
+        var transaction = new QueuedTransaction(request, Now, reply =>
         {
             memory?.Dispose();
             replyTo.Tell(reply, ActorRefs.NoSender);
@@ -27,7 +27,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         {
             Forward = mayForward ? Forward : null,
         };
-        Change(() => _queue.Add(member));
+        Change(() => _queue.Add(transaction));
 
         void Forward(TimeSpan left)
         {
@@ -36,10 +36,10 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         }
     }
 
-    /// <summary>A step has one parent, so the other members' spans get a link to the one with the steps.</summary>
+    /// <summary>A step has one parent, so the other transactions' spans get a link to the one with the steps.</summary>
     private static Activity? SpanOf(Group group)
     {
-        var spans = group.Members.Select(member => member.Request.Span).OfType<Activity>().ToList();
+        var spans = group.Transactions.Select(transaction => transaction.Request.Span).OfType<Activity>().ToList();
         foreach (var other in spans.Skip(1))
             other.AddLink(new ActivityLink(spans[0].Context));
         return spans.FirstOrDefault();
@@ -49,7 +49,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
     private void Change(Func<bool> change)
     {
         List<Group> groups = [];
-        List<Member> leaving;
+        List<QueuedTransaction> leaving;
         bool startsTicking;
         var now = Now;
         lock (_lock)
@@ -65,7 +65,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
             transactions.CountMore(_queue.Followers - followers);
         }
 
-        leaving.ForEach(member => member.Forward!(member.Until - now));
+        leaving.ForEach(transaction => transaction.Forward!(transaction.Until - now));
         groups.ForEach(Run);
         if (startsTicking)
             _ = new TimedReply(transactions.Node.System, Tick, _ => OnTick());
@@ -73,20 +73,20 @@ internal sealed class TransactionRunner(TransactionContext transactions)
 
     private void OnTick()
     {
-        List<Member> overdue = [];
+        List<QueuedTransaction> overdue = [];
         Change(() =>
         {
             (_isTicking, overdue) = (false, _queue.TakeOverdue(Now));
             return true;
         });
-        overdue.ForEach(member => member.AnswerQueuedTooLong(transactions.Steps.Quorum));
+        overdue.ForEach(transaction => transaction.AnswerQueuedTooLong(transactions.Steps.Quorum));
     }
 
     private void Run(Group group)
     {
         var hasLeft = false;
-        transactions.Metrics.CountGroup(group.Members.Count);
-        transactions.Run(group.Members[0].Request with { Span = SpanOf(group) }, async host =>
+        transactions.Metrics.CountGroup(group.Transactions.Count);
+        transactions.Run(group.Transactions[0].Request with { Span = SpanOf(group) }, async host =>
         {
             try
             {
@@ -109,13 +109,14 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         });
     }
 
-    /// <summary>After an exception the members may be committed, so none may run again.</summary>
+    /// <summary>After an exception the transactions may be committed, so none may run again.</summary>
     private static void Abandon(Group group, Quorum quorum)
     {
-        foreach (var member in group.Members.Where(member => !member.IsAnswered))
+        foreach (var transaction in group.Transactions.Where(transaction => !transaction.IsAnswered))
         {
-            member.Answer(new NotEnoughReplicas(
-                quorum.Ack, 0, quorum.From, member.Writes, "the node has failed to run the transaction: see its log"));
+            transaction.Answer(new NotEnoughReplicas(
+                quorum.Ack, 0, quorum.From, transaction.Writes,
+                "the node has failed to run the transaction: see its log"));
         }
     }
 }

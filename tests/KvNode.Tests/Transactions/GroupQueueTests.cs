@@ -14,7 +14,7 @@ public sealed class GroupQueueTests
 
     private readonly GroupQueue _queue = new();
 
-    /// <param name="rounds">The groups that start together, with their members counted from 0.</param>
+    /// <param name="rounds">The groups that start together, with their transactions counted from 0.</param>
     [Theory]
     [InlineData("A B C", "012")]
     [InlineData("a a b", "012")]
@@ -43,19 +43,19 @@ public sealed class GroupQueueTests
         }
 
         Assert.Equal(["0", "1", "", "", "4"], started);
-        Assert.Equal("23", NamesOf(StartAll(Group.Patience)));
+        Assert.Equal("23", NamesOf(StartAll(Group.MaxDelay)));
         Assert.Equal(1, _queue.Followers);
     }
 
     [Fact]
-    public void A_member_that_returns_apart_keeps_its_turn_and_is_joined_only_by_its_rivals()
+    public void A_transaction_that_returns_apart_keeps_its_turn_and_is_joined_only_by_its_rivals()
     {
         var blocked = Arrive(RequestOf("A+"));
         var group = Assert.Single(StartAll(TimeSpan.Zero));
         Arrive(RequestOf("B"));
         Arrive(RequestOf("A+"));
 
-        blocked.IsApart = true;
+        blocked.Grouping = Grouping.Apart;
         _queue.Leave(group);
 
         Assert.Equal("02 1", RunAll());
@@ -71,9 +71,9 @@ public sealed class GroupQueueTests
         int keys, int valueSize, int milliseconds, string rounds)
     {
         var put = new TransactionOperation(TransactionVerb.Put, Key.Of("any")) { Value = new byte[valueSize] };
-        foreach (var member in Enumerable.Range(0, 3))
+        foreach (var transaction in Enumerable.Range(0, 3))
         {
-            var puts = Enumerable.Range(0, keys).Select(key => put with { Key = Key.Of($"{member}/{key}") });
+            var puts = Enumerable.Range(0, keys).Select(key => put with { Key = Key.Of($"{transaction}/{key}") });
             Arrive(new TransactionRequest([.. puts], default, TimeSpan.FromMilliseconds(milliseconds)));
         }
 
@@ -81,7 +81,7 @@ public sealed class GroupQueueTests
     }
 
     [Fact]
-    public void A_member_waits_for_its_first_group_for_half_of_its_timeout_and_for_later_ones_to_the_end()
+    public void A_transaction_waits_for_its_first_group_for_half_of_its_timeout_and_for_later_ones_to_the_end()
     {
         var (returned, fresh) = (Arrive(RequestOf("A")), Arrive(RequestOf("A")));
         returned.Age = new Version(1);
@@ -103,13 +103,13 @@ public sealed class GroupQueueTests
     }
 
     private static string NamesOf(List<Group> groups) =>
-        string.Join(' ', groups.Select(group => string.Concat(group.Members.Select(member => member.Number))));
+        string.Join(' ', groups.Select(group => string.Concat(group.Transactions.Select(one => one.Number))));
 
-    private Member Arrive(TransactionRequest request)
+    private QueuedTransaction Arrive(TransactionRequest request)
     {
-        var member = new Member(request, TimeSpan.Zero, _ => { });
-        _queue.Add(member);
-        return member;
+        var transaction = new QueuedTransaction(request, TimeSpan.Zero, _ => { });
+        _queue.Add(transaction);
+        return transaction;
     }
 
     private List<Group> StartAll(TimeSpan now)
@@ -126,7 +126,7 @@ public sealed class GroupQueueTests
         while (StartAll(TimeSpan.Zero) is { Count: > 0 } groups)
         {
             rounds.Add(NamesOf(groups));
-            groups.ForEach(group => group.Members.ForEach(member => member.Answer(Done)));
+            groups.ForEach(group => group.Transactions.ForEach(transaction => transaction.Answer(Done)));
             groups.ForEach(_queue.Leave);
         }
 

@@ -45,7 +45,7 @@ public sealed class GroupTests : StoryTest
     }
 
     [Fact]
-    public void A_member_that_has_lost_an_intent_starts_over_while_the_others_commit()
+    public void A_transaction_that_has_lost_an_intent_starts_over_while_the_others_commit()
     {
         var crowd = Together(Request(Put("a", "1"), Put("b", "1")), Request(Put("c", "1")));
         var group = crowd.Start().Before("lock b");

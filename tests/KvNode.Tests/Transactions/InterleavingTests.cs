@@ -25,7 +25,7 @@ public sealed class InterleavingTests
         }
 
         Assert.True(committed > 2 * Seeds, $"only {committed} transactions have committed");
-        Assert.True(sharedGroups > Seeds, $"only {sharedGroups} groups had several members");
+        Assert.True(sharedGroups > Seeds, $"only {sharedGroups} groups had several transactions");
         Assert.True(pivots > Seeds / 2, $"only {pivots} groups had a pivot");
     }
 }

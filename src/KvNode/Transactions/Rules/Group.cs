@@ -7,7 +7,7 @@ namespace KvNode.Transactions.Rules;
 internal sealed class Group
 {
     /// <summary>How long one transaction may hold up an unrelated one, on fast links.</summary>
-    public static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
     /// Of keys and new values. The keys of a single transaction may total more, so a group's commit fits wherever a
@@ -17,20 +17,20 @@ internal sealed class Group
 
     private readonly KeyUses _keys = new();
 
-    /// <summary>The keys that a member puts or deletes.</summary>
+    /// <summary>The keys that a transaction puts or deletes.</summary>
     private readonly HashSet<Key> _replaced = [];
 
     private readonly TimeSpan _formedAt;
     private int _bytes;
 
-    public Group(Member first, TimeSpan now)
+    public Group(QueuedTransaction first, TimeSpan now)
     {
         _formedAt = now;
         Add(first);
     }
 
     /// <summary>In the order of arrival.</summary>
-    public List<Member> Members { get; } = [];
+    public List<QueuedTransaction> Transactions { get; } = [];
 
     /// <inheritdoc cref="TransactionAttempt.BusyKey"/>
     public Key? BusyKey { get; private set; }
@@ -39,25 +39,26 @@ internal sealed class Group
         request.Operations.Count > TransactionRequest.MaxOperations / 2
         || request.Operations.Sum(operation => (long)operation.Key.Utf8.Length + operation.Value.Length) > MaxBytes / 2;
 
-    public bool TakesPlaceAt(TimeSpan now) => Members[0].NeedsPlace && now - _formedAt < Patience;
+    public bool CountsAsWriting(TimeSpan now) => Transactions[0].IsOrdinaryWriter && now - _formedAt < MaxDelay;
 
-    public bool TryAdd(Member member)
+    public bool TryAdd(QueuedTransaction transaction)
     {
-        if (!Suits(member) || WouldBeSealedOut(member) || !HasRoomFor(member))
+        if (!Suits(transaction) || WouldBeSealedOut(transaction) || !HasRoomFor(transaction))
             return false;
-        Add(member);
+        Add(transaction);
         return true;
     }
 
-    /// <summary>Makes one attempt. Each member whose deadline passes meanwhile is answered then.</summary>
-    /// <param name="leave">Is called once the keys are free for the next group, which also gets the members without an
-    /// answer. The task ends later, when the slot is free.</param>
+    /// <summary>Makes one attempt. Each transaction whose deadline passes meanwhile is answered then.</summary>
+    /// <param name="leave">Is called once the keys are free for the next group, which also gets the transactions
+    /// without an answer. The task ends later, when the slot is free.</param>
     public async Task RunAsync(IProcedureHost host, Action leave)
     {
         // If the clock gives no version, any age will do: the ballots fail for the same reason, and report it.
         var age = host.Clock.TryNext(out var version) ? version : new Version(ulong.MaxValue);
-        Members.ForEach(member => member.Age ??= age);
-        var (roster, timeout) = (new Roster(Members, host), Members.Max(member => member.Request.Timeout));
+        Transactions.ForEach(transaction => transaction.Age ??= age);
+        var roster = new Roster(Transactions, host);
+        var timeout = Transactions.Max(transaction => transaction.Request.Timeout);
         _ = roster.WatchDeadlinesAsync();
         var attempt = new TransactionAttempt(roster, new Registers(host, roster.Until));
         try
@@ -72,7 +73,7 @@ internal sealed class Group
         // The next group would only meet the intents that are left, so it waits a little for their removal.
         var cleanup = attempt.CleanUpAsync(Registers.ForCleanup(host, timeout));
         if (attempt.MayHaveIntents && roster.Until - host.Now is var left && left > TimeSpan.Zero)
-            await Task.WhenAny(cleanup, host.PauseAsync(left < roster.Patience ? left : roster.Patience));
+            await Task.WhenAny(cleanup, host.PauseAsync(left < roster.MaxDelay ? left : roster.MaxDelay));
         roster.Close();
         BusyKey = attempt.BusyKey;
         leave();
@@ -81,34 +82,38 @@ internal sealed class Group
     }
 
     /// <summary>
-    /// A rival would have to wait for the group anyway. Any other member joins only its like, so that a reader needs no
-    /// slot, and a sound transaction does not wait for a troubled one.
+    /// A rival would have to wait for the group anyway. Any other transaction joins only its like, so that a reader
+    /// needs no slot, and a sound transaction does not wait for a troubled one.
     /// </summary>
-    private bool Suits(Member member)
+    private bool Suits(QueuedTransaction transaction)
     {
-        var first = Members[0];
-        if (first.IsAlone || member.IsAlone || (member.Writes && !first.Writes))
+        var first = Transactions[0];
+        if (first.Grouping == Grouping.Alone || transaction.Grouping == Grouping.Alone)
             return false;
-        return _keys.HasRivalOf(member)
-            || (member.Writes == first.Writes && member.IsApart == first.IsApart && Equals(member.Pivot, first.Pivot));
+        if (transaction.Writes && !first.Writes)
+            return false;
+        return _keys.HasRivalOf(transaction)
+            || (transaction.Writes == first.Writes && transaction.Grouping == first.Grouping
+                && Equals(transaction.Pivot, first.Pivot));
     }
 
     /// <summary>A key is put or deleted once in a group. A second writer gains only if it is refused.</summary>
-    private bool WouldBeSealedOut(Member member) => member.Operations.Any(operation =>
-        operation.Writes && _replaced.Contains(operation.Key) && (!operation.HasCondition || member.WasSealedOut));
+    private bool WouldBeSealedOut(QueuedTransaction transaction) => transaction.Operations.Any(operation =>
+        operation.Writes && _replaced.Contains(operation.Key) && (!operation.HasCondition || transaction.WasSealedOut));
 
-    private bool HasRoomFor(Member member) => _bytes + BytesAddedBy(member) <= MaxBytes
-        && _keys.Count + member.Operations.Count(one => !_keys.Contains(one.Key)) <= TransactionRequest.MaxOperations;
+    private bool HasRoomFor(QueuedTransaction transaction) => _bytes + BytesAddedBy(transaction) <= MaxBytes
+        && _keys.Count + transaction.Operations.Count(one => !_keys.Contains(one.Key))
+            <= TransactionRequest.MaxOperations;
 
-    private int BytesAddedBy(Member member) =>
-        member.Operations.Sum(one => one.Value.Length + (_keys.Contains(one.Key) ? 0 : one.Key.Utf8.Length));
+    private int BytesAddedBy(QueuedTransaction transaction) =>
+        transaction.Operations.Sum(one => one.Value.Length + (_keys.Contains(one.Key) ? 0 : one.Key.Utf8.Length));
 
-    private void Add(Member member)
+    private void Add(QueuedTransaction transaction)
     {
-        _bytes += BytesAddedBy(member);
-        _keys.Add(member);
+        _bytes += BytesAddedBy(transaction);
+        _keys.Add(transaction);
         _replaced.UnionWith(
-            member.Operations.Where(one => one.Writes && one.Verb != TransactionVerb.Add).Select(one => one.Key));
-        Members.Add(member);
+            transaction.Operations.Where(one => one.Writes && one.Verb != TransactionVerb.Add).Select(one => one.Key));
+        Transactions.Add(transaction);
     }
 }

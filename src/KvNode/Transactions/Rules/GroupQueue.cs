@@ -8,13 +8,13 @@ internal sealed class GroupQueue
 {
     /// <summary>
     /// While so many groups write, further writers wait, and then share their ballots. A group counts only for its
-    /// first <see cref="Group.Patience"/>, so a blocked key or a slow link holds up no others for longer.
+    /// first <see cref="Group.MaxDelay"/>, so a blocked key or a slow link holds up no others for longer.
     /// </summary>
-    private const int Places = 2;
+    private const int MaxWritingGroups = 2;
 
     private const int MaxBusyKeys = 1024;
 
-    private readonly List<Member> _waiting = [];
+    private readonly List<QueuedTransaction> _waiting = [];
     private readonly List<Group> _running = [];
     private readonly KeyUses _held = new();
 
@@ -28,18 +28,18 @@ internal sealed class GroupQueue
 
     public bool HasWaiters => _waiting.Count > 0;
 
-    /// <summary>The members that wait or run, less the first of each running group.</summary>
+    /// <summary>The transactions that wait or run, less the first of each running group.</summary>
     public int Followers { get; private set; }
 
     /// <summary>A newcomer never joins a running group, whose reads may be older than its request.</summary>
     /// <returns>False if it has to wait for a running group, so that <see cref="Next"/> has nothing new.</returns>
-    public bool Add(Member member)
+    public bool Add(QueuedTransaction transaction)
     {
-        member.Number = _arrivals++;
-        member.Pivot = member.Operations.FirstOrDefault(one => one.Writes && _busy.Contains(one.Key))?.Key;
-        _waiting.Add(member);
+        transaction.Number = _arrivals++;
+        transaction.Pivot = transaction.Operations.FirstOrDefault(one => one.Writes && _busy.Contains(one.Key))?.Key;
+        _waiting.Add(transaction);
         Followers++;
-        return !_held.HasRivalOf(member);
+        return !_held.HasRivalOf(transaction);
     }
 
     /// <returns>A group that may start now, and holds its keys until it leaves; null = there is none.</returns>
@@ -47,38 +47,41 @@ internal sealed class GroupQueue
     {
         if (!HasWaiters || Gather(now) is not { } group)
             return null;
-        _waiting.RemoveAll(group.Members.ToHashSet().Contains);
-        group.Members.ForEach(_held.Add);
+        _waiting.RemoveAll(group.Transactions.ToHashSet().Contains);
+        group.Transactions.ForEach(_held.Add);
         _running.Add(group);
         Followers--;
         return group;
     }
 
-    /// <summary>Frees the group's keys. Its members without an answer wait again, ahead of later arrivals.</summary>
+    /// <summary>
+    /// Frees the group's keys. Its transactions without an answer wait again, ahead of later arrivals.
+    /// </summary>
     public void Leave(Group group)
     {
         _running.Remove(group);
-        group.Members.ForEach(_held.Remove);
+        group.Transactions.ForEach(_held.Remove);
         RememberBusyKey(group);
-        var unanswered = group.Members.FindAll(member => !member.IsAnswered);
-        Followers += unanswered.Count + 1 - group.Members.Count;
+        var unanswered = group.Transactions.FindAll(transaction => !transaction.IsAnswered);
+        Followers += unanswered.Count + 1 - group.Transactions.Count;
         if (unanswered.Count == 0)
             return;
         _waiting.AddRange(unanswered);
         _waiting.Sort((left, right) => left.Number.CompareTo(right.Number));
     }
 
-    /// <summary>Removes the members that have waited too long. The caller must answer them.</summary>
-    public List<Member> TakeOverdue(TimeSpan now) => Take(member => member.QueuesUntil <= now);
+    /// <summary>Removes the transactions that have waited too long. The caller must answer them.</summary>
+    public List<QueuedTransaction> TakeOverdue(TimeSpan now) => Take(transaction => transaction.QueuesUntil <= now);
 
     /// <summary>
-    /// Removes the members whose rivals now meet on another node, unless half of their time is gone. No commit has the
-    /// writes of a waiting member, so it may start afresh anywhere. The caller must forward them.
+    /// Removes the transactions whose rivals now meet on another node, unless half of their time is gone. No commit has
+    /// the writes of a waiting transaction, so it may start afresh anywhere. The caller must forward them.
     /// </summary>
-    public List<Member> TakeForwarded(TimeSpan now, Func<TransactionRequest, bool> hasTarget) => Take(member =>
-        member.Forward is not null && member.Until - now > member.Request.Timeout / 2 && hasTarget(member.Request));
+    public List<QueuedTransaction> TakeForwarded(TimeSpan now, Func<TransactionRequest, bool> hasTarget) =>
+        Take(transaction => transaction.Forward is not null
+            && transaction.Until - now > transaction.Request.Timeout / 2 && hasTarget(transaction.Request));
 
-    private List<Member> Take(Predicate<Member> isChosen)
+    private List<QueuedTransaction> Take(Predicate<QueuedTransaction> isChosen)
     {
         var taken = _waiting.FindAll(isChosen);
         if (taken.Count > 0)
@@ -88,7 +91,7 @@ internal sealed class GroupQueue
 
     private void RememberBusyKey(Group group)
     {
-        _busy.ExceptWith(group.Members.Select(member => member.Pivot).OfType<Key>());
+        _busy.ExceptWith(group.Transactions.Select(transaction => transaction.Pivot).OfType<Key>());
         if (group.BusyKey is not { } key)
             return;
         if (_busy.Count == MaxBusyKeys)
@@ -98,16 +101,16 @@ internal sealed class GroupQueue
 
     private Group? Gather(TimeSpan now)
     {
-        var hasPlace = _running.Count(running => running.TakesPlaceAt(now)) < Places;
+        var isBelowLimit = _running.Count(running => running.CountsAsWriting(now)) < MaxWritingGroups;
         var passedOver = new KeyUses();
         Group? group = null;
-        foreach (var member in _waiting)
+        foreach (var transaction in _waiting)
         {
-            var isFree = !_held.HasRivalOf(member) && !passedOver.HasRivalOf(member);
-            if (isFree && group is null && (hasPlace || !member.NeedsPlace))
-                group = new Group(member, now);
-            else if (!isFree || group?.TryAdd(member) != true)
-                passedOver.Add(member);
+            var isFree = !_held.HasRivalOf(transaction) && !passedOver.HasRivalOf(transaction);
+            if (isFree && group is null && (isBelowLimit || !transaction.IsOrdinaryWriter))
+                group = new Group(transaction, now);
+            else if (!isFree || group?.TryAdd(transaction) != true)
+                passedOver.Add(transaction);
         }
 
         return group;

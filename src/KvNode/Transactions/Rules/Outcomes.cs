@@ -9,7 +9,7 @@ internal sealed class Outcomes(Registers registers)
     private readonly IProcedureHost _host = registers.Host;
     private readonly Dictionary<Intent, Task<Outcome>> _known = [];
 
-    private enum Patience
+    private enum MaxDelay
     {
         /// <summary>The caller is the older transaction.</summary>
         None,
@@ -30,7 +30,7 @@ internal sealed class Outcomes(Registers registers)
     public Task<Outcome> LearnAsync(Intent intent, Intent? own)
     {
         if (!_known.TryGetValue(intent, out var outcome))
-            _known[intent] = outcome = AwaitAsync(intent, own?.Age < intent.Age ? Patience.None : Patience.Half);
+            _known[intent] = outcome = AwaitAsync(intent, own?.Age < intent.Age ? MaxDelay.None : MaxDelay.Half);
         return outcome;
     }
 
@@ -39,7 +39,7 @@ internal sealed class Outcomes(Registers registers)
     {
         try
         {
-            await AwaitAsync(intent, Patience.Least);
+            await AwaitAsync(intent, MaxDelay.Least);
         }
         catch (StepFailedException)
         {
@@ -53,14 +53,14 @@ internal sealed class Outcomes(Registers registers)
     /// </summary>
     private static TimeSpan LeastWait(TimeSpan roundTrip) => TimeSpan.FromSeconds(1) + (8 * roundTrip);
 
-    private async Task<Outcome> AwaitAsync(Intent intent, Patience patience)
+    private async Task<Outcome> AwaitAsync(Intent intent, MaxDelay maxDelay)
     {
         var (slot, began) = (HiddenKeys.Slot(intent.Slot), _host.Now);
         // The quickest read counts, since one that was held up would prolong the wait eightfold.
         TimeSpan? quickest = null;
         try
         {
-            var abortAt = patience == Patience.Half ? began + (registers.TimeLeft / 2) : began;
+            var abortAt = maxDelay == MaxDelay.Half ? began + (registers.TimeLeft / 2) : began;
             for (var pause = FirstPause; ; pause = pause < LongestPause ? 2 * pause : pause)
             {
                 var askedAt = _host.Now;
@@ -69,7 +69,7 @@ internal sealed class Outcomes(Registers registers)
                     return Outcome.Of(intent, Commit.In(record));
                 var (roundTrip, left) = (_host.Now - askedAt, registers.TimeLeft);
                 quickest = quickest < roundTrip ? quickest : roundTrip;
-                var isYoung = patience != Patience.None && _host.Now - began < LeastWait(quickest.Value);
+                var isYoung = maxDelay != MaxDelay.None && _host.Now - began < LeastWait(quickest.Value);
                 // An abort takes two round trips. With less time left, it would not finish, and only delay the commit.
                 var waits = isYoung || _host.Now + pause + roundTrip < abortAt || left < 2 * roundTrip;
                 if (waits && !_host.HasLostCoordinator(intent))
@@ -78,7 +78,7 @@ internal sealed class Outcomes(Registers registers)
                     return Outcome.Aborted(intent);
             }
         }
-        catch (StepFailedException) when (patience != Patience.Least)
+        catch (StepFailedException) when (maxDelay != MaxDelay.Least)
         {
             _host.AbortLater(intent, 2 * LeastWait(quickest ?? TimeSpan.Zero));
             throw;

@@ -87,7 +87,7 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
         (_held ??= [])[key] = bytes;
         if (host.Charge(_held.Values.Sum(held => (long)held)) is not { } refusal)
             return;
-        // The value is dropped, and must not count against the other members of a group.
+        // The value is dropped, and must not count against the other transactions of a group.
         _held.Remove(key);
         throw new StepFailedException(refusal);
     }

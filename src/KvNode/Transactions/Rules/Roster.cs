@@ -3,8 +3,9 @@ using KvNode.Requests;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
-/// The members that a <see cref="TransactionAttempt"/> still serves, and their keys. A member drops out with its
-/// answer, or without one to join a later group. So one member's deadline, or its slow or failing key, spares the rest.
+/// The transactions that a <see cref="TransactionAttempt"/> still serves, and their keys. A transaction drops out with
+/// its answer, or without one to join a later group. So one transaction's deadline, or its slow or failing key, spares
+/// the rest.
 /// </summary>
 internal sealed class Roster
 {
@@ -14,17 +15,17 @@ internal sealed class Roster
     /// </summary>
     private static readonly TimeSpan LastMoment = TimeSpan.FromMilliseconds(5);
 
-    private readonly IReadOnlyList<Member> _group;
+    private readonly IReadOnlyList<QueuedTransaction> _group;
     private readonly IProcedureHost _host;
-    private readonly List<Member> _present;
+    private readonly List<QueuedTransaction> _present;
     private readonly Dictionary<Key, TransactionKey> _keys = [];
     private bool _isClosed;
 
-    public Roster(IReadOnlyList<Member> group, IProcedureHost host)
+    public Roster(IReadOnlyList<QueuedTransaction> group, IProcedureHost host)
     {
         (_group, _host, _present) = (group, host, [.. group]);
-        Until = group.Max(member => member.Until);
-        foreach (var operation in group.SelectMany(member => member.Operations))
+        Until = group.Max(transaction => transaction.Until);
+        foreach (var operation in group.SelectMany(transaction => transaction.Operations))
         {
             if (!_keys.TryGetValue(operation.Key, out var key))
                 _keys[operation.Key] = key = new TransactionKey(operation.Key, host.Clock);
@@ -33,9 +34,9 @@ internal sealed class Roster
         }
     }
 
-    public IReadOnlyList<Member> Members => _present;
+    public IReadOnlyList<QueuedTransaction> Transactions => _present;
 
-    /// <summary>Also those of the members that have dropped out.</summary>
+    /// <summary>Also those of the transactions that have dropped out.</summary>
     public IEnumerable<TransactionKey> AllKeys => _keys.Values;
 
     public IEnumerable<TransactionKey> Keys => AllKeys.Where(key => key.IsWanted);
@@ -44,13 +45,13 @@ internal sealed class Roster
     public TimeSpan Until { get; }
 
     /// <summary>How long the others wait for one key: enough for two ballots, and more.</summary>
-    public TimeSpan Patience => Group.Patience + (4 * _host.RoundTrip);
+    public TimeSpan MaxDelay => Group.MaxDelay + (4 * _host.RoundTrip);
 
     /// <summary>What the attempt is doing, in words for a failure's message.</summary>
     public string Doing { get; set; } = "reading the keys";
 
-    /// <summary>The members whose writes are in a commit that has been sent.</summary>
-    public IReadOnlyCollection<Member> InCommit { get; set; } = [];
+    /// <summary>The transactions whose writes are in a commit that has been sent.</summary>
+    public IReadOnlyCollection<QueuedTransaction> InCommit { get; set; } = [];
 
     private bool IsShared => _group.Count > 1;
 
@@ -61,157 +62,160 @@ internal sealed class Roster
         Fork.WhenAll(keys.Select(key => key.RunAsync(step)));
 
     /// <summary>
-    /// Runs a step for each of these keys. Afterwards every member that is left has all its steps behind it. Use it
-    /// only before the commit, since the others try again.
+    /// Runs a step for each of these keys. Afterwards every transaction that is left has all its steps behind it. Use
+    /// it only before the commit, since the others try again.
     /// </summary>
     public async Task ForEachAsync(Func<TransactionKey, bool> isChosen, Func<TransactionKey, Task> step)
     {
         var all = StartAll(Keys.Where(isChosen), step);
-        while (IsShared && !all.IsCompleted && await Task.WhenAny(all, _host.PauseAsync(Patience)) != all)
+        while (IsShared && !all.IsCompleted && await Task.WhenAny(all, _host.PauseAsync(MaxDelay)) != all)
         {
-            if (_present.Count == 0 || _present.Exists(member => KeysOf(member).All(key => key.IsReady)))
+            if (_present.Count == 0 || _present.Exists(transaction => KeysOf(transaction).All(key => key.IsReady)))
                 break;
         }
 
         if (!IsShared || all.IsCompleted)
             await all;
-        foreach (var member in _present.FindAll(member => !KeysOf(member).All(key => key.IsReady)))
+        foreach (var transaction in _present.FindAll(transaction => !KeysOf(transaction).All(key => key.IsReady)))
         {
-            if (FailureOf(member) is { } failure)
+            if (FailureOf(transaction) is { } failure)
             {
-                Fail(member, failure, mayBeCommitted: false);
+                Fail(transaction, failure, mayBeCommitted: false);
                 continue;
             }
 
-            member.IsApart = true;
-            Remove(member);
+            transaction.Grouping = Grouping.Apart;
+            Remove(transaction);
         }
     }
 
-    /// <summary>Judges the member by what is known of its keys.</summary>
+    /// <summary>Judges the transaction by what is known of its keys.</summary>
     /// <returns>Null if nothing speaks against it.</returns>
-    public ClientReply? Refusal(Member member)
+    public ClientReply? Refusal(QueuedTransaction transaction)
     {
         var bytes = 0L;
-        for (var index = 0; index < member.Operations.Count; index++)
+        for (var index = 0; index < transaction.Operations.Count; index++)
         {
-            var operation = member.Operations[index];
+            var operation = transaction.Operations[index];
             if (_keys[operation.Key] is not { IsKnown: true, Live: var live })
                 continue;
-            if (Verdicts.Refusal(operation, index, live, _host.Quorum) is { } refusal)
+            if (OperationRules.Refusal(operation, index, live, _host.Quorum) is { } refusal)
                 return refusal;
             bytes += live?.Value.Length ?? 0;
         }
 
-        return bytes > member.Request.MaxResultSize ? new ResultsTooLarge(bytes) : null;
+        return bytes > transaction.Request.MaxResultSize ? new ResultsTooLarge(bytes) : null;
     }
 
-    /// <summary>One key is enough to refuse a member, so its keys need not be read at the same moment.</summary>
+    /// <summary>One key is enough to refuse a transaction, so its keys need not be read at the same moment.</summary>
     public void AnswerRefused()
     {
-        foreach (var member in _present.ToList())
+        foreach (var transaction in _present.ToList())
         {
-            if (Refusal(member) is { } refusal)
-                Answer(member, refusal);
+            if (Refusal(transaction) is { } refusal)
+                Answer(transaction, refusal);
         }
     }
 
-    /// <summary>A member counts only if all its keys are verified. The others start over.</summary>
+    /// <summary>A transaction counts only if all its keys are verified. The others start over.</summary>
     public void KeepVerified()
     {
-        foreach (var member in _present.ToList())
+        foreach (var transaction in _present.ToList())
         {
-            var changed = KeysOf(member).Where(key => !key.IsVerified).ToList();
+            var changed = KeysOf(transaction).Where(key => !key.IsVerified).ToList();
             if (changed.Count > 0)
-                StartOver(member, changed);
+                StartOver(transaction, changed);
         }
     }
 
-    public void StartAllOver() => _present.ToList().ForEach(member => StartOver(member, changed: []));
+    public void StartAllOver() => _present.ToList().ForEach(transaction => StartOver(transaction, changed: []));
 
     public void FailAll(StepFailedException failure, bool mayBeCommitted) =>
-        _present.ToList().ForEach(member => Fail(member, failure, mayBeCommitted));
+        _present.ToList().ForEach(transaction => Fail(transaction, failure, mayBeCommitted));
 
-    public void Answer(Member member, ClientReply reply)
+    public void Answer(QueuedTransaction transaction, ClientReply reply)
     {
-        Remove(member);
-        member.Answer(reply);
+        Remove(transaction);
+        transaction.Answer(reply);
     }
 
-    /// <summary>Answers a member of a commit as soon as the steps that settle its own keys have ended.</summary>
-    public async Task AnswerOnceSettledAsync(Member member, ClientReply reply)
+    /// <summary>Answers a transaction of a commit as soon as the steps that settle its own keys have ended.</summary>
+    public async Task AnswerOnceSettledAsync(QueuedTransaction transaction, ClientReply reply)
     {
-        await Task.WhenAll(KeysOf(member).Select(key => key.Step));
-        if (member.IsAnswered)
+        await Task.WhenAll(KeysOf(transaction).Select(key => key.Step));
+        if (transaction.IsAnswered)
             return;
-        if (FailureOf(member) is { } failure)
-            Fail(member, failure, mayBeCommitted: true);
+        if (FailureOf(transaction) is { } failure)
+            Fail(transaction, failure, mayBeCommitted: true);
         else
-            Answer(member, reply);
+            Answer(transaction, reply);
     }
 
-    /// <summary>The attempt no longer serves the member. Further calls do nothing.</summary>
-    public void Remove(Member member)
+    /// <summary>The attempt no longer serves the transaction. Further calls do nothing.</summary>
+    public void Remove(QueuedTransaction transaction)
     {
-        if (!_present.Remove(member))
+        if (!_present.Remove(transaction))
             return;
-        foreach (var key in KeysOf(member))
+        foreach (var key in KeysOf(transaction))
             key.Users--;
     }
 
-    /// <summary>Answers the members whose deadlines come before <see cref="Until"/>, when the steps time out.</summary>
+    /// <summary>
+    /// Answers the transactions whose deadlines come before <see cref="Until"/>, when the steps time out.
+    /// </summary>
     public async Task WatchDeadlinesAsync()
     {
-        foreach (var member in _group.Where(member => member.Until < Until).OrderBy(member => member.Until))
+        foreach (var transaction in _group.Where(one => one.Until < Until).OrderBy(one => one.Until))
         {
-            if (!member.IsAnswered && member.Until - _host.Now is var left && left > TimeSpan.Zero)
+            if (!transaction.IsAnswered && transaction.Until - _host.Now is var left && left > TimeSpan.Zero)
                 await _host.PauseAsync(left);
             if (_isClosed)
                 return;
-            if (member.IsAnswered)
+            if (transaction.IsAnswered)
                 continue;
-            var reason =
-                $"the timeout passed while {Doing}{member.History}: {Deadline.Explain(member.Request.Timeout)}";
-            var isUnknown = _present.Contains(member) && InCommit.Contains(member);
-            Answer(member, new NotEnoughReplicas(_host.Quorum.Ack, 0, _host.Quorum.From, isUnknown, reason));
+            var reason = $"the timeout passed while {Doing}{transaction.History}: "
+                + Deadline.Explain(transaction.Request.Timeout);
+            var isUnknown = _present.Contains(transaction) && InCommit.Contains(transaction);
+            Answer(transaction, new NotEnoughReplicas(_host.Quorum.Ack, 0, _host.Quorum.From, isUnknown, reason));
         }
     }
 
-    /// <summary>From now on the members without an answer belong to the queue.</summary>
+    /// <summary>From now on the transactions without an answer belong to the queue.</summary>
     public void Close() => _isClosed = true;
 
-    private IEnumerable<TransactionKey> KeysOf(Member member) => member.Operations.Select(one => _keys[one.Key]);
+    private IEnumerable<TransactionKey> KeysOf(QueuedTransaction transaction) =>
+        transaction.Operations.Select(one => _keys[one.Key]);
 
-    private StepFailedException? FailureOf(Member member) =>
-        KeysOf(member).Select(key => key.Failure).FirstOrDefault(failure => failure is not null);
+    private StepFailedException? FailureOf(QueuedTransaction transaction) =>
+        KeysOf(transaction).Select(key => key.Failure).FirstOrDefault(failure => failure is not null);
 
-    private void StartOver(Member member, IReadOnlyList<TransactionKey> changed)
+    private void StartOver(QueuedTransaction transaction, IReadOnlyList<TransactionKey> changed)
     {
-        member.StartOver(changed, _host.AllowsIntents);
+        transaction.StartOver(changed, _host.AllowsIntents);
         _host.Count(TransactionEvent.Retry);
-        Remove(member);
+        Remove(transaction);
     }
 
-    private void Fail(Member member, StepFailedException failure, bool mayBeCommitted)
+    private void Fail(QueuedTransaction transaction, StepFailedException failure, bool mayBeCommitted)
     {
         // The last step had only the rest of the timeout, yet its message blames the replicas. So name the timeout.
-        var isLate = member.Until - _host.Now < LastMoment;
-        var context = (isLate ? "the timeout passed while " : "") + Doing + member.History;
-        if (mayBeCommitted && InCommit.Contains(member))
+        var isLate = transaction.Until - _host.Now < LastMoment;
+        var context = (isLate ? "the timeout passed while " : "") + Doing + transaction.History;
+        if (mayBeCommitted && InCommit.Contains(transaction))
         {
             var (needed, from) = _host.Quorum;
             var (acks, reason) = (Math.Min(failure.Reply.Acks, needed - 1), $"{context}: {failure.Message}");
-            Answer(member, new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: true, reason));
+            Answer(transaction, new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: true, reason));
         }
         else if (isLate || !IsShared)
         {
-            Answer(member, failure.NotApplied(context));
+            Answer(transaction, failure.NotApplied(context));
         }
         else
         {
-            // The cause may be another member's values, writes or deadline. So it tries again apart, and then alone.
-            (member.IsAlone, member.IsApart) = (member.IsApart, true);
-            Remove(member);
+            // The cause may be another one's values, writes or deadline. So it tries again apart, and then alone.
+            transaction.Grouping = transaction.Grouping == Grouping.Ordinary ? Grouping.Apart : Grouping.Alone;
+            Remove(transaction);
         }
     }
 }

@@ -9,15 +9,15 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     private readonly IProcedureHost _host = registers.Host;
     private readonly TimeSpan _began = registers.Host.Now;
 
-    /// <summary>A stalled rival is aborted in time for the member with the earliest deadline.</summary>
-    private readonly Outcomes _outcomes = new(registers.Until(roster.Members.Min(member => member.Until)));
+    /// <summary>A stalled rival is aborted in time for the transaction with the earliest deadline.</summary>
+    private readonly Outcomes _outcomes = new(registers.Until(roster.Transactions.Min(one => one.Until)));
 
     /// <summary>
     /// The key that a plain writer keeps changing; null = none is known. It is taken once, between the other keys'
     /// intents and their verification. The attempt takes effect at that very instant, so the key needs no second look.
     /// </summary>
     private readonly TransactionKey? _pivot =
-        roster.Members.Select(member => member.Pivot).OfType<Key>().Select(key => roster[key]).FirstOrDefault();
+        roster.Transactions.Select(one => one.Pivot).OfType<Key>().Select(key => roster[key]).FirstOrDefault();
 
     /// <summary>
     /// The slot, once it is taken. Its <see cref="OwnSlot.Id"/> is the slot's last known tag, with which the cleanup
@@ -36,8 +36,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     private KeyReader Reader => field ??= new KeyReader(registers, _outcomes);
 
-    /// <summary>Afterwards each member has its answer, or has left the roster to try again.</summary>
-    /// <exception cref="StepFailedException">It concerns all members. See <see cref="MayBeCommitted"/>.</exception>
+    /// <summary>Afterwards each transaction has its answer, or has left the roster to try again.</summary>
+    /// <exception cref="StepFailedException">It concerns them all. See <see cref="MayBeCommitted"/>.</exception>
     public async Task RunAsync()
     {
         await roster.ForEachAsync(KeysWhere(IsReadFirst).Contains, ReadAsync);
@@ -55,7 +55,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         roster.KeepVerified();
 
         var draft = new CommitDraft(roster, _host.Quorum);
-        draft.RunMembers();
+        draft.RunTransactions();
         if (draft.Entries.Count == 0)
             return;
         roster.Doing = "keeping the present values for a snapshot";
@@ -94,24 +94,25 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         }
     }
 
-    private HashSet<TransactionKey> KeysWhere(Func<Member, TransactionOperation, bool> holds) =>
+    private HashSet<TransactionKey> KeysWhere(Func<QueuedTransaction, TransactionOperation, bool> holds) =>
     [
-        .. from member in roster.Members
-           from operation in member.Operations
-           where holds(member, operation)
+        .. from transaction in roster.Transactions
+           from operation in transaction.Operations
+           where holds(transaction, operation)
            select roster[operation.Key],
     ];
 
-    private bool Locks(Member member, TransactionOperation operation) =>
-        operation.Writes || (member.LocksReads && roster[operation.Key] != _pivot);
+    private bool Locks(QueuedTransaction transaction, TransactionOperation operation) =>
+        operation.Writes || (transaction.LocksReads && roster[operation.Key] != _pivot);
 
-    private bool IsReadFirst(Member member, TransactionOperation operation) =>
-        roster[operation.Key] != _pivot && (!Locks(member, operation) || Verdicts.IsWorthReading(operation, _host));
+    private bool IsReadFirst(QueuedTransaction transaction, TransactionOperation operation) =>
+        roster[operation.Key] != _pivot
+        && (!Locks(transaction, operation) || OperationRules.IsWorthReading(operation, _host));
 
     private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key, _intent);
 
     private async Task<ViewList> ReadViewsAsync() =>
-        roster.Members.Any(member => member.Writes) ? await registers.ReadViewsAsync() : ViewList.Empty;
+        roster.Transactions.Any(transaction => transaction.Writes) ? await registers.ReadViewsAsync() : ViewList.Empty;
 
     private async Task WriteIntentsAsync()
     {
@@ -120,7 +121,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
             return;
         foreach (var key in locked)
             key.NeedsIntent = true;
-        var age = roster.Members.Min(member => member.Age!.Value);
+        var age = roster.Transactions.Min(transaction => transaction.Age!.Value);
 
         roster.Doing = "opening a record for the outcome";
         if (!_host.AllowsIntents && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
@@ -135,8 +136,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     }
 
     /// <summary>
-    /// Ends once the key has the intent, or no member needs it. A member whose condition proves false meanwhile is
-    /// refused at once, since rivals would otherwise wait for it in vain.
+    /// Ends once the key has the intent, or no transaction needs it. A transaction whose condition proves false
+    /// meanwhile is refused at once, since rivals would otherwise wait for it in vain.
     /// </summary>
     private async Task WriteIntentAsync(TransactionKey key)
     {
@@ -156,7 +157,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
             outcome = await _outcomes.LearnAsync(entry.Intent!, own);
             if (key.HasCondition)
                 key.Entry = await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true);
-            // Without a member that wants this key, the attempt may be far ahead by now.
+            // Without a transaction that wants this key, the attempt may be far ahead by now.
             if (key.IsWanted)
                 roster.AnswerRefused();
         }
@@ -192,11 +193,11 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         return first?.Tag == second?.Tag && first?.IsTombstone == second?.IsTombstone;
     }
 
-    /// <returns>False if nothing is committed, and the members have to start over.</returns>
+    /// <returns>False if nothing is committed, and the transactions have to start over.</returns>
     private async Task<bool> CommitAsync(CommitDraft draft)
     {
         // A writer whose deadline has passed over the images has been told that it is not applied.
-        if (draft.Writers.Any(member => member.IsAnswered))
+        if (draft.Writers.Any(transaction => transaction.IsAnswered))
             return false;
         (roster.Doing, roster.InCommit) = ("committing", draft.Writers);
         var commit = new Commit(_intent!.Id, draft.Entries);
@@ -211,7 +212,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         var outcome = new Outcome(_intent.Slot, _intent.Id, commit);
         var locked = roster.AllKeys.Where(key => key.MayHaveIntent && key.IsReady);
         var settling = Roster.StartAll(locked, key => SettleAsync(key, outcome));
-        await Fork.WhenAll(draft.Answers.Select(one => roster.AnswerOnceSettledAsync(one.Member, one.Reply)));
+        await Fork.WhenAll(draft.Answers.Select(one => roster.AnswerOnceSettledAsync(one.Transaction, one.Reply)));
         await settling;
         if (!commit.Entries.Keys.Any(key => roster[key].MayHaveIntent))
             _slot = _slot! with { Id = written.Version };

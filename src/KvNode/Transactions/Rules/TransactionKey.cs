@@ -12,12 +12,12 @@ internal sealed class TransactionKey(Key key, IWriteClock clock)
     /// </summary>
     private long _knownAt;
 
-    /// <summary>What the members that have run so far have made of it; null = none has written it.</summary>
+    /// <summary>What the transactions that have run so far have made of it; null = none has written it.</summary>
     private Entry? _written;
 
     public Key Key => key;
 
-    /// <summary>How many of the attempt's present members have an operation on it.</summary>
+    /// <summary>How many of the attempt's present transactions have an operation on it.</summary>
     public int Users { get; set; }
 
     public bool IsWanted => Users > 0;
@@ -60,7 +60,7 @@ internal sealed class TransactionKey(Key key, IWriteClock clock)
         set => (field, IsKnown, _knownAt) = (value, true, clock.ExpiryTime);
     }
 
-    /// <summary>The value that the next member finds; null = none.</summary>
+    /// <summary>The value that the next transaction finds; null = none.</summary>
     public Entry? Live => (_written ?? Entry) is { } entry && entry.IsLiveAt(_knownAt) ? entry : null;
 
     public Task RunAsync(Func<TransactionKey, Task> step) => Step = TryAsync(step);

@@ -13,7 +13,7 @@ internal sealed class Crowd(RegisterNode node)
 
     public string Answers => string.Join(" | ", Replies.Select(reply => reply is null ? "waits" : Texts.Of(reply)));
 
-    /// <summary>The number of members of each group so far.</summary>
+    /// <summary>The number of transactions of each group so far.</summary>
     public List<int> Sizes { get; } = [];
 
     /// <summary>How many groups had a pivot.</summary>
@@ -24,7 +24,7 @@ internal sealed class Crowd(RegisterNode node)
     {
         var index = Replies.Count;
         Replies.Add(null);
-        _queue.Add(new Member(request, node.Ring.Now, reply =>
+        _queue.Add(new QueuedTransaction(request, node.Ring.Now, reply =>
         {
             Assert.Null(Replies[index]);
             Replies[index] = reply;
@@ -56,8 +56,8 @@ internal sealed class Crowd(RegisterNode node)
         {
             while (_queue.Next(host.Now) is { } next)
             {
-                Sizes.Add(next.Members.Count);
-                Pivots += next.Members.Exists(member => member.Pivot is not null) ? 1 : 0;
+                Sizes.Add(next.Transactions.Count);
+                Pivots += next.Transactions.Exists(transaction => transaction.Pivot is not null) ? 1 : 0;
                 groups.Enqueue(next.RunAsync(host, () =>
                 {
                     _queue.Leave(next);

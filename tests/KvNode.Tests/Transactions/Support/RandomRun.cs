@@ -28,7 +28,7 @@ internal sealed class RandomRun(int seed)
     private long _tick;
     private int _values;
 
-    /// <summary>How many groups had several members.</summary>
+    /// <summary>How many groups had several transactions.</summary>
     public int SharedGroups => _crowds.Sum(crowd => crowd.Sizes.Count(size => size > 1));
 
     /// <summary>How many groups had a pivot.</summary>

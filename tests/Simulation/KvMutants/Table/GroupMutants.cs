@@ -15,9 +15,10 @@ internal static class GroupMutants
             "A newcomer joins a running group that has all its keys",
             new Edit(
                 Rules + "GroupQueue.cs",
-                "_waiting.Add(member);",
-                "if (_running.Find(one => member.Operations.All(one.Members[0].Operations.Contains)) is { } open) "
-                + "{ open.Members.Add(member); _held.Add(member); return false; } _waiting.Add(member);"),
+                "_waiting.Add(transaction);",
+                "if (_running.Find(one => transaction.Operations.All(one.Transactions[0].Operations.Contains)) "
+                + "is { } open) { open.Transactions.Add(transaction); _held.Add(transaction); return false; } "
+                + "_waiting.Add(transaction);"),
             new Edit(
                 Roster,
                 "public void KeepVerified()",
@@ -28,31 +29,31 @@ internal static class GroupMutants
         },
         new(
             "member-needs-its-keys",
-            "All members count if any key of their group is verified",
+            "All transactions count if any key of their group is verified",
             new Edit(Roster, "changed.Count > 0", "changed.Count > 0 && !Keys.Any(key => key.IsVerified)"))
         {
-            Test = "GroupTests.A_member_that_has_lost_an_intent_starts_over_while_the_others_commit",
+            Test = "GroupTests.A_transaction_that_has_lost_an_intent_starts_over_while_the_others_commit",
         },
         new(
             "answers-await-commit",
-            "A member that writes nothing is answered by another's write before the commit",
-            new Edit(Draft, "changed.Count > 0", "Writers.Contains(member)"))
+            "A transaction that writes nothing is answered by another's write before the commit",
+            new Edit(Draft, "changed.Count > 0", "Writers.Contains(transaction)"))
         {
             Test = "GroupTests.No_answer_rests_on_a_write_that_is_never_committed",
         },
         new(
             "told-tag-seals",
-            "A member replaces an entry whose tag another member is told",
+            "A transaction replaces an entry whose tag another transaction is told",
             new Edit(Draft, "one.Writes && _sealed.Contains(one.Key)", "false"))
         {
             Test = "GroupTests.No_two_values_of_a_key_are_told_the_same_tag",
         },
         new(
             "expired-stays-out",
-            "A member is committed after it was answered as not applied",
-            new Edit(Attempt, "member => member.IsAnswered", "member => false"))
+            "A transaction is committed after it was answered as not applied",
+            new Edit(Attempt, "transaction => transaction.IsAnswered", "transaction => false"))
         {
-            Test = "MemberTests.A_member_is_answered_at_its_own_deadline_and_that_answer_stays_true",
+            Test = "QueuedTransactionTests.A_transaction_is_answered_at_its_own_deadline_and_that_answer_stays_true",
         },
         new(
             "pivot-goes-last",

@@ -134,7 +134,7 @@ internal static class TransactionMutants
         new(
             "abort-outlasts-reader",
             "A stalled transaction keeps its keys while all their requests have short timeouts",
-            new Edit(Rules + "Outcomes.cs", "when (patience != Patience.Least)", "when (began > _host.Now)"))
+            new Edit(Rules + "Outcomes.cs", "when (maxDelay != MaxDelay.Least)", "when (began > _host.Now)"))
         {
             Test = "AbortTests.Any_request_that_runs_out_of_time_leaves_the_abort_to_the_background",
         },

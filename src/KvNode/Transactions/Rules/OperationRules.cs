@@ -3,7 +3,7 @@ using KvNode.Ballots;
 namespace KvNode.Transactions.Rules;
 
 /// <summary>Judges one operation by its key's value.</summary>
-internal static class Verdicts
+internal static class OperationRules
 {
     /// <param name="index">The operation's place in its transaction.</param>
     /// <param name="live">The key's value; null = it has none.</param>

@@ -2,8 +2,8 @@ using KvNode.Transactions.Rules;
 
 namespace KvNode.Tests.Transactions;
 
-/// <summary>Each member of a group has its own deadline, limits and outcome.</summary>
-public sealed class MemberTests : ViewStoryTest
+/// <summary>Each transaction of a group has its own deadline, limits and outcome.</summary>
+public sealed class QueuedTransactionTests : ViewStoryTest
 {
     private static readonly TransactionRequest PutA = Request(Put("a", "1"));
     private static readonly TransactionRequest PutB = Request(Put("b", "1"));
@@ -12,7 +12,7 @@ public sealed class MemberTests : ViewStoryTest
     [InlineData("read views", "not applied", "a=0 b=1")]
     [InlineData("image b", "not applied", "a=0 b=1")]
     [InlineData("commit", "unknown", "a=1 b=1")]
-    public void A_member_is_answered_at_its_own_deadline_and_that_answer_stays_true(
+    public void A_transaction_is_answered_at_its_own_deadline_and_that_answer_stays_true(
         string slowStep, string answer, string rows)
     {
         Open();
@@ -27,13 +27,13 @@ public sealed class MemberTests : ViewStoryTest
     }
 
     [Fact]
-    public void A_key_that_a_rival_holds_delays_the_other_members_only_briefly()
+    public void A_key_that_a_rival_holds_delays_the_other_transactions_only_briefly()
     {
         var rival = Other.Transact(Put("a", "rival")).Before("commit");
         var crowd = Together(PutB, PutA);
 
         var group = crowd.Start().UntilAnswer();
-        Assert.Equal(("b=1 | waits", Group.Patience), (crowd.Answers, Ring.Now));
+        Assert.Equal(("b=1 | waits", Group.MaxDelay), (crowd.Answers, Ring.Now));
         rival.Finish();
         group.Finish();
 
@@ -46,7 +46,7 @@ public sealed class MemberTests : ViewStoryTest
     {
         var crowd = Together(PutA, PutB);
 
-        var group = crowd.Start().Before("lock a").Stall(Group.Patience).Before("lock a");
+        var group = crowd.Start().Before("lock a").Stall(Group.MaxDelay).Before("lock a");
         Assert.Equal("waits | b=1", crowd.Answers);
         group.Finish();
 
@@ -55,7 +55,7 @@ public sealed class MemberTests : ViewStoryTest
     }
 
     [Fact]
-    public void A_key_without_a_majority_fails_only_its_own_member()
+    public void A_key_without_a_majority_fails_only_its_own_transaction()
     {
         var crowd = Together(PutA, PutB);
 
@@ -66,7 +66,7 @@ public sealed class MemberTests : ViewStoryTest
     }
 
     [Fact]
-    public void A_key_that_cannot_be_settled_leaves_only_its_own_member_in_doubt()
+    public void A_key_that_cannot_be_settled_leaves_only_its_own_transaction_in_doubt()
     {
         var crowd = Together(PutA, PutB);
 
@@ -96,7 +96,7 @@ public sealed class MemberTests : ViewStoryTest
     }
 
     [Fact]
-    public void The_limit_of_present_values_counts_for_each_member_alone()
+    public void The_limit_of_present_values_counts_for_each_transaction_alone()
     {
         var crowd = Together(
             PutA with { MaxResultSize = 1 }, PutB with { MaxResultSize = 1 },
@@ -110,7 +110,7 @@ public sealed class MemberTests : ViewStoryTest
     [Theory]
     [InlineData(1, nameof(Unavailable))]
     [InlineData(2, "a=1")]
-    public void A_member_lacks_memory_only_if_its_own_values_do_not_fit(int units, string answer)
+    public void A_transaction_lacks_memory_only_if_its_own_values_do_not_fit(int units, string answer)
     {
         const int Unit = MemoryBudget.SmallValue + 1;
         Write("a", new string('x', 2 * Unit));

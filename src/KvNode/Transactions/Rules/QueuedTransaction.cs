@@ -8,7 +8,7 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 /// <param name="arrival">By the host's clock.</param>
 /// <param name="answer">Is called once.</param>
-internal sealed class Member(TransactionRequest request, TimeSpan arrival, Action<ClientReply> answer)
+internal sealed class QueuedTransaction(TransactionRequest request, TimeSpan arrival, Action<ClientReply> answer)
 {
     private int _retries;
 
@@ -37,17 +37,14 @@ internal sealed class Member(TransactionRequest request, TimeSpan arrival, Actio
 
     public bool IsAnswered { get; private set; }
 
-    /// <summary>It shares no group, since it would leave little room for others, or has no time for them.</summary>
-    public bool IsAlone { get; set; } = Group.IsLarge(request) || request.Timeout < 4 * Group.Patience;
-
-    /// <summary>One of its keys has held up a group, or has failed in one.</summary>
-    public bool IsApart { get; set; }
+    public Grouping Grouping { get; set; } =
+        Group.IsLarge(request) || request.Timeout < 4 * Group.MaxDelay ? Grouping.Alone : Grouping.Ordinary;
 
     /// <summary>Its conditions have held in a group in which it could not write.</summary>
     public bool WasSealedOut { get; set; }
 
     /// <summary>Whether a group that it leads counts among those that run at once.</summary>
-    public bool NeedsPlace => Writes && !IsAlone && !IsApart;
+    public bool IsOrdinaryWriter => Writes && Grouping == Grouping.Ordinary;
 
     /// <summary>The key whose verification has failed last, or that is known to be busy; null = none.</summary>
     public Key? Pivot { get; set; }
