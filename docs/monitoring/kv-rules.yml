@@ -120,6 +120,18 @@ groups:
           summary: "Zone {{ $labels.ring_zone }} is down"
           description: "One more failure may block requests. Stop no other node. See docs/operate/zones.md."
 
+      - alert: KvSeveralZonesDegraded
+        expr: |
+          count by (cluster, namespace, service) (
+            quantile by (cluster, namespace, service, ring_zone) (0.5, kv_zone_members - kv_zone_members_up) >= 1
+          ) > 1
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Nodes are down or slow in {{ $value }} zones"
+          description: "With three copies, the keys that they share have no majority. 'pbm kv status' names the nodes."
+
       - alert: KvZoneNotApplied
         expr: kv_zone_differs == 1
         for: 30m

@@ -26,6 +26,7 @@ public sealed class AlertTests
             .With(Remaining, "900-1x40", node: 1),
         Ring("no-repair-in-a-move").WithAll("kv_ring_moving", 1).With("kv_repair_oldest_age_seconds", 7200),
         Ring("zone-a-degraded").WithAll(UpInA, 1),
+        Ring("zone-b-degraded").WithAll(UpInB, 1),
         Ring("one-doubts").Judged(Degraded, "healthy", "healthy"),
         Ring("one-view-differs").With(UpInA, 0).With(UpInB, 1),
     ];
@@ -54,6 +55,7 @@ public sealed class AlertTests
         Ring("failing-part", "KvPartFailing").With("kv_part_failures_total{part='flusher'}", "0+1x40"),
         Ring("cut-link", "KvPeerUnreachable").With("kv_peer_up{peer='p'}", 0),
         Ring("zone-down", "KvZoneDown").WithAll(UpInA, 0),
+        Ring("two-zones", "KvSeveralZonesDegraded").WithAll(UpInA, 1).WithAll(UpInB, 1),
         Ring("other-zone", "KvZoneNotApplied").With("kv_zone_differs", 1),
         Ring("failing", "KvRequestsFail").With("kv_requests_total{outcome='failed'}", "0+15x40"),
         Ring("refusing", "KvRequestsRefused").With("kv_requests_refused_total", "0+1x40"),
@@ -78,10 +80,17 @@ public sealed class AlertTests
     private static readonly ScrapedRing Gone = Ring("gone", "KvRingDown").Vanishing();
     private static readonly ScrapedRing LastGone = Ring("last-gone", "KvRingDown", "KvNoTargets").Vanishing();
 
+    private static HashSet<string> Names =>
+        [.. Regex.Matches(File.ReadAllText(Rules), @"(?<=- alert: )\w+").Select(alert => alert.Value)];
+
     [Fact]
-    public void Every_alert_has_a_ring_that_fires_it() => Assert.Equal(
-        Regex.Matches(File.ReadAllText(Rules), @"(?<=- alert: )\w+").Select(alert => alert.Value).ToHashSet(),
-        Faulty.Append(LastGone).SelectMany(ring => ring.Alerts).ToHashSet());
+    public void Every_alert_has_a_ring_that_fires_it() =>
+        Assert.Equal(Names, Faulty.Append(LastGone).SelectMany(ring => ring.Alerts).ToHashSet());
+
+    /// <summary>Users route on the names. A new alert joins the list at once, so that no release can miss it.</summary>
+    [Fact]
+    public void Every_released_alert_keeps_its_name() =>
+        Assert.Equal(File.ReadLines(Repository.PathOf("tests/Released/alerts.txt")).ToHashSet(), Names);
 
     [Fact, Needs(Need.Promtool)]
     public Task A_single_ring_needs_no_labels() =>
