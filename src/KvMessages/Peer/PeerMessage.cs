@@ -72,6 +72,9 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// </summary>
     internal TimeSpan? ForwardClock { get; init; }
 
+    /// <summary>The sender's usual round trip to a majority, plus its commit time; null = it does not say.</summary>
+    internal TimeSpan? Latency { get; init; }
+
     /// <inheritdoc cref="PeerHello.Own"/>
     public FolderProgress? Own { get; init; }
 

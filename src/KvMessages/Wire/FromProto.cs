@@ -100,6 +100,7 @@ internal static class FromProto
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,
         ForwardClock = proto.HasForwardClockMs ? Valid.Clock(proto.ForwardClockMs) : null,
+        Latency = proto.HasLatencyMs ? Valid.Clock(proto.LatencyMs) : null,
         Own = Map(proto.Own),
         Seen = Map(proto.Seen),
     };

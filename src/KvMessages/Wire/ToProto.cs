@@ -135,6 +135,8 @@ internal static class ToProto
             proto.SentAt = sentAt;
         if (alive.ForwardClock is { } clock)
             proto.ForwardClockMs = clock.Ticks / TimeSpan.TicksPerMillisecond;
+        if (alive.Latency is { } latency)
+            proto.LatencyMs = uint.CreateSaturating(latency.TotalMilliseconds);
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
         if (alive.Settings is { } settings)

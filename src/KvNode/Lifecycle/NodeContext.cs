@@ -16,6 +16,8 @@ internal sealed record NodeContext(
 
     public JournalBacklog Backlog { get; } = new();
 
+    public CommitTimer Commits { get; } = new(Time);
+
     /// <summary>Where the listener's requests can be sampled.</summary>
     public LoadTap Load { get; init; } = new();
 

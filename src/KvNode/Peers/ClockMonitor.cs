@@ -20,6 +20,7 @@ internal sealed class ClockMonitor
     private readonly Holdover _holdover;
     private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
     private readonly Dictionary<Peer, ProbeEcho> _echoes = [];
+    private readonly Dictionary<Peer, TimeSpan> _roundTrips = [];
 
     /// <summary>A voter has answered, with its time if its release tells it, or the ring had no other voter.</summary>
     private bool _isAnswered;
@@ -47,6 +48,11 @@ internal sealed class ClockMonitor
 
     /// <summary>Whether a peer's clock was found to have been set since the last poll.</summary>
     public bool HasJump { get; private set; }
+
+    /// <summary>How long the last probe of each peer that is up has taken.</summary>
+    public IEnumerable<TimeSpan> RoundTrips => _peers.Others
+        .Where(peer => peer.State != HealthState.Open && _roundTrips.ContainsKey(peer))
+        .Select(peer => _roundTrips[peer]);
 
     /// <summary>Stamps a probe, and adds <paramref name="alive"/> as the answer to the peer's last message.</summary>
     public PeerHello Ask(Peer peer, PeerHello hello, PeerAlive alive)
@@ -95,6 +101,7 @@ internal sealed class ClockMonitor
         _isAnswered |= isNews;
         if (alive.AskedAt is { } asked)
         {
+            _roundTrips[peer] = TimeSpan.FromMilliseconds(now - asked);
             var reading = ClockReading.Of(alive.Time, asked, now);
             isNews |= !_readings.TryGetValue(peer, out var former);
             HasJump |= !isNews && (reading.Lowest > former.Reading.Highest || reading.Highest < former.Reading.Lowest);

@@ -6,9 +6,10 @@ namespace KvNode.Peers;
 /// <param name="Run">The peer's run that has said so. The next one may be of an older release.</param>
 /// <param name="ClockAhead">The least by which its monotonic clock is ahead of this node's. The announcement's time on
 /// the way lowers it, so a deadline that is converted with it comes early, not late.</param>
-internal sealed record ForwardOffer(ulong Run, TimeSpan ClockAhead)
+/// <param name="Latency">See <see cref="OwnLatency"/>; null = its release announces none.</param>
+internal sealed record ForwardOffer(ulong Run, TimeSpan ClockAhead, TimeSpan? Latency)
 {
     /// <returns>Null if the peer takes none.</returns>
     public static ForwardOffer? In(PeerAlive alive, TimeSpan now) =>
-        alive.ForwardClock is { } clock ? new ForwardOffer(alive.Incarnation, clock - now) : null;
+        alive.ForwardClock is { } clock ? new ForwardOffer(alive.Incarnation, clock - now, alive.Latency) : null;
 }

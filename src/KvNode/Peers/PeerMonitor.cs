@@ -28,6 +28,7 @@ internal sealed class PeerMonitor(
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly ProbePlan _plan = new(settings, peers, detector);
     private readonly Dictionary<Peer, ulong> _incarnations = [];
+    private readonly OwnLatency _latency = new();
 
     /// <summary>Nodes outside the ring that the log has already warned about.</summary>
     private readonly HashSet<string> _strangers = [];
@@ -45,8 +46,13 @@ internal sealed class PeerMonitor(
     private TimeSpan? ForwardClock =>
         node.Status.HasStarted && clocks.IsConfirmed ? node.System.Scheduler.MonotonicClock : null;
 
-    private PeerAlive Alive =>
-        _alive with { Settings = _settings.Text, Faults = peers.Self.Faults, ForwardClock = ForwardClock };
+    private PeerAlive Alive => _alive with
+    {
+        Settings = _settings.Text,
+        Faults = peers.Self.Faults,
+        ForwardClock = ForwardClock,
+        Latency = _latency.Announced,
+    };
 
     protected override void PreStart()
     {
@@ -239,6 +245,8 @@ internal sealed class PeerMonitor(
         }
 
         clocks.Poll();
+        _latency.Sample(clocks.RoundTrips, node.Commits.Latest);
+        peers.Self.Offer = ForwardOffer.In(Alive, node.System.Scheduler.MonotonicClock);
         _greeting.Check();
         _polls.EndPoll(isIdle && clocks.Agree ? _plan.Rest(Now) : null);
     }

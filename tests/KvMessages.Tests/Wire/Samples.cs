@@ -187,6 +187,7 @@ internal static class Samples
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerAlive.sent"] = new PeerAlive("a:1", 1) { SentAt = 0 },
         ["PeerAlive.forwards"] = new PeerAlive("a:1", 1) { ForwardClock = TimeSpan.Zero },
+        ["PeerAlive.latency"] = new PeerAlive("a:1", 1) { Latency = TimeSpan.FromMilliseconds(100) },
         ["ForwardTransaction"] = ForwardSamples.Request,
         ["ForwardTransaction.trace"] = ForwardSamples.Request with { Trace = Trace },
         ["ForwardAnswered.declined"] = ForwardAnswered.Declined,

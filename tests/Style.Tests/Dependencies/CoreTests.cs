@@ -25,7 +25,7 @@ public sealed class CoreTests
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
         "ReadWindow", "PrefixPage", "TransferPolling", "HintTurns", "StorageSizes",
         "ProbeSchedule", "ProbeEcho", "CommitReports", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
-        "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
+        "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
         "SpaceSaving", "Ranking", "TopReport",

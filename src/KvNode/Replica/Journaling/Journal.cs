@@ -29,7 +29,6 @@ internal sealed class Journal(
     private readonly Alarm _groupDelay = new(node.Time, Context.Self);
     private IActorRef _flusher = ActorRefs.Nobody;
     private IActorRef _events = ActorRefs.Nobody;
-    private long _committingSince;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -197,7 +196,7 @@ internal sealed class Journal(
         if (_groups.Next(evenIfEmpty: _probes.AreWaiting && !state.IsFull) is not { } group)
             return;
         _probes.JoinCommit();
-        _committingSince = node.Time.GetTimestamp();
+        node.Commits.Start();
         _events.Tell(group, Self);
     }
 
@@ -206,7 +205,7 @@ internal sealed class Journal(
         // The node is stopping, and then refuses these writes.
         if (progress.IsSealed)
             return;
-        _groups.CommitTime = node.Time.GetElapsedTime(_committingSince);
+        _groups.CommitTime = node.Commits.Stop();
         var (writes, group) = _groups.Committed();
         if (writes.Count > 0)
             _metrics.Commits.Record(_groups.CommitTime.TotalSeconds);

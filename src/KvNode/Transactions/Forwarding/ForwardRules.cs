@@ -1,3 +1,5 @@
+using KvNode.Peers;
+
 namespace KvNode.Transactions.Forwarding;
 
 /// <summary>What the origin of a forward decides: whom it asks, and what follows from the answer.</summary>
@@ -9,20 +11,38 @@ internal static class ForwardRules
     /// </summary>
     public const int MaxSize = 64 * 1024;
 
-    /// <param name="owners">Of the transaction's <see cref="Rivalries">home</see>.</param>
-    /// <param name="isFit">Whether another node takes forwards, and is above suspicion.</param>
+    /// <summary>A ring with fewer copies still needs a choice of targets.</summary>
+    public const int MinCandidates = 3;
+
+    /// <summary>Equal machines differ by this much, so it is no reason to change the target.</summary>
+    private static readonly TimeSpan Jitter = TimeSpan.FromMilliseconds(5);
+
+    /// <summary>
+    /// The first candidate that is not much slower than the quickest. It goes only by what the candidates announce, so
+    /// all nodes choose alike, even a slow one, whose own transactions would otherwise hold the keys for long.
+    /// </summary>
+    /// <param name="candidates">The first nodes of the transaction's <see cref="Rivalries">home</see>.</param>
+    /// <param name="offerOf">Null unless the node takes forwards, and is above suspicion.</param>
     /// <returns>Null if this node runs the transaction.</returns>
-    public static RingMember? TargetOf(PreferenceList owners, RingMember self, Func<RingMember, bool> isFit)
+    public static RingMember? TargetOf(
+        PreferenceList candidates, RingMember self, Func<RingMember, ForwardOffer?> offerOf)
     {
-        foreach (var owner in owners.AsSpan())
+        TimeSpan? quickest = null;
+        foreach (var node in candidates.AsSpan())
         {
-            if (owner == self)
-                return null;
-            if (isFit(owner))
-                return owner;
+            if (offerOf(node)?.Latency is { } latency && (quickest is null || latency < quickest))
+                quickest = latency;
+        }
+
+        foreach (var node in candidates.AsSpan())
+        {
+            if (offerOf(node) is { } offer && !IsSlow(offer))
+                return node == self ? null : node;
         }
 
         return null;
+
+        bool IsSlow(ForwardOffer offer) => offer.Latency > (2 * quickest) + Jitter;
     }
 
     /// <summary>The target gets a little less, so that even its last word arrives in time.</summary>

@@ -83,8 +83,9 @@ internal sealed class Forwarder(TransactionContext transactions, TransactionRunn
         if (home is not { } partition || ForwardTransaction.SizeOf(request.Operations) > Room / 2)
             return null;
         var ring = _replication.Ring;
-        var owners = ring.Owners(partition, _replication.Settings.ReplicasIn(ring));
-        return ForwardRules.TargetOf(owners, Self, IsFit) is { } member ? _replication.Peers[member] : null;
+        var count = Math.Max(ForwardRules.MinCandidates, _replication.Settings.ReplicasIn(ring));
+        var candidates = ring.Owners(partition, count);
+        return ForwardRules.TargetOf(candidates, Self, OfferOf) is { } member ? _replication.Peers[member] : null;
     }
 
     private bool TryForward(TransactionRequest request, IActorRef client)
@@ -102,8 +103,8 @@ internal sealed class Forwarder(TransactionContext transactions, TransactionRunn
         });
     }
 
-    private bool IsFit(RingMember member) =>
-        _replication.Peers[member] is { Offer: not null, Faults: NodeFaults.None, State: HealthState.Closed };
+    private ForwardOffer? OfferOf(RingMember member) =>
+        _replication.Peers[member] is { Faults: NodeFaults.None, State: HealthState.Closed } peer ? peer.Offer : null;
 
     /// <summary>A transaction is counted where its client has sent it, by what that client is told.</summary>
     private sealed class CountedReply(IActorRef client, TransactionMetrics metrics) : ReplyRef

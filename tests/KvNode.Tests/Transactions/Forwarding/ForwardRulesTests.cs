@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Peers;
 using KvNode.Transactions.Forwarding;
 
 namespace KvNode.Tests.Transactions.Forwarding;
@@ -24,15 +25,39 @@ public sealed class ForwardRulesTests
     [InlineData(4, "0", 1)]
     [InlineData(4, "01", 2)]
     [InlineData(1, "0", null)]
+    [InlineData(0, "0", 1)]
     [InlineData(4, "012", null)]
     public void The_target_is_the_first_fit_owner_unless_that_is_the_node_itself(int self, string unfit, int? target)
     {
         var nodes = HashRing.Of("a:1", "b:1", "c:1", "d:1", "e:1").PreferenceList(partition: 7);
         var skipped = unfit.Select(digit => nodes[digit - '0']).ToList();
 
-        var chosen = ForwardRules.TargetOf(nodes.First(3), nodes[self], node => !skipped.Contains(node));
+        var chosen = ForwardRules.TargetOf(
+            nodes.First(3), nodes[self], node => skipped.Contains(node) ? null : Offer(1));
 
         Assert.Equal(target is { } position ? nodes[position] : null, chosen);
+    }
+
+    /// <summary>The latencies are in milliseconds; null stands for a release that announces none.</summary>
+    [Theory]
+    [InlineData(5, 0, 0, 0)]
+    [InlineData(100, 2, 1, 1)]
+    [InlineData(100, 100, 1, 2)]
+    [InlineData(100, 60, 80, 0)]
+    [InlineData(null, 1, 1, 0)]
+    [InlineData(100, null, 100, 0)]
+    public void All_nodes_pass_over_one_that_is_much_slower_than_another(int? first, int? second, int third, int target)
+    {
+        var nodes = HashRing.Of("a:1", "b:1", "c:1", "d:1", "e:1").PreferenceList(partition: 7);
+        var latencies = new Dictionary<RingMember, int?>
+        {
+            [nodes[0]] = first,
+            [nodes[1]] = second,
+            [nodes[2]] = third,
+        };
+
+        Assert.All(nodes.AsSpan().ToArray(), self => Assert.Equal(
+            nodes[target], ForwardRules.TargetOf(nodes.First(3), self, node => Offer(latencies[node])) ?? self));
     }
 
     [Theory]
@@ -53,4 +78,7 @@ public sealed class ForwardRulesTests
 
         Assert.Equal(runs, ForwardRules.RunsAtOrigin(request, Answers[answer], TimeSpan.FromSeconds(secondsLeft)));
     }
+
+    private static ForwardOffer Offer(int? milliseconds) =>
+        new(Run: 1, TimeSpan.Zero, milliseconds * TimeSpan.FromMilliseconds(1));
 }

@@ -33,7 +33,7 @@ internal static class HealthMutants
         Lasting(
             "faults-not-announced",
             "A node does not tell its peers of its faults, so their metrics call the ring healthy",
-            new Edit(Folder + "Peers/PeerMonitor.cs", ", Faults = peers.Self.Faults", ""),
+            new Edit(Folder + "Peers/PeerMonitor.cs", "Faults = peers.Self.Faults,", ""),
             says: "unable to commit, but the local verdict"),
         Lasting(
             "can-stop-ignores-faults",
