@@ -169,7 +169,7 @@ public sealed record NodeSettings
         var usesRocks = Database is { IsPostgres: false, Class: null };
         var sizes = isSmall || limits.IsShared
             ? StorageSizes.Smallest
-            : StorageSizes.Of(limits.HeapLimit, memory.UnclaimedOf(heap), limits.Cores, usesRocks);
+            : StorageSizes.Of(limits.HeapLimit, limits.OutsideHeap, memory.UnclaimedOf(heap), limits.Cores, usesRocks);
         var storage = StorageSettings.Read(reader, sizes) with
         {
             // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.

@@ -19,16 +19,19 @@ internal sealed record StorageSizes(
     public static StorageSizes Smallest { get; } = new(8 * Mebibyte, Mebibyte, 16 * Mebibyte, 4 * Mebibyte, 1);
 
     /// <summary>
-    /// Takes nothing from the budgets for requests, which limit the size of values. RocksDB grows into the quarter of a
+    /// Takes nothing from the budgets for requests, which limit the size of values. RocksDB grows into the part of a
     /// container that lies outside the heap, and the other caches into the heap that those budgets leave.
     /// </summary>
-    /// <param name="heapLimit">Three quarters of a container's limit, or else the machine's memory.</param>
-    /// <param name="unclaimedHeap">What a node with the smallest caches leaves of it; may be negative.</param>
+    /// <param name="heapLimit">The machine's memory if the heap has no limit.</param>
+    /// <param name="outsideHeap">What a full heap leaves of the memory; null = the heap has no limit.</param>
+    /// <param name="unclaimedHeap">What a node with the smallest caches leaves of the heap; may be negative.</param>
     /// <param name="cores">Within a container's limit.</param>
     /// <param name="usesRocks">Whether the state is RocksDB.</param>
-    public static StorageSizes Of(long heapLimit, long unclaimedHeap, int cores, bool usesRocks)
+    public static StorageSizes Of(long heapLimit, long? outsideHeap, long unclaimedHeap, int cores, bool usesRocks)
     {
-        var further = usesRocks ? Math.Max(0, heapLimit - SmallestHeap) : 0;
+        // The shares below fit into a third of the heap limit, which is what .NET leaves of a container by default.
+        var basis = outsideHeap is { } outside ? Math.Min(heapLimit, 3 * outside) : heapLimit;
+        var further = usesRocks ? Math.Max(0, basis - SmallestHeap) : 0;
         return new(
             Grown(Smallest.PageCache, further / 8, maxMebibytes: 1024),
             Grown(Smallest.IndexCache, further / 32, maxMebibytes: 256),

@@ -3,7 +3,7 @@ using KvNode.Tests.Settings;
 
 namespace KvNode.Tests.Storage;
 
-/// <summary>Sizes are in MiB. A container's heap limit is three quarters of its own.</summary>
+/// <summary>Sizes are in MiB. By default, a container's heap limit is three quarters of its own.</summary>
 public sealed class StorageSizesTests
 {
     private const string Smallest = "page 8, index 1, entry 16, version 4, threads 1";
@@ -23,8 +23,24 @@ public sealed class StorageSizesTests
         var limits = new ProcessLimits(heap << 20, cores);
 
         Assert.Equal(sizes, SizesOf(Read(limits)));
+        Assert.Equal(sizes, SizesOf(Read(limits with { OutsideHeap = limits.HeapLimit / 3 })));
         Assert.Equal(budget << 20, Read(limits).Memory.InFlight);
         Assert.Equal(budget << 20, Read(limits, "kv.storage.sizing=small").Memory.InFlight);
+    }
+
+    [Theory]
+    [InlineData(1024, 90, 9)]
+    [InlineData(4096, 50, 269)]
+    [InlineData(4096, 75, 429)]
+    [InlineData(4096, 90, 140)]
+    [InlineData(4096, 100, 9)]
+    public void The_native_caches_grow_only_into_what_the_heap_leaves(long container, int heapPercent, int caches)
+    {
+        var heap = (container << 20) * heapPercent / 100;
+
+        var storage = Read(new ProcessLimits(heap, Cores: 4) { OutsideHeap = (container << 20) - heap }).Storage;
+
+        Assert.Equal(caches, (storage.PageCache + storage.IndexCache) >> 20);
     }
 
     [Theory]
