@@ -21,5 +21,12 @@ internal static class ForwardMutants
         {
             Test = "ArrivalsTests.Only_the_first_copy_of_a_forward_counts_in_any_order",
         },
+        new(
+            "slow-target-chosen",
+            "Rivals meet on the first owner, however slow it is",
+            new Edit(Folder + "ForwardRules.cs", "(2 * quickest) + Jitter", "(2 * quickest) + (1000 * Jitter)"))
+        {
+            Test = "ForwardRulesTests.All_nodes_pass_over_one_that_is_much_slower_than_another",
+        },
     ];
 }
