@@ -9,6 +9,9 @@ namespace KvMessages.Wire;
 /// </summary>
 public static class EntryCodec
 {
+    /// <summary>The stored length of a tombstone with a tag, in bytes.</summary>
+    internal const int MaxTombstoneSize = HeaderSize + sizeof(ulong);
+
     private const byte TombstoneFlag = 1;
     private const byte ExpiresFlag = 2;
     private const byte PurgeFlags = 4 | TombstoneFlag;
@@ -90,11 +93,20 @@ public static class EntryCodec
         _ => Read(key, stored),
     };
 
-    /// <returns>The version of a stored tombstone without a tag; <see cref="Version.None"/> for all else.</returns>
-    internal static Version VersionOfTombstone(ReadOnlySpan<byte> stored) =>
-        stored is { Length: HeaderSize } and [.., TombstoneFlag]
-            ? new Version(BinaryPrimitives.ReadUInt64BigEndian(stored))
-            : Version.None;
+    /// <summary>Whether <see cref="Read"/> would return a tombstone. It neither allocates nor throws.</summary>
+    internal static bool IsTombstone(ReadOnlySpan<byte> stored)
+    {
+        if (stored.Length < HeaderSize)
+            return false;
+        var version = BinaryPrimitives.ReadUInt64BigEndian(stored);
+        return (stored.Length, stored[sizeof(ulong)]) switch
+        {
+            (HeaderSize, TombstoneFlag) => version > 0,
+            (MaxTombstoneSize, TombstoneFlag | TagFlag) =>
+                BinaryPrimitives.ReadUInt64BigEndian(stored[HeaderSize..]) is > 0 and var tag && tag < version,
+            _ => false,
+        };
+    }
 
     private static byte FlagsOf(Entry entry) =>
         (byte)(KindOf(entry) | (entry.IsLifted ? TagFlag : 0) | (entry.Intent is null ? 0 : IntentFlag));

@@ -141,21 +141,25 @@ internal sealed class RocksCursor : ISeekingCursor
     /// <returns>Null if there are none.</returns>
     private TombstoneRun? ReadRun(int most, Key? until)
     {
-        Span<byte> last = stackalloc byte[Key.MaxBytes];
-        var (count, length, version, partitions) = (0, 0, Version.None, new PartitionSet());
+        Span<byte> lastKey = stackalloc byte[Key.MaxBytes];
+        Span<byte> lastRow = stackalloc byte[EntryCodec.MaxTombstoneSize];
+        var (count, keyLength, rowLength) = (0, 0, 0);
+        var partitions = new PartitionSet();
         while (count < Math.Min(most, TombstoneRuns.Longest))
         {
             _rows.Next();
             var key = _rows.Valid() ? _rows.GetKeySpan() : default;
-            var found = MayPass(key) ? EntryCodec.VersionOfTombstone(_rows.GetValueSpan()) : Version.None;
-            if (found == Version.None)
+            var row = MayPass(key) ? _rows.GetValueSpan() : default;
+            if (!EntryCodec.IsTombstone(row))
             {
                 _position = Position.AtRow;
                 break;
             }
 
-            key.CopyTo(last);
-            (count, length, version) = (count + 1, key.Length, found);
+            key.CopyTo(lastKey);
+            row.CopyTo(lastRow);
+            (keyLength, rowLength) = (key.Length, row.Length);
+            count++;
             partitions.Add(Key.PartitionOf(key));
             if (until is not null && key.SequenceCompareTo(until.Utf8.Span) >= 0)
                 break;
@@ -163,7 +167,8 @@ internal sealed class RocksCursor : ISeekingCursor
 
         if (count == 0)
             return null;
-        var run = new TombstoneRun(_last, Entry.Tombstone(Key.FromUtf8(last[..length]), version), count, partitions);
+        var last = EntryCodec.Read(Key.FromUtf8(lastKey[..keyLength]), lastRow[..rowLength].ToArray());
+        var run = new TombstoneRun(_last, last, count, partitions);
         _runs?.Add(run);
         return run;
     }

@@ -1,6 +1,6 @@
 namespace KvNode.Storage.Rocks;
 
-/// <summary>A stretch of a table that holds nothing but tombstones without a tag.</summary>
+/// <summary>A stretch of a table that holds nothing but tombstones.</summary>
 /// <param name="After">The stretch begins behind this key.</param>
 /// <param name="Last">Its last row.</param>
 /// <param name="Rows">How many it had when they were read; some may have been purged since.</param>

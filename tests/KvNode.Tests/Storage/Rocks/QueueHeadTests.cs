@@ -11,6 +11,8 @@ public sealed class QueueHeadTests : IDisposable
 {
     private const int Deleted = 15_000;
 
+    private static readonly Version Ballot = Tombstone("any", 3).Version;
+
     private readonly RocksFolder _folder = new();
     private readonly SortedDictionary<Key, Entry> _rows = [];
     private readonly RocksTable _table;
@@ -35,6 +37,32 @@ public sealed class QueueHeadTests : IDisposable
         Apply([Tombstone(KeyOf(Deleted), 2), Put(KeyOf(Deleted + 1), 2), Purge(KeyOf(100), 1)]);
 
         Assert.InRange(RowsBeforeHead(Deleted + 1), 1, 50);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(7)]
+    public void Deletions_by_transactions_are_read_once_too(int every)
+    {
+        Apply(Enumerable.Range(0, Deleted / every).Select(i => Tombstone(KeyOf(i * every), 2).Lift(Ballot)));
+        RowsBeforeHead(Deleted);
+
+        Assert.InRange(RowsBeforeHead(Deleted), 1, 50);
+    }
+
+    [Fact]
+    public void A_run_ends_before_an_intent_and_its_last_row_keeps_its_tag()
+    {
+        var tagged = Tombstone(KeyOf(500), 2).Lift(Ballot);
+        Apply([tagged, Tombstone(KeyOf(501), 2).Lift(Ballot).WithIntent(new(Slot: 1, Ballot, Ballot))]);
+        using var reader = _table.OpenReader();
+        using var rows = ReopeningCursor.Scan(reader, Key.Of(KeyOf(0)), null);
+        rows.Next();
+
+        var (_, last) = rows.PassTombstones(Deleted, new PartitionSet());
+
+        Assert.Equal((tagged, tagged.Tag), (last!, last!.Tag));
+        Assert.NotNull(rows.Next()!.Intent);
     }
 
     [Fact]
