@@ -131,7 +131,7 @@ public sealed class KvClient : IKvClient, IDisposable
     public Task<long> DeletePrefixAsync(
         string prefix, IProgress<long>? progress = null, CancellationToken cancellationToken = default)
     {
-        var deletion = new PrefixDeletion(prefix, progress, ListKeysAsync, BatchAsync);
+        var deletion = new PrefixDeletion(prefix, progress, ListKeysOfAllNodesAsync, BatchAsync);
         // A page always has the default quorum.
         return Tracing.TraceAsync("delete_prefix", () => deletion.RunAsync(() => _quorum.Length == 0
             ? new DeletionPages(Ring, deletion, cancellationToken).RunAsync()
@@ -203,6 +203,17 @@ public sealed class KvClient : IKvClient, IDisposable
             .ReadAsync(Utf8.CheckPrefix(after ?? "", nameof(after)), CancellationToken.None);
         return DerivedListings.FoldAsync(items, prefix, delimiter, after, cancellationToken);
     }
+
+    /// <summary>Like <see cref="ListAsync"/>, but waits for every node that is up.</summary>
+    internal IAsyncEnumerable<KvEntry> ListOfAllNodesAsync(string prefix, string? after = null) =>
+        new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Entries) { WaitsForAll = true }
+            .ReadAsync(after, CancellationToken.None);
+
+    /// <summary>Like <see cref="ListKeysAsync"/>, but waits for every node that is up.</summary>
+    internal IAsyncEnumerable<KvKeyInfo> ListKeysOfAllNodesAsync(
+        string prefix, string? after = null, CancellationToken cancellationToken = default) =>
+        new Listing<KvKeyInfo>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Keys) { WaitsForAll = true }
+            .ReadAsync(after, cancellationToken);
 
     /// <inheritdoc/>
     public IAsyncEnumerable<KvEntry?> WatchAsync(string key, CancellationToken cancellationToken = default) =>

@@ -30,7 +30,7 @@ public sealed class ClusterRangeSpecs(SharedRing ring)
         var value = new string('v', 1 << 20);
         // Two of three replicas: whichever node is asked, it needs another one's copy of some.
         foreach (var key in keys)
-            Assert.True((await cluster[0].Client.Put(key, value, "replicas=2/2")).IsSuccess);
+            Assert.True((await cluster[0].Client.Put(key, value, "replicas=1/2")).IsSuccess);
 
         foreach (var node in cluster.Nodes)
         {

@@ -1,4 +1,5 @@
 using Akka.Kv.Client.Batches;
+using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Client.Prefixes;
 
@@ -11,6 +12,8 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     /// <summary>A page is a listing and then a batch, each of which may take an attempt's time.</summary>
     private readonly TimeSpan _perAttempt = TimeSpan.FromTicks(Math.Min(
         2 * ring.Timeouts.Attempt.Ticks, ring.Timeouts.Call.Ticks));
+
+    private readonly HashSet<string> _leftOut = [];
 
     public async Task RunAsync()
     {
@@ -82,6 +85,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     private WireDeletion Read(Answer answer)
     {
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+        ring.ReportLeftOut(answer, _leftOut, LogLevel.Warning);
         return JsonSerializer.Deserialize(answer.Body, Wire.Default.WireDeletion)
             ?? throw new InvalidDataException("The page is null");
     }

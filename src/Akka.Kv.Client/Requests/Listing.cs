@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Logging;
 
 namespace Akka.Kv.Client;
 
@@ -9,10 +10,17 @@ namespace Akka.Kv.Client;
 /// <param name="view">The id of the view to read through, if any.</param>
 internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, string? view = null)
 {
+    /// <summary>Outlasts the 5 s for which a node waits for another's page by default.</summary>
+    private const long LongAttemptTicks = 7 * TimeSpan.TicksPerSecond;
+
+    private readonly HashSet<string> _leftOut = [];
     private ListingForm<T> _form = form;
 
     /// <summary>The most that a node allows by default. One with a lower limit gets its own page size.</summary>
     private string _limit = "&limit=1000";
+
+    /// <summary>True: the pages wait for every node that is up, however slow it is.</summary>
+    public bool WaitsForAll { get; init; }
 
     public async IAsyncEnumerable<T> ReadAsync(
         string? after, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -33,11 +41,12 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
     private async Task<(T[] Entries, string? Next)> PageAsync(string? after, CancellationToken cancellationToken)
     {
         var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
-            + $"&{_form.Query}{_limit}{(view is null ? "" : $"&view={view}")}";
+            + $"&{_form.Query}{_limit}{(view is null ? "" : $"&view={view}")}"
+            + (WaitsForAll ? "&waitForAll=1" : "");
         try
         {
             var (entries, next) = await ring
-                .SendAsync(new(HttpMethod.Get, target), PageIn, ring.NewDeadline(), cancellationToken)
+                .SendAsync(new(HttpMethod.Get, target), PageIn, NewDeadline(), cancellationToken)
                 .ConfigureAwait(false);
             if (entries is not null)
                 return (entries, next);
@@ -51,6 +60,14 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         return await PageAsync(after, cancellationToken).ConfigureAwait(false);
     }
 
+    /// <summary>A longer attempt still leaves half of the call's time for another node.</summary>
+    private Deadline NewDeadline()
+    {
+        var deadline = ring.NewDeadline();
+        var longer = TimeSpan.FromTicks(Math.Min(LongAttemptTicks, ring.Timeouts.Call.Ticks / 2));
+        return WaitsForAll && longer > deadline.PerAttempt ? deadline with { PerAttempt = longer } : deadline;
+    }
+
     private (T[]? Entries, string? Next) PageIn(Answer answer)
     {
         // An older node ignores the parameter. Another node is then asked.
@@ -58,6 +75,8 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
             throw new InvalidDataException("It has ignored the view, or a proxy has dropped the header Kv-View");
         var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
             ?? throw new InvalidDataException("The page is null");
+        // While a node is down, an application that lists often would flood its log with warnings.
+        ring.ReportLeftOut(answer, _leftOut, WaitsForAll ? LogLevel.Warning : LogLevel.Debug);
         return (_form.Read(page), page.Next);
     }
 }

@@ -16,6 +16,10 @@ internal static partial class Log
     [LoggerMessage(4021, LogLevel.Debug, "The partitions of {Node} are unknown, so it gets any key. {Failure}")]
     public static partial void PartitionsUnknown(this ILogger log, Uri node, string failure);
 
+    [LoggerMessage(EventId = 4022,
+        Message = "A prefix was listed or deleted without {Node}, so writes below a quorum may have been missed.")]
+    public static partial void NodeLeftOut(this ILogger log, LogLevel level, string node);
+
     [LoggerMessage(4003, LogLevel.Warning, "A watch is cut off from the ring and keeps trying. {Failure}")]
     public static partial void WatchCutOff(this ILogger log, string failure);
 

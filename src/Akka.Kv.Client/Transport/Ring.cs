@@ -41,6 +41,9 @@ internal sealed class Ring : IDisposable
         RollCall = new(this);
     }
 
+    /// <summary>Raised for each node that a listing or the deletion of a prefix has left out.</summary>
+    public event Action<string>? NodeLeftOut;
+
     public Timeouts Timeouts { get; }
 
     public Clock Clock { get; }
@@ -123,6 +126,18 @@ internal sealed class Ring : IDisposable
                 // It would pass for a write that was never sent.
                 return null;
             }
+        }
+    }
+
+    /// <param name="reported">The nodes that the call's earlier pages have left out. It gets the new ones.</param>
+    public void ReportLeftOut(Answer page, HashSet<string> reported, LogLevel level)
+    {
+        foreach (var node in LeftOutHeader.NodesIn(page))
+        {
+            if (!reported.Add(node))
+                continue;
+            Log.NodeLeftOut(level, node);
+            NodeLeftOut?.Invoke(node);
         }
     }
 

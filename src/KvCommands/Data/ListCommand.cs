@@ -40,6 +40,7 @@ internal static class ListCommand
 
         var closed = ClosedPipe.WaitAsync();
         using var output = new Output();
+        using var leftOut = new LeftOutNodes(client);
         await foreach (var row in RowsOf(parsed, client))
         {
             if (endsWithNul && !output.IsTerminal)
@@ -50,6 +51,8 @@ internal static class ListCommand
                 break;
         }
 
+        output.Flush();
+        leftOut.Warn(DataCommand.Report);
         if (listed == 0)
             Warnings.Note(OperandSlips.OfEmptyListing(Prefix.In(parsed)));
     }

@@ -14,8 +14,10 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
         // A signal's handler reads the count, while a page may be under way.
         command.Aftermath = () => $"Deleted {Keys(Interlocked.Read(ref _deleted))} so far, "
             + $"and the node may go on to delete the page that is under way. {Advice}";
+        using var leftOut = new LeftOutNodes(command.Client);
         var count = await CountDeletesAsync();
         command.Progress.Clear();
+        leftOut.Warn(command.Progress.Note);
         Output.PrintApplied(AsJson ? ToJson(count) : count.ToString(CultureInfo.InvariantCulture));
     }
 
@@ -23,7 +25,8 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
     {
         var (closed, asJson, count) = (ClosedPipe.WaitAsync(), AsJson, 0L);
         using var output = new Output();
-        await foreach (var entry in command.Client.ListKeysAsync(prefix))
+        using var leftOut = new LeftOutNodes(command.Client);
+        await foreach (var entry in command.Client.ListKeysOfAllNodesAsync(prefix))
         {
             if (closed.IsCompleted)
                 return;
@@ -35,6 +38,7 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
 
         command.Progress.Clear();
         output.Flush();
+        leftOut.Warn(command.Progress.Note);
         command.Progress.Note($"Would delete {Keys(count)}. Nothing was deleted.");
     }
 

@@ -34,6 +34,7 @@ internal static class UsageCommand
         var tally = new UsageTally(
             prefix, Operands.CheckDelimiter(parsed.GetValue(Delimiter) ?? "/"),
             Operands.Limit(parsed.GetValue(Limit)) ?? DefaultLimit);
+        using var leftOut = new LeftOutNodes(command.Client);
         await foreach (var entry in command.Client.ListSizesAsync(prefix))
         {
             tally.Add(entry.Key, entry.Size);
@@ -42,6 +43,7 @@ internal static class UsageCommand
 
         var report = tally.Finish();
         command.Progress.Clear();
+        leftOut.Warn(command.Progress.Note);
         using var output = new Output();
         output.WriteLine(parsed.GetValue(Json) ? report.ToJson() : report.ToText());
     }

@@ -13,7 +13,7 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
     /// <exception cref="KvException">The ring cannot be reached, or denies the prefix.</exception>
     public async Task<string?> FirstKeyAsync(string prefix)
     {
-        await using var keys = client.ListKeysAsync(prefix).GetAsyncEnumerator();
+        await using var keys = client.ListKeysOfAllNodesAsync(prefix).GetAsyncEnumerator();
         return await keys.MoveNextAsync() ? keys.Current.Key : null;
     }
 

@@ -57,7 +57,7 @@ internal sealed class SnapshotSaver(
         {
             using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
             progress.Begin("Saving");
-            await new Exporter(target, progress).RunAsync(entries);
+            await new Exporter(target, progress).RunAsync(client, entries);
             return Finish(id, target.Describe(identity, start, time.GetUtcNow()) with { WholeTransactions = true });
         }
         catch (Exception e) when (e is not StoreFailure { Trouble: StoreTrouble.Outage })

@@ -67,7 +67,7 @@ internal sealed class WholeListing(
         // Transactions write images while it is open, so it does not wait for the last upload and the reading back.
         await using (view)
         {
-            await foreach (var entry in view?.ListAsync() ?? client.ListAsync(prefix))
+            await foreach (var entry in view?.ListAsync() ?? client.ListOfAllNodesAsync(prefix))
                 yield return entry;
         }
 

@@ -47,7 +47,7 @@ internal sealed class DeletionRoute
         exchange.Span = RequestSpan.Begin(exchange);
         var (prefix, quorum) = (KeyPrefix.Of(query.Prefix), Quorum.Majority(delete.Quorum.From));
         var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, _settings.RangePageTimeout);
-        return AnswerAsync(context, listing, delete);
+        return AnswerAsync(context, listing with { WaitsForAll = true }, delete);
     }
 
     /// <summary>A condition or a body may be meant to spare keys, so neither is ignored.</summary>
@@ -109,6 +109,7 @@ internal sealed class DeletionRoute
         }
 
         BatchLoad.AddRun(context, deletes, results);
+        LeftOutHeader.Set(context.Response, last);
         await SendAsync(context, page.Settle(Array.ConvertAll(results, OutcomeOf)), results);
     }
 

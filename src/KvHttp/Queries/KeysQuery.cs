@@ -25,6 +25,8 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
 
     public Version? View { get; } = query.View("view");
 
+    public bool WaitsForAll { get; } = query.Switch("waitForAll");
+
     /// <summary>Null without a delimiter.</summary>
     public FolderRule? Folders => _delimiter is null ? null : new(_prefix?.Utf8.Length ?? 0, _delimiter);
 

@@ -16,6 +16,8 @@ internal sealed class RangeQuery(QueryReader query)
 
     public bool WantsSummary { get; } = query.Switch("summary");
 
+    public bool WaitsForAll { get; } = query.Switch("waitForAll");
+
     public ValueEncoding Encoding { get; private set; }
 
     public IgnoredParameters? Ignored { get; private set; }

@@ -33,6 +33,8 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         var request = ListingRequest.Of(query.Prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);
         return request with
         {
+            // The snapshots of older clients send only the view.
+            WaitsForAll = query.WaitsForAll || query.View is not null,
             Listing = request.Listing! with
             {
                 KeysOnly = !query.WantsValues,
@@ -74,6 +76,7 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
         if (reply is not RangeChunk last)
             return reply;
         context.Response.Headers["Kv-Acks"] = $"{last.Acks}/{last.From}";
+        LeftOutHeader.Set(context.Response, last);
         // An older node ignores the parameter, which its client must be able to tell.
         if (listing.View is { } view)
             context.Response.Headers["Kv-View"] = view.ToString();

@@ -29,6 +29,7 @@ internal sealed class RangeCheck(HttpSettings settings)
             query.Start!, query.End, limit, query.IsCluster, quorum, settings.RangePageTimeout)
         {
             Given = query.IsCluster ? new Quorum(0, 0) : null,
+            WaitsForAll = query.WaitsForAll,
         };
         return null;
     }

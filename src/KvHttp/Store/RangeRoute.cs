@@ -85,6 +85,7 @@ internal sealed class RangeRoute(
     {
         if (first.From > 0)
             context.Response.Headers["Kv-Acks"] = $"{first.Acks}/{first.From}";
+        LeftOutHeader.Set(context.Response, first);
         await context.BeginStreamAsync(StatusOf.Reply(request, first), form.ContentType, form.IsChunked);
         if (context.Request.Method is "HEAD")
             return;
@@ -116,7 +117,7 @@ internal sealed class RangeRoute(
     private async ValueTask<bool> TrySendAllAsync(
         HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
-        var writer = new RangeWriter(context.Response.BodyWriter, form);
+        var writer = new RangeWriter(context.Response.BodyWriter, form) { NamesLeftOut = request.WaitsForAll };
         using var idle = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
         // Unused time carries over to the next chunk: a client may pause, but not be slow all along.
         var spare = settings.SlowTransfer;
@@ -155,7 +156,7 @@ internal sealed class RangeRoute(
         foreach (var entry in chunk.Entries)
             writer.Write(entry);
         if (chunk.IsLast)
-            writer.WriteEnd();
+            writer.WriteEnd(chunk.LeftOut);
 
         idle.CancelAfter(settings.RangeIdleTimeout);
         try

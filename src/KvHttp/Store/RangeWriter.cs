@@ -3,6 +3,7 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.IO.Pipelines;
 using System.Text;
+using System.Text.Json;
 
 namespace KvHttp.Store;
 
@@ -18,6 +19,9 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
     private const int VersionSize = 16;
 
     private long _count;
+
+    /// <summary>Whether the summary may have <c>leftOut</c>. Older clients know it by its two members.</summary>
+    public bool NamesLeftOut { get; init; }
 
     private static ReadOnlySpan<byte> BeforeKey => "{\"key\":\""u8;
 
@@ -44,11 +48,14 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
     }
 
     /// <summary>Marks the range as complete.</summary>
-    public void WriteEnd()
+    /// <param name="leftOut">See <see cref="RangeChunk.LeftOut"/>.</param>
+    public void WriteEnd(IReadOnlyList<string> leftOut)
     {
         if (form.HasSummary)
         {
-            var summary = Encoding.UTF8.GetBytes($"{{\"complete\":true,\"count\":{_count}}}\n");
+            var nodes = string.Join(',', leftOut.Select(node => $"\"{JsonEncodedText.Encode(node)}\""));
+            var more = NamesLeftOut && leftOut.Count > 0 ? $",\"leftOut\":[{nodes}]" : "";
+            var summary = Encoding.UTF8.GetBytes($"{{\"complete\":true,\"count\":{_count}{more}}}\n");
             BeginChunk(summary.Length);
             writer.Write(summary);
             EndChunk();

@@ -16,4 +16,7 @@ public sealed record RangeChunk(IReadOnlyList<Entry> Entries, bool IsLast, IActo
 
     /// <summary>The bytes of each entry's value; null unless <see cref="ListingPage.WantsSizes"/>.</summary>
     internal IReadOnlyList<int>? Sizes { get; init; }
+
+    /// <summary>The addresses of the nodes without which this chunk or an earlier one was merged.</summary>
+    internal IReadOnlyList<string> LeftOut { get; init; } = [];
 }

@@ -19,6 +19,9 @@ public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsClust
 
     /// <summary>What the wait for admission has left of the first chunk's timeout; null = all of it.</summary>
     internal TimeSpan? FirstTimeout { get; init; }
+
+    /// <summary>True: a node is left out only if it is down, fails or times out, and never for being slow.</summary>
+    internal bool WaitsForAll { get; init; }
 }
 
 /// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>

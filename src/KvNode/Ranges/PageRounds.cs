@@ -25,6 +25,7 @@ internal sealed class PageRounds
     private TimeSpan _until;
     private ICancelable? _deadline;
     private ICancelable? _review;
+    private TimeSpan _reviewAt;
 
     /// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
     public PageRounds(IActorContext context, RangePlan plan, RangeMerge merge, long now)
@@ -37,7 +38,7 @@ internal sealed class PageRounds
         var quotas = plan.Request.IsCluster ? plan.Quotas() : null;
         _orders = new PageOrders(plan.Request, merge, quotas, plan.Own.Settings, now);
         _wait = new PageWait(plan.Sources.Length, plan.Grace, _faults.AreEnough);
-        foreach (var source in _wait.StartWithout(source => plan.Own.Slow.Contains(MemberOf(source), Now)))
+        foreach (var source in _wait.StartWithout(source => plan.Skips(source, Now)))
             merge.LeaveOut(source);
     }
 
@@ -46,6 +47,9 @@ internal sealed class PageRounds
 
     /// <inheritdoc cref="PageWait.Merged"/>
     public int Scanned => _wait.Merged;
+
+    /// <summary>The addresses of the nodes that take no part in the merge.</summary>
+    public IEnumerable<string> LeftOut => _wait.LeftOut.Select(source => MemberOf(source).Address);
 
     /// <summary>Why the range cannot go on; null = it can.</summary>
     public ClientReply? Failure { get; private set; }
@@ -82,8 +86,8 @@ internal sealed class PageRounds
         }
         else if (_orders.TryAdd(source, page))
         {
+            _plan.Own.Slow.Answered(MemberOf(source).Ordinal, _wait.Overdue(source, Now), Now);
             _wait.Answer(source, Now);
-            _plan.Own.Slow.Remove(MemberOf(source));
         }
         else
         {
@@ -100,7 +104,7 @@ internal sealed class PageRounds
         if (late.IsDeadline)
         {
             foreach (var source in _wait.Awaited)
-                Fail(source, Deadline.Explain(_plan.Request.Timeout));
+                TimeOut(source);
             // No time is left to recall them.
             foreach (var source in _wait.Behind)
                 Fail(source, "too slow for an earlier page");
@@ -135,6 +139,7 @@ internal sealed class PageRounds
             case PageWait.Step.Recall:
                 foreach (var source in _wait.Behind)
                     Recall(source);
+                ScheduleReview(now);
                 break;
             default:
                 ScheduleReview(now);
@@ -142,11 +147,14 @@ internal sealed class PageRounds
         }
     }
 
-    /// <summary>An answer can only put the time off, so a timer that runs may stay.</summary>
+    /// <summary>Most answers put the time off, and a timer that fires too early may stay.</summary>
     private void ScheduleReview(TimeSpan now)
     {
-        if (_review is null && _wait.Due is { } due && due > now)
-            _review = Schedule(due - now, isDeadline: false);
+        if (_wait.NextDecision(now) is not { } at || (_review is not null && _reviewAt <= at))
+            return;
+        _review?.Cancel();
+        _review = Schedule(at - now, isDeadline: false);
+        _reviewAt = at;
     }
 
     private ICancelable Schedule(TimeSpan delay, bool isDeadline) => _context.System.Scheduler
@@ -166,15 +174,24 @@ internal sealed class PageRounds
                 Replication = _plan.Replication,
                 Server = _targets[source],
             }));
-        _wait.Ask(source, Now);
+        _wait.Ask(source, Now, _plan.AllowanceOf(source, _round, Now));
     }
 
     private void LeaveBehind(int source, TimeSpan now)
     {
         if (!_wait.IsRecalled(source))
-            _plan.Own.Slow.Add(MemberOf(source), waited: now - _began, now);
+            _plan.Own.Slow.GivenUp(MemberOf(source).Ordinal, _wait.Overdue(source, now), hasTimedOut: false, now);
         _wait.LeaveBehind(source);
         _merge.LeaveOut(source);
+    }
+
+    private void TimeOut(int source)
+    {
+        // The wait for admission may have left the round so little time that missing it says nothing of the node.
+        var overdue = _wait.Overdue(source, Now);
+        if (overdue > _plan.Own.Settings.PageTimeout / 2)
+            _plan.Own.Slow.GivenUp(MemberOf(source).Ordinal, overdue, hasTimedOut: true, Now);
+        Fail(source, Deadline.Explain(_plan.Request.Timeout));
     }
 
     private void Recall(int source)

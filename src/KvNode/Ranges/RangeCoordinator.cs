@@ -4,7 +4,7 @@ namespace KvNode.Ranges;
 
 /// <summary>
 /// One range: asks its nodes for pages, merges them, and hands out one chunk at a time, the next one when it is asked
-/// for. A node that fails or is slow is left out, as long as enough replicas of every partition are left; else the
+/// for. A node that fails or is sick is left out, as long as enough replicas of every partition are left; else the
 /// range ends with an error, never as if it were complete.
 /// </summary>
 internal sealed class RangeCoordinator : UntypedActor
@@ -24,6 +24,9 @@ internal sealed class RangeCoordinator : UntypedActor
     private Key? _next;
 
     private int _round;
+
+    /// <summary>See <see cref="RangeChunk.LeftOut"/>. A node stays in it after a recall or a move.</summary>
+    private string[] _leftOut = [];
 
     /// <summary>The actor that waits for a chunk; null = the client is still reading the previous one.</summary>
     private IActorRef? _asker;
@@ -171,7 +174,8 @@ internal sealed class RangeCoordinator : UntypedActor
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
         var scanned = _request.IsCluster ? _pages.Scanned : 0;
         var next = isLast && !_merge.HasEnded ? _next : null;
-        return new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next, Sizes = sizes };
+        _leftOut = [.. _leftOut.Union(_pages.LeftOut)];
+        return new RangeChunk(entries, isLast, Self, scanned, nodes) { Next = next, Sizes = sizes, LeftOut = _leftOut };
     }
 
     private void HandOut(RangeChunk chunk)

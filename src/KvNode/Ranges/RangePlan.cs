@@ -9,6 +9,9 @@ internal sealed class RangePlan(
     RangeEntities request, IActorRef replyTo, Replication replication, RangeSource own, HashRing ring)
     : IActorProducer<RangeCoordinator>
 {
+    /// <summary>A tenth of <c>slow-after</c> is above a busy node's jitter, and a round trip between zones.</summary>
+    private const int GraceDivisor = 10;
+
     public RangeEntities Request => request;
 
     public IActorRef ReplyTo => replyTo;
@@ -29,7 +32,24 @@ internal sealed class RangePlan(
     public Quorum Quorum => replication.Settings.QuorumOf(request, ring);
 
     /// <summary>See <see cref="PageWait"/>. Less than a majority could miss writes, so such a range waits.</summary>
-    public TimeSpan? Grace => request.IsCluster && Quorum.IsMajority ? replication.Settings.Reads.HedgeAfterMax : null;
+    public TimeSpan? Grace => request.IsCluster && Quorum.IsMajority
+        ? new[] { replication.Settings.SlowAfter / GraceDivisor, replication.Settings.Reads.HedgeAfterMax }.Max()
+        : null;
+
+    /// <summary>Whether the range begins without this source, provided that the others are enough.</summary>
+    public bool Skips(int source, TimeSpan now) => request.WaitsForAll
+        ? own.Slow.IsUnresponsive(Sources[source].Member.Ordinal, now)
+        : own.Slow.IsSick(Sources[source].Member.Ordinal, now);
+
+    /// <summary>How long the source's page may be overdue before the range goes on without it.</summary>
+    public TimeSpan AllowanceOf(int source, int round, TimeSpan now)
+    {
+        // After its first round, a stream has sent the header that names the nodes that are left out.
+        if (request.WaitsForAll || (request.Listing is null && round > 1))
+            return request.Timeout;
+        var left = replication.Settings.SlowAfter - own.Slow.DelayOf(Sources[source].Member.Ordinal, now);
+        return left > TimeSpan.Zero ? left : TimeSpan.Zero;
+    }
 
     /// <summary>The first quota of each source of a cluster range.</summary>
     public PageQuota[] Quotas()

@@ -1,26 +1,76 @@
-using System.Collections.Concurrent;
-
 namespace KvNode.Ranges;
 
 /// <summary>
-/// The members that this node's ranges have lately waited for in vain. Each page of a listing is a range of its own,
-/// and would otherwise wait again, and add a scan to those that the member has yet to make. Thread-safe.
+/// How long each member has kept this node's ranges waiting since its last timely page. That tells a sick member from
+/// one that is briefly late. It outlives a range, since each page of a listing is a range of its own. Members are
+/// given by ordinal, and times are monotonic. Thread-safe.
 /// </summary>
 internal sealed class SlowSources
 {
-    /// <summary>A member that stays slow thus costs a twentieth of a listing's time.</summary>
-    private const int RestsPerWait = 20;
+    /// <summary>A member that has recovered is left out for at most this long.</summary>
+    private static readonly TimeSpan LongestSkip = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan LongestRest = TimeSpan.FromSeconds(10);
+    /// <summary>Delays that lie further apart are not taken for one fault.</summary>
+    private static readonly TimeSpan ForgetAfter = TimeSpan.FromSeconds(10);
 
-    /// <summary>By ordinal, in monotonic time.</summary>
-    private readonly ConcurrentDictionary<int, TimeSpan> _until = new();
+    private readonly Lock _lock = new();
+    private readonly Dictionary<int, Delays> _delays = [];
 
-    public bool Contains(RingMember member, TimeSpan now) =>
-        _until.TryGetValue(member.Ordinal, out var until) && now < until;
+    /// <summary>The total time by which the member's pages have been overdue.</summary>
+    public TimeSpan DelayOf(int member, TimeSpan now) => Find(member, now)?.Total ?? TimeSpan.Zero;
 
-    public void Add(RingMember member, TimeSpan waited, TimeSpan now) =>
-        _until[member.Ordinal] = now + (RestsPerWait * waited < LongestRest ? RestsPerWait * waited : LongestRest);
+    /// <summary>Whether a range has lately given the member up.</summary>
+    public bool IsSick(int member, TimeSpan now) => now < Find(member, now)?.SickUntil;
 
-    public void Remove(RingMember member) => _until.TryRemove(member.Ordinal, out _);
+    /// <summary>Whether the member has lately sent no page within a whole timeout.</summary>
+    public bool IsUnresponsive(int member, TimeSpan now) => now < Find(member, now)?.UnresponsiveUntil;
+
+    /// <param name="overdue">Zero if the page was in time.</param>
+    public void Answered(int member, TimeSpan overdue, TimeSpan now)
+    {
+        lock (_lock)
+        {
+            if (overdue > TimeSpan.Zero)
+                _delays[member] = With(member, overdue, now) with { UnresponsiveUntil = null };
+            else
+                _delays.Remove(member);
+        }
+    }
+
+    /// <summary>The member is then skipped for as long as its fault has lasted, so a short one is soon over.</summary>
+    /// <param name="hasTimedOut">See <see cref="IsUnresponsive"/>.</param>
+    public void GivenUp(int member, TimeSpan overdue, bool hasTimedOut, TimeSpan now)
+    {
+        lock (_lock)
+        {
+            var delays = With(member, overdue, now);
+            var lasted = now - delays.Began;
+            var until = now + (lasted < LongestSkip ? lasted : LongestSkip);
+            _delays[member] =
+                delays with { SickUntil = until, UnresponsiveUntil = hasTimedOut ? until : delays.UnresponsiveUntil };
+        }
+    }
+
+    /// <summary>Time in which several ranges have waited counts once.</summary>
+    private Delays With(int member, TimeSpan overdue, TimeSpan now)
+    {
+        if (Find(member, now) is not { } known)
+            return new Delays(Began: now - overdue, CountedUntil: now, Total: overdue);
+        var uncounted = now - known.CountedUntil;
+        return known with { CountedUntil = now, Total = known.Total + (overdue < uncounted ? overdue : uncounted) };
+    }
+
+    private Delays? Find(int member, TimeSpan now)
+    {
+        var oldest = now - ForgetAfter;
+        lock (_lock)
+        {
+            var known = _delays.GetValueOrDefault(member);
+            return known?.CountedUntil > oldest || known?.SickUntil > oldest ? known : null;
+        }
+    }
+
+    private sealed record Delays(
+        TimeSpan Began, TimeSpan CountedUntil, TimeSpan Total,
+        TimeSpan? SickUntil = null, TimeSpan? UnresponsiveUntil = null);
 }

@@ -40,6 +40,22 @@ public sealed class ExporterTests : IDisposable
     }
 
     [Fact]
+    public async Task An_export_waits_for_all_nodes_and_names_one_that_was_left_out_before_it_was_resumed()
+    {
+        var start = new ExportState("", FileFormat.Jsonl);
+        _ring.PageHeaders["Kv-Left-Out"] = "c:1";
+        await Assert.ThrowsAsync<KvRefusedException>(() => Export(Open(start)));
+        _ring.PageHeaders.Clear();
+        _ring.RefusedAfter = null;
+        using var errors = new StringWriter();
+
+        await Export(Open(start, resume: true), errors);
+
+        Assert.Contains("Warning: The ring left out c:1 for", errors.ToString());
+        Assert.All(_ring.PageQueries, query => Assert.Contains("&waitForAll=1", query));
+    }
+
+    [Fact]
     public async Task Resuming_is_refused_with_another_prefix_or_a_shortened_file()
     {
         var start = new ExportState("", FileFormat.Jsonl);
@@ -89,10 +105,10 @@ public sealed class ExporterTests : IDisposable
     private FileTarget Open(ExportState start, bool resume = false) => FileTarget.Open(
         Target, start with { Ring = new([new(_ring.Urls)]) }, resume, _notes.Add, new FakeTimeProvider());
 
-    private async Task<long> Export(IExportTarget target)
+    private async Task<long> Export(IExportTarget target, TextWriter? errors = null)
     {
         using var client = _ring.Connect();
-        using var progress = new Progress(TextWriter.Null, isTerminal: false, TimeProvider.System);
+        using var progress = new Progress(errors ?? TextWriter.Null, isTerminal: false, TimeProvider.System);
         using (target)
             return await new Exporter(target, progress).RunAsync(client);
     }

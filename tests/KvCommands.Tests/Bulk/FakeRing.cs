@@ -25,6 +25,12 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>A page after this key or a later one is refused.</summary>
     public string? RefusedAfter { get; set; }
 
+    /// <summary>Every page has these.</summary>
+    public Dictionary<string, string> PageHeaders { get; } = [];
+
+    /// <summary>The query of each request for a page.</summary>
+    public List<string> PageQueries { get; } = [];
+
     public string Urls { get; set; } = "http://ring.invalid";
 
     /// <summary>Null = the API key may not ask for it.</summary>
@@ -58,7 +64,7 @@ internal sealed class FakeRing : HttpMessageHandler
         lock (Values)
         {
             return batch is null
-                ? Page(HttpUtility.ParseQueryString(request.RequestUri.Query)["after"] ?? "")
+                ? Page(request.RequestUri.Query)
                 : Answer(200, new { results = batch["operations"]!.AsArray().Select(Run).ToList() });
         }
     }
@@ -73,8 +79,10 @@ internal sealed class FakeRing : HttpMessageHandler
         outcome = status == 504 ? "unknown" : null,
     };
 
-    private HttpResponseMessage Page(string after)
+    private HttpResponseMessage Page(string query)
     {
+        PageQueries.Add(query);
+        var after = HttpUtility.ParseQueryString(query)["after"] ?? "";
         if (RefusedAfter is not null && string.CompareOrdinal(after, RefusedAfter) >= 0)
             return Answer(403, Problem(403));
         var version = ListedVersion;
@@ -87,7 +95,10 @@ internal sealed class FakeRing : HttpMessageHandler
                 expiresAt = Expiries.GetValueOrDefault(entry.Key),
             })
             .ToList();
-        return Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
+        var page = Answer(200, new { entries, next = entries.Count == 1000 ? entries[^1].key : null });
+        foreach (var (name, value) in PageHeaders)
+            page.Headers.Add(name, value);
+        return page;
     }
 
     private object Run(JsonNode? operation)

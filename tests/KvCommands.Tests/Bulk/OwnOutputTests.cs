@@ -18,6 +18,7 @@ public sealed class OwnOutputTests
     [InlineData(Doubtful + "{'key':'b','valueBase64':'aGk=',#}", "a=aGk= b=hi")]
     [InlineData(Doubtful + "{'key':'b','value':'1000',#,'expiresAt':'2030-01-31T12:00:00Z'}", "a=aGk= b=1000")]
     [InlineData(Doubtful + Summary, "a=hi")]
+    [InlineData(Doubtful + "{'complete':true,'count':1,'leftOut':['c:1']}", "a=hi")]
     [InlineData(Doubtful + "{'key':'b','text':'1000',#}", "a=hi b=1000")]
     [InlineData(Doubtful + "{'key':'b',#,'expiresAt':1896091200000,'value':'aGk='}", "a=hi b=hi")]
     [InlineData("{'key':'a','status':200,#,'value':'aGk='}", "a=hi")]

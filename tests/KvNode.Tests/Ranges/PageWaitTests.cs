@@ -7,6 +7,7 @@ namespace KvNode.Tests.Ranges;
 public sealed class PageWaitTests
 {
     private readonly PageWait _wait = WithGrace(At(25));
+    private TimeSpan _allowance;
 
     [Theory]
     [InlineData(2, 27)]
@@ -19,6 +20,34 @@ public sealed class PageWaitTests
 
         Assert.Equal((Wait, GoOn), (_wait.Decide(At(due - 1)), _wait.Decide(At(due))));
         Assert.Equal([2], _wait.Awaited);
+    }
+
+    [Fact]
+    public void An_overdue_node_is_waited_for_until_its_allowance_is_used_up()
+    {
+        _allowance = At(1000);
+        Round(0, 0, 1, 2);
+        _wait.Answer(0, At(1));
+        Assert.Equal(At(0), _wait.Overdue(1, At(300)));
+        _wait.Answer(1, At(300));
+
+        Assert.Equal((At(0), At(150)), (_wait.Overdue(2, At(600)), _wait.Overdue(2, At(750))));
+        Assert.Equal(At(1600), _wait.NextDecision(At(600)));
+        Assert.Equal((Wait, GoOn), (_wait.Decide(At(1599)), _wait.Decide(At(1600))));
+    }
+
+    [Fact]
+    public void A_recalled_node_does_not_take_the_place_of_one_that_is_briefly_late()
+    {
+        _allowance = At(1000);
+        _wait.StartWithout(source => source == 2);
+        Round(0, 0, 1);
+        _wait.Answer(0, At(1));
+
+        Assert.Equal(Recall, _wait.Decide(At(26)));
+        _wait.Ask(2, At(26), allowance: default);
+        _wait.Answer(2, At(30));
+        Assert.Equal(Wait, _wait.Decide(At(500)));
     }
 
     [Fact]
@@ -51,7 +80,7 @@ public sealed class PageWaitTests
         _wait.Fail(1);
 
         Assert.Equal(Recall, _wait.Decide(At(2)));
-        _wait.Ask(2, At(2));
+        _wait.Ask(2, At(2), allowance: default);
         Assert.Equal(Wait, _wait.Decide(At(4000)));
         _wait.Answer(2, At(4001));
         Assert.Equal((GoOn, 2), (_wait.Decide(At(4001)), _wait.Merged));
@@ -65,7 +94,7 @@ public sealed class PageWaitTests
         _wait.Answer(0, At(1));
 
         Assert.Equal((Wait, Recall), (_wait.Decide(At(25)), _wait.Decide(At(26))));
-        _wait.Ask(2, At(26));
+        _wait.Ask(2, At(26), allowance: default);
         _wait.Answer(1, At(300));
         Assert.Equal(GoOn, _wait.Decide(At(300)));
     }
@@ -79,7 +108,7 @@ public sealed class PageWaitTests
     {
         var wait = WithGrace(null);
         Assert.Empty(wait.StartWithout(source => source == 2));
-        wait.Ask(2, At(0));
+        wait.Ask(2, At(0), allowance: default);
 
         Assert.Equal(Wait, wait.Decide(At(4000)));
     }
@@ -93,6 +122,6 @@ public sealed class PageWaitTests
     {
         _wait.BeginRound(At(at));
         foreach (var source in asked)
-            _wait.Ask(source, At(at));
+            _wait.Ask(source, At(at), _allowance);
     }
 }

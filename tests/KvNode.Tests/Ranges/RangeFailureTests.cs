@@ -18,6 +18,7 @@ public sealed class RangeFailureTests : RangeCoordinatorTest
 
         Assert.Equal(["k1 1", "k2 1"], Shown(chunk));
         Assert.Equal((true, 2, 3), (chunk.IsLast, chunk.Acks, chunk.From));
+        Assert.Equal(["b:1"], chunk.LeftOut);
     }
 
     [Fact]

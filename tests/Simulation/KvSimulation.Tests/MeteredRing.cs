@@ -15,13 +15,17 @@ internal sealed class MeteredRing : IDisposable
     private readonly NoContext _context = NoContext.Enter();
     private readonly Cluster _cluster;
 
-    public MeteredRing(int nodes)
+    public MeteredRing(int nodes, params string[] settings)
     {
         var options = new RunOptions
         {
             Seed = 1,
             Nodes = nodes,
-            Set = ["kv.cluster.enabled = off", "kv.replication.default-from = 3", "kv.range.idle-timeout = 2m"],
+            Set =
+            [
+                "kv.cluster.enabled = off", "kv.replication.default-from = 3", "kv.range.idle-timeout = 2m",
+                .. settings,
+            ],
         };
         _cluster = new Cluster(World, options, new History());
         foreach (var machine in Machines)

@@ -50,7 +50,7 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
         Pause();
         var keys = new List<Key>();
         var request = ListingRequest.Of(KeyPrefix.Of(prefix), after, limit, Majority, MeteredRing.Timeout);
-        var reply = Await(ring.Ask(request));
+        var reply = Await(ring.Ask(request with { WaitsForAll = true }));
         while (reply is RangeChunk chunk)
         {
             keys.AddRange(chunk.Entries.Select(entry => entry.Key));

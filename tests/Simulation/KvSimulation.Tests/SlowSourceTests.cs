@@ -19,34 +19,47 @@ public sealed class SlowSourceTests : IDisposable
     public void Dispose() => _ring.Dispose();
 
     [SimulatedFact]
-    public void Only_the_first_page_of_a_listing_asks_a_slow_node_and_it_is_asked_again_later()
+    public void A_listing_skips_a_node_that_stays_slow_and_asks_it_again_later()
     {
         var sick = Sick(2);
         sick.Suffer(Sickness.SlowBothWays);
+        ListUntilLeftOut();
         var began = _ring.World.Now;
 
         var scans = Enumerable.Range(0, 10).Select(_ => ScansOfPage()).ToList();
 
-        Assert.Equal([2, .. Enumerable.Repeat(1, 9)], scans);
+        Assert.Equal(Enumerable.Repeat(1, 10), scans);
         Assert.InRange((_ring.World.Now - began).TotalMilliseconds, 0, 150);
         sick.Recover();
-        _ring.World.RunFor(TimeSpan.FromSeconds(1));
+        _ring.World.RunFor(TimeSpan.FromSeconds(3));
         Assert.Equal(2, ScansOfPage());
     }
 
     [SimulatedFact]
     public void A_node_that_a_range_has_left_behind_takes_the_place_of_one_that_stops()
     {
-        var chunks = new List<RangeChunk> { Open(Quorum.Majority(3)) };
         Sick(2).Suffer(Sickness.SlowBothWays);
+        ListUntilLeftOut();
+        var chunks = new List<RangeChunk> { Open(Quorum.Majority(3)) };
         chunks.Add(After(chunks[^1]));
-        Assert.Equal([3, 2], chunks.Select(chunk => chunk.Acks));
+        Assert.Equal([2, 2], chunks.Select(chunk => chunk.Acks));
         var began = _ring.World.Now;
 
         Sick(1).Suffer(Sickness.Stopped);
 
         Assert.Equal(_keys, ToEnd(chunks).SelectMany(chunk => chunk.Entries).Select(entry => entry.Key));
         Assert.InRange((_ring.World.Now - began).TotalMilliseconds, 200, 2000);
+        Assert.Equal(2, chunks[^1].LeftOut.Count);
+    }
+
+    [SimulatedFact]
+    public void A_stream_keeps_a_node_that_falls_sick_after_the_first_chunk()
+    {
+        var first = Open(Quorum.Majority(3));
+        Sick(2).Suffer(Sickness.SlowBothWays);
+        ListUntilLeftOut();
+
+        Assert.All(ToEnd([first]), chunk => Assert.Empty(chunk.LeftOut));
     }
 
     [SimulatedFact]
@@ -67,6 +80,9 @@ public sealed class SlowSourceTests : IDisposable
 
     private SickNode Sick(int node) =>
         new(_ring.World, _ring.Machines[node], [.. _ring.Machines.Where(machine => machine.Number != node)]);
+
+    private void ListUntilLeftOut() =>
+        Assert.InRange(Enumerable.Range(0, 20).TakeWhile(_ => ScansOfPage() == 2).Count(), 8, 12);
 
     private int ScansOfPage() => _ring.Measure(() => Assert.Equal(_keys[..1], _ring.List(limit: 1))).Scans;
 

@@ -17,6 +17,9 @@ internal sealed record ExportState(string Prefix, FileFormat Format)
     /// <summary>The bytes that hold these entries.</summary>
     public long Length { get; init; }
 
+    /// <summary>The nodes without which some of these entries were listed.</summary>
+    public IReadOnlyList<string> LeftOut { get; init; } = [];
+
     /// <summary>Among the entries of this run; a resumed export starts anew.</summary>
     [JsonIgnore]
     public KvVersion HighestVersion { get; init; }

@@ -6,13 +6,16 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
     private const int BlockSize = 1 << 16;
 
     /// <returns>The number of entries, with those of the run that is resumed.</returns>
-    public Task<long> RunAsync(KvClient client) => RunAsync(client.ListAsync(target.Start.Prefix, target.Start.After));
+    public Task<long> RunAsync(KvClient client) =>
+        RunAsync(client, client.ListOfAllNodesAsync(target.Start.Prefix, target.Start.After));
 
+    /// <param name="client">The one that lists the entries.</param>
     /// <param name="entries">Those that follow the target's start, in key order.</param>
-    public async Task<long> RunAsync(IAsyncEnumerable<KvEntry> entries)
+    public async Task<long> RunAsync(KvClient client, IAsyncEnumerable<KvEntry> entries)
     {
         var state = target.Start;
         var (after, count, highest) = (state.After, state.Entries, state.HighestVersion);
+        using var leftOut = new LeftOutNodes(client, state.LeftOut);
         using var writer = EntryWriter.For(state.Format);
         if (state.Length == 0)
             writer.WriteHeader();
@@ -28,12 +31,19 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
 
         Flush();
         target.Complete();
+        leftOut.Warn(progress.Note);
         return count;
 
         void Flush()
         {
-            var length = state.Length + writer.Lines.Length;
-            state = state with { After = after, Entries = count, Length = length, HighestVersion = highest };
+            state = state with
+            {
+                After = after,
+                Entries = count,
+                Length = state.Length + writer.Lines.Length,
+                HighestVersion = highest,
+                LeftOut = leftOut.Nodes,
+            };
             target.Write(writer.Lines.GetBuffer().AsSpan(0, (int)writer.Lines.Length), state);
             writer.Lines.SetLength(0);
             if (!target.IsTerminal)

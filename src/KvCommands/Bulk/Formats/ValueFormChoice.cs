@@ -18,7 +18,8 @@ internal sealed class ValueFormChoice(IEnumerable<JsonMembers> preview, Action<s
 
     /// <summary>Whether it is the last line of a range with <c>summary=1</c>.</summary>
     public static bool IsSummary(JsonMembers line) =>
-        line["complete"].ValueKind == JsonValueKind.True && line.Has("count") && line.Names.Count() == 2;
+        line["complete"].ValueKind == JsonValueKind.True && line.Has("count")
+        && line.Names.Count() == (line.Has("leftOut") ? 3 : 2);
 
     /// <exception cref="FormatException">The line contradicts the other lines.</exception>
     public ValueForm For(Location location, JsonMembers line)

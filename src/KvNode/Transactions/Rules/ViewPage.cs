@@ -46,6 +46,8 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
             Start = start,
             End = end is null ? HiddenKeys.EndOfImages(viewId) : HiddenKeys.Image(viewId, end),
             Listing = new ListingPage(_listing.AfterStart, KeysOnly: false),
+            // Images are written to a majority.
+            WaitsForAll = false,
         };
     }
 
