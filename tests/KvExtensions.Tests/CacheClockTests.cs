@@ -92,16 +92,139 @@ public sealed class CacheClockTests : IDisposable
         Assert.Equal(4105, Assert.Single(_instances[0].GetFakeLogCollector().GetSnapshot()).Id.Id);
     }
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(null, true)]
+    [InlineData("later", false)]
+    [InlineData("later", true)]
+    public async Task A_first_set_with_a_wrong_clock_undoes_no_later_write(string? later, bool hasOlderNodes)
+    {
+        (_store.Lead, _store.HasOlderNodes) = (Minutes(1), hasOlderNodes);
+        var other = Start(0);
+        var writer = StartInterrupted(() =>
+        {
+            if (later is null)
+                other.Remove("k");
+            else
+                other.SetString("k", later, For(100));
+        });
+
+        await writer.SetStringAsync("k", "first", For(100));
+
+        Assert.Equal(later, await other.GetStringAsync("k"));
+    }
+
+    [Fact]
+    public async Task A_first_set_with_a_wrong_clock_keeps_its_limit_though_another_instance_renews_it()
+    {
+        _store.Lead = Minutes(50);
+        var writer = StartInterrupted(() => Start(0).Refresh("k"));
+        await writer.SetAsync("k", [1], For(200).SetSlidingExpiration(Minutes(100)));
+
+        _store.Lead += Minutes(100);
+
+        Assert.NotNull(await Start(0).GetAsync("k"));
+        Assert.Equal(100, Left);
+    }
+
+    [Fact]
+    public async Task A_remove_through_older_nodes_does_not_take_a_corrected_entry_for_a_newer_one()
+    {
+        (_store.Lead, _store.HasOlderNodes) = (Minutes(1), true);
+        var (client, deletes) = (_store.NewClient(), 0);
+        KvEntry? first = null;
+        await StartInterrupted(() => first = _store.Find("cache/k")).SetAsync("k", [1], For(100));
+        // Its read comes before the correction, and its conditional delete after it.
+        var remover = Start(TimeProvider.System, StandIn.For((method, arguments) =>
+        {
+            deletes += method.Name == "TryDeleteAsync" ? 1 : 0;
+            return method.Name == "GetOrFailFastAsync" && deletes == 1
+                ? Task.FromResult(first)
+                : method.Invoke(client, arguments);
+        }));
+
+        await remover.RemoveAsync("k");
+
+        Assert.Null(_store.Find("cache/k"));
+    }
+
+    [Fact]
+    public async Task A_failed_correction_is_logged_and_leaves_the_entry()
+    {
+        _store.Lead = Minutes(1);
+        var cache = Start(TimeProvider.System, StandIn.Before(_store.NewClient(), method =>
+        {
+            if (method == "TryPutAsync" && _store.Writes > 0)
+                throw new KvUnavailableException("The ring is down.");
+        }));
+
+        await cache.SetAsync("k", [1], For(100));
+
+        Assert.NotNull(await cache.GetAsync("k"));
+        Assert.Equal(4106, Assert.Single(_instances[0].GetFakeLogCollector().GetSnapshot()).Id.Id);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(-5_000_000)]
+    public async Task A_clock_that_overrides_only_GetUtcNow_expires_entries_for_all_its_caches(int start)
+    {
+        var time = new ShiftedTime(Minutes(start));
+        var cache = Start(time, _store.NewClient());
+        await cache.SetAsync("k", [1], For(100));
+
+        time.Offset += Minutes(99);
+        Assert.NotNull(await cache.GetAsync("k"));
+        await cache.SetAsync("later", [1], For(100));
+        time.Offset += Minutes(2);
+
+        foreach (var reader in new[] { cache, Start(time, _store.NewClient()) })
+        {
+            Assert.Null(await reader.GetAsync("k"));
+            Assert.NotNull(await reader.GetAsync("later"));
+        }
+    }
+
+    [Fact]
+    public async Task A_clock_that_stands_expires_an_entry_when_it_is_set_to_the_limit()
+    {
+        var time = new StandingTime();
+        var cache = Start(time, _store.NewClient());
+        await cache.SetAsync("k", [1], For(100));
+
+        time.Now += Minutes(100) - TimeSpan.FromMilliseconds(1);
+        Assert.NotNull(await cache.GetAsync("k"));
+        time.Now += TimeSpan.FromMilliseconds(1);
+        Assert.Null(await cache.GetAsync("k"));
+    }
+
     private static TimeSpan Minutes(int count) => TimeSpan.FromMinutes(count);
 
     private static DistributedCacheEntryOptions For(int minutes) =>
         new() { AbsoluteExpirationRelativeToNow = Minutes(minutes) };
 
-    private IDistributedCache Start(int skew)
+    /// <param name="meanwhile">Runs when the first Set has stored its entry, and asks for the ring's time.</param>
+    private IDistributedCache StartInterrupted(Action meanwhile) =>
+        Start(TimeProvider.System, StandIn.Before(_store.NewClient(), method =>
+        {
+            if (method == "PutAsync")
+                meanwhile();
+        }));
+
+    private IDistributedCache Start(int skew) => Start(new ShiftedTime(Minutes(skew)), _store.NewClient());
+
+    private IDistributedCache Start(TimeProvider time, IKvClient client)
     {
-        var services = new ServiceCollection().AddFakeLogging().AddSingleton(_store.NewClient());
-        services.AddSingleton<TimeProvider>(new ShiftedTime(Minutes(skew))).AddKvDistributedCache();
+        var services = new ServiceCollection().AddFakeLogging().AddSingleton(client);
+        services.AddSingleton(time).AddKvDistributedCache();
         _instances.Add(services.BuildServiceProvider());
         return _instances[^1].GetRequiredService<IDistributedCache>();
+    }
+
+    private sealed class StandingTime : TimeProvider
+    {
+        public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
+
+        public override DateTimeOffset GetUtcNow() => Now;
     }
 }

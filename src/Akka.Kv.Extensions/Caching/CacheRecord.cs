@@ -13,6 +13,10 @@ internal sealed record CacheRecord(ulong WriteId, Lifetime Lifetime, ReadOnlySeq
     /// <summary>Gives a version to a key that a Set is about to create. It has expired, so it is a miss.</summary>
     public static byte[] Placeholder { get; } = new CacheRecord(0, default, ReadOnlySequence<byte>.Empty).ToBytes();
 
+    /// <summary>Tells one Set from another. Neither a renewal nor a corrected lead changes it.</summary>
+    public ulong SetId =>
+        Lifetime.HasLimit ? WriterClock.WithoutLead(WriteId) ^ (ulong)(Lifetime.Limit << 16) : WriteId;
+
     private static ReadOnlySpan<byte> Signature => "kvc1"u8;
 
     public static CacheRecord New(Lifetime lifetime, ReadOnlySequence<byte> value) =>

@@ -8,6 +8,8 @@ internal sealed partial class CacheWrites(
     /// <summary>A limit that is wrong by fewer milliseconds is not worth a second write.</summary>
     private const long ToleratedError = 250;
 
+    private const int MaxCorrections = 3;
+
     public async Task<WriteOutcome> SendAsync(string key, NewEntry entry)
     {
         if (await TryWriteAsync(key, entry.Stored, entry.Record).ConfigureAwait(false) is not { } error)
@@ -29,6 +31,11 @@ internal sealed partial class CacheWrites(
         "An outdated cache entry could not be removed. It is a miss in this process, but others may serve it until it "
         + "is written again or expires. {Failure}")]
     private static partial void LogNotRemoved(ILogger log, string failure);
+
+    [LoggerMessage(4106, LogLevel.Warning,
+        "A cache entry was stored, but its absolute expiration may be off by {Milliseconds} ms. "
+        + "Set this machine's clock. {Failure}")]
+    private static partial void LogNotCorrected(ILogger log, long milliseconds, string failure);
 
     /// <summary>A removal would only double the wait.</summary>
     private static bool ReachedNoNode(Exception error) =>
@@ -61,10 +68,39 @@ internal sealed partial class CacheWrites(
     private async Task CorrectLeadAsync(string key, CacheRecord record, KvVersion version)
     {
         await check.RunIfDueAsync(version).ConfigureAwait(false);
-        if (Math.Abs(record.SkewAt(clock.Lead) ?? 0) <= ToleratedError)
+        var error = Math.Abs(record.SkewAt(clock.Lead) ?? 0);
+        if (error <= ToleratedError)
             return;
-        var corrected = record.WithLead(clock.Lead);
-        await WriteAsync(key, corrected.ToBytes(), corrected).ConfigureAwait(false);
+        try
+        {
+            if (!await TryRewriteAsync(key, record, version).ConfigureAwait(false))
+                LogNotCorrected(log, error, "Other instances kept renewing the entry.");
+        }
+        // Any type: a decorator throws its own. The Set has succeeded, so no removal may follow.
+        catch (Exception e)
+        {
+            LogNotCorrected(log, error, e.Message);
+        }
+    }
+
+    /// <summary>Others can see the entry already, so it is replaced only while it is still that of this Set.</summary>
+    /// <returns>False if the wrong guess is still stored.</returns>
+    private async Task<bool> TryRewriteAsync(string key, CacheRecord record, KvVersion version)
+    {
+        for (var attempt = 0; attempt < MaxCorrections; attempt++)
+        {
+            var corrected = record.WithLead(clock.Lead) with { Lifetime = record.Lifetime.RenewedAt(clock.Now) };
+            var ttl = corrected.Lifetime.TtlAt(clock.Now);
+            var result = await client.TryPutAsync(key, corrected.ToBytes(), KvCondition.Version(version), ttl)
+                .ConfigureAwait(false);
+            if (result.IsApplied || await client.GetOrFailFastAsync(key).ConfigureAwait(false) is not { } entry)
+                return true;
+            if (CacheRecord.Parse(entry.Value) is not { } renewed || renewed.SetId != record.SetId)
+                return true;
+            (record, version) = (renewed, entry.Version);
+        }
+
+        return false;
     }
 
     private async Task<KvVersion?> WriteAsync(string key, byte[]? stored, CacheRecord? record)

@@ -40,7 +40,7 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
     private static ulong? WriterOf(KvEntry? entry) =>
         entry is null || entry.Value.AsSpan().SequenceEqual(CacheRecord.Placeholder)
             ? null
-            : CacheRecord.Parse(entry.Value)?.WriteId ?? entry.Version.Value;
+            : CacheRecord.Parse(entry.Value)?.SetId ?? entry.Version.Value;
 
     private async Task RepeatAsync()
     {

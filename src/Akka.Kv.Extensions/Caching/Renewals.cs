@@ -11,7 +11,6 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
     private const long PutsFor = 10 * 60 * 1000;
 
     private readonly ConcurrentDictionary<(string Key, KvVersion Version), Lazy<Task>> _running = new();
-    private volatile StoreClock? _store;
     private long _putsUntil;
 
     /// <returns>A task whose failure is logged already.</returns>
@@ -31,20 +30,12 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
         or KvUnavailableException { StatusCode: >= HttpStatusCode.BadRequest and <= HttpStatusCode.MethodNotAllowed }
         or KvUnavailableException { StatusCode: HttpStatusCode.NotImplemented };
 
-    /// <summary>By the ring's time or by the application's clock, since an early renewal does no harm.</summary>
     private bool IsDue(KvEntry entry, CacheRecord record)
     {
-        var (lifetime, now, skew) = (record.Lifetime, clock.Now, clock.SkewOf(record, entry) ?? 0);
-        var left = lifetime.KeptUntil - (now + skew);
-        if (entry.ExpiresAt?.ToUnixTimeMilliseconds() is { } end)
-        {
-            if (_store is { } store && store.Holds(now, lifetime.Window))
-                left = Math.Max(left, end - store.Lead - now);
-            if (clock.IsChecked)
-                left = Math.Min(left, end - clock.RingNow);
-        }
-
-        return (lifetime with { KeptUntil = now + skew + left }).NeedsRenewal(now + skew);
+        var lifetime = record.Lifetime;
+        var now = clock.Now + (clock.SkewOf(record, entry) ?? 0);
+        var left = clock.TimeLeft(entry, lifetime.KeptUntil - now, lifetime.Window);
+        return (lifetime with { KeptUntil = now + left }).NeedsRenewal(now);
     }
 
     /// <returns>False if the whole entry has to be sent.</returns>
@@ -57,12 +48,7 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
         {
             var result = await client.TryExpireAsync(key, ttl, unchanged).ConfigureAwait(false);
             if (result is { IsApplied: true, ExpiresAt: { } end, Version: var version })
-            {
-                _store = new(end.ToUnixTimeMilliseconds() - (long)ttl.TotalMilliseconds - now, now);
-                if (RingClock.HasTime(version ?? default))
-                    clock.Correct(end, ttl, sentAt);
-            }
-
+                clock.Renewed(version ?? default, end, ttl, (now, sentAt));
             // A client that tells no expiry would have to renew at every access.
             if (result is { IsApplied: true, ExpiresAt: null })
                 Volatile.Write(ref _putsUntil, now + PutsFor);
@@ -112,21 +98,5 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
         {
             _running.TryRemove((key, entry.Version), out _);
         }
-    }
-
-    /// <summary>How the ring's clock stood to the application's at a renewal. Times are Unix milliseconds.</summary>
-    /// <remarks>
-    /// A renewal that sends no value leaves the record's <see cref="Lifetime.KeptUntil"/> behind. Only the entry's
-    /// expiry then tells how long it is kept. That is by the ring's clock, which may differ from the application's.
-    /// </remarks>
-    /// <param name="Lead">Of the ring's clock. It includes the request's way, so entries seem to end early.</param>
-    /// <param name="At">When it was measured, by the application's clock.</param>
-    private sealed record StoreClock(long Lead, long At)
-    {
-        /// <summary>
-        /// A measurement holds for one window: one that a clock's jump has spoilt could otherwise prevent the very
-        /// renewals that would correct it.
-        /// </summary>
-        public bool Holds(long now, long window) => now >= At && now - At <= window;
     }
 }

@@ -33,9 +33,9 @@ internal sealed class StaleKeys
     {
         lock (_gate)
         {
-            if (!TryTake(key, out var first) || found is null || (first ?? found.WriteId) != found.WriteId)
+            if (!TryTake(key, out var first) || found is null || (first ?? found.SetId) != found.SetId)
                 return false;
-            Remember(key, found.WriteId);
+            Remember(key, found.SetId);
             return true;
         }
     }

@@ -17,6 +17,8 @@ internal static class WriterClock
     public static ulong Stamp(ulong writeId, long lead) =>
         ((ulong)(lead / MillisecondsPerUnit) << LeadShift) | Signature | (writeId & RandomBits);
 
+    public static ulong WithoutLead(ulong writeId) => writeId & (SignatureBits | RandomBits);
+
     /// <param name="lead">The reader's.</param>
     /// <returns>By how many milliseconds the writer's clock is ahead; null if the id does not tell.</returns>
     public static long? Skew(ulong writeId, long lead)

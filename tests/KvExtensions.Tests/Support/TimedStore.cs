@@ -30,15 +30,22 @@ internal sealed class TimedStore
             Task.FromResult(TryPut(key, value, condition, ttl) with { ExpiresAt = null }),
         ("TryExpireAsync", [string key, TimeSpan ttl, KvCondition condition, _]) when !HasOlderNodes =>
             Task.FromResult(TryPut(key, _entries[key].Value, condition, ttl)),
+        ("TryDeleteAsync", [string key, KvCondition condition, _]) => Task.FromResult(TryDelete(key, condition)),
         _ => throw new NotSupportedException(method.Name),
     });
 
-    private KvEntry? Find(string key) =>
+    public KvEntry? Find(string key) =>
         _entries.TryGetValue(key, out var entry) && entry.ExpiresAt > Now ? entry : null;
+
+    private bool Holds(string key, KvCondition condition) =>
+        condition == KvCondition.Timely ? !HasOlderNodes : condition.IsMetBy(Find(key));
+
+    private KvWriteResult TryDelete(string key, KvCondition condition) =>
+        Holds(key, condition) ? new(true, Put(key, [], TimeSpan.FromDays(-1)).Version) : new(false, null);
 
     private KvWriteResult TryPut(string key, byte[] value, KvCondition condition, TimeSpan ttl)
     {
-        if (condition == KvCondition.Timely ? HasOlderNodes : !condition.IsMetBy(Find(key)))
+        if (!Holds(key, condition))
             return new(false, null);
         var entry = Put(key, value, ttl);
         return new(true, entry.Version) { ExpiresAt = entry.ExpiresAt };

@@ -10,8 +10,6 @@ namespace Akka.Kv.Client.Transport.Updates;
 /// </remarks>
 internal sealed class StampClock
 {
-    private const int VersionTimeShift = 20;
-
     /// <summary>
     /// How far the last write's stamp was ahead of the client's time of sending: clock offset plus latency. With only
     /// the last one, the errors of successive writes cancel out.
@@ -34,7 +32,7 @@ internal sealed class StampClock
     /// <returns>The estimated stamp of this write.</returns>
     public long Learn(long sentAt, KvVersion version, TimeSpan took)
     {
-        var stamp = (long)(version.Value >> VersionTimeShift) + (long)Math.Round(took.TotalMilliseconds / 2);
+        var stamp = VersionTime.Of(version) + (long)Math.Round(took.TotalMilliseconds / 2);
         Volatile.Write(ref _lead, stamp - sentAt);
         return stamp;
     }

@@ -6,8 +6,6 @@ namespace Akka.Kv.Client.Transport.Updates;
 /// </summary>
 internal sealed class StampWindows
 {
-    private const int VersionTimeShift = 20;
-
     /// <summary>Long enough for a small request to reach its node. A repeat has to wait for its end.</summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(1);
 
@@ -67,7 +65,7 @@ internal sealed class StampWindows
     public void Applied(KvVersion version, TimeSpan now)
     {
         lock (_gate)
-            Read((long)(version.Value >> VersionTimeShift), now);
+            Read(VersionTime.Of(version), now);
     }
 
     /// <param name="time">That which the write's version would have had.</param>
