@@ -13,8 +13,6 @@ internal static class OperationInput
     public static KvOperation Read(JsonElement element, Action<string> warn)
     {
         var members = new JsonMembers(element);
-        if (element.GetRawText().Contains(InputEncoding.Undecodable))
-            throw new FormatException("It is not valid Unicode. Save the file as UTF-8.");
         // Ignoring a member would lose a misspelled condition.
         if (members.Names.FirstOrDefault(name => !Known.Contains(name)) is { } unknown)
         {

@@ -21,6 +21,38 @@ public sealed class InputTests
         }
     }
 
+    [Theory]
+    [InlineData("key,value\na,#")]
+    [InlineData("""{"key":"a","value":"#"}""")]
+    public void The_character_FFFF_is_valid_text(string text) =>
+        Assert.Equal(["a=\uFFFF"], Inputs.Read(text.Replace('#', '\uFFFF')).Show());
+
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("shift_jis")]
+    [InlineData("us-ascii")]
+    public void A_bad_byte_is_found_beyond_the_first_block(string encoding)
+    {
+        var bytes = Encoding.Latin1.GetBytes($"key,value\na,{new string('x', 70_000)}\nb,\u0081 \n");
+
+        Assert.StartsWith("Line 3: It is not valid", Inputs.Read(new MemoryStream(bytes), null, encoding).Show()[1]);
+    }
+
+    [Theory]
+    [InlineData("""{"a":"1","b":"#"}""", "to_entries[]")]
+    [InlineData("{\n  \"a\": {\"key\": 1},\n  \"b\": \"#\"\n}", "to_entries[]")]
+    [InlineData("{\r\n  \"Key\": \"a\",\r\n  \"value\": \"#\"\r\n}\r\n{\r\n}", "'jq -c .'")]
+    public void Whole_json_of_another_layout_gets_the_command_that_converts_it(string text, string advice)
+    {
+        foreach (var length in (int[])[1, 70_000])
+        {
+            var problem = Inputs.Read(text.Replace("#", new string('x', length))).First().Problem;
+
+            Assert.Contains(advice, problem);
+            Assert.DoesNotContain("cut off", problem);
+        }
+    }
+
     [Fact]
     public void A_hand_made_csv_is_taken_literally() => Assert.Equal(
         ["=a='=1", "%41=100%", " b =5\" {\"x\":1}", "#c=", "d=1\r\n\"2\"", "key=value"],

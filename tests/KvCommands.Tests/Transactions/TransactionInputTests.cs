@@ -15,6 +15,19 @@ public sealed class TransactionInputTests
         ] }
         """;
 
+    [Fact]
+    public void The_character_FFFF_is_told_from_a_bad_byte()
+    {
+        const string Put = """{"operations":[{"op":"put","key":"a#","text":"#"}]}""";
+
+        var read = TransactionInput.Read(Encoding.UTF8.GetBytes(Put.Replace('#', '\uFFFF')));
+        var error = Assert.Throws<CommandFailure>(
+            () => TransactionInput.Read(Encoding.Latin1.GetBytes(Put.Replace('#', 'é'))));
+
+        Assert.Equal(("a\uFFFF", "\uFFFF"), (read[0].Key, Encoding.UTF8.GetString(read[0].Value.Span)));
+        Assert.Contains("not valid Unicode", error.Message);
+    }
+
     [Theory]
     [InlineData("utf-8", false)]
     [InlineData("utf-8", true)]

@@ -26,6 +26,14 @@ internal static class InputEncoding
         }
     }
 
+    /// <summary>A copy that throws at bytes that it cannot decode.</summary>
+    public static Encoding Strict(Encoding encoding)
+    {
+        var strict = (Encoding)encoding.Clone();
+        strict.DecoderFallback = DecoderFallback.ExceptionFallback;
+        return strict;
+    }
+
     /// <summary>A byte-order mark beats <paramref name="chosen"/>.</summary>
     /// <exception cref="InvalidDataException">The input is no text.</exception>
     public static Encoding Detect(ReadOnlySpan<byte> start, Encoding? chosen) => start switch

@@ -9,11 +9,13 @@ internal sealed class InputText : TextReader
     private readonly Stream? _copy;
     private readonly Encoding _encoding;
     private readonly Decoder _decoder;
+    private readonly Decoder _strictDecoder;
     private readonly byte[] _bytes = new byte[BlockSize];
     private readonly char[] _chars;
     private int _start;
     private int _end;
     private bool _hasEnded;
+    private bool _hasBadBytes;
 
     /// <param name="copy">Gets each byte that is read.</param>
     /// <exception cref="InvalidDataException">The input is no text.</exception>
@@ -24,15 +26,19 @@ internal sealed class InputText : TextReader
         var count = stream.ReadAtLeast(_bytes, BlockSize, throwOnEndOfStream: false);
         _encoding = InputEncoding.Detect(_bytes.AsSpan(0, count), chosen);
         _decoder = _encoding.GetDecoder();
+        _strictDecoder = InputEncoding.Strict(_encoding).GetDecoder();
         _chars = new char[_encoding.GetMaxCharCount(BlockSize) + 8];
         Decode(count, isLast: count < BlockSize);
         while (_start < _end && _chars[_start] == '\uFEFF')
             _start++;
         Head = new string(_chars, _start, _end - _start);
+        IsAllInHead = _hasEnded;
     }
 
     /// <summary>The first 64 KiB, which are still to be read.</summary>
     public string Head { get; }
+
+    public bool IsAllInHead { get; }
 
     /// <summary>The characters that a reader may hold for one record.</summary>
     public int MaxRecordSize { get; }
@@ -42,10 +48,13 @@ internal sealed class InputText : TextReader
     /// <summary>The problem of a record beyond <see cref="MaxRecordSize"/>.</summary>
     public string TooLong { get; init; }
 
+    /// <summary>In an input without bad bytes, their mark is a character like any other.</summary>
+    public bool IsUndecodable(ReadOnlySpan<char> text) => _hasBadBytes && text.Contains(InputEncoding.Undecodable);
+
     /// <exception cref="FormatException">A part of the text was not in the input's encoding.</exception>
     public void CheckDecoded(ReadOnlySpan<char> text)
     {
-        if (text.Contains(InputEncoding.Undecodable))
+        if (IsUndecodable(text))
         {
             throw new FormatException(
                 $"It is not valid {_encoding.WebName.ToUpperInvariant()}. Save the file as UTF-8, or name its "
@@ -106,10 +115,24 @@ internal sealed class InputText : TextReader
         return _chars.AsSpan(_start, _end - _start);
     }
 
+    private bool IsValid(int count, bool isLast)
+    {
+        try
+        {
+            _strictDecoder.GetChars(_bytes.AsSpan(0, count), _chars, isLast);
+            return true;
+        }
+        catch (DecoderFallbackException)
+        {
+            return false;
+        }
+    }
+
     private void Decode(int count, bool isLast)
     {
         _copy?.Write(_bytes, 0, count);
         BytesRead += count;
+        _hasBadBytes = _hasBadBytes || !IsValid(count, isLast);
         (_start, _end, _hasEnded) = (0, _decoder.GetChars(_bytes.AsSpan(0, count), _chars, isLast), isLast);
         // Without it, CsvHelper takes an open field that ends with an escaped quote for a closed one.
         if (isLast)

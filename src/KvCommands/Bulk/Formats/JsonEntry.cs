@@ -11,7 +11,7 @@ internal static class JsonEntry
     {
         // Ignoring a member would lose a misspelled expiry, or take another program's Base64 for text.
         if (members.Names.FirstOrDefault(name => !IsKnown(name, members)) is { } unknown)
-            throw new FormatException($"The member {Cells.Quote(unknown)} is unknown. {AdviceOn(unknown)}");
+            throw new FormatException($"The member {Cells.Quote(unknown)} is unknown. {AdviceOn(unknown, members)}");
 
         var key = members.Text("key") ?? throw new FormatException("It has no 'key'.");
         var value = members.OneOf("value", "valueBase64", "text") switch
@@ -30,12 +30,13 @@ internal static class JsonEntry
     private static bool IsKnown(string name, JsonMembers members) =>
         Known.Contains(name) || (name is "size" or "status" && ValueFormChoice.HasVersion(members));
 
-    private static string AdviceOn(string unknown) => unknown switch
+    private static string AdviceOn(string unknown, JsonMembers members) => unknown switch
     {
         "event" => InputFormats.WatchAdvice,
         "op" or "operations" => "To apply operations, use 'akka-kv transaction'.",
         "results" => "To import what a batch has read, make each result a line: jq -c '.results[]'.",
-        _ => "A line has key, value or valueBase64, and expiresAt.",
+        _ => "A line has key, value or valueBase64, and expiresAt."
+            + (members.Has("key") || members.Has("value") ? "" : $" {JsonLayout.FlatObjectAdvice}"),
     };
 
     /// <summary>A number is taken only from the HTTP API, since another program's could count seconds.</summary>

@@ -5,6 +5,7 @@ namespace KvCommands.Bulk.Formats;
 internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<string> note)
 {
     private readonly ValueFormChoice _choice = new(Preview(text.Head), note);
+    private readonly Lazy<string?> _layoutAdvice = new(() => JsonLayout.AdviceOn(text));
     private bool _lacksKeys;
 
     /// <summary>Reads the lines that an <see cref="EntryWriter"/> has written, which cause no notes.</summary>
@@ -87,7 +88,7 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
         }
     }
 
-    private static JsonDocument Document(string line)
+    private JsonDocument Document(string line)
     {
         try
         {
@@ -98,7 +99,7 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
             var hint = line.TrimStart().StartsWith('{') && !line.Contains('}')
                 ? "The input was cut off, or its objects span several lines; 'jq -c .' joins them."
                 : JsonMembers.Reason(e);
-            throw new FormatException($"{Cells.Quote(line)} is not one JSON object. {hint}", e);
+            throw new FormatException($"{Cells.Quote(line)} is not one JSON object. {_layoutAdvice.Value ?? hint}", e);
         }
     }
 }
