@@ -21,7 +21,7 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
     /// <returns>Null unless the member is Base64 with spaces or tabs.</returns>
     public static string? WarningOf(string member, ref Utf8JsonReader json) =>
         TextMemberFor(member) is { } forText && HasSpaces(ref json)
-            ? $"this member is decoded as Base64, but has spaces; send plain text in the member {forText}"
+            ? $"this member is decoded as Base64 but has spaces; send plain text in the member {forText}"
             : null;
 
     /// <summary>Takes <c>value</c> or <c>text</c>. Null counts as absent, since serializers send both.</summary>

@@ -9,7 +9,7 @@ internal static class DurationText
     public const string Forms = "whole milliseconds, or a number with the unit ms, s, m, h or d, as in 60s";
 
     public const string UnitWarning =
-        "a ttl without a unit is in milliseconds, so this one is less than a second; add a unit, as in 60s or 500ms";
+        "this ttl is less than a second because a bare number is in milliseconds; add a unit (as in 60s or 500ms)";
 
     /// <summary>A decimal holds a number of this length exactly, even as the milliseconds of so many days.</summary>
     private const int MaxDigits = 20;

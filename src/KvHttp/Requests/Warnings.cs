@@ -29,7 +29,7 @@ internal static class Warnings
             return null;
         if (!context.Response.Headers.ContainsKey(Header))
             Exchange.Of(context).Slips.Record(context, reason, slip.Detail);
-        context.Response.Headers.Append(Header, slip.Detail);
+        Append(context, slip.Detail);
         return IfStrict(context, slip);
     }
 
@@ -41,10 +41,15 @@ internal static class Warnings
         var exchange = Exchange.Of(context);
         var warnings = Array.ConvertAll(names, name =>
             $"the parameter '{name}' has no effect: {ParameterAdvice.For(name, exchange.Route, ignored.Taken)}");
-        context.Response.Headers.Append(Header, warnings);
+        foreach (var warning in warnings)
+            Append(context, warning);
         exchange.Slips.Record(context, SlipRecorder.InQuery, IsWord(first) ? warnings[0] : "a parameter has no effect");
         return IfStrict(context, Problems.BadParameter(new(first, warnings[0])));
     }
+
+    /// <summary>Clients and proxies join repeated headers with commas, so a warning must have none.</summary>
+    private static void Append(HttpContext context, string warning) =>
+        context.Response.Headers.Append(Header, warning.Replace(',', ';'));
 
     /// <summary>Any other name stays out of the log: it may be an API key that was pasted into the URL.</summary>
     private static bool IsWord(string name) =>

@@ -3,15 +3,15 @@ namespace KvHttp.Store;
 /// <summary>Warns of headers which show that a PUT will store something other than its sender expects.</summary>
 internal static class PutSlips
 {
-    private const string OnExpiry = "send the parameter ttl, as in ttl=60s";
+    private const string OnExpiry = "send the parameter ttl (as in ttl=60s)";
 
     private static readonly ProblemDocument Form = Problems.BadHeader(
-        "a multipart form is stored whole, with its boundaries: send only the value, as with curl --data-binary @FILE; "
-        + "to store the form, send Content-Type: application/octet-stream");
+        "a multipart form is stored with its boundaries: send only the value (as with curl --data-binary @FILE); "
+        + "send Content-Type: application/octet-stream to store the whole form");
 
     private static readonly (string Name, string Advice)[] Ignored =
     [
-        ("ETag", "to require a version, send it in the header If-Match"),
+        ("ETag", "send the header If-Match to require a version"),
         ("TTL", OnExpiry),
         ("X-TTL", OnExpiry),
         ("Kv-TTL", OnExpiry),

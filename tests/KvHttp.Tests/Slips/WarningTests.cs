@@ -15,7 +15,7 @@ public sealed class WarningTests
     [InlineData("PUT", "/v0/entity?id=k&cas=0", 201, "cas", "If-None-Match: *")]
     [InlineData("PUT", "/v0/entity?id=k&TTL=60000", 201, "TTL", "write it as ttl")]
     [InlineData("PUT", "/v0/entity?id=k&%45X=60", 201, "EX", "ttl=60s")]
-    [InlineData("PUT", "/v0/entity?id=salt&pepper", 201, "pepper", "ttl, timeout and keepExpiry; write an & in")]
+    [InlineData("PUT", "/v0/entity?id=salt&pepper", 201, "pepper", "ttl / timeout / keepExpiry; write an & in")]
     [InlineData("PUT", "/v0/entity?id=k&a%0D%0Ab%27%C3%A9", 201, "a%0D%0Ab%27%C3%A9", "takes only id")]
     [InlineData("DELETE", "/v0/entity?id=k&ifMatch=1", 202, "ifMatch", "the header If-Match")]
     [InlineData("DELETE", "/v0/entity?id=k&recurse", 202, "recurse", "/v0/keys")]
@@ -74,6 +74,18 @@ public sealed class WarningTests
             Assert.Equal((path, 400), (path, answer.Status));
             Assert.Contains("'slip'", answer[Warnings.Header]);
         }
+    }
+
+    [Fact]
+    public async Task Warnings_that_a_client_has_joined_can_be_split_at_commas()
+    {
+        await using var listener = await Listener.StartAsync();
+
+        var answer = await listener.SendAsync("PUT", "/v0/entity?id=k&cas=0&a,b&acquire&ttl=60", "v", "X-TTL: 60");
+
+        var warnings = answer[Warnings.Header]!.Split('\n');
+        Assert.Equal(5, warnings.Length);
+        Assert.Equal(warnings, string.Join(", ", warnings).Split(',', StringSplitOptions.TrimEntries));
     }
 
     [Fact]
