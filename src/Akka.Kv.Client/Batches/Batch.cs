@@ -7,6 +7,8 @@ internal sealed class Batch(Ring ring, string quorum)
     private const int MaxSize = 1 << 20;
     private const int Concurrency = 4;
 
+    private readonly BatchProgress _progress = new();
+
     /// <summary>Why the remaining requests are not sent: they would be refused too, or wait for a dead ring.</summary>
     private volatile KvException? _stop;
 
@@ -63,8 +65,8 @@ internal sealed class Batch(Ring ring, string quorum)
     private async ValueTask RunAsync(List<BatchSlot> chunk, CancellationToken cancellationToken)
     {
         var stop = _stop;
-        if (stop is null && await new BatchChunk(ring, quorum, chunk).RunAsync(cancellationToken).ConfigureAwait(false)
-            is { } reason)
+        var sending = new BatchChunk(ring, quorum, chunk, _progress);
+        if (stop is null && await sending.RunAsync(cancellationToken).ConfigureAwait(false) is { } reason)
             _stop = stop = reason;
         foreach (var slot in chunk.Where(slot => slot.Result is null))
             slot.Fail(stop!);

@@ -2,13 +2,15 @@ namespace Akka.Kv.Client.Batches;
 
 /// <summary>
 /// Sends operations that fit one request by default, and again those that may be repeated. A node with lower limits
-/// gets them in halves. The deadline starts anew whenever an operation is served.
+/// gets them in halves. The deadline starts anew whenever an operation is served, and after a refusal if another
+/// chunk was served meanwhile.
 /// </summary>
-internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots)
+internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots, BatchProgress progress)
 {
     private static readonly TimeSpan PauseWhenBusy = TimeSpan.FromSeconds(1);
 
     private int _limit = slots.Count;
+    private int _seenProgress = progress.Served;
 
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
     public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
@@ -32,13 +34,23 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
                 failure = Apply(sent, results);
             else
                 sent.ForEach(slot => slot.Failed(failure));
-            if (sent.Any(slot => slot.Result is { Error: null or KvRefusedException }))
+            if (HasProgressed(sent, failure))
                 call.RenewDeadline();
             if (failure is { Kind: not FailureKind.Refused })
                 call.Failed(node, last = failure);
         }
 
         return null;
+    }
+
+    private bool HasProgressed(List<BatchSlot> sent, Failure? failure)
+    {
+        if (sent.Exists(slot => slot.Result is { Error: null or KvRefusedException }))
+            progress.Advance();
+        else if (failure is not { IsBusy: true } || progress.Served == _seenProgress)
+            return false;
+        _seenProgress = progress.Served;
+        return true;
     }
 
     private Request RequestFor(Node node, List<BatchSlot> sent) =>

@@ -55,7 +55,10 @@ public sealed class KvOperation
 
     internal bool Writes => !IsGet && !IsCheck;
 
-    internal long? Ttl { get; private init; }
+    /// <summary>The milliseconds to send now.</summary>
+    internal long? Ttl { get => TtlLeft?.Invoke() ?? field; private init; }
+
+    private Func<long>? TtlLeft { get; init; }
 
     /// <summary>Reads a key.</summary>
     /// <exception cref="ArgumentException">The key is empty, too long or not valid Unicode.</exception>
@@ -130,6 +133,16 @@ public sealed class KvOperation
             Ttl = Expiry.ToMilliseconds(ttl) ?? 0,
             Lifetime = ttl == Timeout.InfiniteTimeSpan ? null : ttl,
             Condition = KvCondition.CheckForExpiry(condition),
+        };
+
+    /// <summary>A put whose expiry stays the same, however long a busy ring delays it.</summary>
+    internal static KvOperation PutUntil(
+        string key, ReadOnlyMemory<byte> value, DateTimeOffset end, TimeProvider time, KvCondition? condition) =>
+        new(OperationKind.Put, key)
+        {
+            Value = value,
+            TtlLeft = () => Math.Max((long)Math.Ceiling((end - time.GetUtcNow()).TotalMilliseconds), 1),
+            Condition = condition,
         };
 }
 

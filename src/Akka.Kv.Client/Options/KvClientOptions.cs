@@ -20,7 +20,10 @@ public sealed class KvClientOptions
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The time that one node has to answer. The default is 5 seconds.</summary>
-    /// <remarks>Keep it above twice the nodes' <c>kv.replication.deadline</c>, which a batch may take.</remarks>
+    /// <remarks>
+    /// Keep it above twice the nodes' <c>kv.replication.deadline</c>, which a batch may take. A read that fails fast
+    /// gets half of this time, a page of a prefix's deletion twice as much, and a transaction up to 2.5 times as much.
+    /// </remarks>
     public TimeSpan AttemptTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>The silence after which a watch moves to another node. The default is 15 seconds.</summary>
@@ -31,7 +34,8 @@ public sealed class KvClientOptions
     /// <remarks>
     /// Raise it for a distant ring, or for one URL that stands for many nodes. Time in the queue counts towards
     /// <see cref="Timeout"/> only while the node serves nothing. Watches do not wait in it. Lease renewals, and reads
-    /// that fail fast, each have as many places again.
+    /// that fail fast, each have as many places again. So a client can keep about 800 leases with the default
+    /// options through each URL that takes 300 ms.
     /// </remarks>
     public int MaxRequestsPerNode { get; set; } = 64;
 

@@ -66,6 +66,9 @@ internal sealed class Ring : IDisposable
 
     public UpdateQueues Updates { get; } = new();
 
+    /// <summary>Null if a refused call ends at its timeout, as any other does.</summary>
+    public BusyWait? BusyWait { get; set; }
+
     /// <summary>Cancelled when the client is disposed of.</summary>
     public CancellationToken Closed { get; }
 
@@ -177,7 +180,7 @@ internal sealed record Timeouts(TimeSpan Call, TimeSpan Attempt, TimeSpan WatchI
 /// <param name="PerAttempt">The time that one node has.</param>
 internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 {
-    /// <summary>The call does not queue behind ordinary ones, and no wait extends its time.</summary>
+    /// <summary>The call neither queues behind ordinary ones nor slows down, and no wait extends its time.</summary>
     public bool IsUrgent { get; init; }
 
     /// <summary>The call waits neither for a ring that is down nor behind ordinary calls.</summary>

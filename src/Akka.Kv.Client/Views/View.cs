@@ -96,5 +96,5 @@ internal sealed class View : IAsyncDisposable
     private Task SendAsync(HttpMethod method, TimeSpan limit, CancellationToken cancellationToken) =>
         ViewCalls.RepeatAsync(
             _ring, new Request(method, $"/v0/view?id={_id}") { Body = ReadOnlyMemory<byte>.Empty },
-            new(_ring.Clock.Now + limit, limit / 3), cancellationToken);
+            new(_ring.Clock.Now + limit, limit / 3) { IsUrgent = true }, cancellationToken);
 }

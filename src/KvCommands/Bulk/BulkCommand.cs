@@ -9,6 +9,9 @@ internal sealed class BulkCommand(
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(15);
 
+    /// <summary>How long a busy ring may refuse one request, unless the user has given a timeout.</summary>
+    private static readonly TimeSpan BusyTimeout = TimeSpan.FromMinutes(5);
+
     private static readonly CommandRunner Runner =
         new(DefaultTimeout, "how long to try without an answer, such as 1m") { AllowsDash = true };
 
@@ -77,6 +80,9 @@ internal sealed class BulkCommand(
 
     public static bool HasTimeout(ParseResult parsed) => parsed.GetValue(Runner.Timeout) is not null;
 
+    public static void WaitWhileBusy(KvClient client, Action<string> note) =>
+        client.Ring.BusyWait = new(BusyTimeout, note);
+
     /// <param name="runner">The one whose options the command has.</param>
     /// <returns>The exit code.</returns>
     public static Task<int> RunAsync(ParseResult parsed, CommandRunner runner, Func<BulkCommand, Task> run)
@@ -89,6 +95,8 @@ internal sealed class BulkCommand(
             options.AttemptTimeout = options.Timeout / 3;
             options.FollowNewRing = false;
             using var client = CommandRunner.Connect(options);
+            if (parsed.GetValue(runner.Timeout) is null)
+                WaitWhileBusy(client, progress.Note);
             using var probe = RingProbe.For(options);
             await run(command = new(parsed, options.Timeout, client, probe, progress));
         });

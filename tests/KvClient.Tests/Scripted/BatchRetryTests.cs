@@ -47,6 +47,30 @@ public sealed class BatchRetryTests
     }
 
     [Fact]
+    public async Task A_request_that_a_busy_node_refuses_outlasts_its_timeout_while_others_are_served()
+    {
+        var (time, refusals) = (new SkippingClock(timer => timer.State is Task) { HasRealTimeouts = true }, 0);
+        using SemaphoreSlim firstTurn = new(1), secondTurn = new(0);
+        // The two requests take turns. The first is served a key at a time, and the second refused 30 times.
+        using var node = new ScriptedNode(request =>
+        {
+            var head = KeysOf(request).First();
+            var (own, other) = head == "256" ? (secondTurn, firstTurn) : (firstTurn, secondTurn);
+            var isOver = !own.Wait(Clients.Patience) || (head == "256" ? ++refusals : refusals) > 30;
+            other.Release();
+            return Results(request, key => isOver || (key == head && key != "256") ? 201 : 503);
+        });
+        var options = Clients.OptionsFor(node);
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+
+        var results = await kv.BatchAsync(Enumerable.Range(0, 257).Select(i => KvOperation.Put($"{i}", "v")));
+
+        Assert.All(results, result => Assert.Equal(KvOutcome.Succeeded, result.Outcome));
+        Assert.True(time.GetUtcNow() - time.Start > options.Timeout);
+    }
+
+    [Fact]
     public async Task A_refusal_fails_the_rest_without_sending_it()
     {
         using var node = new ScriptedNode(Reply.Problem(401, "unauthorized"));

@@ -7,6 +7,9 @@ internal static class Backoff
 {
     public static TimeSpan AfterFailures(int count) => Jittered(first: 100, limit: 2000, count);
 
+    /// <summary>Follows <c>Retry-After</c>, which is the same for a whole crowd.</summary>
+    public static TimeSpan AfterRefusals(int count) => Jittered(first: 500, limit: 2000, count);
+
     public static TimeSpan AfterConflicts(int count) => Jittered(first: 4, limit: 250, count);
 
     public static Task PauseAsync(TimeSpan pause, TimeProvider time, CancellationToken cancellationToken) =>

@@ -12,6 +12,11 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     private TimeSpan _endsAt = deadline.At;
     private int _missedQuorums;
     private Failure? _missedQuorum;
+    private TimeSpan _lastAttemptTook;
+    private TimeSpan? _refusedSince;
+
+    /// <summary>The time that must be left after a pause for another attempt to be made.</summary>
+    private TimeSpan _reserve;
 
     /// <summary>The attempts so far.</summary>
     public int Count { get; private set; }
@@ -21,11 +26,20 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>It would keep a place for seconds, so it takes none.</summary>
     public bool IsLongPoll { get; init; }
 
-    public void RenewDeadline() => _endsAt = ring.NewDeadline().At;
+    /// <summary>For a call of which a part was served.</summary>
+    public void RenewDeadline()
+    {
+        _endsAt = ring.NewDeadline().At;
+        _refusedSince = null;
+        _attempts.Progressed();
+    }
 
     public void Failed(Node node, Failure failure)
     {
-        _attempts.Failed(node, failure, ring.Clock.Now);
+        if (failure is { IsBusy: true, RetryAfter: { } retryAfter })
+            Refused(node, failure, retryAfter);
+        else
+            _attempts.Failed(node, failure, ring.Clock.Now, maxPause: TimeSpan.MaxValue);
         if (failure.ProblemType != "not-enough-replicas")
             return;
         _missedQuorum = failure;
@@ -76,6 +90,26 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         return null;
     }
 
+    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
+
+    private void Refused(Node node, Failure failure, TimeSpan retryAfter)
+    {
+        var now = ring.Clock.Now;
+        node.BusyUntil = now + retryAfter;
+        if (deadline.IsUrgent)
+        {
+            // A lease must not run out during a pause.
+            _attempts.Failed(node, failure, now, maxPause: (Left / 4) + Backoff.AfterFailures(1));
+            return;
+        }
+
+        _attempts.Refused(node, retryAfter, now);
+        // A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
+        _reserve = Min(_lastAttemptTook * 2, ring.Timeouts.Attempt / 2);
+        if (ring.BusyWait?.Refused(failure, _refusedSince ??= now, now) is { } left)
+            _endsAt = now + Min(left, retryAfter + ring.Timeouts.Call);
+    }
+
     private Lane LaneAt(Node node) =>
         deadline.IsUrgent ? node.UrgentLane : deadline.IsFastRead ? node.FastLane : node.MainLane;
 
@@ -87,7 +121,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             ring.ThrowIfClosed();
             var (node, wait) = _attempts.Next(ring.Clock.Now);
             ShortenIfDown(node);
-            if (wait >= Left || (wait > TimeSpan.Zero && !_mayPause))
+            if (wait >= Left || (wait > TimeSpan.Zero && (!_mayPause || wait + _reserve >= Left)))
                 return null;
             if (wait == TimeSpan.Zero)
                 return node;
@@ -157,6 +191,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         {
             var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
                 .ConfigureAwait(false);
+            _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
             Report(node, request, attempt.Failure, sentAt);
             return attempt;
         }

@@ -20,6 +20,10 @@ internal sealed record Failure(FailureKind Kind, string Text)
     /// <summary>The node's release does not know the operation. During an upgrade, another node's may.</summary>
     public bool IsOutdated { get; init; }
 
+    /// <summary>The node asks for a pause. It may be overloaded, but one that is stopping answers the same.</summary>
+    public bool IsBusy => Kind == FailureKind.NotApplied && RetryAfter is not null && ProblemType != "not-ready"
+        && Status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests;
+
     /// <param name="problem">Null if the answer is not a node's. A proxy may have forwarded the request.</param>
     public static Failure OfAnswer(Node node, HttpStatusCode status, Problem? problem)
     {

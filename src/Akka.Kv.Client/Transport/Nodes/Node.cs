@@ -11,6 +11,7 @@ internal sealed class Node(Uri url, int maxRequests)
     private bool _isProbing;
     private TimeSpan _probeAt;
     private long _servedAt;
+    private long _busyUntil;
     private long _failingSince = long.MaxValue;
 
     public Uri Url { get; } = url;
@@ -29,6 +30,13 @@ internal sealed class Node(Uri url, int maxRequests)
 
     /// <summary>Since when it has failed every call; <see cref="TimeSpan.MaxValue"/> if it served the last.</summary>
     public TimeSpan FailingSince => new(Volatile.Read(ref _failingSince));
+
+    /// <summary>The end of the last pause that it has asked of any call. See <see cref="Failure.IsBusy"/>.</summary>
+    public TimeSpan BusyUntil
+    {
+        get => new(Volatile.Read(ref _busyUntil));
+        set => Volatile.Write(ref _busyUntil, value.Ticks);
+    }
 
     /// <summary>It has failed, and not answered since.</summary>
     public bool IsAvoided => _isAvoided == 1;

@@ -1,4 +1,5 @@
 using System.Net;
+using Akka.Kv.Client.Transport.Calls;
 
 namespace KvCommands.Bulk.Import;
 
@@ -11,8 +12,6 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 {
     private const int MaxRecords = 1024;
     private const int MaxSize = 4 << 20;
-
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The lines for each key. Only the one that wins is sent, and the next if the ring refuses it.</summary>
     private readonly Dictionary<string, List<Item>> _lines = new(StringComparer.Ordinal);
@@ -63,7 +62,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <exception cref="KvException">Some of the entries may not be written.</exception>
     public async Task WriteAsync(KvClient client)
     {
-        var answeredAt = time.GetTimestamp();
+        var (answeredAt, unanswered) = (time.GetTimestamp(), 0);
         for (var open = _lines.Values.ToList(); ;)
         {
             var now = time.GetUtcNow();
@@ -73,18 +72,20 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             if (open.Count == 0)
                 return;
 
-            var results = await client.BatchAsync(open.Select(lines => Put(lines[Winner(lines)], now)));
+            var results = await client.BatchAsync(open.Select(lines => Put(lines[Winner(lines)])));
             foreach (var (lines, result) in open.Zip(results))
                 Settle(lines, result);
             var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
+            unanswered++;
             if (results.Any(result => result.Outcome != KvOutcome.Unknown))
-                answeredAt = time.GetTimestamp();
-            if (failure is not null || (_unknown.Count > 0 && time.GetElapsedTime(answeredAt) >= settings.Timeout))
+                (answeredAt, unanswered) = (time.GetTimestamp(), 0);
+            // The first round may have spent all that time on refusals.
+            if (failure is not null || (unanswered > 1 && time.GetElapsedTime(answeredAt) >= settings.Timeout))
                 throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
             if (_unknown.Count == 0)
                 continue;
             Tally.Repeated += _unknown.Count;
-            using var pause = new PeriodicTimer(Pause, time);
+            using var pause = new PeriodicTimer(Backoff.AfterFailures(unanswered + 2), time);
             await pause.WaitForNextTickAsync();
         }
     }
@@ -94,8 +95,13 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     private int Winner(List<Item> lines) => settings.NoOverwrite ? 0 : lines.Count - 1;
 
-    private KvOperation Put(Item item, DateTimeOffset now) =>
-        KvOperation.Put(item.Key, item.Value, item.ExpiresAt - now, settings.NoOverwrite ? KvCondition.Absent : null);
+    private KvOperation Put(Item item)
+    {
+        var condition = settings.NoOverwrite ? KvCondition.Absent : null;
+        return item.ExpiresAt is { } end
+            ? KvOperation.PutUntil(item.Key, item.Value, end, time, condition)
+            : KvOperation.Put(item.Key, item.Value, ttl: null, condition);
+    }
 
     /// <summary>Removes the lines that need not be sent again.</summary>
     private void Settle(List<Item> lines, KvResult result)
