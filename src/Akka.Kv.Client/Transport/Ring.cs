@@ -41,6 +41,9 @@ internal sealed class Ring : IDisposable
         RollCall = new(this);
     }
 
+    /// <summary>Raised for each node that a listing or the deletion of a prefix has left out.</summary>
+    public event Action<string>? NodeLeftOut;
+
     public Timeouts Timeouts { get; }
 
     public Clock Clock { get; }
@@ -62,6 +65,9 @@ internal sealed class Ring : IDisposable
     public HttpSender Sender { get; }
 
     public UpdateQueues Updates { get; } = new();
+
+    /// <summary>Null if a refused call ends at its timeout, as any other does.</summary>
+    public BusyWait? BusyWait { get; set; }
 
     /// <summary>Cancelled when the client is disposed of.</summary>
     public CancellationToken Closed { get; }
@@ -126,6 +132,18 @@ internal sealed class Ring : IDisposable
         }
     }
 
+    /// <param name="reported">The nodes that the call's earlier pages have left out. It gets the new ones.</param>
+    public void ReportLeftOut(Answer page, HashSet<string> reported, LogLevel level)
+    {
+        foreach (var node in LeftOutHeader.NodesIn(page))
+        {
+            if (!reported.Add(node))
+                continue;
+            Log.NodeLeftOut(level, node);
+            NodeLeftOut?.Invoke(node);
+        }
+    }
+
     public void ThrowIfClosed()
     {
         if (Closed.IsCancellationRequested)
@@ -162,7 +180,7 @@ internal sealed record Timeouts(TimeSpan Call, TimeSpan Attempt, TimeSpan WatchI
 /// <param name="PerAttempt">The time that one node has.</param>
 internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 {
-    /// <summary>The call does not queue behind ordinary ones, and no wait extends its time.</summary>
+    /// <summary>The call neither queues behind ordinary ones nor slows down, and no wait extends its time.</summary>
     public bool IsUrgent { get; init; }
 
     /// <summary>The call waits neither for a ring that is down nor behind ordinary calls.</summary>

@@ -14,6 +14,8 @@ internal sealed record NodeContext(
     /// <summary>A part registers its shutdown steps here.</summary>
     public NodeStop Stop => NodeStop.Of(System);
 
+    public CommitTimer Commits { get; } = new(Time);
+
     /// <summary>Where the listener's requests can be sampled.</summary>
     public LoadTap Load { get; init; } = new();
 

@@ -28,6 +28,7 @@ internal sealed class PeerMonitor(
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly ProbePlan _plan = new(settings, peers, detector);
     private readonly Dictionary<Peer, ulong> _incarnations = [];
+    private readonly OwnLatency _latency = new();
 
     /// <summary>Nodes outside the ring that the log has already warned about.</summary>
     private readonly HashSet<string> _strangers = [];
@@ -45,8 +46,13 @@ internal sealed class PeerMonitor(
     private TimeSpan? ForwardClock =>
         node.Status.HasStarted && clocks.IsConfirmed ? node.System.Scheduler.MonotonicClock : null;
 
-    private PeerAlive Alive =>
-        _alive with { Settings = _settings.Text, Faults = peers.Self.Faults, ForwardClock = ForwardClock };
+    private PeerAlive Alive => _alive with
+    {
+        Settings = _settings.Text,
+        Faults = peers.Self.Faults,
+        ForwardClock = ForwardClock,
+        Latency = _latency.Announced,
+    };
 
     protected override void PreStart()
     {
@@ -223,8 +229,8 @@ internal sealed class PeerMonitor(
     private void Poll()
     {
         _polls.BeginPoll();
-        var (witnesses, due) = (_plan.WitnessesToTell(), _plan.Due(Now));
-        var isIdle = settled.Task.IsCompleted && witnesses.Count == 0 && _plan.IsSettled(Now);
+        var (reports, due) = (_plan.DueCommitReports(), _plan.Due(Now));
+        var isIdle = settled.Task.IsCompleted && reports.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
         _connections.BeginPoll();
         foreach (var peer in peers.Others)
@@ -234,11 +240,13 @@ internal sealed class PeerMonitor(
             peer.FadeReads();
             if (_connections.TryBeginRedial(peer))
                 Disconnect(peer);
-            if (witnesses.Contains(peer.Member) || due.Contains(peer))
+            if (reports.Contains(peer.Member) || due.Contains(peer))
                 Probe(peer);
         }
 
         clocks.Poll();
+        _latency.Sample(clocks.RoundTrips, node.Commits.Latest);
+        peers.Self.Offer = ForwardOffer.In(Alive, node.System.Scheduler.MonotonicClock);
         _greeting.Check();
         _polls.EndPoll(isIdle && clocks.Agree ? _plan.Rest(Now) : null);
     }
