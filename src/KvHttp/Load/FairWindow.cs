@@ -11,6 +11,9 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     /// <summary>A request that gives up sooner, because of its short timeout, is no sign of overload.</summary>
     public static readonly TimeSpan LongWait = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>With so many requests of one flow waiting, their refusals take much of the processor.</summary>
+    private const int Crowd = 256;
+
     private readonly Lock _lock = new();
     private readonly Flows _flows = new(limits.MaxRequests);
     private readonly FairQueue<QueuedWork> _queue = new();
@@ -86,9 +89,9 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         ITimer timer;
         lock (_lock)
         {
-            _size?.OnFull(queued.Arrived);
+            _size?.OnFull(queued.Arrived, limits.CalmSize);
             place = _queue.Add(queued.Flow.Line, queued);
-            timer = time.CreateTimer(GiveUp, place, queued.MaxWait, Timeout.InfiniteTimeSpan);
+            timer = time.CreateTimer(GiveUp, place, RefusalDue(queued), Timeout.InfiniteTimeSpan);
             // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
             Interlocked.Increment(ref _waiting);
             Admit(queued.Flow);
@@ -99,6 +102,11 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         using (stopping.UnsafeRegister(GiveUp, place))
             return await queued.Task;
     }
+
+    /// <summary>A crowd that retries at once is refused half as often if it hears just before its timeout.</summary>
+    private static TimeSpan RefusalDue(QueuedWork queued) => queued.Flow.Line.Requests.Count > Crowd
+        ? queued.MaxWait + TimeSpan.FromSeconds(Math.Min(1, 0.75 * queued.MaxWait.TotalSeconds))
+        : queued.MaxWait;
 
     private void GiveUp(object? state)
     {
@@ -139,7 +147,6 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         var (flow, work, waited) = (queued.Flow, Fit(queued.Work), now - queued.Arrived);
         if (!(isItsTurn ? _flows.HasRoom(work, Size) : _flows.IsWithinShare(flow, work, Size)))
             return false;
-        // On a busy node the timer may be late.
         if (waited > queued.MaxWait || (IsStale(queued, now) && !_size!.CanFinish(work, queued.Timeout - waited)))
         {
             Refuse(place, now);

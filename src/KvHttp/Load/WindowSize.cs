@@ -20,7 +20,6 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     private readonly double _allowance = overloadWait.TotalSeconds / 2;
     private readonly long _max = max;
     private readonly long _min = Math.Min(Smallest, max);
-    private readonly long _first = first;
     private long _size = first;
     private Averages? _recent;
 
@@ -46,11 +45,11 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         || left.TotalSeconds > BusyFactor * recent.Latency * Math.Min(1, work.Trips / recent.Trips);
 
     /// <summary>A request has found no room. After a calm time, an old shortage must not refuse a burst.</summary>
-    public void OnFull(TimeSpan now)
+    public void OnFull(TimeSpan now, long calmSize)
     {
         if (now >= _calmAt)
         {
-            _size = Math.Max(_size, _first);
+            _size = Math.Max(_size, calmSize);
             _hasMetLimit = false;
         }
 

@@ -179,6 +179,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Outage = () => LocalVerdict.Of(replication) is { Outage: { } outage } verdict
                 ? (RingVerdict.TextOf(outage), verdict.ServesNothing)
                 : null,
+            HardwareLatency = () => replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero,
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             Secure = Secure(),

@@ -32,7 +32,7 @@ public sealed record ListenerSettings
 
     public required int MaxInFlight { get; init; }
 
-    /// <summary>The node is overloaded when even the quickest request takes longer; null = never.</summary>
+    /// <summary>The node is overloaded when requests queue for longer; null = never.</summary>
     public required TimeSpan? OverloadWait { get; init; }
 
     /// <summary>Per client address; null = no limit.</summary>

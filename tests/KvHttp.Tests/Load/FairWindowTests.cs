@@ -103,6 +103,33 @@ public sealed class FairWindowTests
         Assert.Equal((true, 0), ((await waiting).IsRefused, _window.Waiting));
     }
 
+    [Theory]
+    [InlineData(5, 1)]
+    [InlineData(300, 6)]
+    [InlineData(4000, 8)]
+    public void A_burst_finds_more_room_where_answers_take_long(int milliseconds, int admitted)
+    {
+        var settings = Listener.Settings with { HardwareLatency = () => TimeSpan.FromMilliseconds(milliseconds) };
+        var window = new FairWindow(WindowLimits.OfWrites(settings), _time, (_, _) => { });
+
+        for (var i = 0; i < 20; i++)
+            _ = window.EnterAsync(window.FlowOf("a", new(Size)), new(Size), Second).AsTask();
+
+        Assert.Equal(admitted * Size, window.Load);
+    }
+
+    [Fact]
+    public void A_crowd_is_refused_later_but_within_its_timeout()
+    {
+        for (var i = 0; i <= 300; i++)
+            _ = Enter("a", Size);
+
+        _time.Advance(Second);
+        Assert.Equal(300 - 256, _window.Waiting);
+        _time.Advance(0.75 * Second);
+        Assert.Equal(0, _window.Waiting);
+    }
+
     [Fact]
     public void Idle_clients_are_forgotten_and_busy_ones_are_not()
     {

@@ -67,7 +67,7 @@ internal sealed class ModelRing(int capacity, int size)
         }
 
         if (node.Waiting.Count > 0)
-            node.Size.OnFull(Now);
+            node.Size.OnFull(Now, Node.Limits.FirstSize);
     }
 
     private void Commit()
@@ -118,7 +118,7 @@ internal sealed class ModelRing(int capacity, int size)
 
     private sealed class Node
     {
-        private static readonly WindowLimits Limits = WindowLimits.OfWrites(new() { NodesInRing = () => 3 });
+        public static readonly WindowLimits Limits = WindowLimits.OfWrites(new() { NodesInRing = () => 3 });
 
         public WindowSize Size { get; } = new(Limits.FirstSize, Limits.MaxSize, Limits.OverloadWait!.Value);
 

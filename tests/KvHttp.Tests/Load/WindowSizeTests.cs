@@ -55,7 +55,7 @@ public sealed class WindowSizeTests
 
         ring.Link = 700;
 
-        ring.Run(seconds: 10, load: 0.8, nodes: 1);
+        ring.Run(seconds: 15, load: 0.8, nodes: 1);
         Assert.Equal(0, ring.Run(seconds: 10, load: 0.8, nodes: 1).Refused);
     }
 
@@ -79,6 +79,7 @@ public sealed class WindowSizeTests
         for (var nodes = 1; nodes <= 3; nodes++)
             ring.Run(seconds: 7, load: 5, nodes);
 
+        ring.Run(seconds: 10, load: 5);
         Assert.InRange(ring.Run(seconds: 30, load: 5).Percentile95, 0, 800);
     }
 
@@ -110,9 +111,9 @@ public sealed class WindowSizeTests
     {
         Answer(2 * Second, isServed: false);
 
-        _size.OnFull(3 * Second);
+        _size.OnFull(3 * Second, First);
         Assert.Equal(WindowSize.Smallest, _size.Current);
-        _size.OnFull(5 * Second);
+        _size.OnFull(5 * Second, First);
         Assert.Equal(First, _size.Current);
     }
 
