@@ -16,6 +16,9 @@ internal static class StorageMetrics
         meter.CreateObservableUpDownCounter(
             "kv.memtable.limit", () => limit, "By", "Limit on the size of unflushed entries.");
         meter.CreateObservableUpDownCounter(
+            "kv.compaction.backlog", () => store.State.Table.CompactionBacklog, "{flush}",
+            "Flushes that wait for a compaction.");
+        meter.CreateObservableUpDownCounter(
             "kv.damaged_rows",
             () => store.Damage.Count,
             "{row}",

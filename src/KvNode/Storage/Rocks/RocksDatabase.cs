@@ -33,7 +33,7 @@ internal sealed class RocksDatabase : IDisposable
     {
         (Place, _held, _isReadOnly) = (settings.Folder, settings.Held, settings.IsReadOnly);
         _errors = new BackgroundErrors(Place, RetryFlush, settings.Log);
-        _writes = new RocksWrites(_errors);
+        _writes = new RocksWrites(_errors, () => CompactionBacklog);
         Native.Instance.rocksdb_flushoptions_set_allow_write_stall(_retry.Handle, 1);
         try
         {
@@ -61,6 +61,11 @@ internal sealed class RocksDatabase : IDisposable
 
     /// <summary>The database's folder.</summary>
     public string Place { get; }
+
+    /// <inheritdoc cref="IEntryTable.CompactionBacklog"/>
+    public long CompactionBacklog => _isReadOnly
+        ? 0
+        : Enum.GetValues<RocksFamily>().Max(family => Number(WriteSlowdown.BacklogProperty, family));
 
     /// <summary>RocksDB's sequence number, which every write raises.</summary>
     /// <exception cref="EntryTableException">The database is closed.</exception>

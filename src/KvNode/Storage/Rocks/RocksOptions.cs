@@ -35,12 +35,6 @@ internal static class RocksOptions
     private const int FlushesPerCompaction = 8;
 
     /// <summary>
-    /// Bytes a second that may be written while 20 flushes or more wait for a compaction. The default, 16 MiB, is more
-    /// than a node on slow cores takes anyway, so it would slow nothing there until writes stop.
-    /// </summary>
-    private const ulong SlowedWriteRate = 4 << 20;
-
-    /// <summary>
     /// Writes stop when this many flushes wait. On busy cores one compaction can take half a minute, and the default of
     /// 36 is reached before it ends.
     /// </summary>
@@ -83,7 +77,7 @@ internal static class RocksOptions
             .SetStatsDumpPeriodSec(0)
             .SetManifestPreallocationSize(ManifestPreallocation)
             .SetDbWriteBufferSize((ulong)settings.WriteBuffer);
-        Native.Instance.rocksdb_options_set_delayed_write_rate(options.Handle, SlowedWriteRate);
+        Native.Instance.rocksdb_options_set_delayed_write_rate(options.Handle, (ulong)WriteSlowdown.RateAt(backlog: 0));
         // Each shard of the cache of open files rounds its share up, and by default there are 64.
         if (settings.MaxOpenFiles is not null)
             Native.Instance.rocksdb_options_set_table_cache_numshardbits(options.Handle, 2);

@@ -47,6 +47,8 @@ internal sealed class RocksTable : IDirectTable
 
     public long Unflushed => _database.Number("rocksdb.cur-size-all-mem-tables");
 
+    long IEntryTable.CompactionBacklog => _database.CompactionBacklog;
+
     /// <exception cref="EntryTableException">It cannot be opened, or is damaged.</exception>
     public static RocksTable Open(RocksSettings settings)
     {

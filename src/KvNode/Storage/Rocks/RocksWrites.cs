@@ -13,10 +13,12 @@ internal sealed class RocksWrites
     private readonly WriteOptions _throttled = new WriteOptions().DisableWal(1);
     private readonly WriteOptions _atOnce = new WriteOptions().DisableWal(1);
     private readonly BackgroundErrors _errors;
+    private readonly Func<long> _backlog;
+    private readonly WriteSlowdown _slowdown = new();
 
-    public RocksWrites(BackgroundErrors errors)
+    public RocksWrites(BackgroundErrors errors, Func<long> backlog)
     {
-        _errors = errors;
+        (_errors, _backlog) = (errors, backlog);
         Native.Instance.rocksdb_writeoptions_set_no_slowdown(_atOnce.Handle, 1);
     }
 
@@ -26,6 +28,7 @@ internal sealed class RocksWrites
     {
         while (!TryAtOnce(db, batch))
         {
+            _slowdown.Correct(db, _backlog());
             if (WaitWhileStopped(db))
             {
                 db.Write(batch, _throttled);

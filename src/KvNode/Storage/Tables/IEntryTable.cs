@@ -58,6 +58,9 @@ public interface IEntryTable : IDisposable
     /// </summary>
     bool KeepsIntents => false;
 
+    /// <summary>The flushes that wait for a compaction. Read from any thread.</summary>
+    internal long CompactionBacklog => 0;
+
     IEntryReader OpenReader();
 
     /// <summary>Opens the reader that serves most lookups and has the largest cache. One is open at a time.</summary>
