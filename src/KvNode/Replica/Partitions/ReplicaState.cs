@@ -8,8 +8,7 @@ namespace KvNode.Replica.Partitions;
 /// <param name="highest">Any version up to this one may be stored, and may have been read or promised.</param>
 internal sealed class ReplicaState(Version highest)
 {
-    /// <summary>The newest entry or promise of each key that is being journaled.</summary>
-    private readonly Dictionary<Key, Entry> _journaling = [];
+    private readonly JournalingEntries _journaling = new();
 
     /// <summary>Keys whose entry is being rewritten under a newer version. Reads of them must wait.</summary>
     private readonly HashSet<Key> _replacing = [];
@@ -23,10 +22,10 @@ internal sealed class ReplicaState(Version highest)
     /// <summary>Whether requests for the key must wait until its replacement is journaled.</summary>
     public bool IsBeingReplaced(Key key) => _replacing.Count > 0 && _replacing.Contains(key);
 
-    public bool IsJournaling(Key key) => _journaling.ContainsKey(key);
+    public bool IsJournaling(Key key) => _journaling.NewestOf(key) is not null;
 
     /// <summary>The key's highest version or ballot that is being journaled, or <see cref="Version.None"/>.</summary>
-    public Version JournalingOf(Key key) => _journaling.GetValueOrDefault(key)?.Version ?? Version.None;
+    public Version JournalingOf(Key key) => _journaling.NewestOf(key)?.Version ?? Version.None;
 
     /// <summary>Whether the entry is the partition's newest, so the stored one need not be looked up.</summary>
     public bool IsNewest(Entry incoming) => incoming.Version > Highest;
@@ -37,7 +36,7 @@ internal sealed class ReplicaState(Version highest)
     {
         if (!incoming.Supersedes(held))
             return incoming.Equals(held) || WasHeld(incoming) ? WriteDecision.AlreadyHeld : WriteDecision.Superseded;
-        return _journaling.TryGetValue(incoming.Key, out var newest) && !incoming.Supersedes(newest)
+        return _journaling.NewestOf(incoming.Key) is { } newest && !incoming.Supersedes(newest)
             ? WriteDecision.Wait
             : WriteDecision.Journal;
     }
@@ -52,7 +51,7 @@ internal sealed class ReplicaState(Version highest)
             return WriteDecision.AlreadyHeld;
         if (held is not null && held.Version > replaced)
             return WriteDecision.Superseded;
-        if (_journaling.ContainsKey(incoming.Key))
+        if (IsJournaling(incoming.Key))
             return WriteDecision.Wait;
         var isUnseen = !_shown.MayHave(replaced) && !MayHavePromisedAbove(incoming.Key, replaced);
         return isUnseen && incoming.Restamp(replaced).Equals(held) ? WriteDecision.Journal : WriteDecision.Superseded;
@@ -81,7 +80,7 @@ internal sealed class ReplicaState(Version highest)
     /// <summary>Records that the entry or promise is being journaled.</summary>
     public void Begin(Entry entry)
     {
-        _journaling[entry.Key] = entry;
+        _journaling.Add(entry);
         if (entry.IsPromise)
             _ballots.Add(entry.Key, entry.Version);
         if (entry.Version > Highest)
@@ -96,13 +95,7 @@ internal sealed class ReplicaState(Version highest)
     }
 
     /// <summary>Records that the entry was committed.</summary>
-    public void End(Entry entry)
-    {
-        if (_journaling.TryGetValue(entry.Key, out var newest) && ReferenceEquals(newest, entry))
-            _journaling.Remove(entry.Key);
-        // No write of this key was in flight when the replacement began, so the replacement ends first.
-        _replacing.Remove(entry.Key);
-    }
+    public void End(Entry entry) => End(entry, isCommitted: true);
 
     /// <summary>Records that the journal has refused the entry, which may reach the state all the same.</summary>
     public void EndUnsure(Entry entry)
@@ -110,7 +103,14 @@ internal sealed class ReplicaState(Version highest)
         // A read could then confirm its version, and leave no record of its tag.
         if (entry.IsLifted)
             _shown.Forget(entry.Version);
-        End(entry);
+        End(entry, isCommitted: false);
+    }
+
+    private void End(Entry entry, bool isCommitted)
+    {
+        _journaling.Remove(entry, isCommitted);
+        // No write of this key was in flight when the replacement began, so the replacement ends first.
+        _replacing.Remove(entry.Key);
     }
 
     /// <summary>
