@@ -172,8 +172,8 @@ public sealed record NodeSettings
             : StorageSizes.Of(limits.HeapLimit, memory.UnclaimedOf(heap), limits.Cores, usesRocks);
         var storage = StorageSettings.Read(reader, sizes) with
         {
-            // The journal must queue what the budgets admit, or admitted writes would fail with an unknown outcome.
-            AdmittedBytes = memory.InFlight,
+            // The journal must queue what both budgets admit, or admitted writes would fail with an unknown outcome.
+            AdmittedBytes = 2 * Math.Min(memory.InFlight, long.MaxValue / 2),
             ChangeLog = (Watch.LogSize, Watch.Linger),
         };
         return this with { Memory = memory, Storage = storage };

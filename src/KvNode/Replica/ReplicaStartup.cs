@@ -45,7 +45,8 @@ internal static class ReplicaStartup
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var promises = new OpenPromises();
         var journal = system.ActorOf(
-            Props.Create(() => new Journal(node, state, promises, settings, progress, recovered)), Journal.Name);
+            Props.Create(() => new Journal(node, state, promises, settings, progress, recovered, system.Scheduler)),
+            Journal.Name);
         await recovered.Task;
         var syncer = settings.Fsync ? null : StartSyncer(node, state, sync, progress, settings.SyncInterval);
         var index = (DigestIndex)state.Index;

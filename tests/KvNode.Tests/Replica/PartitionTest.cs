@@ -17,8 +17,8 @@ public abstract class PartitionTest : ActorTest
         Late = new LateRequests(Time);
         var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
         var (progress, recovered) = (KvNode.Tests.Storage.Samples.Progress(), new TaskCompletionSource());
-        Journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, State, Promises, settings, progress, recovered)));
+        Journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, State, Promises, settings, progress, recovered, Time)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 

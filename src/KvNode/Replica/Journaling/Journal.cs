@@ -11,9 +11,10 @@ namespace KvNode.Replica.Journaling;
 /// including writes that were reported as refused. <see cref="JournalRules"/> has the stages.
 /// </summary>
 /// <param name="recovered">Completes when writes are accepted; fails if the first recovery fails.</param>
+/// <param name="clock">The actor system's clock, to which deadlines refer.</param>
 internal sealed class Journal(
     NodeContext node, IEntryState state, OpenPromises promises, StorageSettings settings, JournalProgress progress,
-    TaskCompletionSource recovered) : UntypedActor, IWithTimers
+    TaskCompletionSource recovered, ITimeProvider clock) : UntypedActor, IWithTimers
 {
     public const string Name = "journal";
 
@@ -146,6 +147,7 @@ internal sealed class Journal(
         if ((_rules.Refusal ?? _groups.Refusal ?? _admission.Refusal(write.Entry, _rules.HasEverFailed)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
+            DropLate();
             return;
         }
 
@@ -192,12 +194,17 @@ internal sealed class Journal(
     private void CommitNow()
     {
         _groupDelay.Clear();
+        DropLate();
         if (_groups.Next(evenIfEmpty: _probes.AreWaiting && !state.IsFull) is not { } group)
             return;
         _probes.JoinCommit();
         _committingSince = node.Time.GetTimestamp();
         _events.Tell(group, Self);
     }
+
+    /// <summary>After a stall, writes that nobody waits for would make the new ones late too.</summary>
+    private void DropLate() => _groups.TakeLate(clock.MonotonicClock)
+        ?.ForEach(write => write.Replica.Tell(new DroppedWrite(write), Self));
 
     private void OnCommitted(long sequenceNr)
     {

@@ -18,4 +18,10 @@ internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef As
 
     /// <inheritdoc cref="Change.StaysAbsent"/>
     public bool StaysAbsent { get; init; }
+
+    /// <summary>From then on the write may come back as a <see cref="DroppedWrite"/>.</summary>
+    public TimeSpan Deadline { get; init; } = TimeSpan.MaxValue;
 }
+
+/// <summary>The write's deadline has passed in the journal's queue. It has not reached the log.</summary>
+internal sealed record DroppedWrite(JournalWrite Write);

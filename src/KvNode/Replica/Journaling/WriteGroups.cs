@@ -21,22 +21,20 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(100);
 
-    private readonly Queue<(JournalWrite Write, int Backlog)> _waiting = [];
+    /// <summary>During a stall, deadlines pass all the time, and each search goes through the whole queue.</summary>
+    private static readonly TimeSpan SearchInterval = TimeSpan.FromMilliseconds(50);
+
+    private readonly Queue<JournalWrite> _waiting = [];
     private List<JournalWrite> _committing = [];
     private EntryGroup? _event;
     private long _bytes;
-
-    /// <summary>The key of the large value that was added last.</summary>
-    private Key? _lastLarge;
+    private TimeSpan _nextSearch;
 
     /// <summary>The number of writes in the group just committed; <see cref="Next"/> resets it to 0.</summary>
     private int _former;
 
     /// <summary>How long the last commit took.</summary>
     public TimeSpan CommitTime { get; set; }
-
-    /// <summary>The waiting bytes, where large values that overwrite each other in a row count once.</summary>
-    public long Backlog { get; private set; }
 
     /// <summary>Why no write can be added; null while there is room.</summary>
     public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes are already queued for the journal";
@@ -48,17 +46,35 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     public bool MayGrow => _event is null && _former >= Many && _waiting.Count < _former;
 
     /// <summary>The entries that are being committed or waiting.</summary>
-    public IEnumerable<Entry> Pending =>
-        _committing.Concat(_waiting.Select(waiting => waiting.Write)).Select(write => write.Entry);
+    public IEnumerable<Entry> Pending => _committing.Concat(_waiting).Select(write => write.Entry);
 
     public void Add(JournalWrite write)
     {
-        var (size, isLarge) = (SizeOf(write.Entry), write.Entry.Value.Length >= Large);
-        var backlog = isLarge && write.Entry.Key.Equals(_lastLarge) ? 0 : size;
-        if (isLarge)
-            _lastLarge = write.Entry.Key;
-        _waiting.Enqueue((write, backlog));
-        (_bytes, Backlog) = (_bytes + size, Backlog + backlog);
+        _waiting.Enqueue(write);
+        _bytes += SizeOf(write.Entry);
+    }
+
+    /// <summary>Removes and returns the waiting writes whose deadline has passed; null if it finds none.</summary>
+    public List<JournalWrite>? TakeLate(TimeSpan now)
+    {
+        if (now < _nextSearch)
+            return null;
+        _nextSearch = now + SearchInterval;
+        List<JournalWrite>? late = null;
+        for (var left = _waiting.Count; left > 0; left--)
+        {
+            var write = _waiting.Dequeue();
+            if (now < write.Deadline)
+            {
+                _waiting.Enqueue(write);
+                continue;
+            }
+
+            (late ??= []).Add(write);
+            _bytes -= SizeOf(write.Entry);
+        }
+
+        return late;
     }
 
     /// <summary>Starts the next group; null if a commit is in progress or no write is waiting.</summary>
@@ -74,7 +90,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;
         while (_waiting.TryPeek(out var next))
         {
-            var entry = next.Write.Entry;
+            var entry = next.Entry;
             var overwritten = Overwritten(entries, entry);
             var others = size - (overwritten < 0 ? 0 : SizeOf(entries[overwritten]));
             if (others > 0 && others + SizeOf(entry) > limit)
@@ -83,8 +99,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
                 entries.RemoveAt(overwritten);
             entries.Add(entry);
             size = others + SizeOf(entry);
-            (_bytes, Backlog) = (_bytes - SizeOf(entry), Backlog - next.Backlog);
-            _committing.Add(_waiting.Dequeue().Write);
+            _bytes -= SizeOf(entry);
+            _committing.Add(_waiting.Dequeue());
         }
 
         return _event = new EntryGroup([.. entries]);
@@ -102,9 +118,9 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// <summary>Removes and returns all writes, both those being committed and those waiting.</summary>
     public List<JournalWrite> GiveUp()
     {
-        List<JournalWrite> all = [.. _committing, .. _waiting.Select(waiting => waiting.Write)];
+        List<JournalWrite> all = [.. _committing, .. _waiting];
         _waiting.Clear();
-        (_committing, _event, _bytes, Backlog) = ([], null, 0, 0);
+        (_committing, _event, _bytes) = ([], null, 0);
         return all;
     }
 

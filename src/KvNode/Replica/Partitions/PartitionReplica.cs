@@ -52,9 +52,11 @@ internal sealed class PartitionReplica : UntypedActor
                 break;
             case JournalRefusal refusal:
                 refusal.Write.Asker.Tell(new ReplicaFailed(refusal.Reason), Self);
-                _state.EndUnsure(refusal.Write.Entry);
-                _store.Claims.End(refusal.Write.Entry.Key, refusal.Write.Entry.Version);
-                ServeWaiting(refusal.Write.Entry.Key);
+                OnNotWritten(refusal.Write.Entry);
+                break;
+            case DroppedWrite dropped:
+                _store.Late.CountDropped();
+                OnNotWritten(dropped.Write.Entry);
                 break;
             case ServeWaiting waiting:
                 ServeWaiting(waiting.Key);
@@ -169,6 +171,7 @@ internal sealed class PartitionReplica : UntypedActor
             {
                 Prepare = request as PrepareReplica,
                 StaysAbsent = step.StaysAbsent,
+                Deadline = MayBeDropped(request) ? request.Deadline : TimeSpan.MaxValue,
             };
             if (_store.Space.Refusal(request, entry) is { } reason)
             {
@@ -188,6 +191,13 @@ internal sealed class PartitionReplica : UntypedActor
         }
     }
 
+    /// <summary>
+    /// Whether dropping it late saves work. A hint, a write-back or a repair would be sent again, and without its entry
+    /// a ballot's promise would take another ballot to close.
+    /// </summary>
+    private bool MayBeDropped(ReplicaRequest request) => request is PrepareReplica
+        || (request is WriteReplica { IsWriteBack: false } && _store.Claims.Of(request.Key) is null);
+
     private void OnWritten(JournalWrite written)
     {
         _store.Space.OnStored(written.Entry);
@@ -201,6 +211,13 @@ internal sealed class PartitionReplica : UntypedActor
         else
             written.Asker.Tell(new Journaled(written.Entry.Version), Self);
         ServeWaiting(written.Entry.Key);
+    }
+
+    private void OnNotWritten(Entry entry)
+    {
+        _state.EndUnsure(entry);
+        _store.Claims.End(entry.Key, entry.Version);
+        ServeWaiting(entry.Key);
     }
 
     private void ServeWaiting(Key key)

@@ -79,8 +79,8 @@ public sealed class FlushStaggerTests() : ActorTest(StillTime)
     {
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
         var progress = Samples.Progress();
-        var journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, progress, recovered)));
+        var journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, _state, new OpenPromises(), settings, progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         return journal;
     }

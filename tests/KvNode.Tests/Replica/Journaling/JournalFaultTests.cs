@@ -251,8 +251,8 @@ public sealed class JournalFaultTests : ActorTest
     private IActorRef Open(IEntryState state, StorageSettings settings)
     {
         var node = TestNode.In(Sys);
-        return Sys.ActorOf(
-            Props.Create(() => new Journal(node, state, new OpenPromises(), settings, Samples.Progress(), _recovered)));
+        return Sys.ActorOf(Props.Create(() =>
+            new Journal(node, state, new OpenPromises(), settings, Samples.Progress(), _recovered, Sys.Scheduler)));
     }
 
     private Entry Next(string key) => Samples.Put(key, ++_version);

@@ -19,8 +19,8 @@ public sealed class JournalProbeTests : ActorTest
     {
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
         var settings = Samples.Settings with { RestartBackoffMin = TimeSpan.FromMilliseconds(20) };
-        _journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, _progress, recovered)));
+        _journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, _state, new OpenPromises(), settings, _progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully && _state.Mark.SequenceNr == 1);
     }
 

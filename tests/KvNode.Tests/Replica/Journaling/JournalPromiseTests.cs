@@ -95,8 +95,8 @@ public sealed class JournalPromiseTests() : ActorTest(TestConfig.LocalInMemory)
 
         var (node, promises, recovered) = (TestNode.In(Sys), _promises = new(), new TaskCompletionSource());
         var before = _state.Mark.SequenceNr;
-        _journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, _state, promises, Samples.Settings, Samples.Progress(), recovered)));
+        _journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, _state, promises, Samples.Settings, Samples.Progress(), recovered, Sys.Scheduler)));
         // Each start writes an empty event, which the next one must not meet half done.
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully && _state.Mark.SequenceNr > before);
     }

@@ -22,8 +22,8 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
         var (node, recovered) = (TestNode.In(Sys), new TaskCompletionSource());
         var settings = Samples.Settings with { Fsync = false };
         var progress = Storage.Samples.Progress();
-        var journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, _state, new OpenPromises(), settings, progress, recovered)));
+        var journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, _state, new OpenPromises(), settings, progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         journal.Tell(TestStore.Write(Samples.Put("k", 1), TestActor), ActorRefs.NoSender);
         ExpectMsg<JournalWrite>();

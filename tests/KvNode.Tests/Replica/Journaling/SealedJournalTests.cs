@@ -11,8 +11,8 @@ public sealed class SealedJournalTests() : ActorTest(TestConfig.LocalInMemory)
     {
         var (node, progress, recovered) = (TestNode.In(Sys), Samples.Progress(), new TaskCompletionSource());
         var (state, settings) = (new MemoryState(), Samples.Settings with { Fsync = true });
-        var journal = Sys.ActorOf(
-            Props.Create(() => new Journal(node, state, new OpenPromises(), settings, progress, recovered)));
+        var journal = Sys.ActorOf(Props.Create(() =>
+            new Journal(node, state, new OpenPromises(), settings, progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
         journal.Tell(TestStore.Write(Samples.Put("before", 1), TestActor), ActorRefs.NoSender);
         ExpectMsg<JournalWrite>();

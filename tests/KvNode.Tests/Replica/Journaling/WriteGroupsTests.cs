@@ -126,14 +126,29 @@ public sealed class WriteGroupsTests
         ];
         foreach (var entry in entries)
             groups.Add(TestStore.Write(entry, ActorRefs.Nobody));
-        Assert.InRange(groups.Backlog, 80_000, 81_000);
 
         Assert.Equal([entries[1], entries[2]], groups.Next()!.Entries);
         Assert.Equal(entries[..3], groups.Committed().Writes.Select(write => write.Entry));
         Assert.Equal([entries[3]], groups.Next()!.Entries);
         groups.Committed();
         Assert.Equal([entries[4]], groups.Next()!.Entries);
-        Assert.Equal(0, groups.Backlog);
+    }
+
+    [Fact]
+    public void Late_writes_leave_the_queue_and_free_its_room()
+    {
+        var deadline = TimeSpan.FromSeconds(2);
+        var late = TestStore.Write(Samples.Put("late", 1, size: 300), ActorRefs.Nobody) with { Deadline = deadline };
+        Add("a");
+        _groups.Add(late);
+        Add("b");
+        Assert.Null(_groups.TakeLate(deadline / 2));
+        Assert.NotNull(_groups.Refusal);
+
+        Assert.Equal([late], _groups.TakeLate(deadline));
+
+        Assert.Null(_groups.Refusal);
+        Assert.Equal(["a", "b"], Next());
     }
 
     private void Add(string key, int size = 1) =>
