@@ -83,12 +83,16 @@ public sealed class Peer
     /// <inheritdoc cref="ReadSpeed.Expected"/>
     public TimeSpan ExpectedRead => _speed.Expected;
 
-    public HealthState State
+    /// <summary>Open only if the peer is down. One that misses deadlines is half-open.</summary>
+    public HealthState State => Condition.State;
+
+    /// <summary>The writes in flight, the size of their values, and whether the peer is fit for another.</summary>
+    internal (int Count, long Bytes, bool TakesMore) Writes
     {
         get
         {
             lock (_lock)
-                return _health.State;
+                return (_health.WritesInFlight, _health.BytesInFlight, _health.TakesWrites);
         }
     }
 
@@ -118,7 +122,7 @@ public sealed class Peer
         get
         {
             lock (_lock)
-                return (_health.State, _health.Reason, _health.InFlight);
+                return (_health.IsSlow ? HealthState.HalfOpen : _health.State, _health.Reason, _health.InFlight);
         }
     }
 
@@ -135,12 +139,17 @@ public sealed class Peer
     /// Opens a request, or says why it must not be asked. When the peer is lost, the asker is told
     /// <see cref="PeerLost"/>.
     /// </summary>
-    internal bool TryBegin(PendingRequest request, out string? refusal)
+    /// <param name="isNeeded">A write goes even to a slow peer.</param>
+    internal bool TryBegin(PendingRequest request, out string? refusal, bool isNeeded = false)
     {
         lock (_lock)
         {
-            if ((refusal = Refusal()) is not null
-                || !(request.IsPoll ? _health.TryPoll(out refusal) : _health.TryBegin(out refusal, request.Bytes)))
+            if ((refusal = Refusal()) is not null)
+                return false;
+            var mayAsk = request.IsPoll
+                ? _health.TryPoll(out refusal)
+                : _health.TryBegin(request.Kind, request.Bytes, isNeeded, out refusal);
+            if (!mayAsk)
                 return false;
             request.StartedAt = _time.GetTimestamp();
             ListOf(request).Add(request);
@@ -161,7 +170,7 @@ public sealed class Peer
         {
             if (!Remove(request) || request.IsPoll)
                 return;
-            _health.Answered();
+            _health.Answered(request.Kind);
             isFirstRead = wasRead && !_health.Reads.IsKnown;
             if (wasRead)
                 _speed.Add(_time.GetElapsedTime(request.StartedAt, now));
@@ -212,7 +221,7 @@ public sealed class Peer
         bool news;
         lock (_lock)
         {
-            news = _health.State != HealthState.Open;
+            news = !_health.IsDown;
             _health.Lost(reason);
             _breaks++;
             while ((_reads.Oldest ?? _others.Oldest) is { } request)
@@ -261,7 +270,7 @@ public sealed class Peer
         if (!ListOf(request).Remove(request))
             return false;
         if (!request.IsPoll)
-            _health.End(request.Bytes);
+            _health.End(request.Kind, request.Bytes);
         if (request.IsOfRead)
             _speed.Wait(_reads.Oldest);
         return true;

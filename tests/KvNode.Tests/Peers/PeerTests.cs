@@ -41,7 +41,8 @@ public sealed class PeerTests : ActorTest
 
         Assert.Equal(HealthState.Closed, _peer.State);
         TimeOut(1, after: 1_000);
-        Assert.Equal(HealthState.Open, _peer.State);
+        Assert.Equal(HealthState.HalfOpen, _peer.State);
+        Assert.False(_peer.TryBegin(new PendingRequest(TestActor), out _));
     }
 
     [Fact]
@@ -49,7 +50,6 @@ public sealed class PeerTests : ActorTest
     {
         TimeOut(3, after: 1_000);
         var poll = new PendingRequest(TestActor) { IsPoll = true };
-        Assert.False(_peer.TryBegin(poll, out _));
         _peer.RecordProbe();
 
         Assert.True(_peer.TryBegin(poll, out _));
@@ -59,6 +59,21 @@ public sealed class PeerTests : ActorTest
         Assert.Equal(0, _peer.Condition.InFlight);
         Assert.Equal(HealthState.HalfOpen, _peer.State);
         Assert.True(_peer.TryBegin(new PendingRequest(TestActor), out _));
+    }
+
+    [Fact]
+    public void A_slow_peer_gets_reads_polls_and_needed_writes_but_a_lost_one_does_not()
+    {
+        TimeOut(3, after: 1_000);
+        Assert.Equal((true, true, true), Admitted());
+
+        Assert.True(_peer.Lost("gone"));
+        Assert.Equal((false, false, false), Admitted());
+
+        (bool, bool, bool) Admitted() => (
+            _peer.TryBegin(new PendingRequest(TestActor) { Kind = RequestKind.Read }, out _),
+            _peer.TryBegin(new PendingRequest(TestActor) { IsPoll = true }, out _),
+            _peer.TryBegin(new PendingRequest(TestActor), out _, isNeeded: true));
     }
 
     [Fact]

@@ -64,7 +64,8 @@ public sealed class BatchCoordinatorTests : ActorTest
             replica.ReceiveN(3);
         timers.Release();
 
-        AwaitCondition(() => _stage.Peers.Others.All(peer => peer.State == HealthState.Open));
+        AwaitCondition(() => _stage.Peers.Others.All(peer =>
+            peer is { State: HealthState.HalfOpen, AwaitsProbe: true }));
         AwaitCondition(() => _stage.Peers.Self.Condition is (HealthState.Closed, _, 0));
     }
 

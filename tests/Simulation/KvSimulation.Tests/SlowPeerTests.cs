@@ -51,6 +51,37 @@ public sealed class SlowPeerTests : IDisposable
         Assert.True(_world.RunUntil(() => peer.State == HealthState.Closed, 30 * Second), "the peer is still avoided");
     }
 
+    [SimulatedFact]
+    public void While_all_disks_stall_reads_succeed_and_afterwards_all_writes_do()
+    {
+        var peers = _cluster.Machines[0].Node!.Replication.Peers.Others;
+        foreach (var machine in _cluster.Machines)
+            machine.Hardware.Disk.Stall();
+        var late = AskAtOnce(key => new PutEntity(key, new Quorum(2, 3), 1.5 * Second, new byte[10], ExpiresAt: null));
+        Assert.All(late, reply => Assert.IsType<NotEnoughReplicas>(reply));
+        _world.RunFor(Second / 100);
+        Assert.All(peers, peer => Assert.Equal(HealthState.HalfOpen, peer.State));
+
+        var reads = AskAtOnce(key => new GetEntity(key, new Quorum(2, 3), Second));
+        foreach (var machine in _cluster.Machines)
+            machine.Hardware.Disk.Release();
+        var writes = AskAtOnce(key => new PutEntity(key, new Quorum(2, 3), Second, new byte[10], ExpiresAt: null));
+
+        Assert.All(reads, reply => Assert.IsType<NotFound>(reply));
+        Assert.All(writes, reply => Assert.IsType<Written>(reply));
+    }
+
+    private List<ClientReply> AskAtOnce(Func<Key, ClientRequest> request)
+    {
+        List<Task<ClientReply>> replies = [];
+        _world.After(TimeSpan.Zero, () =>
+            replies.AddRange(Enumerable.Range(0, 100).Select(i => _cluster.Machines[0].Ask(request(Key.Of($"k{i}"))))));
+        Assert.True(
+            _world.RunUntil(() => replies.Count > 0 && replies.TrueForAll(reply => reply.IsCompleted), 3 * Second),
+            "requests are open");
+        return replies.ConvertAll(reply => reply.Result);
+    }
+
     /// <summary>Writes 100 keys through the first node, evenly over two seconds.</summary>
     private void AssertWritesSucceed(TimeSpan timeout)
     {

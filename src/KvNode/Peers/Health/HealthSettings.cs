@@ -1,6 +1,6 @@
 namespace KvNode.Coordination;
 
-/// <param name="MaxInFlight">Requests that may be open at one peer; more fail at once.</param>
+/// <param name="MaxInFlight">Reads that may be open at one peer, and as many writes; more fail at once.</param>
 /// <param name="TimeoutsToOpen">The breaker opens after this many slow requests with no answer in between.</param>
 /// <param name="SuspectAfter">A peer that keeps a read waiting longer than this, and longer than usual, is asked after
 /// the others.</param>

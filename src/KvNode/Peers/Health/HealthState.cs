@@ -6,7 +6,7 @@ public enum HealthState
     /// <summary>The peer is asked.</summary>
     Closed,
 
-    /// <summary>The peer is alive, but was too slow before: it gets one trial request at a time.</summary>
+    /// <summary>The peer is alive, but was too slow before: it gets trials, and what needs it.</summary>
     HalfOpen,
 
     /// <summary>The peer is not asked.</summary>

@@ -11,6 +11,8 @@ internal sealed class PendingRequest(IActorRef asker, bool isOfRead = false)
 
     public bool IsOfRead { get; } = isOfRead;
 
+    public RequestKind Kind { get; init; }
+
     /// <summary>The size of the value sent to the peer.</summary>
     public int Bytes { get; init; }
 

@@ -10,7 +10,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
 {
     private readonly LatencyEstimate _reads = new();
     private int _timeouts;
-    private bool _wasSlow;
+    private int _readsInFlight;
 
     /// <summary>Half-open only: how many requests may go out until the next probe is answered.</summary>
     private int _trials;
@@ -27,47 +27,69 @@ public sealed class ReplicaHealth(HealthSettings settings)
 
     public LatencyEstimate Reads => _reads;
 
-    /// <summary>No request may go out until a probe is answered.</summary>
+    /// <summary>The peer is alive, and only late requests have opened the breaker.</summary>
+    internal bool IsSlow { get; private set; }
+
+    internal bool IsDown => State == HealthState.Open && !IsSlow;
+
+    internal int WritesInFlight => InFlight - _readsInFlight;
+
+    internal bool TakesWrites => State == HealthState.Closed && WritesInFlight < settings.MaxInFlight;
+
+    /// <summary>No trial may go out until a probe is answered.</summary>
     internal bool AwaitsProbe => State == HealthState.Open || (State == HealthState.HalfOpen && _trials == 0);
 
     /// <summary>
-    /// Admits a request, which the caller must finish with <see cref="End"/>. On false, <paramref name="refusal"/>
+    /// Admits a write, which the caller must finish with <see cref="End(int)"/>. On false, <paramref name="refusal"/>
     /// says why the peer must not be asked.
     /// </summary>
     /// <param name="bytes">The size of the value sent to the peer.</param>
-    public bool TryBegin(out string? refusal, int bytes = 0)
+    public bool TryBegin(out string? refusal, int bytes = 0) =>
+        TryBegin(RequestKind.Write, bytes, isNeeded: false, out refusal);
+
+    /// <summary>A slow peer is spared only the writes that can do without it.</summary>
+    /// <param name="isNeeded">The other replicas are too few for a quorum.</param>
+    internal bool TryBegin(RequestKind kind, int bytes, bool isNeeded, out string? refusal)
     {
-        refusal = Refusal(bytes);
+        var isSpared = AwaitsProbe && kind.Writes() && !isNeeded;
+        refusal = IsDown || isSpared ? Reason : Excess(kind, bytes);
         if (refusal is not null)
             return false;
-        _trials = Math.Max(0, _trials - 1);
+        if (kind.Writes())
+            _trials = Math.Max(0, _trials - 1);
+        if (kind.ServesRead())
+            _readsInFlight++;
         InFlight++;
         BytesInFlight += bytes;
         return true;
     }
 
-    /// <summary>
-    /// Like <see cref="TryBegin"/>, but leaves the trial of a half-open breaker to a real request. A poll may be held
-    /// for seconds, so it is not in flight, and needs no <see cref="End"/>.
-    /// </summary>
+    /// <summary>A poll may be held for seconds, so it is no trial, is not in flight, and needs no end.</summary>
     internal bool TryPoll(out string? refusal)
     {
-        refusal = State == HealthState.Open ? Reason : null;
+        refusal = IsDown ? Reason : null;
         return refusal is null;
     }
 
     /// <summary>A request was answered, or given up.</summary>
-    public void End(int bytes = 0)
+    public void End(int bytes = 0) => End(RequestKind.Write, bytes);
+
+    internal void End(RequestKind kind, int bytes)
     {
+        if (kind.ServesRead())
+            _readsInFlight--;
         InFlight--;
         BytesInFlight -= bytes;
     }
 
     /// <summary>The peer has answered a request, whatever it said.</summary>
-    public void Answered()
+    public void Answered() => Answered(RequestKind.Write);
+
+    /// <summary>A stalled disk still answers reads, so they close the breaker only if trials go unused.</summary>
+    internal void Answered(RequestKind kind)
     {
         _timeouts = 0;
-        if (State == HealthState.HalfOpen)
+        if (IsSlow && (kind.Writes() || (State == HealthState.HalfOpen && _trials > 1)))
             Close();
     }
 
@@ -91,7 +113,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     {
         if (State == HealthState.Closed)
             return;
-        if (!_wasSlow)
+        if (!IsSlow)
         {
             Close();
             return;
@@ -110,11 +132,9 @@ public sealed class ReplicaHealth(HealthSettings settings)
         _reads.Forget();
     }
 
-    private string? Refusal(int bytes)
+    private string? Excess(RequestKind kind, int bytes)
     {
-        if (AwaitsProbe)
-            return Reason;
-        if (InFlight >= settings.MaxInFlight)
+        if ((kind.ServesRead() ? _readsInFlight : WritesInFlight) >= settings.MaxInFlight)
             return $"too many requests in flight (limit {settings.MaxInFlight})";
         return bytes > 0 && BytesInFlight > 0 && BytesInFlight + bytes > settings.MaxBytesInFlight
             ? $"too much data in flight ({BytesInFlight} bytes, limit {settings.MaxBytesInFlight})"
@@ -125,7 +145,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     {
         State = HealthState.Open;
         Reason = reason;
-        _wasSlow = wasSlow;
+        IsSlow = wasSlow;
         _timeouts = 0;
     }
 
@@ -133,7 +153,7 @@ public sealed class ReplicaHealth(HealthSettings settings)
     {
         State = HealthState.Closed;
         Reason = null;
-        _wasSlow = false;
+        IsSlow = false;
         _timeouts = 0;
     }
 }

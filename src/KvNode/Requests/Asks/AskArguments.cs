@@ -19,6 +19,9 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>Null = a replica with another version of the <see cref="Ring"/> is not asked again.</summary>
     public Replication? Replication { get; init; }
 
+    /// <summary>The request whose quorum applies; null = a majority of the key's replicas.</summary>
+    public ClientRequest? Client { get; init; }
+
     /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>
     public ReplicaRequest? Renewed => Replication!.Ring is var now && Replication.Settings.HasSameReplicas(now, Ring!)
         ? Request with { Ring = now.Version }
@@ -35,6 +38,15 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
 
     /// <summary>Whether a read waits for the answer.</summary>
     public bool IsOfRead => Request is ReadReplica or WriteReplica { IsWriteBack: true, MustHold: false };
+
+    public RequestKind Kind => Request switch
+    {
+        ReadReplica { IsOfVersion: true } => RequestKind.VersionLookup,
+        ReadReplica or ScanPage => RequestKind.Read,
+        // Only a hint names the ring's id.
+        WriteReplica { RingId: 0 } when IsOfRead => RequestKind.WriteBack,
+        _ => RequestKind.Write,
+    };
 
     /// <summary>The size of the value sent to the replica.</summary>
     public int Bytes => Request switch
@@ -62,7 +74,9 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <returns>Null, or why it was not sent.</returns>
     public NotAsked? Send(ReplicaRequest message, PendingRequest open, Activity? span)
     {
-        if (!Peer.TryBegin(open, out var refusal))
+        var isOpen = Peer.TryBegin(open, out var refusal)
+            || (Kind.Writes() && !open.IsPoll && IsNeeded() && Peer.TryBegin(open, out refusal, isNeeded: true));
+        if (!isOpen)
             return new NotAsked(refusal!);
         (Server ?? Peer.Replicas).Tell(span is null ? message : message with { Trace = span.Id }, open.Asker);
         return null;
@@ -73,10 +87,26 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     {
         Ring = Ring,
         Replication = Replication,
+        Client = Client,
         Span = Span,
         Server = Server,
         TurnedAway = reply,
     };
 
     public ActorBase Produce() => new ReplicaAsk(this);
+
+    /// <summary>Whether the key's other healthy replicas may be too few for a quorum.</summary>
+    private bool IsNeeded()
+    {
+        if (Replication is not { Settings: var settings, Peers: var peers } || Ring is not { } ring)
+            return false;
+        // A move needs quorums of two sets of owners.
+        if (ring.Former is not null || ring.Next is not null)
+            return true;
+        var quorum = Client is null ? Quorum.Majority(settings.ReplicasIn(ring)) : settings.QuorumOf(Client, ring);
+        var others = 0;
+        foreach (var owner in ring.Owners(Request.Key.Partition, quorum.From).AsSpan())
+            others += peers[owner] != Peer && peers[owner].Writes.TakesMore ? 1 : 0;
+        return others < quorum.Ack;
+    }
 }

@@ -19,7 +19,7 @@ internal sealed class OwnAsk : ReplyRef
     {
         _arguments = arguments;
         _coordinator = coordinator;
-        _open = new PendingRequest(this, arguments.IsOfRead);
+        _open = new PendingRequest(this, arguments.IsOfRead) { Kind = arguments.Kind };
         _span = arguments.BeginSpan();
     }
 

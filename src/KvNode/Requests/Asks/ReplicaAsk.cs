@@ -25,6 +25,7 @@ internal sealed class ReplicaAsk : UntypedActor
         _arguments = arguments;
         _open = new PendingRequest(Self, arguments.IsOfRead)
         {
+            Kind = arguments.Kind,
             Bytes = arguments.Bytes,
             IsPoll = arguments.Request is ReadChanges,
         };
@@ -77,7 +78,9 @@ internal sealed class ReplicaAsk : UntypedActor
     protected override void PostStop()
     {
         _again?.Cancel();
-        if (_open.IsOpen && _arguments.Replication is { } replication && IsOverdue)
+        // This node has no breaker for itself: no probe would ever close it.
+        if (_open.IsOpen && _arguments.Replication is { } replication && IsOverdue
+            && _arguments.Peer != replication.Peers.Self)
             _arguments.Peer.TimedOut(_open, replication.Settings.SlowAfter);
         else
             _arguments.Peer.GivenUp(_open);

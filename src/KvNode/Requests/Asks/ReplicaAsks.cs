@@ -33,8 +33,13 @@ internal sealed class ReplicaAsks(
             return;
         }
 
-        var arguments =
-            new AskArguments(peer, message, round, replica) { Ring = ring, Replication = replication, Span = span };
+        var arguments = new AskArguments(peer, message, round, replica)
+        {
+            Ring = ring,
+            Replication = replication,
+            Client = request,
+            Span = span,
+        };
         if (ring.Former is not null && HasMoved(ring))
             TransferIn(ring, message.Deadline).Tell(arguments, coordinator);
         else

@@ -74,6 +74,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     {
         var open = new PendingRequest(new Asker(_self, _calls.Count), ask.IsOfRead)
         {
+            Kind = ask.Kind,
             Bytes = peer == replication.Peers.Self ? 0 : ask.Bytes,
         };
         var call = new Call(index, ask, open, ask.BeginSpan());

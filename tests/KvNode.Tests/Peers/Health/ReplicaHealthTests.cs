@@ -5,7 +5,7 @@ namespace KvNode.Tests.Peers.Health;
 public sealed class ReplicaHealthTests
 {
     /// <summary>
-    /// Happenings: A answered, T timed out, L lost, P probed, R restored. Three timeouts open.
+    /// Happenings: A answered, G answered a read, T timed out, L lost, P probed, R restored. Three timeouts open.
     /// </summary>
     [Theory]
     [InlineData("", HealthState.Closed)]
@@ -26,6 +26,10 @@ public sealed class ReplicaHealthTests
     [InlineData("TTTR", HealthState.Closed)]
     [InlineData("TTTPATT", HealthState.Closed)]
     [InlineData("TTRT", HealthState.Closed)]
+    [InlineData("TTTA", HealthState.Closed)]
+    [InlineData("TTTG", HealthState.Open)]
+    [InlineData("TTTPG", HealthState.HalfOpen)]
+    [InlineData("TTTPPG", HealthState.Closed)]
     [InlineData("P", HealthState.Closed)]
     public void The_breaker_changes_state_with_each_event(string happenings, HealthState expected)
     {
@@ -104,6 +108,22 @@ public sealed class ReplicaHealthTests
     }
 
     [Fact]
+    public void Reads_and_writes_are_bounded_separately()
+    {
+        var health = After("");
+        for (var i = 0; i < 4; i++)
+            Assert.True(TryBegin(RequestKind.Write) && TryBegin(RequestKind.Read));
+        Assert.False(TryBegin(RequestKind.Read));
+
+        health.End(RequestKind.Read, bytes: 0);
+
+        Assert.False(TryBegin(RequestKind.VersionLookup));
+        Assert.True(TryBegin(RequestKind.WriteBack));
+
+        bool TryBegin(RequestKind kind) => health.TryBegin(kind, bytes: 0, isNeeded: true, out _);
+    }
+
+    [Fact]
     public void A_restart_makes_the_latencies_unknown()
     {
         var health = After("");
@@ -140,6 +160,9 @@ public sealed class ReplicaHealthTests
             {
                 case 'A':
                     health.Answered();
+                    break;
+                case 'G':
+                    health.Answered(RequestKind.Read);
                     break;
                 case 'T':
                     health.TimedOut("is slow");
