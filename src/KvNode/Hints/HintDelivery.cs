@@ -17,10 +17,14 @@ internal sealed class HintDelivery(
     Replication replication, IRemoting remoting, HintSettings settings, Peer peer, IActorRef store, bool isUrgent)
     : UntypedActor, IWithTimers
 {
+    /// <summary>Half of what an overloaded node has in flight at least.</summary>
+    private const int ManyWrites = 32;
+
     private readonly RequestParent _asks = new(Context);
     private readonly List<Hint> _failed = [];
     private readonly HashSet<int> _unanswered = [];
     private HintPace _pace = isUrgent ? HintPace.Fastest(LimitsOf(settings)) : HintPace.Start(LimitsOf(settings));
+    private HintWindow _window = HintWindow.Start(settings.BatchSize);
     private HintPage _page = HintPage.Empty;
     private int _batch;
     private long _beganAt;
@@ -40,6 +44,11 @@ internal sealed class HintDelivery(
 
     private bool IsPeerGone =>
         peer.State == HealthState.Open || replication.Peers.FindOther(peer.Member.Address) != peer;
+
+    /// <summary>Between batches, only clients' writes are in flight. No bytes are counted for this node.</summary>
+    private bool IsPeerBusy => peer == replication.Peers.Self
+        ? peer.Writes.Count > 0
+        : peer.Writes is { Count: >= ManyWrites } or { Bytes: >= HintWindow.Smallest };
 
     protected override void PreStart() => AskForPage();
 
@@ -136,7 +145,7 @@ internal sealed class HintDelivery(
     private void AskForPage()
     {
         var count = peer.State == HealthState.Closed ? settings.Batch : 1;
-        store.Tell(new ReadHints(peer.Member.Address, count, settings.BatchSize), Self);
+        store.Tell(new ReadHints(peer.Member.Address, count, _window.Bytes), Self);
     }
 
     private void Begin(HintPage page)
@@ -182,6 +191,7 @@ internal sealed class HintDelivery(
         var count = _page.Hints.Count;
         var took = replication.Time.GetElapsedTime(_beganAt);
         _pace = _pace.After(count, took, _failed.Count > 0);
+        _window = _window.After(took, IsPeerBusy);
         if (_failed.Count == count)
         {
             // If the peer is down, the hints keep their order. If it refused them, they go to the back of the queue.
