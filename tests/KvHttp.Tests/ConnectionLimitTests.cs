@@ -1,3 +1,5 @@
+using KvHttp.Tests.Access;
+
 namespace KvHttp.Tests;
 
 public sealed class ConnectionLimitTests
@@ -69,6 +71,28 @@ public sealed class ConnectionLimitTests
 
         Assert.True(await spare.IsClosedAsync(), "the silent connection was kept");
         Assert.Equal(404, await GetAsync(regular));
+    }
+
+    [Fact]
+    public async Task A_displaced_request_is_answered_before_its_connection_ends()
+    {
+        await using var listener = await Listener.StartAsync(
+            new FakeAccess().Settings with { MaxConnections = 2, TimeProvider = _time });
+        listener.Front.Answer = _ => null;
+        using var first = await listener.ConnectAsync();
+        using var second = await listener.ConnectAsync();
+        foreach (var client in new[] { first, second })
+            await client.SendAsync(Listener.Request("GET", Entity, null, FakeAccess.As("all")));
+        await Eventually.Holds(() => listener.Front.Askers.Count == 2, "the requests reached the front");
+
+        var newcomer = listener.SendAsync("GET", "/v0/entity?id=a/1", null, FakeAccess.As("reader"));
+        await Eventually.Holds(() => listener.Front.Askers.Count == 3, "the newcomer reached the front");
+        foreach (var asker in listener.Front.Askers)
+            asker.Tell(new NotFound(2, 3));
+
+        var answers = new[] { await first.ReadAsync(), await second.ReadAsync() };
+        Assert.All(answers.Append(await newcomer), answer => Assert.Equal(404, answer.Status));
+        Assert.Single(answers, answer => answer["Connection"] == "close");
     }
 
     private static Task<Listener> StartAsync(TimeProvider time, int spare = 64) => Listener.StartAsync(

@@ -12,9 +12,6 @@ namespace KvHttp.Connections;
 /// </summary>
 internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogger log)
 {
-    /// <summary>A connection that was used more recently may have its next request under way.</summary>
-    private static readonly TimeSpan MinIdle = TimeSpan.FromSeconds(1);
-
     /// <summary>The time that a spare connection has for its request while others wait for its slot.</summary>
     private static readonly TimeSpan SpareGrace = TimeSpan.FromMilliseconds(100);
 
@@ -26,6 +23,11 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
     private readonly Lock _lock = new();
     private readonly HashSet<ConnectionSlot> _regular = [];
     private readonly HashSet<ConnectionSlot> _spare = [];
+
+    /// <summary>The spare connections that once were regular.</summary>
+    private readonly HashSet<ConnectionSlot> _displaced = [];
+
+    private readonly ConnectionShares _shares = new(settings.MaxConnections);
     private long _rejections;
     private long? _loggedAt;
 
@@ -37,10 +39,10 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
         lock (_lock)
         {
             var isSpare = _regular.Count >= settings.MaxConnections;
-            if (isSpare && _spare.Count >= settings.SpareConnections && (silent = Evict(_spare, SpareGrace)) is null)
+            if (isSpare && _spare.Count >= settings.SpareConnections && (silent = EvictSilentSpare()) is null)
                 return false;
-            var slot = new ConnectionSlot(connection, this, settings.TimeProvider) { IsSpare = isSpare };
-            (isSpare ? _spare : _regular).Add(slot);
+            var slot = new ConnectionSlot(connection, this, settings.TimeProvider);
+            Place(slot, isSpare);
             connection.Features.Set(slot);
         }
 
@@ -59,7 +61,7 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
         finally
         {
             lock (_lock)
-                (slot.IsSpare ? _spare : _regular).Remove(slot);
+                Remove(slot);
         }
     };
 
@@ -75,37 +77,70 @@ internal sealed class ConnectionLimit(HttpSettings settings, Meter meter, ILogge
             isWrite: context.Request.Method is "PUT" or "DELETE" or "POST"));
     }
 
-    private bool TryPromote(ConnectionSlot slot)
+    /// <summary>The slot has another client now, or a watch has begun or ended on it.</summary>
+    public void Update(ConnectionSlot slot)
     {
-        ConnectionSlot? idle = null;
         lock (_lock)
         {
-            if (_regular.Count >= settings.MaxConnections && (idle = Evict(_regular, MinIdle)) is null)
+            _shares.Remove(slot);
+            if (!slot.IsWatching && _regular.Contains(slot))
+                _shares.Add(slot);
+        }
+    }
+
+    /// <summary>
+    /// Gives a spare connection a regular slot, if need be in exchange. A displaced connection that is in use ends with
+    /// its next answer, since closing it now could lose a request.
+    /// </summary>
+    public bool TryPromote(ConnectionSlot slot)
+    {
+        ConnectionSlot? displaced = null;
+        lock (_lock)
+        {
+            if (_regular.Count >= settings.MaxConnections)
             {
                 CountRejection();
-                return false;
+                displaced = _shares.ChooseFor(slot.Client);
+                if (displaced is null || (displaced.IsBusy && !HasRoomToFinish()))
+                    return false;
+                // It holds its descriptor until it has closed.
+                Place(displaced, isSpare: true);
+                _displaced.Add(displaced);
             }
 
-            _spare.Remove(slot);
-            _regular.Add(slot);
-            slot.IsSpare = false;
-            if (idle is null)
-                return true;
-            // It holds its descriptor until it has closed.
-            _spare.Add(idle);
-            idle.IsSpare = true;
+            Place(slot, isSpare: false);
         }
 
         // Unlike an abort, this lets a request finish that has just begun.
-        idle.Connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
+        if (displaced?.IsIdleFor(ConnectionShares.MinIdle) == true)
+            displaced.Connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
         return true;
     }
 
-    private ConnectionSlot? Evict(HashSet<ConnectionSlot> slots, TimeSpan minIdle)
+    /// <summary>A range or an upload may take long, so half of the spare slots are left to new connections.</summary>
+    private bool HasRoomToFinish() => _displaced.Count(slot => slot.IsBusy) < settings.SpareConnections / 2;
+
+    private void Place(ConnectionSlot slot, bool isSpare)
     {
-        if (slots.MinBy(slot => slot.IdleSince) is not { } oldest || !oldest.IsIdleFor(minIdle))
+        Remove(slot);
+        slot.IsSpare = isSpare;
+        (isSpare ? _spare : _regular).Add(slot);
+        if (!isSpare)
+            _shares.Add(slot);
+    }
+
+    private void Remove(ConnectionSlot slot)
+    {
+        (slot.IsSpare ? _spare : _regular).Remove(slot);
+        _displaced.Remove(slot);
+        _shares.Remove(slot);
+    }
+
+    private ConnectionSlot? EvictSilentSpare()
+    {
+        if (_spare.MinBy(slot => slot.IdleSince) is not { } oldest || !oldest.IsIdleFor(SpareGrace))
             return null;
-        slots.Remove(oldest);
+        Remove(oldest);
         CountRejection();
         return oldest;
     }

@@ -36,14 +36,36 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
     /// <summary>A timestamp; later than any other while a request is in progress, however silent that is.</summary>
     public long IdleSince => Volatile.Read(ref _idleSince);
 
+    public bool IsBusy => IdleSince == Busy;
+
+    /// <summary>A watch may never end, so it is not displaced. Watches hold at most half of the slots.</summary>
+    public bool IsWatching { get; private set; }
+
     public bool IsIdleFor(TimeSpan span) => IdleSince is not Busy and var since && time.GetElapsedTime(since) >= span;
 
     /// <param name="apiKey">The name of the request's API key; null = it has none.</param>
     public void BeginRequest(string? apiKey)
     {
-        _apiKey = apiKey;
         Volatile.Write(ref _idleSince, Busy);
+        if (_apiKey == apiKey)
+            return;
+        _apiKey = apiKey;
+        limit.Update(this);
     }
 
-    public void EndRequest() => Volatile.Write(ref _idleSince, time.GetTimestamp());
+    /// <summary>The request in progress is a long poll or a stream of changes.</summary>
+    public void BeginWatch()
+    {
+        IsWatching = true;
+        limit.Update(this);
+    }
+
+    public void EndRequest()
+    {
+        Volatile.Write(ref _idleSince, time.GetTimestamp());
+        if (!IsWatching)
+            return;
+        IsWatching = false;
+        limit.Update(this);
+    }
 }

@@ -87,7 +87,7 @@ internal sealed class Exchange(
 
     private Task CompleteHeaders()
     {
-        if (connections.AreEnding && !HasNext())
+        if ((connections.AreEnding || Slot.IsSpare) && !HasNext())
             Context.CloseAfterwards();
         if (settings.ServerTiming)
         {

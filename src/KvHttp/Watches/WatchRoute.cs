@@ -28,6 +28,7 @@ internal sealed class WatchRoute(
             return;
         }
 
+        Exchange.Of(context).Slot.BeginWatch();
         using var permit = grants.Follow(context, MayRead(query.Key));
         await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
     }
