@@ -55,6 +55,8 @@ public sealed class SlowPeerTests : IDisposable
     public void While_all_disks_stall_reads_succeed_and_afterwards_all_writes_do()
     {
         var peers = _cluster.Machines[0].Node!.Replication.Peers.Others;
+        // These values stay in memory, where a stall does not reach them.
+        AskAtOnce(key => new PutEntity(key, new Quorum(3, 3), Second, new byte[10], ExpiresAt: null));
         foreach (var machine in _cluster.Machines)
             machine.Hardware.Disk.Stall();
         var late = AskAtOnce(key => new PutEntity(key, new Quorum(2, 3), 1.5 * Second, new byte[10], ExpiresAt: null));
@@ -67,7 +69,7 @@ public sealed class SlowPeerTests : IDisposable
             machine.Hardware.Disk.Release();
         var writes = AskAtOnce(key => new PutEntity(key, new Quorum(2, 3), Second, new byte[10], ExpiresAt: null));
 
-        Assert.All(reads, reply => Assert.IsType<NotFound>(reply));
+        Assert.All(reads, reply => Assert.IsType<Found>(reply));
         Assert.All(writes, reply => Assert.IsType<Written>(reply));
     }
 
