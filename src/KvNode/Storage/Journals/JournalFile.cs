@@ -45,6 +45,7 @@ internal static class JournalFile
         if (isSynced)
             WriteAheadLogCheck.Run(path);
         using var file = new SqliteFile(path, Cache);
+        // Pages keep SQLite's default of 4 KiB: larger ones would speed up large values, but slow small commits.
         if (file.Text("PRAGMA journal_mode=WAL") is var mode and not "wal")
             throw new EntryTableException($"cannot use {path}: its journal mode is '{mode}' and cannot be set to WAL");
         // Check the index against the rows: recovery would silently skip an event that the index lacks.
