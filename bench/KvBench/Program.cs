@@ -3,6 +3,7 @@ using System.Net;
 using KvBench;
 using KvBench.Comparison;
 using KvBench.Growth;
+using KvBench.Overload;
 using KvBench.Rates;
 using KvBench.Transfers;
 using KvBench.Volume;
@@ -12,7 +13,11 @@ HttpClient.DefaultProxy = new WebProxy();
 Wire.UseOneThread();
 
 var root = ComparisonCommand.Create();
-Command[] careful = [RateCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(), VolumeCommand.Create()];
+Command[] careful =
+[
+    RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(),
+    VolumeCommand.Create(),
+];
 foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);
 var invocation = root.Parse(args);

@@ -1,7 +1,7 @@
 namespace KvBench.Clients;
 
 /// <param name="Failure">What went wrong; null if the store did all that was asked.</param>
-/// <param name="IsRefusal">The node answered 503.</param>
+/// <param name="IsRefusal">The store has refused the request, and done nothing.</param>
 internal sealed record Answer(string? Failure, bool IsRefusal = false)
 {
     public static readonly Answer Success = new(Failure: null);
@@ -13,6 +13,9 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
 
     /// <summary>The node does not understand <see cref="AddToAccounts"/>.</summary>
     public static readonly Answer NoAdd = new("this build has no add in transactions");
+
+    /// <summary>A paced load had no free connection for the request, or no time to send it.</summary>
+    public static readonly Answer NotSent = new("not sent");
 
     public bool IsSuccess => Failure is null;
 

@@ -6,10 +6,12 @@ namespace KvBench.Clients;
 /// Encodes the headers of one connection's gRPC calls in HPACK (RFC 7541). A call that repeats a path refers to the
 /// server's table, which saves the server from decoding strings. That table has room for 16 paths.
 /// </summary>
-internal sealed class CallHeaders(string authority)
+/// <param name="deadline">The time that the server has for each call; null = its own limit.</param>
+internal sealed class CallHeaders(string authority, TimeSpan? deadline)
 {
     private const byte Indexed = 0x80;
     private const byte Remembered = 0x40;
+    private const byte NotRemembered = 0;
 
     // Rows of the static table, and the first of the dynamic one.
     private const byte Authority = 1;
@@ -24,6 +26,10 @@ internal sealed class CallHeaders(string authority)
     /// <summary>Newest first, as in the server's table.</summary>
     private readonly List<string> _paths = [];
 
+    private readonly byte[] _timeout = deadline is { TotalMilliseconds: var milliseconds }
+        ? [NotRemembered, .. Literal("grpc-timeout"), .. Literal($"{milliseconds:F0}m")]
+        : [];
+
     public byte[] For(string path)
     {
         if (_paths.IndexOf(path) is >= 0 and var age)
@@ -32,7 +38,7 @@ internal sealed class CallHeaders(string authority)
             return
             [
                 Indexed | MethodPost, Indexed | SchemeHttp,
-                (byte)(row + 3), (byte)(row + 2), (byte)(row + 1), (byte)row,
+                (byte)(row + 3), (byte)(row + 2), (byte)(row + 1), (byte)row, .. _timeout,
             ];
         }
 
@@ -44,6 +50,7 @@ internal sealed class CallHeaders(string authority)
             Remembered | Authority, .. Literal(authority),
             Remembered | ContentType, .. Literal("application/grpc"),
             Remembered, .. Literal("te"), .. Literal("trailers"),
+            .. _timeout,
         ];
     }
 

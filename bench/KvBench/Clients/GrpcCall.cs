@@ -10,6 +10,9 @@ internal sealed class GrpcCall
     /// <summary>A message follows a byte that says whether it is compressed, and four with its length.</summary>
     private const int MessagePrefix = 5;
 
+    /// <summary>The status of etcd's "too many requests", which it says before it proposes a write.</summary>
+    private const string ResourceExhausted = "8";
+
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly ArrayBufferWriter<byte> _reply = new();
     private TaskCompletionSource<Answer> _answer = new();
@@ -45,8 +48,9 @@ internal sealed class GrpcCall
 
     /// <summary>Continues the caller on this thread.</summary>
     /// <param name="failure">Null = the reply is complete.</param>
-    public void End(string? failure) =>
-        _answer.SetResult((failure ?? FailureOfReply()) is { } reason ? new Answer(reason) : Answer.Success);
+    public void End(string? failure) => _answer.SetResult((failure ?? FailureOfReply()) is { } reason
+        ? new Answer(reason, IsRefusal: GrpcStatus == ResourceExhausted)
+        : Answer.Success);
 
     private string? FailureOfReply()
     {

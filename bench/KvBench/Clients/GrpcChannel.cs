@@ -15,9 +15,9 @@ internal sealed class GrpcChannel : IDisposable
     private bool _holdsOutput = true;
     private bool _isWriting;
 
-    public GrpcChannel(Uri server)
+    public GrpcChannel(Uri server, TimeSpan? deadline)
     {
-        _session = new Http2Session(server.Authority);
+        _session = new Http2Session(server.Authority, deadline);
         _ = Read(server);
     }
 

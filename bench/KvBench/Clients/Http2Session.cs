@@ -28,9 +28,9 @@ internal sealed class Http2Session
     private int _connectionWindow = DefaultWindow;
     private int _received;
 
-    public Http2Session(string authority)
+    public Http2Session(string authority, TimeSpan? deadline)
     {
-        _callHeaders = new CallHeaders(authority);
+        _callHeaders = new CallHeaders(authority, deadline);
         _output.Write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"u8);
         Queue(new Frame(FrameType.Settings, 0, 0, [0, InitialWindowSetting, .. BigEndian(ReceiveWindow)]));
         Queue(new Frame(FrameType.WindowUpdate, 0, 0, BigEndian(ReceiveWindow)));
@@ -162,6 +162,8 @@ internal sealed class Http2Session
 
     private void QueueData()
     {
+        if (_connectionWindow == 0)
+            return;
         foreach (var call in _sending)
         {
             while (!call.Unsent.IsEmpty && Math.Min(call.Window, _connectionWindow) is > 0 and var allowed)

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
@@ -8,22 +9,30 @@ namespace KvBench.Clients;
 
 /// <summary>Asks one of our nodes over HTTP/1.1, for much less processor time than HttpClient takes.</summary>
 /// <param name="query">Appended to the query string of each request for one key.</param>
-internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, string query = "") : IStoreClient
+/// <param name="apiKey">For a secured node; null = the admin's.</param>
+internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, string query = "", string? apiKey = null)
+    : IStoreClient
 {
     /// <summary>A connection that was unused for longer is replaced, since the node may have closed it.</summary>
     private const int IdleMilliseconds = 20_000;
+
+    /// <summary>An overloaded node repeats it thousands of times a second, which must not be costly to read.</summary>
+    private static Refusal? _lastRefusal;
 
     private readonly ArrayBufferWriter<byte> _output = new();
     private readonly ArrayBufferWriter<byte> _body = new();
 
     private readonly string _head =
-        " HTTP/1.1\r\nHost: kv\r\n" + (secure is null ? "" : $"Authorization: Bearer {secure.AdminKey}\r\n");
+        " HTTP/1.1\r\nHost: kv\r\n" + (secure is null ? "" : $"Authorization: Bearer {apiKey ?? secure.AdminKey}\r\n");
 
     private Wire? _wire;
     private long _usableUntil;
 
     /// <summary>The <c>ETag</c> of this client's last write.</summary>
     private string _tag = "";
+
+    /// <summary>The address to connect from; null = the usual one.</summary>
+    public IPAddress? Source { get; init; }
 
     public async ValueTask<Answer> Ask(Request request)
     {
@@ -33,6 +42,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             {
                 _wire?.Dispose();
                 _wire = new Wire();
+                if (Source is not null)
+                    _wire.Bind(Source);
                 await _wire.Connect(node, secure?.CaFile);
             }
 
@@ -66,11 +77,7 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             return Answer.NoAdd;
         var isWrite = request is Put or PutIfUnchanged;
         if (response.Status != (isWrite ? 201 : 200))
-        {
-            var reason = Particulars().Replace(Encoding.UTF8.GetString(response.Body), "#").ReplaceLineEndings(" ");
-            return new Answer($"{request.GetType().Name} got {response.Status} {reason}", response.Status == 503);
-        }
-
+            return FailureOf(request, response);
         if (isWrite)
             _tag = Encoding.ASCII.GetString(response.Tag);
         if (request is ReadAccounts read)
@@ -84,6 +91,17 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         return request is Batch batch && response.Body.Count("\"status\":201"u8) != batch.Puts.Count
             ? new Answer("a put of the batch did not get 201")
             : Answer.Success;
+    }
+
+    private static Answer FailureOf(Request request, HttpResponse response)
+    {
+        if (_lastRefusal is { } last && last.Request == request.GetType() && response.Body.SequenceEqual(last.Body))
+            return last.Answer;
+        var reason = Particulars().Replace(Encoding.UTF8.GetString(response.Body), "#").ReplaceLineEndings(" ");
+        var answer = new Answer($"{request.GetType().Name} got {response.Status} {reason}", response.Status == 503);
+        if (answer.IsRefusal)
+            _lastRefusal = new Refusal(request.GetType(), response.Body.ToArray(), answer);
+        return answer;
     }
 
     private ReadOnlyMemory<byte> Encode(Request request) => request switch
@@ -142,4 +160,6 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
     /// <summary>Keys, versions and addresses, which would make each failure a reason of its own.</summary>
     [GeneratedRegex(@"[\w.:-]*\d\d[\w.:-]*")]
     private static partial Regex Particulars();
+
+    private sealed record Refusal(Type Request, byte[] Body, Answer Answer);
 }

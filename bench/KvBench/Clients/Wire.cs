@@ -38,6 +38,9 @@ internal sealed class Wire : IDisposable
 
     public static bool IsBreak(Exception error) => error is IOException or SocketException or ObjectDisposedException;
 
+    /// <summary>Chooses the address that the server sees. Call this before <see cref="Connect"/>.</summary>
+    public void Bind(IPAddress source) => _socket.Bind(new IPEndPoint(source, 0));
+
     /// <param name="caFile">Null = without TLS.</param>
     public async Task Connect(Uri server, string? caFile = null)
     {

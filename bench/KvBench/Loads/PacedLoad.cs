@@ -7,7 +7,7 @@ namespace KvBench.Loads;
 /// Sends requests at a fixed rate, whatever the answers, as many independent clients do. Latency counts from the moment
 /// a request was due (as in wrk2), which avoids coordinated omission.
 /// </summary>
-/// <param name="clients"><see cref="Connections"/> for each server. The last ones are used first.</param>
+/// <param name="clients">Usually <see cref="Connections"/> for each server. The last ones are used first.</param>
 internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, Workload load) : IDisposable
 {
     /// <summary>
@@ -20,7 +20,7 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
     /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
     /// take more processor time than the nodes do.
     /// </summary>
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
+    public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
     private static readonly Answer Unanswered = new("no answer in time");
 
@@ -30,12 +30,20 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
     private readonly ConcurrentStack<IStoreClient>[] _idle =
         [.. clients.Select(ofServer => new ConcurrentStack<IStoreClient>(ofServer))];
 
+    private int _unanswered;
+
     /// <param name="servers">How many are asked, in turn.</param>
     /// <param name="connect">Makes a client for the server with this index.</param>
     public PacedLoad(int servers, Func<int, IStoreClient> connect, Workload load)
         : this(Enumerable.Range(0, servers).Select(each => Enumerable.Repeat(each, Connections).Select(connect)), load)
     {
     }
+
+    /// <summary>
+    /// A request that the generator has fallen further behind with is not sent. At a rate that it cannot reach, its own
+    /// delay would otherwise make every answer late.
+    /// </summary>
+    public TimeSpan MaxLag { get; init; } = TimeSpan.MaxValue;
 
     public Task<Timeline> Run(double rate, TimeSpan length) => Run(rate, Task.Delay(length));
 
@@ -51,7 +59,7 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
         return timeline;
     }
 
-    public Task Finish() => Eventually.Holds(() => _idle.All(idle => idle.Count == Connections), "the last answers");
+    public Task Finish() => Eventually.Holds(() => Volatile.Read(ref _unanswered) == 0, "the last answers");
 
     public void Dispose()
     {
@@ -72,11 +80,18 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
 
         async Task Ask(ConcurrentStack<IStoreClient> idle, TimeSpan due)
         {
-            var answer = idle.TryPop(out var client) ? await client.Ask(load.Next(0, _random)) : Unanswered;
+            if (_clock.Elapsed - start - due > MaxLag || !idle.TryPop(out var client))
+            {
+                done.Enqueue(new Exchange(due, TimeSpan.Zero, Answer.NotSent));
+                return;
+            }
+
+            Interlocked.Increment(ref _unanswered);
+            var answer = await client.Ask(load.Next(0, _random));
             var took = _clock.Elapsed - start - due;
             done.Enqueue(new Exchange(due, took, took < Timeout ? answer : Unanswered));
-            if (client is not null)
-                idle.Push(client);
+            idle.Push(client);
+            Interlocked.Decrement(ref _unanswered);
         }
     }
 }

@@ -14,8 +14,11 @@ internal sealed class Timeline(IReadOnlyCollection<Exchange> exchanges, TimeSpan
     public int SuccessesBeforeEnd =>
         exchanges.Count(exchange => exchange.Answer.IsSuccess && exchange.Due + exchange.Took <= length);
 
-    /// <summary>Those of the failed ones that got 503.</summary>
+    /// <summary>Those of the failed ones that the store has refused.</summary>
     public int Refused => exchanges.Count(exchange => exchange.Answer.IsRefusal);
+
+    /// <summary>Those of the failed ones that the store has never seen.</summary>
+    public int NotSent => exchanges.Count(exchange => exchange.Answer == Answer.NotSent);
 
     /// <inheritdoc cref="Tally.Failures"/>
     public IEnumerable<KeyValuePair<string, int>> Failures =>

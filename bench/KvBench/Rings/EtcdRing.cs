@@ -39,8 +39,9 @@ internal sealed class EtcdRing(int size) : Ring("etcd", size)
     public override IStoreClient[] Connect(int callers, Way way)
     {
         if (!way.IsShared)
-            return base.Connect(callers, way);
-        var channels = ServersOf(callers, way).Distinct().ToDictionary(server => server, ChannelTo);
+            return [.. ServersOf(callers, way).Select(server => new EtcdClient(ChannelTo(server, way.Deadline)))];
+        var channels = ServersOf(callers, way).Distinct()
+            .ToDictionary(server => server, server => ChannelTo(server, way.Deadline));
         return [.. ServersOf(callers, way).Select(server => new EtcdClient(channels[server]))];
     }
 
@@ -85,7 +86,7 @@ internal sealed class EtcdRing(int size) : Ring("etcd", size)
     private static string[] FreeUrls(int count) =>
         [.. Enumerable.Range(0, count).Select(_ => $"http://127.0.0.1:{FreePorts.Next()}")];
 
-    private GrpcChannel ChannelTo(int member) => new(new Uri(_clients[member]));
+    private GrpcChannel ChannelTo(int member, TimeSpan? deadline = null) => new(new Uri(_clients[member]), deadline);
 
     private string[] ArgumentsOf(int member) =>
     [

@@ -1,3 +1,4 @@
+using System.Net;
 using CliWrap;
 using CliWrap.Buffered;
 
@@ -10,6 +11,10 @@ internal sealed class NodeRing : Ring
 
     public static readonly string OwnBuild = Repository.PathOf("artifacts/KvNode/KvNode.dll");
 
+    private static readonly IPAddress NeighbourAddress = IPAddress.Parse("127.0.0.2");
+
+    private readonly string? _neighbourKey;
+
     public NodeRing(int nodes = 3, params string[] settings)
         : this(Product, new RingOptions { Nodes = nodes, Settings = settings }, OwnBuild)
     {
@@ -20,6 +25,7 @@ internal sealed class NodeRing : Ring
         : base(name, options.Nodes)
     {
         Cluster = new Cluster(options);
+        _neighbourKey = Cluster.Secure?.AddKey("neighbour", "admin = true");
         foreach (var node in Nodes)
             (node.Binary, node.UsesDefaults) = (build, true);
     }
@@ -48,6 +54,15 @@ internal sealed class NodeRing : Ring
     public override Task Start() => Cluster.StartStopped();
 
     public override IStoreClient Connect(int server) => ClientOf(server, "");
+
+    public override IStoreClient[] Connect(int callers, Way way)
+    {
+        var query = way.Deadline is { } deadline ? $"&timeout={deadline.TotalMilliseconds:F0}" : "";
+        return [.. ServersOf(callers, way).Select(at => way.IsNeighbour ? NeighbourOf(at) : ClientOf(at, query))];
+
+        NodeClient NeighbourOf(int server) =>
+            new(Cluster.UrlOf(Nodes[server]), Cluster.Secure, query, _neighbourKey) { Source = NeighbourAddress };
+    }
 
     protected override void End() => Cluster.Dispose();
 

@@ -144,4 +144,11 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
 /// <summary>How the callers of a <see cref="Workload"/> reach a ring.</summary>
 /// <param name="IsSpread">They are spread over all servers, rather than ask the leader or the first node.</param>
 /// <param name="IsShared">Those of a server share one connection, rather than have one each.</param>
-internal sealed record Way(string Name, bool IsSpread = false, bool IsShared = false);
+internal sealed record Way(string Name, bool IsSpread = false, bool IsShared = false)
+{
+    /// <summary>The time that the store is told it has for each request; null = its default.</summary>
+    public TimeSpan? Deadline { get; init; }
+
+    /// <summary>Our nodes see these callers as another client: with their own address and API key.</summary>
+    public bool IsNeighbour { get; init; }
+}
