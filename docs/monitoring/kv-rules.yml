@@ -140,6 +140,16 @@ groups:
           summary: "{{ $labels.instance }} is failing more than 0.1% of requests"
           description: "Too few replicas are answering in time. Check which peers are down or slow."
 
+      # The rate is the lowest at which 'akka-kv status' warns. One burst leaves the range before the alert fires.
+      - alert: KvRingOverloaded
+        expr: sum by (cluster, namespace, service) (rate(kv_admission_refusals_total[2m])) >= 0.3
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The ring{{ with $labels.service }} {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} is overloaded"
+          description: "It refuses {{ $value | humanize }} requests per second for lack of capacity. 'akka-kv status' names the largest client to an admin. See docs/operate/troubleshoot.md."
+
       - alert: KvRequestsRefused
         expr: rate(kv_requests_refused_total[5m]) > 0
         for: 5m

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using KvHttp.Access;
 using KvHttp.Batches;
 using KvHttp.Metrics;
@@ -21,8 +22,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         application.UseRouting();
         var grants = settings.Secure is { } secure ? UseAccessControl(secure, httpsPort) : GrantCheck.AllowAll;
         var admission = new Admission(settings, node.Memory, node.OnRefused, stopping);
-        node.Meter.CreateObservableUpDownCounter(
-            "kv.requests.waiting", () => admission.Waiting, "{request}", "Requests waiting for admission.");
+        AddMetrics(node.Meter, admission);
         var gate = new EntityGate(settings, node.Front, log) { FrontTakesBatches = node.FrontTakesBatches };
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, gate, admission, discards, node.QueueResponse);
@@ -74,6 +74,20 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
             ? _runner.RunAsync(context, path, route)
             : RefuseAsync(context));
         return settings.Secure is null ? endpoint.ShortCircuit() : endpoint;
+    }
+
+    private static void AddMetrics(Meter meter, Admission admission)
+    {
+        meter.CreateObservableUpDownCounter(
+            "kv.requests.waiting", () => admission.Waiting, "{request}", "Requests waiting for admission.");
+        meter.CreateObservableGauge<long>(
+            "kv.admission.window",
+            () => [SizeOf("reads", admission.Windows.Reads), SizeOf("writes", admission.Windows.Writes)],
+            "By",
+            "The cost of the reads or writes that the node admits at a time.");
+
+        static Measurement<long> SizeOf(string name, FairWindow window) =>
+            new(window.Size, new KeyValuePair<string, object?>("window", name));
     }
 
     private GrantCheck UseAccessControl(SecureSettings secure, int httpsPort)

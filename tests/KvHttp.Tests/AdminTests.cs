@@ -1,4 +1,5 @@
 using System.Text.Json;
+using KvHttp.Tests.Access;
 using KvMessages.Admin;
 
 namespace KvHttp.Tests;
@@ -35,6 +36,25 @@ public sealed class AdminTests : IAsyncLifetime
             (get.Status, get["Content-Type"], get["Cache-Control"]));
         Assert.Equal(JsonSerializer.Serialize(Cluster, AdminJson.Default.ClusterReport), get.Text);
         Assert.Equal((200, get["Content-Length"]), (head.Status, head["Content-Length"]));
+    }
+
+    [Theory]
+    [InlineData("monitor", true, false)]
+    [InlineData("admin", true, true)]
+    [InlineData("monitor", false, true)]
+    [InlineData("anyone", null, true)]
+    public async Task Clients_are_named_only_to_those_who_may_act_as_admins(string caller, bool? enforce, bool isNamed)
+    {
+        await using var listener = await Listener.StartAsync(Listener.Settings with
+        {
+            Secure = enforce is null ? null : new(new FakeAccess()) { Enforce = enforce.Value },
+        });
+        listener.Reporter.Answer = _ => Cluster with { Warnings = ["overload"], AdminWarnings = ["overload by shop"] };
+
+        var report = (await listener.SendAsync("GET", "/v0/cluster", null, FakeAccess.As(caller))).Text;
+
+        Assert.Contains("overload", report);
+        Assert.Equal(isNamed, report.Contains("shop"));
     }
 
     [Theory]

@@ -1,4 +1,6 @@
 using System.Security.Cryptography;
+using KvNode.Access;
+using KvNode.Admin.Pbm;
 
 namespace Pbm.Tests;
 
@@ -59,6 +61,21 @@ public sealed class RoleTests
 
         Assert.Contains("127.0.0.1 runs \"kv copies all\" with the API key admin", node.Log);
         Assert.All(callers.Skip(1), caller => Assert.DoesNotContain(node.Log, line => line.Contains(caller.Key!)));
+    }
+
+    [Theory]
+    [InlineData("monitor", true, "for all")]
+    [InlineData("admin", true, "for admins")]
+    [InlineData("monitor", false, "for admins")]
+    public async Task An_answer_for_admins_reaches_only_those_who_may_act_as_one(string role, bool enforce, string text)
+    {
+        await using var node = new SecuredNode();
+        var key = node.Folder.AddKey("caller", $"{role} = true");
+        var answer = new Answer("for all") { ForAdmins = new("for admins") };
+        var status = new NodeCommand("status", "", (_, _) => Task.FromResult(answer)).ForMonitors();
+        await node.StartAsync(AccessSettings.Default with { Enforce = enforce }, new("kv") { status });
+
+        Assert.Equal((0, text), await node.RunAsync(key, "kv status"));
     }
 
     [Fact]

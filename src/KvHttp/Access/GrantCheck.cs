@@ -52,6 +52,10 @@ internal sealed class GrantCheck
     public ProblemDocument RefuseView(HttpContext context) =>
         Check(context, false, static (_, isGranted) => isGranted, NoView) ?? Problems.Forbidden(NoView);
 
+    /// <summary>Whether the caller could use a route of the role admin. Counts no refusal.</summary>
+    public bool AllowsAdmin(HttpContext context) => _secured is not ({ Enforce: true, Access: var access }, _, _)
+        || CallerIn(access.Keys, context) is { Admin: true };
+
     public ViewRank RankOf(HttpContext context) =>
         _secured is var (settings, _, _) ? RankOf(CallerIn(settings.Access.Keys, context)) : ViewRank.Ordinary;
 

@@ -26,7 +26,9 @@ internal sealed class AdminRoute(
             return context.RefuseAsync(Problems.BadParameter(malformed));
         return context.Warn(query.Ignored()) is { } slip
             ? context.RefuseAsync(slip)
-            : AnswerAsync(context, request, AdminJson.Default.ClusterReport);
+            : AnswerAsync(context, request, AdminJson.Default.ClusterReport, ForCaller);
+
+        ClusterReport ForCaller(ClusterReport report) => grants.AllowsAdmin(context) ? report.ForAdmins() : report;
     }
 
     public ValueTask ReplicasAsync(HttpContext context)
@@ -39,18 +41,19 @@ internal sealed class AdminRoute(
             return context.RefuseAsync(slip);
         return grants.Check(context, query.Key, writes: false) is { } refusal
             ? context.RefuseAsync(refusal)
-            : AnswerAsync(context, new InspectKey(query.Key), AdminJson.Default.KeyReport);
+            : AnswerAsync(context, new InspectKey(query.Key), AdminJson.Default.KeyReport, report => report);
     }
 
     private ValueTask RefuseAsync(HttpContext context) =>
         context.RefuseAsync(Problems.NotReady(health.Reason, settings.RetryAfter));
 
-    private async ValueTask AnswerAsync<T>(HttpContext context, AdminRequest request, JsonTypeInfo<T> type)
+    private async ValueTask AnswerAsync<T>(
+        HttpContext context, AdminRequest request, JsonTypeInfo<T> type, Func<T, T> forCaller)
     {
         var timeout = settings.ReportTimeout + Grace;
         try
         {
-            var report = await reporter.Ask<T>(request, timeout);
+            var report = forCaller(await reporter.Ask<T>(request, timeout));
             await context.SendAsync(200, ContentTypes.Json, JsonSerializer.SerializeToUtf8Bytes(report, type));
         }
         catch (AskTimeoutException)

@@ -14,8 +14,17 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
     /// <summary>Null if the reporting node's release gives no verdict.</summary>
     public HealthReport? Health { get; init; }
 
-    /// <summary>What an operator should know about the ring's zones and copies; null = nothing.</summary>
+    /// <summary>What an operator should know about the ring's load, zones and copies; null = nothing.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
+
+    /// <summary>The nodes that keep refusing requests for lack of capacity; null = none.</summary>
+    public IReadOnlyList<string>? Overloaded { get; init; }
+
+    /// <summary>The warnings with the names of clients; null if they have none to name. Never in the JSON.</summary>
+    internal IReadOnlyList<string>? AdminWarnings { get; init; }
+
+    /// <summary>Only the role admin may learn who the clients are.</summary>
+    internal ClusterReport ForAdmins() => this with { Warnings = AdminWarnings ?? Warnings };
 }
 
 /// <summary>Where the keys are.</summary>

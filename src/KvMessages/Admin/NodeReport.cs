@@ -64,4 +64,7 @@ public sealed record NodeReport
 
     /// <summary>Null unless asked for. Never in the report's JSON, which the role monitor may read.</summary>
     internal LoadSample? Load { get; init; }
+
+    /// <summary>Null unless the node is overloaded. It names clients, and so is not in the JSON either.</summary>
+    internal RefusedWork? Overload { get; init; }
 }

@@ -148,7 +148,11 @@ internal static class FromProto
         {
             var report = JsonSerializer.Deserialize(proto.Json.Span, AdminJson.Default.NodeReport)
                 ?? throw new SerializationException("invalid NodeReport: null");
-            return proto.Load is { } load ? report with { Load = LoadFormat.Read(load) } : report;
+            return report with
+            {
+                Load = proto.Load is { } load ? LoadFormat.Read(load) : null,
+                Overload = proto.Overload is { } overload ? LoadFormat.Read(overload) : null,
+            };
         }
         catch (JsonException cause)
         {

@@ -3,7 +3,7 @@ using KvMessages.Sampling;
 
 namespace KvMessages.Wire;
 
-/// <summary>Maps the request for a <see cref="LoadSample"/>, and the sample, to kv.proto and back.</summary>
+/// <summary>Maps a <see cref="LoadSample"/>, its request and <see cref="RefusedWork"/> to kv.proto and back.</summary>
 internal static class LoadFormat
 {
     public static Proto.DescribeNode Write(DescribeNode request) =>
@@ -22,6 +22,12 @@ internal static class LoadFormat
 
     public static LoadSample Read(Proto.LoadSample proto) =>
         new(Read(proto.Total), Read(proto.Keys), Read(proto.Clients)) { IsDeclined = proto.IsDeclined };
+
+    public static Proto.RefusedWork Write(RefusedWork work) =>
+        new() { Requests = (ulong)work.Requests, Cost = (ulong)work.Cost, Clients = Write(work.Clients) };
+
+    public static RefusedWork Read(Proto.RefusedWork proto) =>
+        new(Count(proto.Requests), Count(proto.Cost), Read(proto.Clients));
 
     private static Proto.Ranking Write(Ranking ranking) =>
         new() { Rows = { ranking.Rows.Select(row => Write(row)) }, Unlisted = (ulong)ranking.Unlisted };

@@ -183,6 +183,7 @@ internal static class ToProto
     {
         Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)),
         Load = report.Load is { } load ? LoadFormat.Write(load) : null,
+        Overload = report.Overload is { } overload ? LoadFormat.Write(overload) : null,
     };
 
     /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>

@@ -50,12 +50,12 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
         var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
         var health = RingVerdict.Of(cluster).Report();
-        return cluster with
+        return OverloadWarning.AddTo(cluster with
         {
             Health = health,
             Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
             Warnings = WarningsOn(members, health),
-        };
+        });
     }
 
     private RingReport RingOf(int from) => new(Hex(ring.Id), Hex(ring.Version), Owners(from))

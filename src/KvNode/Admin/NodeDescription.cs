@@ -34,6 +34,7 @@ internal sealed class NodeDescription(
             Zone = zone,
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
+            Overload = repair.Node.Refusals.Overload(),
             Hints = HintsOf(hints),
             Repairs = Repairs(),
             AntiEntropy = RepairReadings.AntiEntropy(repair),

@@ -82,10 +82,10 @@ internal static class HealthReasons
             ReturnOrRemove);
     }
 
+    public static string Listed(string[] names) => string.Join(", ", names.Take(MostNamed))
+        + (names.Length > MostNamed ? $" and {names.Length - MostNamed} more" : "");
+
     private static bool IsAbsent(MemberHealth node) => node.Faults.Any(fault => fault.Kind == FaultKind.Unreachable);
 
     private static string Some(IEnumerable<string> details) => string.Join("; ", details.Take(MostDetails));
-
-    private static string Listed(string[] names) => string.Join(", ", names.Take(MostNamed))
-        + (names.Length > MostNamed ? $" and {names.Length - MostNamed} more" : "");
 }

@@ -77,6 +77,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         if (!settings.Http.Enabled)
             return null;
         FailureAssemblies.Load();
+        node.Meter.CreateObservableCounter(
+            "kv.admission.refusals", () => node.Refusals.Total, "{request}",
+            "Requests that have waited for admission in vain.");
         var parts = new NodeParts
         {
             Front = front,
@@ -86,6 +89,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Traffic = traffic,
             Meter = node.Meter,
             Memory = node.ClientMemory,
+            OnRefused = node.Refusals.Add,
             Share = OwnShare,
             QueueResponse = static response => ReaderThread.Queue(response),
         };

@@ -17,6 +17,9 @@ internal sealed record NodeContext(
     /// <summary>Where the listener's requests can be sampled.</summary>
     public LoadTap Load { get; init; } = new();
 
+    /// <summary>Where the listener reports the requests that overload has refused.</summary>
+    public RefusalRecorder Refusals { get; } = new(Time);
+
     /// <summary>Bounds the values of the requests that this node coordinates.</summary>
     public MemoryBudget ClientMemory { get; init; } = new(long.MaxValue);
 

@@ -19,7 +19,7 @@ internal static class Display
 
     public static string Partitions(int count) => count == 1 ? "1 partition" : $"{count} partitions";
 
-    public static string Share(int part, int whole) =>
+    public static string Share(long part, long whole) =>
         string.Create(CultureInfo.InvariantCulture, $"{100.0 * part / whole:0.#} %");
 
     public static string Duration(TimeSpan time) => time switch

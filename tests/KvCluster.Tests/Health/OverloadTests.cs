@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Health;
@@ -46,6 +47,35 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
         Assert.True(Array.TrueForAll(failedProbes, probe => probe is null), string.Join('\n', failedProbes));
         _ring.SlowDisks(TimeSpan.Zero);
         await WriteThroughEachNode();
+    }
+
+    [Fact]
+    public async Task The_report_warns_of_an_overload_and_names_its_client_until_it_ends()
+    {
+        await _ring.StartStopped();
+        await WriteThroughEachNode();
+        using var client = new KvClient(_ring[0].Url);
+        using var end = new CancellationTokenSource();
+
+        _ring.SlowDisks(TimeSpan.FromMilliseconds(300));
+        var callers = Task.WhenAll(Enumerable.Range(0, Callers).Select(caller => Call(caller, end.Token)));
+        try
+        {
+            await Shows("/v0/cluster?brief=1", @"overloaded: [^""]* client is \S*127\.0\.0\.1\S* with 100 %");
+            await Shows("/metrics", @"\nkv_admission_refusals_total [1-9]");
+            await Shows("/metrics", @"\nkv_admission_window_bytes\{window=""writes""\} [1-9]");
+        }
+        finally
+        {
+            await end.CancelAsync();
+            await callers;
+        }
+
+        await Shows("/v0/cluster?brief=1", "^(?!.*overloaded).*healthy");
+
+        Task Shows(string path, string pattern) => Eventually.Holds(
+            () => client.Call(HttpMethod.Get, path), answer => Regex.IsMatch(answer.Body, pattern),
+            $"{path} matches {pattern}", Eventually.Patience, everyMs: 250);
     }
 
     public void Dispose() => _ring.Dispose();

@@ -10,6 +10,7 @@ public sealed class AlertTests
     private const string Remaining = "kv_transfer_remaining_bytes";
     private const string UpInA = "kv_zone_members_up{ring_zone='a'}";
     private const string UpInB = "kv_zone_members_up{ring_zone='b'}";
+    private const string Refusals = "kv_admission_refusals_total";
     private const string TimeLeft = "kv_access_certificate_time_left_seconds";
 
     private static readonly string Rules = Repository.PathOf("docs/monitoring/kv-rules.yml");
@@ -25,6 +26,9 @@ public sealed class AlertTests
         Ring("joiner-awaits-others").With("kv_ready", 0).With("kv_ring_place{place='joining'}", 1)
             .With(Remaining, "900-1x40", node: 1),
         Ring("no-repair-in-a-move").WithAll("kv_ring_moving", 1).With("kv_repair_oldest_age_seconds", 7200),
+        Ring("lone-refusals").With(Refusals, "0+1x40"),
+        Ring("one-burst").With(Refusals, "0+0x34 9000+0x5"),
+        Ring("overload-is-over").With(Refusals, "0+600x37 22200+0x2"),
         Ring("zone-a-degraded").WithAll(UpInA, 1),
         Ring("one-doubts").Judged(Degraded, "healthy", "healthy"),
         Ring("one-view-differs").With(UpInA, 0).With(UpInB, 1),
@@ -57,6 +61,7 @@ public sealed class AlertTests
         Ring("other-zone", "KvZoneNotApplied").With("kv_zone_differs", 1),
         Ring("failing", "KvRequestsFail").With("kv_requests_total{outcome='failed'}", "0+15x40"),
         Ring("refusing", "KvRequestsRefused").With("kv_requests_refused_total", "0+1x40"),
+        Ring("overloaded", "KvRingOverloaded").With(Refusals, "0+600x40"),
         Ring("dropped-hints", "KvHintsDropped").With("kv_hints_dropped_total{reason='too_old'}", "0+1x40"),
         Ring("old-hints", "KvHintsOld").With("kv_hints_oldest_age_seconds", 4000),
         Ring("damaged", "KvDamagedRows").With("kv_damaged_rows", 1),

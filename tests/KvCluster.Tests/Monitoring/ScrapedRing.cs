@@ -29,6 +29,7 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
         ["kv_requests_total{outcome='ok'}"] = "0+10000x40",
         ["kv_requests_total{outcome='failed'}"] = "0+1x40",
         ["kv_requests_refused_total"] = Always(7),
+        ["kv_admission_refusals_total"] = Always(7),
         ["kv_hints_dropped_total{reason='moved'}"] = "0+1x40",
         ["kv_hints_oldest_age_seconds"] = Always(60),
         ["kv_damaged_rows"] = Always(0),

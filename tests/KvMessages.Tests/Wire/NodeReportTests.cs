@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Google.Protobuf;
 using KvMessages.Admin;
+using KvMessages.Sampling;
 using Proto = KvMessages.Wire.Proto;
 
 namespace KvMessages.Tests.Wire;
@@ -22,6 +23,18 @@ public sealed class NodeReportTests
     [Fact]
     public void A_report_without_a_list_where_one_belongs_is_refused_with_a_reason() => Assert.Contains(
         "Peers", Assert.Throws<SerializationException>(() => Read(json => json["peers"] = null)).Message);
+
+    [Fact]
+    public void An_overload_travels_beside_the_JSON_that_older_releases_read()
+    {
+        var clients = new Ranking([new(new("", "shop"), new LoadCounts { Writes = 70 }, Uncounted: 0)], Unlisted: 0);
+        var bytes = MessageFormat.Write(Report with { Overload = new RefusedWork(5, 90, clients) });
+
+        var overload = ((NodeReport)MessageFormat.Read(bytes, "NR")).Overload!;
+        Assert.Equal((5L, 90L), (overload.Requests, overload.Cost));
+        Assert.Equal(("shop", 70L), overload.LargestClient);
+        Assert.Equal(ToProto.Map(Report).Json, Proto.NodeReport.Parser.ParseFrom(bytes).Json);
+    }
 
     private static object Read(Action<JsonObject> change)
     {

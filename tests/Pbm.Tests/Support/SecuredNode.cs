@@ -1,3 +1,4 @@
+using System.CommandLine;
 using System.Diagnostics.Metrics;
 using KvNode;
 using KvNode.Access;
@@ -36,14 +37,14 @@ internal sealed class SecuredNode : IAsyncDisposable
         .Single(record => record.Id.Id == ListeningEvent && record.Category == typeof(CommandServer).FullName)
         .Message.Split("https://")[1];
 
-    public async Task StartAsync(AccessSettings? settings = null)
+    public async Task StartAsync(AccessSettings? settings = null, Command? palette = null)
     {
         settings ??= AccessSettings.Default;
         _access = NodeAccess.Load(settings with { Folder = Folder.Path }, "localhost", TimeProvider.System)!;
         var counter = CommandAccess.CreateCounter(_meter);
         _refusals = new(counter);
         _running = await CommandServer.StartAsync(
-            TestNode.Settings, [Text.Create()], new(_access, counter, _log.CreateLogger("")), _loggers,
+            TestNode.Settings, [palette ?? Text.Create()], new(_access, counter, _log.CreateLogger("")), _loggers,
             TimeProvider.System);
     }
 

@@ -27,7 +27,7 @@ public sealed class CoreTests
         "ProbeSchedule", "ProbeEcho", "Witnesses", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
-        "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention",
+        "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention", "RecentRefusals",
         "SpaceSaving", "Ranking", "TopReport", "WindowSize", "FairQueue",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",

@@ -66,6 +66,10 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
         return null;
     }
 
+    /// <summary>Whether the caller could run a command of the role admin. Counts no refusal.</summary>
+    public bool AllowsAdmin(HttpContext context) =>
+        !access.Settings.Enforce || access.Keys.FindBearer(context.Request.Headers.Authorization) is { Admin: true };
+
     /// <summary>Cancels <paramref name="revoked"/> if the key loses the role before the result is disposed.</summary>
     public IDisposable Watch(string? authorization, Requirement? needs, CancellationTokenSource revoked) =>
         _revocations.Register(() =>

@@ -97,7 +97,7 @@ internal sealed class CommandApplication(
             await context.Response.StartAsync(end.Token);
             await context.Response.Body.FlushAsync(end.Token);
             using var watch = access?.Watch(context.Request.Headers.Authorization, needs, revoked);
-            await CommandTree.RunAsync(given, Reply, end.Token);
+            await CommandTree.RunAsync(given, access?.AllowsAdmin(context) ?? true, Reply, end.Token);
         }
         catch (OperationCanceledException) when (revoked.IsCancellationRequested)
         {

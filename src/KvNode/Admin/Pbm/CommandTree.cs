@@ -65,7 +65,8 @@ internal sealed class CommandTree
     /// <param name="reply">Receives each part of the output as it is produced.</param>
     /// <param name="end">Cancels the command.</param>
     /// <exception cref="CommandFailedException">The command failed.</exception>
-    public static async Task RunAsync(ParseResult given, Func<CommandReply, Task> reply, CancellationToken end)
+    public static async Task RunAsync(
+        ParseResult given, bool isAdmin, Func<CommandReply, Task> reply, CancellationToken end)
     {
         if (CommandIn(given) is not { } command)
         {
@@ -74,7 +75,7 @@ internal sealed class CommandTree
         }
 
         await foreach (var answer in command.Run(given, end))
-            await reply(new CommandReply(TextOf(answer, given), 0));
+            await reply(new CommandReply(TextOf(isAdmin ? answer.ForAdmins ?? answer : answer, given), 0));
     }
 
     /// <summary>Help clears the parser's errors, so a command with surplus words would otherwise run.</summary>

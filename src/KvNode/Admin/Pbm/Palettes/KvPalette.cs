@@ -58,7 +58,10 @@ internal sealed class KvPalette(KvSources sources)
         ParseResult given, DescribeCluster form, Func<ClusterReport, string> show)
     {
         var report = await AskAsync<ClusterReport>(form);
-        yield return AnswerOf(report, show);
+        yield return AnswerOf(report, show) with
+        {
+            ForAdmins = report.AdminWarnings is null ? null : AnswerOf(report.ForAdmins(), show),
+        };
         _check.ThrowIfUnhealthy(given, report);
     }
 
