@@ -13,6 +13,9 @@ internal sealed class GrpcCall
     /// <summary>The status of etcd's "too many requests", which it says before it proposes a write.</summary>
     private const string ResourceExhausted = "8";
 
+    /// <summary>etcd 3.4 gives that refusal no status of its own, so all such errors count as refusals.</summary>
+    private const string Unclassified = "2";
+
     private readonly ArrayBufferWriter<byte> _message = new();
     private readonly ArrayBufferWriter<byte> _reply = new();
     private TaskCompletionSource<Answer> _answer = new();
@@ -49,7 +52,7 @@ internal sealed class GrpcCall
     /// <summary>Continues the caller on this thread.</summary>
     /// <param name="failure">Null = the reply is complete.</param>
     public void End(string? failure) => _answer.SetResult((failure ?? FailureOfReply()) is { } reason
-        ? new Answer(reason, IsRefusal: GrpcStatus == ResourceExhausted)
+        ? new Answer(reason, IsRefusal: GrpcStatus is ResourceExhausted or Unclassified)
         : Answer.Success);
 
     private string? FailureOfReply()

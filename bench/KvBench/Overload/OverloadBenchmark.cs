@@ -3,7 +3,8 @@ using KvBench.Comparison;
 namespace KvBench.Overload;
 
 /// <summary>Floods each ring in turn with multiples of its capacity, while a modest neighbour writes too.</summary>
-internal sealed class OverloadBenchmark(IReadOnlyList<Ring> rings, ComparisonOptions options)
+/// <param name="connections">The flood's limit of unanswered requests, for each server.</param>
+internal sealed class OverloadBenchmark(IReadOnlyList<Ring> rings, ComparisonOptions options, int connections)
 {
     public const int NeighbourRate = 50;
 
@@ -55,6 +56,11 @@ internal sealed class OverloadBenchmark(IReadOnlyList<Ring> rings, ComparisonOpt
     private static IEnumerable<IEnumerable<IStoreClient>> ByServer(IStoreClient[] clients, Ring ring) =>
         clients.Index().GroupBy(client => client.Index % ring.Size, client => client.Item);
 
+    /// <summary>Thousands of new connections during a turn would leave the generator no time to send.</summary>
+    private static Task Open(IEnumerable<IStoreClient> clients) => Parallel.ForEachAsync(
+        clients, new ParallelOptions { MaxDegreeOfParallelism = 64 },
+        async (client, _) => await client.Ask(NeighbourLoad.Next(0, Random.Shared)));
+
     private static async Task<T> Turn<T>(Ring ring, string title, Func<Task<T>> measure)
     {
         Console.WriteLine($"{title}, {ring.Name}");
@@ -82,11 +88,12 @@ internal sealed class OverloadBenchmark(IReadOnlyList<Ring> rings, ComparisonOpt
 
     private async Task<OverloadRun> Flood(Ring ring, Workload load, double capacity, double factor)
     {
-        var flooders = ring.Connect(ring.Size * PacedLoad.Connections, WayTo(ring));
+        var flooders = ring.Connect(ring.Size * connections, WayTo(ring));
         var neighbours = ring.Connect(NeighbourConnections, WayTo(ring) with { IsNeighbour = true });
         using var flood = new PacedLoad(ByServer(flooders, ring), load) { MaxLag = MaxLag };
         using var neighbour = new PacedLoad(ByServer(neighbours, ring), NeighbourLoad);
-        await NeighbourLoad.Over(neighbours, seed: 1).Run(RingLoads.LeadIn);
+        var mostInFlight = (int)(factor * capacity * PacedLoad.Timeout.TotalSeconds);
+        await Open(flooders.TakeLast(mostInFlight).Concat(neighbours));
 
         var end = Task.Delay(Margin + options.Turn + Margin);
         var timelines = await Task.WhenAll(flood.Run(factor * capacity, end), neighbour.Run(NeighbourRate, end));
