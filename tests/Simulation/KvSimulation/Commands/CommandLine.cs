@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KvSimulation.Overload;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Commands;
@@ -11,6 +12,11 @@ internal static class CommandLine
 
     private static readonly Option<int> Seeds =
         new("--seeds") { Description = "how many seeds, counted upwards", DefaultValueFactory = _ => 1 };
+
+    private static readonly Option<bool> Overload = new("--overload")
+    {
+        Description = "floods a ring with slow disks; only --nodes and --set change such a run",
+    };
 
     private static readonly Option<double?> Hours =
         new("--hours") { Description = "virtual time under load for each seed [default: 12 to 33 seconds]" };
@@ -123,7 +129,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Crowds, Lasting, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Crowds, Lasting, Overload, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -131,10 +137,11 @@ internal static class CommandLine
 
     private static int Run(ParseResult parsed, string[] arguments)
     {
-        var runner = new SeedRunner(seed => OptionsOf(parsed, seed), parsed.GetValue(HistoryFolder));
+        var runner = new SeedRunner(parsed.GetValue(HistoryFolder));
+        var isOverload = parsed.GetValue(Overload);
         if (parsed.GetValue(Serve))
         {
-            runner.Serve();
+            SeedRunner.Serve(RunSeed);
             return 0;
         }
 
@@ -144,9 +151,15 @@ internal static class CommandLine
         using var processes = new SeedProcesses([.. arguments, Serve.Name], parallel);
         return new RunCommand(
             parsed.GetValue(UntilObjection),
-            Replay(arguments),
-            parsed.GetValue(Shrink) ? seed => ShrinkReport.Write(Plan.Of(OptionsOf(parsed, seed)), Console.Out) : null)
-            .Run(seeds.Length == 1 ? seeds.Select(runner.Run) : processes.Run(seeds));
+            Replay(isOverload ? arguments : [.. arguments, Shrink.Name]),
+            parsed.GetValue(Shrink) && !isOverload ? ShrinkSeed : null)
+            .Run(seeds.Length == 1 ? seeds.Select(RunSeed) : processes.Run(seeds));
+
+        SeedReport RunSeed(ulong seed) => isOverload
+            ? runner.Run(OverloadProfile.Of(seed, parsed.GetValue(Nodes)) with { Set = parsed.GetValue(Set) ?? [] })
+            : runner.Run(OptionsOf(parsed, seed));
+
+        void ShrinkSeed(ulong seed) => ShrinkReport.Write(Plan.Of(OptionsOf(parsed, seed)), Console.Out);
     }
 
     /// <summary>The same runs, but for what each seed has of its own.</summary>

@@ -6,7 +6,7 @@ namespace KvSimulation.Commands;
 
 /// <summary>Says what came of seeds, in their order.</summary>
 /// <param name="untilObjection">Whether the first seed with an objection is the last one.</param>
-/// <param name="replay">The command without its seeds.</param>
+/// <param name="replay">The command that tells the story of a seed, without the seed.</param>
 /// <param name="shrink">Looks for what is left of a seed that fails; null = nobody does.</param>
 internal sealed class RunCommand(bool untilObjection, string replay, Action<ulong>? shrink)
 {
@@ -60,10 +60,12 @@ internal sealed class RunCommand(bool untilObjection, string replay, Action<ulon
             Console.WriteLine(objection);
         if (report.Objections.Count > MostObjections)
             Console.WriteLine($"... and {report.Objections.Count - MostObjections} more");
+        foreach (var note in report.Notes)
+            Console.WriteLine($"  {note}");
         if (report.Objections.Count == 0)
             return;
         if (shrink is null)
-            Console.WriteLine($"the story of it: {replay} --seed {report.Seed} --shrink --history histories");
+            Console.WriteLine($"the story of it: {replay} --seed {report.Seed} --history histories");
         shrink?.Invoke(report.Seed);
     }
 

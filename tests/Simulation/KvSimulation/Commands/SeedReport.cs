@@ -24,4 +24,7 @@ internal sealed record SeedReport
     public required ulong Trace { get; init; }
 
     public required TimeSpan Virtual { get; init; }
+
+    /// <summary>The lines of an overload run's plan and figures.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
 }

@@ -1,21 +1,26 @@
 using System.Text.Json;
 using KvHistory.Files;
 using KvHistory.Timelines;
+using KvSimulation.Overload;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Commands;
 
 /// <summary>Runs seeds in this process, one after the other.</summary>
-/// <param name="optionsOf">The options of a seed.</param>
 /// <param name="folder">Gets each history, and what the nodes have logged; null = nothing is kept.</param>
-internal sealed class SeedRunner(Func<ulong, RunOptions> optionsOf, string? folder)
+internal sealed class SeedRunner(string? folder)
 {
-    public SeedReport Run(ulong seed)
+    public SeedReport Run(OverloadPlan plan)
     {
-        var plan = Plan.Of(optionsOf(seed));
-        if (folder is not null)
-            Directory.CreateDirectory(folder);
-        using var log = folder is null ? null : File.CreateText(PathOf(seed, "log"));
+        using var log = OpenLog(plan.Seed);
+        using var timeline = folder is null ? null : File.CreateText(PathOf(plan.Seed, "timeline"));
+        return OverloadRun.Of(plan, log, timeline);
+    }
+
+    public SeedReport Run(RunOptions options)
+    {
+        var (seed, plan) = (options.Seed, Plan.Of(options));
+        using var log = OpenLog(seed);
         var result = SimulationRun.Of(plan, log);
         if (folder is not null)
             Save(seed, result);
@@ -34,10 +39,18 @@ internal sealed class SeedRunner(Func<ulong, RunOptions> optionsOf, string? fold
     }
 
     /// <summary>Runs the seeds that standard input names, a line each, and writes a line of JSON for each.</summary>
-    public void Serve()
+    public static void Serve(Func<ulong, SeedReport> run)
     {
         while (Console.In.ReadLine() is { } seed)
-            Console.WriteLine(JsonSerializer.Serialize(Run(ulong.Parse(seed))));
+            Console.WriteLine(JsonSerializer.Serialize(run(ulong.Parse(seed))));
+    }
+
+    private StreamWriter? OpenLog(ulong seed)
+    {
+        if (folder is null)
+            return null;
+        Directory.CreateDirectory(folder);
+        return File.CreateText(PathOf(seed, "log"));
     }
 
     private void Save(ulong seed, RunResult result)

@@ -53,6 +53,13 @@ internal sealed class SimulatedStore : IExtension
 
     public void Record(StoredPayload payload) => _node.World.Record(payload.Digest());
 
+    /// <summary>Makes the next group wait for as long as the disk needs for this event.</summary>
+    public void Charge(object @event, StoredPayload payload)
+    {
+        if (_node.Disk.Throughput is { } throughput)
+            _node.Disk.Occupy(throughput.TimeOf(@event, payload.Bytes.Length));
+    }
+
     private static (Task Task, Action<Exception?> Done) Completion()
     {
         var completion = new TaskCompletionSource();

@@ -48,6 +48,7 @@ internal sealed class WrittenEvents(SimulatedStore store, DateTimeOffset now)
     {
         var payload = StoredPayload.Of(persistent.Payload, store.System);
         store.Record(payload);
+        store.Charge(persistent.Payload, payload);
         return new StoredEvent(persistent.PersistenceId, persistent.SequenceNr, now, payload, persistent.WriterGuid);
     }
 }

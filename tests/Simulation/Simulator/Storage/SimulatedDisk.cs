@@ -11,8 +11,12 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     private readonly SimulationRandom _times = node.World.Random($"disk times of {node.Name}");
     private readonly SimulationRandom _losses = node.World.Random($"disk losses of {node.Name}");
     private readonly SimulationRandom _room = node.World.Random($"disk room of {node.Name}");
+    private TimeSpan _busyUntil;
 
     public DiskTimes Times { get; set; } = new();
+
+    /// <summary>Limits the journal's writes; null = their size does not matter.</summary>
+    public DiskThroughput? Throughput { get; set; }
 
     /// <summary>Each sync takes this much longer than its <see cref="Times"/> say.</summary>
     public TimeSpan SyncDelay { get; set; }
@@ -32,6 +36,8 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     /// <summary>Answers nothing, until <see cref="Release"/>.</summary>
     public bool IsStalled { get; private set; }
 
+    private TimeSpan Backlog => _busyUntil > node.World.Now ? _busyUntil - node.World.Now : TimeSpan.Zero;
+
     /// <summary>The file of that name, as an earlier process has left it; a new one if there is none.</summary>
     /// <inheritdoc cref="SimulatedFile{T}" path="/param"/>
     public SimulatedFile<T> Open<T>(string name, Func<T> create, Func<T, T> copy)
@@ -49,8 +55,12 @@ internal sealed class SimulatedDisk(SimulatedNode node)
     public void Perform(DiskOperation operation, Action<Exception?> done)
     {
         var process = node.Process;
-        node.World.After(TimeOf(operation), () => Finish(process, operation, done), process);
+        var wait = operation == DiskOperation.Write ? Backlog : TimeSpan.Zero;
+        node.World.After(wait + TimeOf(operation), () => Finish(process, operation, done), process);
     }
+
+    /// <summary>Keeps the disk busy for so much longer. Only writes through <see cref="Perform"/> wait.</summary>
+    public void Occupy(TimeSpan time) => _busyUntil = node.World.Now + Backlog + time;
 
     /// <summary>
     /// As <see cref="Perform"/>, for code that blocks its thread: time passes for the actor that calls it only.

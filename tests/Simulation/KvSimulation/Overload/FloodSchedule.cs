@@ -1,0 +1,28 @@
+namespace KvSimulation.Overload;
+
+/// <summary>When a flood and its stall happen, and which times are judged.</summary>
+internal sealed class FloodSchedule
+{
+    public FloodSchedule(OverloadPlan plan, TimeSpan start)
+    {
+        // The first requests of the flood have had their answer by then.
+        var settled = start + plan.Timeout;
+        Stall = plan.HasStall ? new Period(settled, settled + plan.Stall) : default;
+        Excused = plan.HasStall ? Stall with { Until = Stall.Until + OverloadPlan.Recovery } : default;
+        var from = plan.HasStall ? Excused.Until : settled;
+        // Long enough to include one of the admission's measurements of the latency without load.
+        Measured = new Period(from, from + TimeSpan.FromSeconds(6));
+        Whole = new Period(start, Measured.Until);
+    }
+
+    public Period Whole { get; }
+
+    /// <summary>Empty without a stall.</summary>
+    public Period Stall { get; }
+
+    /// <summary>The stall and the recovery from it, in which writes may fail.</summary>
+    public Period Excused { get; }
+
+    /// <summary>The useful work is counted in this time.</summary>
+    public Period Measured { get; }
+}
