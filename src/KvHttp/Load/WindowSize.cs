@@ -75,7 +75,8 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
         var isDue = period != _period && intoPeriod < overloadWait.Ticks;
         // On slow hardware an empty window idles for long, so most periods are left out.
-        if (isDue && (_size == _min || (IsOverloaded(now) && (_slowMeasurements < 2 || period % 4 == 0))))
+        var isSlow = _slowMeasurements >= 2 || UsualFor(_recent?.Trips ?? 1) > 5 * _allowance;
+        if (isDue && (_size == _min || (IsOverloaded(now) && (!isSlow || period % 4 == 0))))
             _measuring = (now + drain, now + 2 * drain + overloadWait, HasSample: false);
         else if (now >= _measuring?.Until)
             EndMeasuring();
@@ -130,20 +131,21 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
 
     private void Resize(in Averages recent, bool mayShrink, TimeSpan now)
     {
-        var usual = UsualFor(recent.Trips);
+        // A transaction meets the same queue on each of its trips, and has a longer deadline.
+        var (usual, allowance) = (UsualFor(recent.Trips), _allowance * Math.Max(1, recent.Trips / 2));
         var queued = recent.Latency - usual;
-        var fitting = recent.Load * Math.Min(MaxGrowth, (usual + _allowance) / recent.Latency);
-        if (queued > 2 * _allowance && mayShrink)
+        var fitting = recent.Load * Math.Min(MaxGrowth, (usual + allowance) / recent.Latency);
+        if (queued > 2 * allowance && mayShrink)
         {
             _size = Math.Clamp((long)fitting, _min, Math.Max(_min, _size));
             _hasMetLimit = true;
             PostponeCalm(now);
         }
-        else if (queued < _allowance)
+        else if (queued < allowance)
         {
             // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
-            var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), _allowance / MaxGrowth);
-            var hoped = (recent.Load - recent.Cost) * _allowance / added;
+            var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), allowance / MaxGrowth);
+            var hoped = (recent.Load - recent.Cost) * allowance / added;
             _size = Math.Clamp((long)(_hasMetLimit ? fitting : Math.Max(fitting, hoped)), _size, _max);
         }
     }
