@@ -7,7 +7,7 @@ internal static class OverloadProfile
     public static OverloadPlan Of(ulong seed, int? nodes = null)
     {
         var chance = new SimulationRandom(seed, "overload");
-        var drawn = chance.Chance(0.03) ? 30 : Draw(3, 3, 3, 3, 3, 4, 5, 7);
+        var drawn = chance.Chance(0.01) ? 30 : Draw(3, 3, 3, 3, 3, 4, 5, 7);
         var ring = nodes ?? drawn;
         ArgumentOutOfRangeException.ThrowIfLessThan(ring, OverloadPlan.Copies, nameof(nodes));
         var size = ring == 3 ? Draw(100, 4_000, 16_000, 16_000, 40_000, 100_000, 250_000) : Draw(40_000, 100_000);
