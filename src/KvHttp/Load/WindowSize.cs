@@ -17,6 +17,9 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     /// <summary>Unlike a lone write, one among many first waits for the commit that is under way.</summary>
     private const double BusyFactor = 1.5;
 
+    /// <summary>A missed deadline hides the real latency, and a few misses must outweigh many timely answers.</summary>
+    private const int MissFactor = 3;
+
     private readonly double _allowance = overloadWait.TotalSeconds / 2;
     private readonly long _max = max;
     private readonly long _min = Math.Min(Smallest, max);
@@ -26,9 +29,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     /// <summary>The seconds that one trip to the replicas takes without load; null = not seen yet.</summary>
     private double? _baseline;
 
-    /// <summary>Answers have been late since the node was last calm, so the ring's limit is near.</summary>
-    private bool _hasMetLimit;
+    /// <summary>Up to here the window grows quickly: half of the size at which answers last turned late.</summary>
+    private long _safeSize = max;
 
+    private bool _isLate;
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
     private long _period;
@@ -50,7 +54,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         if (now >= _calmAt)
         {
             _size = Math.Max(_size, calmSize);
-            _hasMetLimit = false;
+            _safeSize = _max;
         }
 
         PostponeCalm(now);
@@ -93,7 +97,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         if (isServed && (request.IsAlone || isLight))
             LearnBaseline(latency / work.Trips, request.At, now);
 
-        var seen = new Averages(request.Load, work.Cost, latency, work.Trips);
+        var seen = new Averages(request.Load, work.Cost, isServed ? latency : MissFactor * latency, work.Trips);
         // The averages span about half a window.
         var recent = _recent?.Toward(seen, Math.Min(0.5, 2.0 * work.Cost / request.Load)) ?? seen;
         _recent = recent;
@@ -136,8 +140,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         var fitting = recent.Load * Math.Min(MaxGrowth, (usual + allowance) / recent.Latency);
         if (queued > 2 * allowance && mayShrink)
         {
+            if (!_isLate)
+                _safeSize = _size / 2;
+            _isLate = true;
             _size = Math.Clamp((long)fitting, _min, Math.Max(_min, _size));
-            _hasMetLimit = true;
             PostponeCalm(now);
         }
         else if (queued < allowance)
@@ -145,7 +151,8 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
             // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
             var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), allowance / MaxGrowth);
             var hoped = (recent.Load - recent.Cost) * allowance / added;
-            _size = Math.Clamp((long)(_hasMetLimit ? fitting : Math.Max(fitting, hoped)), _size, _max);
+            _size = Math.Clamp((long)Math.Max(fitting, Math.Min(hoped, _safeSize)), _size, _max);
+            _isLate = false;
         }
     }
 

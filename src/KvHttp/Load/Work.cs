@@ -9,8 +9,8 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>A small request takes about as much processor time as so many bytes of a large value.</summary>
     public const int Unit = 2 << 10;
 
-    /// <summary>Two trips each for the intents, the decision and the values.</summary>
-    private const int TransactionTrips = 6;
+    /// <summary>Its reads and its ballots for the intents, the decision and the values.</summary>
+    private const int TransactionTrips = 8;
 
     /// <summary>It may wait for other requests of its keys.</summary>
     public bool HasBallots { get; init; }
