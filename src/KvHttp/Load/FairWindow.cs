@@ -89,7 +89,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         ITimer timer;
         lock (_lock)
         {
-            _size?.OnFull(queued.Arrived, limits.CalmSize);
+            _size?.OnFull(queued.Arrived, limits.CalmSizeFor(queued.Work));
             place = _queue.Add(queued.Flow.Line, queued);
             timer = time.CreateTimer(GiveUp, place, RefusalDue(queued), Timeout.InfiniteTimeSpan);
             // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.

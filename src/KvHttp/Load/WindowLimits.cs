@@ -14,18 +14,13 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
 
     private const long MaxReads = 256 << 20;
 
-    /// <summary>The bytes a second that a burst may expect of a ring whose answers come too late to tell.</summary>
+    /// <summary>The most bytes a second that a burst may expect before any answer has come.</summary>
     private const long AssumedRate = 24 << 20;
 
-    /// <inheritdoc cref="HttpSettings.HardwareLatency"/>
-    public Func<TimeSpan> HardwareLatency { get; init; } = static () => TimeSpan.Zero;
+    /// <summary>With three copies, each disk takes as much as three coordinators send.</summary>
+    private const int WindowsPerDisk = 3;
 
-    /// <summary>
-    /// What a burst finds on a calm node. Up to a latency of 100 ms the window grows in time. Beyond that it must cover
-    /// the wait for the first answers, but only up to 400 ms, since a stall looks like slow hardware.
-    /// </summary>
-    public long CalmSize =>
-        Math.Min(MaxSize, FirstSize + (long)(AssumedRate * Math.Clamp(HardwareLatency().TotalSeconds - 0.1, 0, 0.3)));
+    public Func<Hardware> Hardware { get; init; } = static () => default;
 
     /// <summary>Reads begin with much room, since one that misses its deadline leaves nothing behind.</summary>
     public static WindowLimits OfReads(HttpSettings settings) =>
@@ -36,13 +31,24 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
         var most = Math.Min(Math.Max(MaxWrites, 8L * settings.MaxValueSize), settings.MaxBytesPerPeer / 2);
         return new(RequestsOf(settings), Math.Min(FirstWrites, most), most, settings.OverloadWait)
         {
-            HardwareLatency = settings.HardwareLatency,
+            Hardware = settings.Hardware,
         };
     }
 
     /// <summary>These requests wait for their rivals, so their latency says nothing about the load.</summary>
     public static WindowLimits OfBusyKeys(HttpSettings settings) =>
         new(Math.Max(1, settings.MaxInFlight / 2), MaxWrites, MaxWrites, OverloadWait: null);
+
+    /// <summary>
+    /// What a burst finds on a calm node. Few large values fit the first window, and above a latency of 100 ms it grows
+    /// too late for the others. So it covers the wait, but at most 400 ms, since a stall looks like slow hardware.
+    /// </summary>
+    public long CalmSizeFor(in Work work)
+    {
+        var (latency, diskRate) = work.IsLarge ? Hardware() : default;
+        var rate = Math.Min(AssumedRate, diskRate / WindowsPerDisk);
+        return Math.Min(MaxSize, FirstSize + (long)(rate * Math.Clamp(latency.TotalSeconds - 0.1, 0, 0.3)));
+    }
 
     /// <summary>Leaves a sixteenth of a peer's limit to hints, repairs and the reads of watches.</summary>
     private static int RequestsOf(HttpSettings settings) =>

@@ -157,8 +157,8 @@ public sealed record HttpSettings
     /// <summary>Why some keys, or all, have no majority now; null = all have one. Called from any thread.</summary>
     internal Func<(string Explanation, bool IsTotal)?> Outage { get; init; } = () => null;
 
-    /// <summary>A round trip to a majority plus a commit, as probes see them. Called from any thread.</summary>
-    internal Func<TimeSpan> HardwareLatency { get; init; } = () => TimeSpan.Zero;
+    /// <summary>Called from any thread.</summary>
+    internal Func<Hardware> Hardware { get; init; } = () => default;
 
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

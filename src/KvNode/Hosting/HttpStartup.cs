@@ -47,6 +47,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         SlowTransfer = settings.Memory.SlowTransfer,
     };
 
+    public static Hardware HardwareOf(Replication replication, CommitTimer commits) =>
+        new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond);
+
     public IActorRef StartFront(Coordinators coordinators, RingGrace grace)
     {
         var watches = new WatchLimits(settings.Watch, settings.Range, settings.Replication)
@@ -183,7 +186,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Outage = () => LocalVerdict.Of(replication) is { Outage: { } outage } verdict
                 ? (RingVerdict.TextOf(outage), verdict.ServesNothing)
                 : null,
-            HardwareLatency = () => replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero,
+            Hardware = () => HardwareOf(replication, node.Commits),
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             Secure = Secure(),

@@ -24,6 +24,7 @@ public sealed class NodeHost : IAsyncDisposable
         Coordinators = coordinators;
         _http = http;
         Replication = replication;
+        Commits = node.Commits;
     }
 
     /// <summary>Where it listens; empty without a listener.</summary>
@@ -46,6 +47,8 @@ public sealed class NodeHost : IAsyncDisposable
 
     /// <summary>What its coordinators share.</summary>
     internal Replication Replication { get; }
+
+    internal CommitTimer Commits { get; }
 
     /// <summary>Done when the node has ended, for whatever reason.</summary>
     /// <remarks>If its files were deleted or replaced, only a new process can start a node in that folder.</remarks>

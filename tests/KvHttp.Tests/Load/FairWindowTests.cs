@@ -104,12 +104,13 @@ public sealed class FairWindowTests
     }
 
     [Theory]
-    [InlineData(5, 1)]
-    [InlineData(300, 6)]
-    [InlineData(4000, 8)]
-    public void A_burst_finds_more_room_where_answers_take_long(int milliseconds, int admitted)
+    [InlineData(5, 1e9, 1)]
+    [InlineData(300, 1e9, 6)]
+    [InlineData(300, 2e6, 1)]
+    [InlineData(4000, double.PositiveInfinity, 8)]
+    public void A_burst_finds_more_room_where_fast_disks_answer_late(int milliseconds, double rate, int admitted)
     {
-        var settings = Listener.Settings with { HardwareLatency = () => TimeSpan.FromMilliseconds(milliseconds) };
+        var settings = Listener.Settings with { Hardware = () => new(TimeSpan.FromMilliseconds(milliseconds), rate) };
         var window = new FairWindow(WindowLimits.OfWrites(settings), _time, (_, _) => { });
 
         for (var i = 0; i < 20; i++)

@@ -210,8 +210,8 @@ internal sealed class Journal(
         // The node is stopping, and then refuses these writes.
         if (progress.IsSealed)
             return;
-        _groups.CommitTime = node.Commits.Stop();
         var (writes, group) = _groups.Committed();
+        _groups.CommitTime = node.Commits.Stop(group.Entries.Sum(static entry => (long)entry.Value.Length));
         if (writes.Count > 0)
             _metrics.Commits.Record(_groups.CommitTime.TotalSeconds);
         _probes.Committed();

@@ -15,6 +15,7 @@ internal sealed class Listener(SimulationWorld world, Machine machine)
         HttpStartup.Configured(machine.Config.Of(machine.Hardware)) with
         {
             TimeProvider = machine.Hardware.TimeProvider,
+            Hardware = () => HttpStartup.HardwareOf(machine.Node!.Replication, machine.Node.Commits),
         },
         onRefused: static (_, _) => { },
         CancellationToken.None);

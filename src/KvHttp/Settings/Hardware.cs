@@ -1,0 +1,6 @@
+namespace KvHttp.Settings;
+
+/// <summary>What a node has measured of its links and its disk.</summary>
+/// <param name="Latency">A round trip to a majority, plus a commit.</param>
+/// <param name="BytesPerSecond">Of its journal; infinite if not known.</param>
+internal readonly record struct Hardware(TimeSpan Latency, double BytesPerSecond);
