@@ -103,10 +103,14 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
             return await queued.Task;
     }
 
-    /// <summary>A crowd that retries at once is refused half as often if it hears just before its timeout.</summary>
-    private static TimeSpan RefusalDue(QueuedWork queued) => queued.Flow.Line.Requests.Count > Crowd
-        ? queued.MaxWait + TimeSpan.FromSeconds(Math.Min(1, 0.75 * queued.MaxWait.TotalSeconds))
-        : queued.MaxWait;
+    /// <summary>
+    /// Refusing a small request costs nearly as much as serving it. A crowd that retries at once is refused less often
+    /// if it hears later, though still within its timeout.
+    /// </summary>
+    private static TimeSpan RefusalDue(QueuedWork queued) =>
+        queued is { Flow.Line.Requests.Count: > Crowd, Work.IsLarge: false }
+            ? queued.MaxWait + TimeSpan.FromSeconds(Math.Min(1, queued.MaxWait.TotalSeconds / 2))
+            : queued.MaxWait;
 
     private void GiveUp(object? state)
     {
@@ -138,7 +142,11 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         IsStale(line.Requests.First!.Value, now) ? line.Requests.Last! : line.Requests.First;
 
     private bool IsStale(QueuedWork queued, TimeSpan now) =>
-        _size?.IsOverloaded(now) == true && now - queued.Arrived > queued.MaxWait / 2;
+        (_size?.IsOverloaded(now) == true && now - queued.Arrived > queued.MaxWait / 2)
+        || WouldBeLate(queued.Work, queued.Arrived + queued.Timeout - now, now);
+
+    private bool WouldBeLate(in Work work, TimeSpan left, TimeSpan now) =>
+        _size?.IsOverloaded(now) == true && !_size.CanFinish(work, left);
 
     /// <returns>False if the request must go on waiting.</returns>
     private bool TryDecide(LinkedListNode<QueuedWork> place, TimeSpan now, bool isItsTurn)
@@ -147,7 +155,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         var (flow, work, waited) = (queued.Flow, Fit(queued.Work), now - queued.Arrived);
         if (!(isItsTurn ? _flows.HasRoom(work, Size) : _flows.IsWithinShare(flow, work, Size)))
             return false;
-        if (waited > queued.MaxWait || (IsStale(queued, now) && !_size!.CanFinish(work, queued.Timeout - waited)))
+        if (waited > queued.MaxWait || (waited > LongWait && WouldBeLate(work, queued.Timeout - waited, now)))
         {
             Refuse(place, now);
             return true;
@@ -166,7 +174,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         _queue.Remove(queued.Flow.Line, place, cost: 0);
         if (now - queued.Arrived >= LongWait)
         {
-            _size?.OnRefused(now);
+            _size?.OnOverload(now);
             onRefused(queued.Flow.Client, queued.Work.Cost);
         }
 

@@ -29,10 +29,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     /// <summary>The seconds that one trip to the replicas takes without load; null = not seen yet.</summary>
     private double? _baseline;
 
-    /// <summary>Up to here the window grows quickly: half of the size at which answers last turned late.</summary>
+    /// <summary>Up to here the window grows quickly: half of the load at which answers last turned late.</summary>
     private long _safeSize = max;
 
-    private bool _isLate;
+    private TimeSpan? _lateSince;
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
     private long _period;
@@ -41,7 +41,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
 
     public long Current => _measuring is null ? _size : _min;
 
-    /// <summary>Whether a request has lately waited in vain.</summary>
+    /// <summary>Whether a request has lately waited in vain, or missed its deadline.</summary>
     public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
 
     /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
@@ -55,13 +55,14 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         {
             _size = Math.Max(_size, calmSize);
             _safeSize = _max;
+            _lateSince = null;
         }
 
         PostponeCalm(now);
     }
 
-    /// <summary>A request has waited long and in vain.</summary>
-    public void OnRefused(TimeSpan now)
+    /// <summary>A request has waited long and in vain, for its turn or for its answer.</summary>
+    public void OnOverload(TimeSpan now)
     {
         PostponeCalm(now);
         _overloadedUntil = now + 4 * overloadWait;
@@ -91,8 +92,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     {
         var (work, latency) = (request.Work, Math.Max(1e-6, (now - request.At).TotalSeconds));
         // A quick failure says nothing about the load.
-        if (!isServed && latency < UsualFor(work.Trips) + 2 * _allowance)
+        if (!isServed && !IsLate(latency, work.Trips))
             return;
+        if (!isServed)
+            OnOverload(now);
         var isLight = Math.Max(request.Load, load) <= Math.Max(_min + Work.Unit, work.Cost);
         if (isServed && (request.IsAlone || isLight))
             LearnBaseline(latency / work.Trips, request.At, now);
@@ -103,7 +106,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         _recent = recent;
         if (recent.Latency / recent.Trips < _baseline)
             _baseline = recent.Latency / recent.Trips;
-        Resize(recent, mayShrink: !isLight || !isServed, now);
+        if (!IsLate(recent.Latency, recent.Trips))
+            Grow(recent);
+        else if (IsLate(latency, work.Trips) && (!isLight || !isServed))
+            Shrink(recent, request.At, now);
     }
 
     private void EndMeasuring()
@@ -132,29 +138,35 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         }
     }
 
-    private void Resize(in Averages recent, bool mayShrink, TimeSpan now)
+    /// <summary>A stall makes all that is in flight late, so at first the window is at most halved.</summary>
+    private void Shrink(in Averages recent, TimeSpan departed, TimeSpan now)
     {
-        // A transaction meets the same queue on each of its trips, and has a longer deadline.
-        var (usual, allowance) = (UsualFor(recent.Trips), _allowance * Math.Max(1, recent.Trips / 2));
-        var queued = recent.Latency - usual;
-        var fitting = recent.Load * Math.Min(MaxGrowth, (usual + allowance) / recent.Latency);
-        if (queued > 2 * allowance && mayShrink)
-        {
-            if (!_isLate)
-                _safeSize = _size / 2;
-            _isLate = true;
-            _size = Math.Clamp((long)fitting, _min, Math.Max(_min, _size));
-            PostponeCalm(now);
-        }
-        else if (queued < allowance)
-        {
-            // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
-            var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), allowance / MaxGrowth);
-            var hoped = (recent.Load - recent.Cost) * allowance / added;
-            _size = Math.Clamp((long)Math.Max(fitting, Math.Min(hoped, _safeSize)), _size, _max);
-            _isLate = false;
-        }
+        if (_lateSince is null)
+            (_lateSince, _safeSize) = (now, Math.Min(_size, (long)recent.Load) / 2);
+        var least = departed < _lateSince ? Math.Max(_min, _safeSize) : _min;
+        _size = Math.Min(_size, Math.Max(least, (long)FittingFor(recent)));
+        PostponeCalm(now);
     }
+
+    private void Grow(in Averages recent)
+    {
+        _lateSince = null;
+        var allowance = AllowanceFor(recent.Trips);
+        if (recent.Latency >= UsualFor(recent.Trips) + allowance)
+            return;
+        // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
+        var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), allowance / MaxGrowth);
+        var hoped = Math.Min((recent.Load - recent.Cost) * allowance / added, _safeSize);
+        _size = Math.Clamp((long)Math.Max(FittingFor(recent), hoped), _size, _max);
+    }
+
+    private double FittingFor(in Averages recent) =>
+        recent.Load * Math.Min(MaxGrowth, (UsualFor(recent.Trips) + AllowanceFor(recent.Trips)) / recent.Latency);
+
+    private bool IsLate(double latency, double trips) => latency > UsualFor(trips) + 2 * AllowanceFor(trips);
+
+    /// <summary>A transaction meets the same queue on each of its trips, and has a longer deadline.</summary>
+    private double AllowanceFor(double trips) => _allowance * Math.Max(1, trips / 2);
 
     /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
     private double UsualFor(double trips)

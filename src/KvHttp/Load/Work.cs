@@ -23,17 +23,17 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <param name="size">The bytes that the answer is expected to have.</param>
     public static Work OfRead(long size) => new(Unit + size);
 
-    /// <summary>A page is fetched in several parts.</summary>
-    public static Work OfScan(long size) => new(8 * Unit + size, Trips: 4);
+    /// <summary>A page is fetched in more than one part.</summary>
+    public static Work OfScan(long size) => new(8 * Unit + size, Trips: 2);
 
     /// <summary>A ballot has two phases, and a large value first asks for the key's version.</summary>
     public static Work OfWrite(int size, bool needsBallot) => needsBallot
         ? new(2 * Unit + size, Trips: 2) { HasBallots = true }
         : new(Unit + size, Trips: size > MemoryBudget.SmallValue ? 2 : 1);
 
-    /// <summary>Each written key takes two ballots, which both carry its value.</summary>
+    /// <summary>Each written key takes two ballots, but one after the other.</summary>
     public static Work Of(TransactionRequest request) => new(
-        request.Operations.Sum(operation => operation.Writes ? 4L * Unit + 2L * operation.Value.Length : Unit),
+        request.Operations.Sum(operation => operation.Writes ? 2L * Unit + operation.Value.Length : Unit),
         request.Operations.Sum(operation => operation.Writes ? 2 : 1) + (request.Writes ? 2 : 0),
         request.Writes ? TransactionTrips : 2)
     {

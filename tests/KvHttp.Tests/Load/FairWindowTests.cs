@@ -122,12 +122,12 @@ public sealed class FairWindowTests
     [Fact]
     public void A_crowd_is_refused_later_but_within_its_timeout()
     {
-        for (var i = 0; i <= 300; i++)
-            _ = Enter("a", Size);
+        for (var i = 0; i < 30 + 300; i++)
+            _ = Enter("a", 1);
 
         _time.Advance(Second);
         Assert.Equal(300 - 256, _window.Waiting);
-        _time.Advance(0.75 * Second);
+        _time.Advance(Second / 2);
         Assert.Equal(0, _window.Waiting);
     }
 

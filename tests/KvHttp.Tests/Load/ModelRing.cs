@@ -53,7 +53,7 @@ internal sealed class ModelRing(int capacity, int size)
         for (; _now - node.Waiting.First?.Value > Deadline / 2; node.Waiting.RemoveFirst())
         {
             tally.Refused++;
-            node.Size.OnRefused(Now);
+            node.Size.OnOverload(Now);
         }
 
         node.Size.Advance(Now, DateTimeOffset.UnixEpoch + Now);

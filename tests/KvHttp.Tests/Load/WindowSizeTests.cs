@@ -103,20 +103,22 @@ public sealed class WindowSizeTests
             Answer(Second, isServed: true);
         }
 
-        Assert.Equal(First / 4, _size.Current);
+        Assert.Equal(First / 2, _size.Current);
     }
 
     [Fact]
     public void Missed_deadlines_shrink_the_window_until_the_node_has_been_calm()
     {
         Answer(2 * Second, isServed: false);
+        Assert.Equal(First / 2, _size.Current);
+        Answer(2 * Second, isServed: false, departed: 2 * Second);
 
-        _size.OnFull(3 * Second, First);
-        Assert.Equal(WindowSize.Smallest, _size.Current);
         _size.OnFull(5 * Second, First);
+        Assert.Equal(WindowSize.Smallest, _size.Current);
+        _size.OnFull(7 * Second, First);
         Assert.Equal(First, _size.Current);
     }
 
-    private void Answer(TimeSpan latency, bool isServed) =>
-        _size.OnAnswer(new Departure(new Work(Work.Unit), TimeSpan.Zero, First, false), isServed, First, latency);
+    private void Answer(TimeSpan latency, bool isServed, TimeSpan departed = default) => _size.OnAnswer(
+        new Departure(new Work(Work.Unit), departed, First, IsAlone: false), isServed, First, departed + latency);
 }

@@ -79,10 +79,10 @@ public sealed class TransactionLimitTests : IAsyncLifetime
         _time.Advance(TimeSpan.FromSeconds(2));
         Release(new NotEnoughReplicas(2, 1, 3, true, "late"));
         Assert.Equal(504, (await _clients[0].ReadAsync()).Status);
-        await HoldAsync<TransactionRequest>(1, Transaction(Batch.Puts(16)));
+        await HoldAsync<TransactionRequest>(1, Transaction(Batch.Puts(32)));
 
         // Half of this timeout is no time to wait.
-        var response = await _listener.TransactAsync(Batch.Puts(16), "?timeout=1");
+        var response = await _listener.TransactAsync(Batch.Puts(32), "?timeout=1");
 
         Assert.Equal(503, response.Status);
         Assert.Contains("the node is overloaded", response.Text);
