@@ -51,7 +51,12 @@ internal sealed class BatchRoute
         {
             memory.Body.Resize(0);
             await _discards.RefuseAsync(context, unread);
+            return;
         }
+
+        memory.Reserved = await _runner.ReserveAsync(context, body.Length, left);
+        if (memory.Reserved.Refusal is { } reason)
+            await context.RefuseAsync(Unavailable(reason));
         else if (Parse(context, head, body, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)

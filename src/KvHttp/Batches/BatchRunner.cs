@@ -22,12 +22,27 @@ internal sealed class BatchRunner : IBatchRunner
             "Operations in accepted batches.");
     }
 
+    /// <summary>The permits of a full batch of small plain writes, which start together to share commits.</summary>
+    private long MostPermits => Math.Min(
+        _settings.Batch.MaxOperations,
+        _settings.Batch is { IsConcurrencyAuto: true, MaxOpen: > 0 } batch
+            ? Math.Clamp(_settings.MaxInFlight / batch.MaxOpen, batch.Concurrency, _admission.Lanes.Batches.Limit)
+            : _settings.Batch.Concurrency);
+
+    /// <summary>While requests wait, a large body queues for the most permits that it may need.</summary>
+    public ValueTask<Admission.Pass> ReserveAsync(HttpContext context, int size, TimeSpan left) =>
+        size > MemoryBudget.SmallValue && _admission.Waiting > 0
+            ? _admission.EnterAsync(new Cost(_admission.Lanes.Batches, MostPermits), left, context)
+            : default;
+
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var wanted = Math.Min(operations.Count, _settings.Batch.MaxOperations);
-        var cost = new Cost(_admission.Lanes.Batches, Math.Min(wanted, ConcurrencyOf(operations)));
-        var pass = await _admission.EnterAsync(cost, left, context);
+        var cost = new Cost(_admission.Lanes.Batches, PermitsOf(operations));
+        var pass = memory.Reserved.Permits > 0
+            ? memory.Reserved.Keep(cost.Permits)
+            : await _admission.EnterAsync(cost, left, context);
+        memory.Reserved = default;
         if (pass.Refusal is { } reason)
             return ([], Problems.Unavailable(reason, _settings.RetryAfter, isWrite: true));
 
@@ -62,14 +77,9 @@ internal sealed class BatchRunner : IBatchRunner
         }
     }
 
-    /// <summary>
-    /// How many permits a batch waits for. A batch of small plain writes may wait for more, so that they share commits.
-    /// </summary>
-    private long ConcurrencyOf(IReadOnlyList<BatchOperation> operations)
+    private long PermitsOf(IReadOnlyList<BatchOperation> operations)
     {
-        var (batch, lanes) = (_settings.Batch, _admission.Lanes);
-        if (!batch.IsConcurrencyAuto || !operations.All(operation => operation.IsSmallPlainWrite))
-            return batch.Concurrency;
-        return Math.Clamp(_settings.MaxInFlight / batch.MaxOpen, batch.Concurrency, lanes.Batches.Limit);
+        var most = Math.Min(operations.Count, MostPermits);
+        return operations.All(one => one.IsSmallPlainWrite) ? most : Math.Min(most, _settings.Batch.Concurrency);
     }
 }

@@ -3,6 +3,9 @@ namespace KvHttp.Batches;
 /// <summary>Admits and runs the operations that a <see cref="BatchRoute"/> has checked.</summary>
 internal interface IBatchRunner
 {
+    /// <summary>May wait before a body of this size is parsed, so that a refusal wastes less.</summary>
+    ValueTask<Admission.Pass> ReserveAsync(HttpContext context, int size, TimeSpan left) => default;
+
     /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
     /// <param name="left">What reading the body has left of the timeout.</param>
     /// <returns>A result for each operation, or the one problem that answers all.</returns>

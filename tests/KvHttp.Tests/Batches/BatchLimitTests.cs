@@ -42,6 +42,24 @@ public sealed class BatchLimitTests
         Assert.Equal("201", (await waiting).Outcomes());
     }
 
+    [Fact]
+    public async Task In_a_queue_a_large_body_waits_unparsed_and_returns_its_permits_if_it_is_malformed()
+    {
+        await using var listener = await StartAsync(new() { MaxOpen = 1, Concurrency = 2 });
+        var release = Hold(listener);
+        var earlier = Task.WhenAll(listener.PostAsync(Batch.Puts(2)), listener.PostAsync(Batch.Puts(2)));
+        await StartedAsync(listener, 2);
+        await listener.WaitingAsync(1);
+        var (malformed, large) = (listener.PostAsync(new string('x', 9000)), listener.PostAsync(Batch.Puts(1, 9000)));
+        await listener.WaitingAsync(3);
+
+        release();
+
+        await earlier;
+        Assert.Equal((400, "201"), ((await malformed).Status, (await large).Outcomes()));
+        Assert.Equal("201, 201", (await listener.PostAsync(Batch.Puts(2))).Outcomes());
+    }
+
     [Theory]
     [InlineData("put", null, 8192, 200)]
     [InlineData("put", null, 2048, 200)]
