@@ -1,7 +1,7 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// Keeps the work in flight within a <see cref="WindowSize"/>. Further requests wait in a <see cref="FairQueue{T}"/>
+/// Keeps the work in flight within a <see cref="WindowSize"/>. Further requests wait in a <see cref="FlowQueue{T}"/>
 /// before anything is written, and are refused if their turn does not come in time. Thread-safe. While no request
 /// waits for room, none waits for the lock either.
 /// </summary>
@@ -14,9 +14,10 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     /// <summary>With so many requests of one flow waiting, their refusals take much of the processor.</summary>
     private const int Crowd = 256;
 
+    private readonly long _createdAt = time.GetTimestamp();
     private readonly Lock _lock = new();
     private readonly Flows _flows = new(limits.MaxRequests);
-    private readonly FairQueue<QueuedWork> _queue = new();
+    private readonly FlowQueue<QueuedWork> _queue = new();
 
     private readonly WindowSize? _size =
         limits.OverloadWait is { } wait ? new(limits.FirstSize, limits.MaxSize, wait) : null;
@@ -30,7 +31,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     /// <summary>The cost in flight.</summary>
     public long Load => _flows.Cost;
 
-    private TimeSpan Now => time.GetElapsedTime(0);
+    private TimeSpan Now => time.GetElapsedTime(_createdAt);
 
     public Flow FlowOf(string client, in Work work) => _flows.Of(client, work);
 
@@ -138,7 +139,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     }
 
     /// <summary>If not all can be served, the newest goes first, since it has the most time left.</summary>
-    private LinkedListNode<QueuedWork> NextOf(FairQueue<QueuedWork>.Line line, TimeSpan now) =>
+    private LinkedListNode<QueuedWork> NextOf(FlowQueue<QueuedWork>.Line line, TimeSpan now) =>
         IsStale(line.Requests.First!.Value, now) ? line.Requests.Last! : line.Requests.First;
 
     private bool IsStale(QueuedWork queued, TimeSpan now) =>

@@ -9,7 +9,7 @@ internal sealed class Flow(string client)
     public string Client => client;
 
     /// <summary>Changed only under the window's lock.</summary>
-    public FairQueue<QueuedWork>.Line Line { get; } = new();
+    public FlowQueue<QueuedWork>.Line Line { get; } = new();
 
     public bool IsWaiting => Line.Requests.Count > 0;
 

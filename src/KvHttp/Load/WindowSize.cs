@@ -114,7 +114,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
 
     private void EndMeasuring()
     {
-        _wasMeasuredSlow = _measuring is { HasSample: true } && _baseline > _allowance;
+        _wasMeasuredSlow = _measuring is { HasSample: true } && UsualFor(_recent?.Trips ?? 1) > 3 * _allowance;
         _measuring = null;
     }
 

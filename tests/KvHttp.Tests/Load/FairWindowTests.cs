@@ -31,8 +31,8 @@ public sealed class FairWindowTests
     [Fact]
     public void Waiting_flows_get_equal_cost_whatever_they_offer()
     {
-        var queue = new FairQueue<int>();
-        FairQueue<int>.Line small = new(), large = new(), late = new();
+        var queue = new FlowQueue<int>();
+        FlowQueue<int>.Line small = new(), large = new(), late = new();
         for (var i = 0; i < 100; i++)
         {
             queue.Add(small, 1);

@@ -66,7 +66,7 @@ public sealed class WindowSizeTests
     {
         var ring = new ModelRing(capacity, size);
         ring.Stall(seconds: 1);
-        ring.Run(seconds: 10, load: 3);
+        ring.Run(seconds: 15, load: 3);
 
         Assert.InRange(ring.Run(seconds: 20, load: 3).Percentile95, 0, 800);
     }

@@ -28,7 +28,7 @@ public sealed class CoreTests
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention", "RecentRefusals",
-        "SpaceSaving", "Ranking", "TopReport", "WindowSize", "FairQueue",
+        "SpaceSaving", "Ranking", "TopReport", "WindowSize", "FlowQueue",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",

@@ -63,7 +63,7 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
     {
         var all = new Quorum(OverloadPlan.Copies, OverloadPlan.Copies);
         var keys = new HashSet<Key>();
-        for (Key? next = Key.Of("a"); next is { } after;)
+        for (var next = Key.Of("a"); next is { } after;)
         {
             var chunk = Ask(new RangeEntities(after, Key.Of("z"), 1000, IsCluster: true, all, OverloadRun.Patience / 2)
             {

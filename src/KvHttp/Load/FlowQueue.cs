@@ -4,7 +4,7 @@ namespace KvHttp.Load;
 /// Orders waiting requests so that each flow gets the same cost served, however much it offers (start-time fair
 /// queueing: Goyal, Vin and Cheng, 1996). A flow that begins to wait is next, unless it has just had its turn.
 /// </summary>
-internal sealed class FairQueue<TRequest>
+internal sealed class FlowQueue<TRequest>
 {
     private readonly PriorityQueue<Line, (long Served, long Order)> _turns = new();
     private long _served;
