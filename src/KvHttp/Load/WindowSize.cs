@@ -53,11 +53,12 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     {
         if (now >= _calmAt)
         {
-            _size = Math.Max(_size, calmSize);
             _safeSize = _max;
             _lateSince = null;
         }
 
+        if (_safeSize == _max)
+            _size = Math.Max(_size, calmSize);
         PostponeCalm(now);
     }
 
