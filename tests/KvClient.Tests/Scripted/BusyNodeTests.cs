@@ -16,7 +16,9 @@ public sealed class BusyNodeTests : IDisposable
 
     public BusyNodeTests()
     {
-        _time = new(timer => _skipsPauses && timer is { State: Task, DueTime.TotalSeconds: < 3.1 });
+        // The task of a WaitAsync is generic. Skipping that timeout would make the first survey give up on nodes.
+        _time = new(timer => _skipsPauses && timer is { State: Task delay, DueTime.TotalSeconds: < 3.1 }
+            && !delay.GetType().IsGenericType);
         _nodes = [new(Answer), new(Answer), new(Answer)];
         _kv = new(new KvClientOptions { TimeProvider = _time }.WithNodes(_nodes.Select(node => node.Url)));
     }
