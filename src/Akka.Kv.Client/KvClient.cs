@@ -52,8 +52,13 @@ public sealed class KvClient : IKvClient, IDisposable
     {
     }
 
-    private KvClient(Ring ring, string quorum, bool ownsRing) =>
-        (Ring, _quorum, _ownsRing, _requests) = (ring, quorum, ownsRing, new(ring, quorum));
+    private KvClient(Ring ring, string quorum, bool ownsRing)
+    {
+        Ring = ring;
+        _quorum = quorum;
+        _ownsRing = ownsRing;
+        _requests = new(ring, quorum);
+    }
 
     internal Ring Ring { get; }
 

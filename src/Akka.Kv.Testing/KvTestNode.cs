@@ -11,8 +11,13 @@ public sealed class KvTestNode : IAsyncDisposable, IDisposable
 
     private readonly NodeProcess _process;
 
-    private KvTestNode(NodeProcess process, string url) =>
-        (_process, Url, ConnectionString, Client) = (process, new(url), url, new(url));
+    private KvTestNode(NodeProcess process, string url)
+    {
+        _process = process;
+        Url = new(url);
+        ConnectionString = url;
+        Client = new(url);
+    }
 
     /// <summary>The root of its HTTP API.</summary>
     public Uri Url { get; }

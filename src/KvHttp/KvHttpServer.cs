@@ -21,7 +21,11 @@ public sealed class KvHttpServer : IAsyncDisposable
     private KvHttpServer(
         WebApplication application, BoundPorts ports, OpenConnections connections, HttpSettings settings, ILogger log)
     {
-        (_application, _ports, _connections, _settings, _log) = (application, ports, connections, settings, log);
+        _application = application;
+        _ports = ports;
+        _connections = connections;
+        _settings = settings;
+        _log = log;
         _allUrls = string.Join(", ", ports.All.Select(ports.UrlOf));
         Urls = [.. (settings.Secure is { Plain: false } ? ports.Https : ports.All).Select(ports.UrlOf)];
         Port = ((IPEndPoint)ports.Plain[0].LocalEndPoint!).Port;

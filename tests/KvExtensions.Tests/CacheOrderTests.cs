@@ -124,7 +124,10 @@ public sealed class CacheOrderTests : IDisposable
     public async Task A_read_behind_a_stuck_write_gives_up_and_holds_nothing_back()
     {
         var release = Store.HoldNextWrite();
-        var (stuck, read, next, later) = (_app.Write("old"), _app.Read(), _app.Write("new"), _app.Read());
+        var stuck = _app.Write("old");
+        var read = _app.Read();
+        var next = _app.Write("new");
+        var later = _app.Read();
         _app.Time.Advance(TimeSpan.FromSeconds(6));
         await Assert.ThrowsAsync<KvUnavailableException>(() => read);
         await Assert.ThrowsAsync<KvUnavailableException>(() => later);

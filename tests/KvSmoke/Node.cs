@@ -26,7 +26,10 @@ internal sealed class Node : IDisposable
 
     private Node(Programs programs, Child process, Credentials? credentials, string url, string pbmAddress)
     {
-        (_programs, _process, _credentials, _pbmAddress) = (programs, process, credentials, pbmAddress);
+        _programs = programs;
+        _process = process;
+        _credentials = credentials;
+        _pbmAddress = pbmAddress;
         Http = new Client(new Uri(url), credentials, programs);
     }
 

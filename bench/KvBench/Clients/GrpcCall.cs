@@ -43,7 +43,10 @@ internal sealed class GrpcCall
         BinaryPrimitives.WriteInt32BigEndian(bytes.Span[1..], length);
         message.WriteTo(bytes.Span[MessagePrefix..]);
         _reply.ResetWrittenCount();
-        (Unsent, IsHttpOk, GrpcStatus, _answer) = (bytes, false, null, new TaskCompletionSource<Answer>());
+        Unsent = bytes;
+        IsHttpOk = false;
+        GrpcStatus = null;
+        _answer = new TaskCompletionSource<Answer>();
         return _answer.Task;
     }
 

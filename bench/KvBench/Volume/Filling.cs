@@ -32,7 +32,10 @@ internal sealed class Filling(LoggedRing ring, Stock stock, string folder, Repor
 
     private async Task Write(string row, long until, Func<bool> hasTime, CancellationToken end)
     {
-        var (tally, clock, next, used) = (new Tally(), Stopwatch.StartNew(), stock.Count, ring.Processor);
+        var tally = new Tally();
+        var clock = Stopwatch.StartNew();
+        var next = stock.Count;
+        var used = ring.Processor;
         await Task.WhenAll(Enumerable.Range(0, Callers).Select(async caller =>
         {
             using var client = LoggedRing.ClientOf(ring.Nodes[caller % ring.Size], "&ack=3");

@@ -29,7 +29,10 @@ public sealed class KvLease : IKvLease
 
     internal KvLease(Ring ring, LeaseRecord record, LeaseCleanup cleanup, KvLeaseOptions options, Grant grant)
     {
-        (_ring, _record, _options, FencingToken) = (ring, record, options, grant.Version.Value);
+        _ring = ring;
+        _record = record;
+        _options = options;
+        FencingToken = grant.Version.Value;
         Fence = KvOperation.Check(record.Key, KvCondition.Value(record.Value));
         _loss = new(record.Key, ring.Log);
         _ended = new(Timeout.InfiniteTimeSpan, ring.Clock.Provider);

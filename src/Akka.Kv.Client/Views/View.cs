@@ -23,7 +23,10 @@ internal sealed class View : IAsyncDisposable
     /// <param name="note">Tells the user of a failure to renew or close it, on any thread.</param>
     public View(Ring ring, string prefix, string id, Action<string> note)
     {
-        (_ring, _prefix, _id, _note) = (ring, prefix, id, note);
+        _ring = ring;
+        _prefix = prefix;
+        _id = id;
+        _note = note;
         _closing = new(CloseAsync);
         _renewing = KeepOpenAsync();
     }

@@ -25,7 +25,11 @@ internal sealed class BatchRoute
         HttpSettings settings, GrantCheck grants, BatchCheck check, IBatchRunner runner, Admission admission,
         DiscardPace discards)
     {
-        (_settings, _grants, _runner, _admission, _discards) = (settings, grants, runner, admission, discards);
+        _settings = settings;
+        _grants = grants;
+        _runner = runner;
+        _admission = admission;
+        _discards = discards;
         _check = check;
         _bodies = new BodyReader(settings, admission, _check.MaxBodySize, _check.TooLarge);
     }

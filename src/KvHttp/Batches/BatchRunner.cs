@@ -14,7 +14,10 @@ internal sealed class BatchRunner : IBatchRunner
 
     public BatchRunner(HttpSettings settings, EntityGate gate, Admission admission, Meter meter, ILogger log)
     {
-        (_settings, _gate, _admission, _log) = (settings, gate, admission, log);
+        _settings = settings;
+        _gate = gate;
+        _admission = admission;
+        _log = log;
         meter.CreateObservableUpDownCounter(
             "kv.batches.open", () => Volatile.Read(ref _open), "{batch}", "Running batches.");
         meter.CreateObservableCounter(

@@ -27,7 +27,11 @@ internal sealed class DeletionRoute
         HttpSettings settings, GrantCheck grants, PageReader pages, BatchRunner batches, MemoryBudget memory,
         Meter meter)
     {
-        (_settings, _grants, _pages, _batches, _memory) = (settings, grants, pages, batches, memory);
+        _settings = settings;
+        _grants = grants;
+        _pages = pages;
+        _batches = batches;
+        _memory = memory;
         _entities = new EntityCheck(settings);
         meter.CreateObservableCounter(
             "kv.prefix.deletes", () => Volatile.Read(ref _deleted), "{key}", "Keys deleted by their prefix.");

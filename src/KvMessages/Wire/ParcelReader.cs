@@ -21,7 +21,10 @@ public ref struct ParcelReader
         var head = ProtoParser.Parse<Proto.Parcel>(parcel.Bytes[..headSize]);
         if (head is not { HasRun: true, HasAskedBy: true, HasSent: true, HasTaken: true })
             throw new SerializationException("invalid parcel: fields 1 to 4 must come first");
-        (Run, AskedBy, Sent, Taken) = (head.Run, head.AskedBy, head.Sent, head.Taken);
+        Run = head.Run;
+        AskedBy = head.AskedBy;
+        Sent = head.Sent;
+        Taken = head.Taken;
         _now = now;
         _fields = new ProtoReader(parcel.Bytes[headSize..]);
     }

@@ -46,7 +46,10 @@ public sealed class ParcelWriter(uint run)
     /// <param name="taken">The value of <c>sent</c> in the last parcel that came from the receiver.</param>
     public Parcel Take(uint askedBy, ulong sent = 0, ulong taken = 0)
     {
-        (_parcel.Run, _parcel.AskedBy, _parcel.Sent, _parcel.Taken) = (run, askedBy, sent, taken);
+        _parcel.Run = run;
+        _parcel.AskedBy = askedBy;
+        _parcel.Sent = sent;
+        _parcel.Taken = taken;
         var bytes = GC.AllocateUninitializedArray<byte>(Size);
         _parcel.WriteTo(bytes.AsSpan());
         (_parcel, Size) = (new Proto.Parcel(), HeadSize);

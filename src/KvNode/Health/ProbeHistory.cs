@@ -70,7 +70,10 @@ internal sealed class ProbeHistory(TimeSpan deadline)
 
     public void OnSucceeded(TimeSpan took)
     {
-        (_isWaiting, _wasLate, _failure, _withoutSuccess) = (false, took > deadline, null, 0);
+        _isWaiting = false;
+        _wasLate = took > deadline;
+        _failure = null;
+        _withoutSuccess = 0;
         _isNew = false;
         _succeededInRow++;
         _inTimeInRow = _wasLate ? 0 : _inTimeInRow + 1;
@@ -83,8 +86,14 @@ internal sealed class ProbeHistory(TimeSpan deadline)
             State = StorageState.Slow;
     }
 
-    public void OnFailed(string reason) =>
-        (_isWaiting, _failure, Cause, _succeededInRow, _inTimeInRow) = (false, reason, reason.TrimEnd('.'), 0, 0);
+    public void OnFailed(string reason)
+    {
+        _isWaiting = false;
+        _failure = reason;
+        Cause = reason.TrimEnd('.');
+        _succeededInRow = 0;
+        _inTimeInRow = 0;
+    }
 
     /// <summary>The probe under way may never be answered.</summary>
     public void OnLost() => _isWaiting = false;
@@ -92,7 +101,12 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     /// <summary>Forgets all failures, which have another explanation. Later ones get the usual time.</summary>
     public void Suspend()
     {
-        (State, Cause, _failure, _wasLate, _withoutSuccess, _trouble) = (StorageState.Well, null, null, false, 0, 0);
+        State = StorageState.Well;
+        Cause = null;
+        _failure = null;
+        _wasLate = false;
+        _withoutSuccess = 0;
+        _trouble = 0;
         _isNew = false;
     }
 }

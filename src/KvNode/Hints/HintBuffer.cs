@@ -27,8 +27,13 @@ public sealed class HintBuffer : IHintSink
     }
 
     /// <param name="storedFrom">Gives the <see cref="Hint.From"/> for a write's <c>from</c>.</param>
-    internal HintBuffer(long capacity, HintCounters counters, TimeProvider time, Func<int, int> storedFrom) =>
-        (_capacity, Counters, _time, _storedFrom) = (capacity, counters, time, storedFrom);
+    internal HintBuffer(long capacity, HintCounters counters, TimeProvider time, Func<int, int> storedFrom)
+    {
+        _capacity = capacity;
+        Counters = counters;
+        _time = time;
+        _storedFrom = storedFrom;
+    }
 
     public HintCounters Counters { get; }
 

@@ -21,7 +21,10 @@ internal sealed class HintQueue : IDisposable
         string peer, IHintFolder folder, HintLogLimits limits, HintRetention retention, HintCounters counters,
         Action<string> warn)
     {
-        (_peer, _retention, _counters, _warn) = (peer, retention, counters, warn);
+        _peer = peer;
+        _retention = retention;
+        _counters = counters;
+        _warn = warn;
         _log = HintLog.Open(folder, peer, limits, warn, hint => _newest.Add(hint.Entry));
         Publish();
     }

@@ -25,7 +25,10 @@ internal sealed class HintStartup
 
     public HintStartup(NodeContext node, HintSettings settings, PeerTable peers, HybridClock clock)
     {
-        (_node, _settings, _peers, _time) = (node, settings, peers, new RingTimeProvider(clock, node.Time));
+        _node = node;
+        _settings = settings;
+        _peers = peers;
+        _time = new RingTimeProvider(clock, node.Time);
         Buffer = settings.Enabled ? new HintBuffer(settings.MaxWaiting, _counters, _time, StoredFrom) : null;
     }
 

@@ -26,7 +26,10 @@ internal sealed class CheckedFolder
     /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
     public CheckedFolder(NodeContext node, INodeStorage storage, IDataOpener opener, RingGrace grace, int copies)
     {
-        (Node, _storage, _opener, Grace) = (node, storage, opener, grace);
+        Node = node;
+        _storage = storage;
+        _opener = opener;
+        Grace = grace;
         Address = NodeAddress.Canonical(node.Remoting.Address);
         Stores = new HistoryStores(storage.OpenHistory(), storage.OpenTableHistory());
         History = Stores.Load();

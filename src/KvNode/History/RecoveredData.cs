@@ -13,8 +13,14 @@ namespace KvNode.History;
 internal sealed class RecoveredData
 {
     private RecoveredData(
-        CheckedFolder folder, LocalReplica store, JournalProgress journal, RecoveryFacts found, Verdict.Refill? loss) =>
-        (Folder, Store, Journal, Facts, Loss) = (folder, store, journal, found, loss);
+        CheckedFolder folder, LocalReplica store, JournalProgress journal, RecoveryFacts found, Verdict.Refill? loss)
+    {
+        Folder = folder;
+        Store = store;
+        Journal = journal;
+        Facts = found;
+        Loss = loss;
+    }
 
     public CheckedFolder Folder { get; }
 

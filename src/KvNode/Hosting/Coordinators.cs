@@ -23,7 +23,10 @@ internal sealed class Coordinators : IBatchCoordinators
 
     public Coordinators(BallotContext ballots, RangeSource ranges, TransactionContext transactions)
     {
-        (_replication, _ballots, _ranges, _transactions) = (ballots.Replication, ballots, ranges, transactions);
+        _replication = ballots.Replication;
+        _ballots = ballots;
+        _ranges = ranges;
+        _transactions = transactions;
         _finishByBallot = FinishByBallot;
     }
 

@@ -65,8 +65,10 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     /// <summary>Recovers the entries, declares any loss, and starts the partitions.</summary>
     private async Task<LocalData> OpenDataAsync(Identity identity)
     {
-        var (folder, ring, clock, peers, gossiper) = identity;
-        var recovered = await folder.OpenDataAsync(ring);
+        var ring = identity.Ring;
+        var clock = identity.Clock;
+        var peers = identity.Peers;
+        var recovered = await identity.Folder.OpenDataAsync(ring);
         var store = recovered.Store;
         var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
@@ -76,7 +78,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             CachedVersion = store.State.CachedVersion,
         };
 
-        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, gossiper);
+        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, identity.Gossiper);
         var context = new RepairContext(node, settings.Repair, replication, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
         var history = await announced.StartHistoryAsync(context, settings.Peers.HistoryInterval);
@@ -91,7 +93,11 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     private async Task<Services> MeetPeersAsync(Identity identity, LocalData data)
     {
         var (peers, gossiper) = (identity.Peers, identity.Gossiper);
-        var (store, history, replicas, handoff, repair) = data;
+        var store = data.Store;
+        var history = data.History;
+        var replicas = data.Replicas;
+        var handoff = data.Handoff;
+        var repair = data.Repair;
         var (replication, marks) = (repair.Context.Replication, repair.Context.Marks);
 
         // Peers ask for entries, hints and reports as soon as they are greeted.

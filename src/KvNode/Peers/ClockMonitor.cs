@@ -34,7 +34,10 @@ internal sealed class ClockMonitor
         HybridClock clock, TimeProvider time, PeerTable peers, TimeSpan silentAfter, Action<string?> setRefusal,
         ILoggingAdapter log)
     {
-        (_clock, _time, _peers, _silentAfter) = (clock, time, peers, silentAfter);
+        _clock = clock;
+        _time = time;
+        _peers = peers;
+        _silentAfter = silentAfter;
         (_setRefusal, _log) = (setRefusal, log);
         _holdover = new Holdover(clock.Restored);
         Poll();

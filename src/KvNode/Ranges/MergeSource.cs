@@ -51,7 +51,11 @@ internal sealed class MergeSource
         _rows = [.. _rows.Skip(_at), .. RowsOf(page)];
         if (page.Omissions is not null && !_isRewound)
             Detail = Math.Max(1, Detail / Growth);
-        (_at, Next, IncludesNext, _isLastPage, _isRewound) = (0, page.Next, false, page.Next is null, false);
+        _at = 0;
+        Next = page.Next;
+        IncludesNext = false;
+        _isLastPage = page.Next is null;
+        _isRewound = false;
         Pages++;
     }
 
@@ -66,7 +70,10 @@ internal sealed class MergeSource
 
     public void Rewind(Key key, bool includesKey)
     {
-        (_rows, _at, _isLastPage, _isRewound) = ([], 0, false, true);
+        _rows = [];
+        _at = 0;
+        _isLastPage = false;
+        _isRewound = true;
         (Next, IncludesNext, Detail) = (key, includesKey, Math.Min(Detail * Growth, MaxDetail));
     }
 

@@ -30,7 +30,10 @@ internal sealed class PageRounds
     /// <param name="now">The time at which expiry is judged, in milliseconds since the Unix epoch.</param>
     public PageRounds(IActorContext context, RangePlan plan, RangeMerge merge, long now)
     {
-        (_context, _plan, _merge, _faults) = (context, plan, merge, new RangeFaults(plan));
+        _context = context;
+        _plan = plan;
+        _merge = merge;
+        _faults = new RangeFaults(plan);
         _asks = new IActorRef?[plan.Sources.Length];
         _targets = plan.Request.IsCluster
             ? [.. plan.Sources.Select(peer => peer.Replicas)]

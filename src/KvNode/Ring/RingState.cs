@@ -14,7 +14,10 @@ public sealed class RingState
 
     internal RingState(ulong id, int founders, RingHeader header, ImmutableArray<RingNode> nodes)
     {
-        (Id, Founders, Header, Nodes) = (id, founders, header, nodes);
+        Id = id;
+        Founders = founders;
+        Header = header;
+        Nodes = nodes;
         _text = RingText.Write(Id, Founders, Header, Nodes);
         // 0 stands for no ring at all.
         Version = Math.Max(1, HashOf(_text));

@@ -17,7 +17,10 @@ internal sealed class TransactionContext : IIntentResolver
 
     public TransactionContext(NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace)
     {
-        (Node, Ballots, Ranges, Grace) = (node, ballots, ranges, grace);
+        Node = node;
+        Ballots = ballots;
+        Ranges = ranges;
+        Grace = grace;
         Actors = new ActorGroup(node.System);
         Steps = new Steps(node, ballots, ranges, Actors);
         Cleanups = new Cleanups(this);

@@ -59,7 +59,11 @@ internal sealed class ChangeFeed(RingMember member)
     public void Begin(long poll, long ringTime, bool isHurried)
     {
         IsHeld = _isQuiet && !IsAwaited && !isHurried;
-        (Polled, _polledAt, IsPolling, IsAwaited, _isQuiet) = (poll, ringTime, true, false, false);
+        Polled = poll;
+        _polledAt = ringTime;
+        IsPolling = true;
+        IsAwaited = false;
+        _isQuiet = false;
     }
 
     /// <returns>Whether this concerns every watch: there is a gap, or the member is back.</returns>
@@ -67,7 +71,10 @@ internal sealed class ChangeFeed(RingMember member)
     {
         var isNews = page.IsGap || Fault is not null;
         (PageStart, Cursor) = (Cursor, page.Next);
-        (Answered, Fault, IsPolling, IsHeld) = (Polled, null, false, false);
+        Answered = Polled;
+        Fault = null;
+        IsPolling = false;
+        IsHeld = false;
         _isQuiet = page is { Entries.Count: 0, IsGap: false, HasMore: false, HeldFor: not null };
         if (page.IsGap)
             Gaps++;

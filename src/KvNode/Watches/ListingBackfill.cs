@@ -33,7 +33,10 @@ internal sealed class ListingBackfill
     /// <param name="isFirst">The client's copy is empty.</param>
     public ListingBackfill(BackfillContext stream, bool isFirst)
     {
-        (_stream, _sources, _ring, IsFirst) = (stream, stream.Sources, stream.Host.Ring, isFirst);
+        _stream = stream;
+        _sources = stream.Sources;
+        _ring = stream.Host.Ring;
+        IsFirst = isFirst;
         foreach (var source in _sources.Up)
             source.BeginListing(isFirst);
     }

@@ -46,7 +46,10 @@ internal sealed class Outbox(int capacity)
     public List<WatchEvent> Take()
     {
         var events = _events;
-        (_events, _sent, _waiting, IsAsked) = ([], _waiting, 0, false);
+        _events = [];
+        _sent = _waiting;
+        _waiting = 0;
+        IsAsked = false;
         return events;
     }
 

@@ -31,5 +31,11 @@ internal sealed class RecentReads
     }
 
     /// <summary>Forgets the keys that were not added since the last call.</summary>
-    public void Age() => (_old, _oldBytes, _young, _youngBytes) = (_young, _youngBytes, [], 0);
+    public void Age()
+    {
+        _old = _young;
+        _oldBytes = _youngBytes;
+        _young = [];
+        _youngBytes = 0;
+    }
 }

@@ -22,7 +22,10 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     public WatchHub(NodeContext node, Replication replication, WatchLimits limits, WatchMetrics metrics)
     {
-        (_status, Replication, _limits, Metrics) = (node.Status, replication, limits, metrics);
+        _status = node.Status;
+        Replication = replication;
+        _limits = limits;
+        Metrics = metrics;
         _calls = new ReplicaCalls(Context, replication, node.ClientMemory);
         Memory = new StreamMemory(node.ClientMemory);
         Poller = new WatchPoller(replication, _calls, limits, metrics, Context.GetLogger());

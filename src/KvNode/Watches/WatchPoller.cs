@@ -19,7 +19,10 @@ internal sealed class WatchPoller
     public WatchPoller(
         Replication replication, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
     {
-        (_replication, _calls, _log, Ring) = (replication, calls, log, replication.Ring);
+        _replication = replication;
+        _calls = calls;
+        _log = log;
+        Ring = replication.Ring;
         _heartbeat = limits.Watch.Heartbeat;
         Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
         Reads = new(limits.Watch.MaxReads, (read, then) =>

@@ -18,7 +18,10 @@ internal sealed class WatchSession : IWatchHost
 
     public WatchSession(WatchRequest request, IActorRef client, WatchHub hub, WatchLimits limits)
     {
-        (_request, _client, _hub, _lease) = (request, client, hub, request.Memory?.Share());
+        _request = request;
+        _client = client;
+        _hub = hub;
+        _lease = request.Memory?.Share();
         Watch = request is WatchKey key
             ? new LongPoll(key, this, limits)
             : new PrefixStream((WatchPrefix)request, this, limits);

@@ -21,7 +21,10 @@ internal sealed class WatchSources
     /// <param name="resumed">The cursors of a token.</param>
     public WatchSources(ChangeFeeds feeds, Key? only, Dictionary<int, ChangeCursor>? resumed = null)
     {
-        (Feeds, _only, _opened, _barrier) = (feeds, only, feeds.Polls, feeds.Polls);
+        Feeds = feeds;
+        _only = only;
+        _opened = feeds.Polls;
+        _barrier = feeds.Polls;
         foreach (var feed in feeds.All.Where(feed => only is null || feeds.Owns(feed.Member.Ordinal, only)))
         {
             feed.Subscribe();

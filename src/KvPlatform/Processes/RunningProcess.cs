@@ -24,7 +24,10 @@ internal sealed record RunningProcess(int Id, int Parent, string Started, bool I
     {
         if (stat[(stat.LastIndexOf(')') + 1)..].Split(' ') is not { Length: > 20 } fields)
             return null;
-        var (state, parent, threads, started) = (fields[1], Number(fields[2]), Number(fields[18]), fields[20]);
+        var state = fields[1];
+        var parent = Number(fields[2]);
+        var threads = Number(fields[18]);
+        var started = fields[20];
         return state is "Z" or "X" && threads <= 1 ? null : new(Number(stat[..stat.IndexOf(' ')]), parent, started);
     }
 

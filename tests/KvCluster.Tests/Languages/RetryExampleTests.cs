@@ -69,7 +69,11 @@ public sealed class RetryExampleTests
 
         var (status, body) = (200, "");
         if (_failed.TryAdd(request, true))
-            (_, status, body, _) = Failures[_failed.Count - 1];
+        {
+            var failure = Failures[_failed.Count - 1];
+            (status, body) = (failure.Status, failure.Body);
+        }
+
         var answer = $"HTTP/1.1 {status} Status\r\nConnection: close\r\nContent-Length: {body.Length}\r\n\r\n{body}";
         if (status != NoAnswer)
             await caller.GetStream().WriteAsync(Encoding.ASCII.GetBytes(answer), end);

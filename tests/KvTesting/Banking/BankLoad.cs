@@ -24,7 +24,10 @@ public sealed class BankLoad : IAsyncDisposable
     public BankLoad(
         Bank bank, IReadOnlyList<KvClient> nodes, int clients, int auditors = 0, Func<int, bool>? canAdd = null)
     {
-        (_bank, _nodes, _canAdd, _transfersByClient) = (bank, nodes, canAdd, new int[clients]);
+        _bank = bank;
+        _nodes = nodes;
+        _canAdd = canAdd;
+        _transfersByClient = new int[clients];
         _pace = new Pace(clients + auditors);
         _clients =
         [

@@ -23,15 +23,15 @@ public sealed class ReplacementTests
     private static Tally Run(int crashAt)
     {
         var options = new RunOptions { Seed = 1, Nodes = 5, Length = TimeSpan.FromSeconds(3) };
-        var (stale, newer, down, other) = NodesOf(options);
+        var nodes = NodesOf(options);
         PlanElement[] story =
         [
-            Fault(-1, 0, 0, new ClockJump(other, TimeSpan.FromMilliseconds(-600))),
-            Fault(-2, 100, 300, new BadLink(newer, stale, Loss: 1, 0, 0, TimeSpan.Zero)),
-            Put(1, 200, newer),
-            Fault(-3, 690, 30, new BadLink(other, down, Loss: 1, 0, 0, TimeSpan.Zero)),
-            Put(2, 700, other),
-            Fault(-4, crashAt, 2_000, new Crash(down)),
+            Fault(-1, 0, 0, new ClockJump(nodes.Other, TimeSpan.FromMilliseconds(-600))),
+            Fault(-2, 100, 300, new BadLink(nodes.Newer, nodes.Stale, Loss: 1, 0, 0, TimeSpan.Zero)),
+            Put(1, 200, nodes.Newer),
+            Fault(-3, 690, 30, new BadLink(nodes.Other, nodes.Down, Loss: 1, 0, 0, TimeSpan.Zero)),
+            Put(2, 700, nodes.Other),
+            Fault(-4, crashAt, 2_000, new Crash(nodes.Down)),
         ];
 
         var run = SimulationRun.Of(new Plan(options, [.. story.OrderBy(element => element.At)]));

@@ -63,7 +63,10 @@ internal sealed class RingPin(int urls, bool mayMove, Action<string, string> mov
                 && now - since >= (_left.Contains(name) ? BeforeReturning : BeforeMoving))
             {
                 _left.Add(own);
-                (ended, _stay, _successor, _name) = (_stay, new(), null, name == Unnamed ? null : name);
+                ended = _stay;
+                _stay = new();
+                _successor = null;
+                _name = name == Unnamed ? null : name;
             }
         }
 

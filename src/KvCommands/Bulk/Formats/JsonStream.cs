@@ -18,8 +18,8 @@ internal sealed class JsonStream(InputText text)
     /// <returns><see cref="JsonTokenType.None"/> at the end; and the name, if the token is a member's.</returns>
     public (JsonTokenType Type, string? Name) Next()
     {
-        var (type, name, _, _) = Read(wholeValue: false);
-        return (type, name);
+        var token = Read(wholeValue: false);
+        return (token.Type, token.Name);
     }
 
     /// <summary>Reads a value that is not one of the long arrays.</summary>

@@ -25,7 +25,10 @@ internal static class RefillRules
     public static bool CanRefill(TreeRoots roots, RingMember self, int partition, Participant[] participants) =>
         new[] { roots.Ring, roots.Ring.Former }.OfType<HashRing>().All(placement =>
         {
-            var (from, whole, isAnyAbsent, isReplica) = (0, 0, false, false);
+            var from = 0;
+            var whole = 0;
+            var isAnyAbsent = false;
+            var isReplica = false;
             foreach (var node in roots.Owners(placement, partition).AsSpan())
             {
                 var participant = Array.Find(participants, one => one.Node == node);

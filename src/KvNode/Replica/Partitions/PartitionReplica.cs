@@ -24,9 +24,14 @@ internal sealed class PartitionReplica : UntypedActor
     /// <param name="watermarks">Returns a partition's current GC watermark. Called for every write.</param>
     /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
     public PartitionReplica(
-        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state) =>
-        (_clock, _store, _watermarks, _state, _rules) =
-            (clock, store, watermarks, state, new ReplicaRules(state, store.Table.Place));
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state)
+    {
+        _clock = clock;
+        _store = store;
+        _watermarks = watermarks;
+        _state = state;
+        _rules = new ReplicaRules(state, store.Table.Place);
+    }
 
     public static Props Props(
         HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state) =>

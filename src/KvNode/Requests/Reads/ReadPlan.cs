@@ -10,7 +10,10 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
     public ReadPlan(
         GetEntity request, IActorRef replyTo, Replication replication, HashRing ring, DirectedRead? directed = null)
     {
-        (Request, ReplyTo, Replication, Directed) = (request, replyTo, replication, directed);
+        Request = request;
+        ReplyTo = replyTo;
+        Replication = replication;
+        Directed = directed;
         ChooseFrom(ring);
     }
 

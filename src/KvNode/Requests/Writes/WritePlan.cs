@@ -14,7 +14,10 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
     public WritePlan(
         ClientRequest request, IActorRef replyTo, Replication replication, Action<UnfinishedWrite> finishByBallot)
     {
-        (Request, ReplyTo, Replication, _finishByBallot) = (request, replyTo, replication, finishByBallot);
+        Request = request;
+        ReplyTo = replyTo;
+        Replication = replication;
+        _finishByBallot = finishByBallot;
         Renew();
     }
 

@@ -23,7 +23,10 @@ internal sealed class Forward : ReplyRef
 
     public Forward(Forwarder forwarder, Peer target, TransactionRequest request, IActorRef client)
     {
-        (_forwarder, _target, _request, _client) = (forwarder, target, request, client);
+        _forwarder = forwarder;
+        _target = target;
+        _request = request;
+        _client = client;
         _until = forwarder.Now + request.Timeout;
         _open = new PendingRequest(this) { IsPoll = true };
     }

@@ -97,7 +97,10 @@ public sealed class ProvisionalRestamperTests : ActorTest
 
     private IActorRef Start()
     {
-        var (table, partitions, clock, writes) = (_table, _partitions.Ref, _clock, _writes);
+        var table = _table;
+        var partitions = _partitions.Ref;
+        var clock = _clock;
+        var writes = _writes;
         return Watch(Sys.ActorOf(Props.Create(() => new ProvisionalRestamper(table, partitions, clock, writes))));
     }
 

@@ -50,7 +50,7 @@ internal static class HealthMutants
         Lasting(
             "slow-sync-taken-for-a-fault",
             "A commit counts as late although it is within the deadline",
-            new Edit(History, "took > deadline,", "took > deadline / 10,"),
+            new Edit(History, "took > deadline;", "took > deadline / 10;"),
             says: "blames its storage") with { Options = "--nodes 3 --faults none --sync 400" },
     ];
 

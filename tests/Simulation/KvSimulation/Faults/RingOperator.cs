@@ -30,7 +30,10 @@ internal sealed class RingOperator
 
     public RingOperator(SimulationWorld world, Cluster cluster, RunOptions options, History history)
     {
-        (_world, _cluster, _rings, _losses) = (world, cluster, cluster.Rings, new DataLosses(cluster));
+        _world = world;
+        _cluster = cluster;
+        _rings = cluster.Rings;
+        _losses = new DataLosses(cluster);
         (_fewest, _size) = (options.Members!.Fewest, options.Nodes);
         Fleet = new Fleet(world, cluster, history);
         Playbook = new Playbook(world, cluster, Fleet, _losses, options.Members, options.Zones);

@@ -30,7 +30,11 @@ internal sealed class OpenRange
         SimulationWorld world, Machine machine, PlannedRange planned, Func<TimeSpan> way,
         Action<RangeOutcome, IReadOnlyList<RangeItem>> done)
     {
-        (_world, _machine, _planned, _way, _done) = (world, machine, planned, way, done);
+        _world = world;
+        _machine = machine;
+        _planned = planned;
+        _way = way;
+        _done = done;
         _process = machine.Hardware.Process;
         _process.Died += () => world.After(way(), () => End(RangeOutcome.Broken));
     }

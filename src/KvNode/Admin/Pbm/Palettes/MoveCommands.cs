@@ -50,14 +50,15 @@ internal sealed class MoveCommands(MoveSources sources)
     {
         var time = sources.Context.Node.Time;
         var began = time.GetTimestamp();
-        var (partitions, repaired, copied, fault) = await sources.RepairAsync(end);
+        var outcome = await sources.RepairAsync(end);
         var took = time.GetElapsedTime(began);
-        var text = $"{repaired} of {partitions} partitions were repaired with all nodes in {Display.Duration(took)}; "
-            + $"entries copied: {copied}"
+        var text = $"{outcome.Repaired} of {outcome.Partitions} partitions were repaired with all nodes "
+            + $"in {Display.Duration(took)}; entries copied: {outcome.Copied}"
             + RestoreNotes.Of(sources.Context.Restore.UnacceptedLoss(sources.Context.Ring.State!));
-        var json = JsonSerializer.Serialize(new { partitions, copied, milliseconds = took.TotalMilliseconds });
-        return fault is null
+        var json = JsonSerializer.Serialize(
+            new { partitions = outcome.Partitions, copied = outcome.Copied, milliseconds = took.TotalMilliseconds });
+        return outcome.Fault is null
             ? new Answer(text, json)
-            : throw new CommandFailedException($"the repair is incomplete: {fault}\n{text}");
+            : throw new CommandFailedException($"the repair is incomplete: {outcome.Fault}\n{text}");
     }
 }
