@@ -8,6 +8,8 @@ using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
+using KvNode.Requests;
+using KvNode.Telemetry;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Admin;
@@ -21,23 +23,21 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
     /// <summary>Started first, so that it sees the node's earliest connections.</summary>
     private readonly IActorRef _connections = node.System.ActorOf(RemoteConnections.Props(), RemoteConnections.Name);
 
-    /// <summary>Starts the reports, and makes the node's readiness depend on its data.</summary>
     /// <param name="hints">Null when the node keeps none.</param>
     /// <param name="zone">The configured one.</param>
     public IActorRef StartReporter(
-        RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone)
+        Replication replication, RepairReadings repairs, LocalReplica store, OwnHealth health, HintCounters? hints,
+        string? zone)
     {
-        node.Status.AddCheck(() => Readiness.WhyIncomplete(repair));
-        var replication = repair.Replication;
-        var self = new NodeDescription(repair, store, health, hints, zone, settings.ResidentMemory);
+        var self = new NodeDescription(node, replication, repairs, store, health, hints, zone, settings.ResidentMemory);
         return node.System.ActorOf(Props.Create(() => new Reporter(node, settings, replication, self)), Reporter.Name);
     }
 
     /// <param name="cluster">The actor that manages cluster membership; null when that is turned off.</param>
     /// <param name="backUp">Copies the node's data to a folder; it may block.</param>
     public async Task StartCommandsAsync(
-        PbmSettings pbm, RepairStartup repair, IActorRef gossiper, LocalReplica entries, IActorRef? cluster,
-        Func<string, Answer> backUp)
+        PbmSettings pbm, Replication replication, RepairStartup repair, IActorRef gossiper, LocalReplica entries,
+        IActorRef? cluster, Func<string, Answer> backUp)
     {
         var refusals = CommandAccess.CreateCounter(node.Meter);
         if (!pbm.Enabled)
@@ -52,8 +52,8 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             Settings = settings,
             Time = node.Time,
         }).Create();
-        var moves = new MoveSources(repair, gossiper, settings);
-        var sampling = new RingSampling(node.Remoting, settings, repair.Context.Replication, TopCommand.Grace);
+        var moves = new MoveSources(node, replication, repair, gossiper, settings);
+        var sampling = new RingSampling(node.Remoting, settings, replication, TopCommand.Grace);
         Command[] more =
         [
             .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
@@ -64,7 +64,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
             store.Add(command);
         List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
         if (cluster is not null)
-            palettes.Add(new ClusterPalette(cluster, repair.Context.Replication.Peers).Create());
+            palettes.Add(new ClusterPalette(cluster, replication.Peers).Create());
         var access = NodeAccess.Of(node.System) is { } secured
             ? new CommandAccess(secured, refusals, node.Loggers.CreateLogger<CommandServer>())
             : null;

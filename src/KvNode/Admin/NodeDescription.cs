@@ -5,19 +5,20 @@ using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
 using KvNode.Peers.Health;
-using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Requests;
 using KvNode.Telemetry;
 
 namespace KvNode.Admin;
 
 /// <summary>Builds this node's report from existing counters, without sending any message.</summary>
 internal sealed class NodeDescription(
-    RepairContext repair, LocalReplica store, OwnHealth health, HintCounters? hints, string? zone, Func<long> memory)
+    NodeContext node, Replication replication, RepairReadings repairs, LocalReplica store, OwnHealth health,
+    HintCounters? hints, string? zone, Func<long> memory)
 {
     public NodeReport Now()
     {
-        var (status, replication, peers) = (repair.Node.Status, repair.Replication, repair.Replication.Peers);
+        var (status, peers) = (node.Status, replication.Peers);
         var (state, reason) = status.Condition;
         return new NodeReport
         {
@@ -34,13 +35,13 @@ internal sealed class NodeDescription(
             Zone = zone,
             Storage = Storage(),
             Traffic = status.Traffic.Report(),
-            Overload = repair.Node.Refusals.Overload(),
+            Overload = node.Refusals.Overload(),
             Hints = HintsOf(hints),
             Repairs = Repairs(),
-            AntiEntropy = RepairReadings.AntiEntropy(repair),
-            Transfer = RepairReadings.Transfer(repair),
-            Restore = RepairReadings.Restore(repair),
-            Access = NodeAccess.Of(repair.Node.System) is { } access
+            AntiEntropy = repairs.AntiEntropy(),
+            Transfer = repairs.Transfer(),
+            Restore = repairs.Restore(),
+            Access = NodeAccess.Of(node.System) is { } access
                 ? new(access.KeysHash, access.Expires.ToUnixTimeMilliseconds(), access.IsStale)
                 : null,
             Peers = [.. peers.Others.Select(PeerOf)],
@@ -86,7 +87,7 @@ internal sealed class NodeDescription(
 
     private RepairReport Repairs()
     {
-        var extra = repair.Replication.Extra;
+        var extra = replication.Extra;
         return new RepairReport(extra.WriteBacks, extra.Hedges, extra.Comparisons, store.Late.Dropped);
     }
 }

@@ -1,8 +1,8 @@
 using Akka.Event;
 using KvNode.Lifecycle;
 using KvNode.Membership;
-using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Requests;
 using KvNode.Storage;
 
 namespace KvNode.Health;
@@ -12,12 +12,13 @@ namespace KvNode.Health;
 /// results. It never touches the storage itself, so it goes on while that hangs.
 /// </summary>
 /// <param name="remindInterval">Between two log lines about the same finding.</param>
-internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, OwnHealth own, TimeSpan remindInterval)
+internal sealed class HealthMonitor(
+    NodeContext node, Replication replication, LocalReplica store, OwnHealth own, TimeSpan remindInterval)
     : UntypedActor, IWithTimers
 {
     public const string Name = "health";
 
-    private readonly HealthLog _log = new(Context.GetLogger(), repair.Node.Time, remindInterval);
+    private readonly HealthLog _log = new(Context.GetLogger(), node.Time, remindInterval);
     private IActorRef _reader = ActorRefs.Nobody;
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -46,10 +47,10 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
             case ProbeResult { Failure: { } failure } result:
                 HistoryOf(result.Probe.Kind).OnFailed(failure);
                 own.Reconsider();
-                repair.Replication.Peers.Self.Faults = own.Flags;
+                AnnounceFaults();
                 break;
             case ProbeResult result:
-                HistoryOf(result.Probe.Kind).OnSucceeded(repair.Node.Time.GetElapsedTime(result.Probe.SentAt));
+                HistoryOf(result.Probe.Kind).OnSucceeded(node.Time.GetElapsedTime(result.Probe.SentAt));
                 break;
             default:
                 Unhandled(message);
@@ -65,17 +66,19 @@ internal sealed class HealthMonitor(RepairContext repair, LocalReplica store, Ow
         ProbeIfDue(ProbeKind.Read, _reader);
 
         own.Update();
-        repair.Replication.Peers.Self.Faults = own.Flags;
+        AnnounceFaults();
         _log.ReportStorage(own.Probed, own.IsDiskFull);
-        var (status, isMember) = (repair.Node.Status, repair.Ring.Find(repair.Self.Address) is not null);
-        if (status.HasStarted && !Founding.IsUnderWay(status) && isMember)
-            _log.ReportOutage(LocalVerdict.Of(repair.Replication).Outage);
+        var isMember = replication.Ring.Find(replication.Peers.Self.Member.Address) is not null;
+        if (node.Status.HasStarted && !Founding.IsUnderWay(node.Status) && isMember)
+            _log.ReportOutage(LocalVerdict.Of(replication).Outage);
     }
+
+    private void AnnounceFaults() => replication.Peers.Self.Faults = own.Flags;
 
     private void ProbeIfDue(ProbeKind kind, IActorRef target)
     {
         if (HistoryOf(kind).OnTick())
-            target.Tell(new StorageProbe(kind, Self, repair.Node.Time.GetTimestamp()), Self);
+            target.Tell(new StorageProbe(kind, Self, node.Time.GetTimestamp()), Self);
     }
 
     private ProbeHistory HistoryOf(ProbeKind kind) => kind == ProbeKind.Commit ? own.Commits : own.Reads;

@@ -1,8 +1,9 @@
 using System.Diagnostics.Metrics;
 using KvMessages.Peer;
-using KvNode.Repair;
+using KvNode.Lifecycle;
 using KvNode.Replica;
 using KvNode.Requests;
+using KvNode.Telemetry;
 
 namespace KvNode.Health;
 
@@ -18,13 +19,14 @@ internal static class HealthStartup
     private static readonly string[] Statuses = [RingVerdict.Healthy, RingVerdict.Degraded, RingVerdict.Unavailable];
 
     /// <param name="remindInterval">Between two log lines about the same finding.</param>
-    public static OwnHealth Start(RepairContext repair, LocalReplica store, TimeSpan remindInterval)
+    public static OwnHealth Start(
+        NodeContext node, Replication replication, RepairReadings repairs, LocalReplica store, TimeSpan remindInterval)
     {
-        var (node, own) = (repair.Node, new OwnHealth(repair, store));
+        var own = new OwnHealth(node.Status, replication, repairs, store);
         node.Status.AddCheck(own.WhyNotReady);
         node.System.ActorOf(
-            Props.Create(() => new HealthMonitor(repair, store, own, remindInterval)), HealthMonitor.Name);
-        AddMetrics(node.Meter, repair.Replication);
+            Props.Create(() => new HealthMonitor(node, replication, store, own, remindInterval)), HealthMonitor.Name);
+        AddMetrics(node.Meter, replication);
         return own;
     }
 

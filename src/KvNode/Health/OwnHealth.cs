@@ -1,7 +1,8 @@
 using KvMessages.Admin;
 using KvMessages.Peer;
-using KvNode.Repair;
+using KvNode.Lifecycle;
 using KvNode.Replica;
+using KvNode.Requests;
 using KvNode.Telemetry;
 using KvPlatform.Text;
 
@@ -12,18 +13,18 @@ namespace KvNode.Health;
 /// <see cref="Update"/> and <see cref="Reconsider"/>; the rest is for any thread. It outlives that actor, whose restart
 /// would otherwise end a fault.
 /// </summary>
-internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
+internal sealed class OwnHealth(NodeStatus status, Replication replication, RepairReadings repairs, LocalReplica store)
 {
     /// <summary>In bytes. With less space, a failed commit means a full disk, whatever the threshold.</summary>
     private const long HardlyAnySpace = 16 << 20;
 
-    private readonly CeilingCheck _ceiling = new(repair.Replication.Clock, repair.Replication.Settings.Deadline);
+    private readonly CeilingCheck _ceiling = new(replication.Clock, replication.Settings.Deadline);
     private volatile Fault[] _probed = [];
     private volatile bool _isOutOfSpace;
 
-    public ProbeHistory Commits { get; } = new(repair.Replication.Settings.Deadline);
+    public ProbeHistory Commits { get; } = new(replication.Settings.Deadline);
 
-    public ProbeHistory Reads { get; } = new(repair.Replication.Settings.Deadline);
+    public ProbeHistory Reads { get; } = new(replication.Settings.Deadline);
 
     /// <summary>What the probes have found.</summary>
     public IReadOnlyList<Fault> Probed => _probed;
@@ -46,10 +47,11 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
     {
         get
         {
-            var (self, place) = (repair.Self.Address, MemberStates.Of(repair.Ring, repair.Self.Address));
+            var self = replication.Peers.Self.Member.Address;
+            var place = MemberStates.Of(replication.Ring, self);
             var faults = Fault.In(
-                self, repair.Node.Status.Condition, StorageFaults, store.Damage.Count, RepairReadings.Transfer(repair),
-                RepairReadings.Restore(repair));
+                self, status.Condition, StorageFaults, store.Damage.Count, repairs.Transfer(),
+                repairs.Restore());
             return new MemberHealth(self, place, faults).Faults
                 .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
         }
@@ -95,7 +97,7 @@ internal sealed class OwnHealth(RepairContext repair, LocalReplica store)
             failing, history.Cause ?? $"a {operation} hung for over {Display.Duration(ProbeHistory.TimeToFault)}"),
         _ => new Fault(
             FaultKind.SlowStorage,
-            $"most {operation}s fail or take longer than {Display.Duration(repair.Replication.Settings.Deadline)}"
+            $"most {operation}s fail or take longer than {Display.Duration(replication.Settings.Deadline)}"
             + (history.Cause is { } cause ? $": {cause}" : "")),
     };
 }

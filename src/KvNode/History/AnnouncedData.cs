@@ -2,7 +2,8 @@ using Akka.Event;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
-using KvNode.Repair;
+using KvNode.Repair.Watermarks;
+using KvNode.Requests;
 using KvNode.Restore;
 using KvNode.Storage;
 
@@ -50,16 +51,19 @@ internal sealed class AnnouncedData
     /// </summary>
     /// <param name="interval">Between two saves of the history.</param>
     /// <exception cref="IOException">A loss cannot be saved, or the ring would purge restored values.</exception>
-    public async Task<RunningHistory> StartHistoryAsync(RepairContext repair, TimeSpan interval)
+    public async Task<RunningHistory> StartHistoryAsync(
+        Replication replication, GcWatermarks marks, RingRestore restore, TimeSpan interval)
     {
-        await CheckDamageAsync(repair);
-        await CheckReplicaAsync(repair);
+        await CheckDamageAsync(replication);
+        await CheckReplicaAsync(replication, marks);
 
+        var peers = replication.Peers;
         var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
         var detector =
-            new RollbackDetector(begun, _data.Journal, () => repair.Ring.State!, repair.Self.Ordinal, OnRollback);
+            new RollbackDetector(begun, _data.Journal, () => peers.Ring.State!, peers.Self.Member.Ordinal, OnRollback);
         var live = new LiveHistory(
-            repair, _data.Folder.Stores, detector, _data.NewRestoreCheck(), _data.Folder.HasTransactions);
+            peers, marks, restore, _node.Time, _data.Folder.Stores, detector, _data.NewRestoreCheck(),
+            _data.Folder.HasTransactions);
         live.CheckRestore();
         var props = Props.Create(() => new HistoryRecorder(_node, live, _gossiper, interval));
         var recorder = _node.System.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), HistoryRecorder.Name);
@@ -68,21 +72,21 @@ internal sealed class AnnouncedData
         return running;
     }
 
-    private static int CopiesIn(RepairContext repair) => repair.Replication.Settings.ReplicasIn(repair.Ring);
+    private static int CopiesIn(Replication replication) => replication.Settings.ReplicasIn(replication.Ring);
 
     /// <summary>Logs nothing, because the damage was logged when the state was opened.</summary>
-    private async Task CheckDamageAsync(RepairContext repair)
+    private async Task CheckDamageAsync(Replication replication)
     {
-        if (StartGuard.FindLoss(new DamageFacts(_data.Store.Damage.Lost, CopiesIn(repair))) is null)
+        if (StartGuard.FindLoss(new DamageFacts(_data.Store.Damage.Lost, CopiesIn(replication))) is null)
             return;
         await StartGuard.DeclareLossAsync(_gossiper);
         _data.Store.ForgetLost();
     }
 
-    private async Task CheckReplicaAsync(RepairContext repair)
+    private async Task CheckReplicaAsync(Replication replication, GcWatermarks marks)
     {
-        var (history, self) = (_data.Folder.History, repair.Ring.State!.Find(_data.Folder.Address));
-        var facts = new ReplicaFacts(history, self, _data.Loss, LiveHistory.CutoffOf(repair), CopiesIn(repair));
+        var (history, self) = (_data.Folder.History, replication.Ring.State!.Find(_data.Folder.Address));
+        var facts = new ReplicaFacts(history, self, _data.Loss, LiveHistory.CutoffOf(marks), CopiesIn(replication));
         if (StartGuard.FindLoss(facts) is not { } loss)
             return;
         _node.System.Log.Error(HistoryEvents.RolledBack, loss.Reason);

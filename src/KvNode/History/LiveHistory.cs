@@ -1,5 +1,7 @@
 using KvMessages.Repair;
-using KvNode.Repair;
+using KvNode.Peers;
+using KvNode.Repair.Watermarks;
+using KvNode.Restore;
 
 namespace KvNode.History;
 
@@ -9,7 +11,8 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="hasTransactions">See <see cref="CheckedFolder.HasTransactions"/>.</param>
 internal sealed class LiveHistory(
-    RepairContext repair, HistoryStores stores, RollbackDetector detector, RestoreCheck restore, bool hasTransactions)
+    PeerTable peers, GcWatermarks marks, RingRestore ringRestore, TimeProvider wallClock, HistoryStores stores,
+    RollbackDetector detector, RestoreCheck restore, bool hasTransactions)
 {
     private static readonly ReplicaFailed RolledBack = new("the node has lost data: its data folder is an older copy");
     private static readonly ReplicaFailed Unchecked = new("the node has not checked its restored data yet");
@@ -21,13 +24,13 @@ internal sealed class LiveHistory(
     private (string Text, long Time) _saved = ("", 0);
 
     /// <inheritdoc cref="RollbackDetector.HasUndeclaredLossIn"/>
-    public bool HasUndeclaredLoss => detector.HasUndeclaredLossIn(repair.Ring.State!);
+    public bool HasUndeclaredLoss => detector.HasUndeclaredLossIn(peers.Ring.State!);
 
     /// <inheritdoc cref="FolderHistory.Cutoff"/>
-    public static Version CutoffOf(RepairContext repair) => repair.Marks.Sheet.Marks.Max(mark => mark.Cutoff);
+    public static Version CutoffOf(GcWatermarks marks) => marks.Sheet.Marks.Max(mark => mark.Cutoff);
 
     /// <summary>
-    /// Serves as the <see cref="Peers.RingFence.Refusal"/>. It checks the history first, then the GC watermarks, and
+    /// Serves as the <see cref="RingFence.Refusal"/>. It checks the history first, then the GC watermarks, and
     /// then whether the ring is being restored.
     /// </summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request)
@@ -38,16 +41,16 @@ internal sealed class LiveHistory(
         // tells the asker that this node is up and what it has restored.
         if (hasTransactions && !ring.Allows(RingLevel.Transactions) && request is not ReadRoots)
             return BelowLevel;
-        var isUnchecked = request is PurgeReplica && !repair.Marks.IsWhole(ring, request.Key.Partition)
+        var isUnchecked = request is PurgeReplica && !marks.IsWhole(ring, request.Key.Partition)
             && restore.PendingFor(SelfIn(ring.State!)) is not null;
-        return isUnchecked ? Unchecked : repair.Marks.Refusal(ring, request) ?? repair.Restore.Refusal(ring, request);
+        return isUnchecked ? Unchecked : marks.Refusal(ring, request) ?? ringRestore.Refusal(ring, request);
     }
 
     /// <inheritdoc cref="RestoreCheck.Run"/>
     public void CheckRestore()
     {
-        var ring = repair.Ring;
-        restore.Run(ring.State!, SelfIn(ring.State!), repair.Marks.Lost(ring).Length > 0);
+        var ring = peers.Ring;
+        restore.Run(ring.State!, SelfIn(ring.State!), marks.Lost(ring).Length > 0);
     }
 
     /// <summary>Saves the history if it has changed.</summary>
@@ -62,7 +65,7 @@ internal sealed class LiveHistory(
             return false;
         if (!stores.KeepsHistory || HistoryAt(_saved.Time).ToString() == _saved.Text)
             return true;
-        var now = Math.Max(_saved.Time, repair.Node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+        var now = Math.Max(_saved.Time, wallClock.GetUtcNow().ToUnixTimeMilliseconds());
         var history = HistoryAt(now);
         stores.Save(history);
         detector.OnRunSaved();
@@ -76,13 +79,13 @@ internal sealed class LiveHistory(
 
     private FolderHistory HistoryAt(long time)
     {
-        var ring = repair.Ring.State!;
+        var ring = peers.Ring.State!;
         var self = SelfIn(ring);
         var origin = restore.PendingFor(self);
         return detector.History with
         {
             Incarnation = self.Incarnation,
-            Cutoff = CutoffOf(repair),
+            Cutoff = CutoffOf(marks),
             Origin = origin,
             // Data keeps its old lineage until it is checked, except in a ring of one, which has all the data. Such a
             // node still keeps Origin, in case it rejoins the ring that the data came from.
@@ -90,5 +93,5 @@ internal sealed class LiveHistory(
         };
     }
 
-    private RingNode SelfIn(RingState ring) => ring.Nodes.First(node => node.Ordinal == repair.Self.Ordinal);
+    private RingNode SelfIn(RingState ring) => ring.Nodes.First(node => node.Ordinal == peers.Self.Member.Ordinal);
 }

@@ -81,12 +81,14 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var announced = await AnnouncedData.AnnounceAsync(recovered, ring, identity.Gossiper);
         var context = new RepairContext(node, settings.Repair, replication, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
-        var history = await announced.StartHistoryAsync(context, settings.Peers.HistoryInterval);
+        var readings = new RepairReadings(context, node.Status.StartedAt);
+        var history =
+            await announced.StartHistoryAsync(replication, marks, ring.Restore, settings.Peers.HistoryInterval);
 
         var replicas = ReplicaStartup.Start(
             node, settings.Storage, store, marks.Of, clock, replication.Provisional, settings.FlushTimeout,
             storage.OpenScrub());
-        return new LocalData(store, history, replicas, handoff, repair);
+        return new LocalData(store, history, replicas, handoff, replication, marks, repair, readings);
     }
 
     /// <summary>Serves the other nodes, greets them, and fetches the writes that this node has missed.</summary>
@@ -98,7 +100,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var replicas = data.Replicas;
         var handoff = data.Handoff;
         var repair = data.Repair;
-        var (replication, marks) = (repair.Context.Replication, repair.Context.Marks);
+        var replication = data.Replication;
 
         // Peers ask for entries, hints and reports as soon as they are greeted.
         var ranges = RangeStartup.Start(node, settings.Range, store);
@@ -106,11 +108,12 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.RollbackDetector, history.Refusal);
         handoff.Start(replication, storage.OpenHints());
         var ballots =
-            BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, marks.IsWhole);
+            BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, data.Marks.IsWhole);
         var transactions = TransactionStartup.Start(
             node, ballots, ranges.Source, identity.Folder.Grace, settings.Storage.SweepInterval, settings.DrainTimeout);
-        var health = HealthStartup.Start(repair.Context, store, settings.RingKeeping.RemindInterval);
-        var reporter = admin.StartReporter(repair.Context, store, health, handoff.Counters, settings.Zone);
+        var health = HealthStartup.Start(node, replication, data.Readings, store, settings.RingKeeping.RemindInterval);
+        node.Status.AddCheck(() => Readiness.WhyIncomplete(repair.Context));
+        var reporter = admin.StartReporter(replication, data.Readings, store, health, handoff.Counters, settings.Zone);
 
         await peers.GreetAsync(settings.Peers, settings.Common, history.RollbackDetector);
         await history.PollAsync();
@@ -125,20 +128,20 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     private async Task<NodeHost> ServeClientsAsync(
         Identity identity, LocalData data, Services services, TrafficRecorder traffic)
     {
-        var (store, context) = (data.Store, data.Repair.Context);
+        var (store, replication) = (data.Store, data.Replication);
         TelemetryStartup.Start(
-            node, settings.Telemetry, context, store, data.Handoff.Counters, settings.Storage.MemtableSize,
-            settings.Zone);
+            node, settings.Telemetry, replication, data.Readings, store, data.Handoff.Counters,
+            settings.Storage.MemtableSize, settings.Zone);
 
-        var http = new HttpStartup(node, settings, context.Replication);
+        var http = new HttpStartup(node, settings, replication);
         var front = http.StartFront(services.Coordinators, identity.Folder.Grace);
         var listener = await http.ListenAsync(front, services.Reporter, traffic);
 
         var backup = new LiveBackup(node, settings, store.Table);
         await admin.StartCommandsAsync(
-            settings.Pbm, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
+            settings.Pbm, replication, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
         http.Announce(listener);
-        return new NodeHost(node, front, services.Coordinators, listener, context.Replication);
+        return new NodeHost(node, front, services.Coordinators, listener, replication);
     }
 
     private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
@@ -161,7 +164,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     /// <param name="Replicas">Finds the actor of a partition.</param>
     private sealed record LocalData(
         LocalReplica Store, RunningHistory History, Func<int, IActorRef> Replicas, HintStartup Handoff,
-        RepairStartup Repair);
+        Replication Replication, GcWatermarks Marks, RepairStartup Repair, RepairReadings Readings);
 
     /// <summary>What answers clients and operators.</summary>
     private sealed record Services(Coordinators Coordinators, IActorRef Reporter, IActorRef? Cluster);

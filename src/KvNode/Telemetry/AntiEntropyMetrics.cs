@@ -1,14 +1,13 @@
-using System.Diagnostics.Metrics;
-using KvNode.Repair;
+using KvNode.Lifecycle;
 
 namespace KvNode.Telemetry;
 
 /// <summary>What repairs, refills and moves have done, and how long ago all partitions were repaired.</summary>
 internal static class AntiEntropyMetrics
 {
-    public static void AddTo(Meter meter, RepairContext repair)
+    public static void AddTo(NodeContext node, RepairReadings repairs)
     {
-        var status = repair.Status;
+        var (meter, status) = (node.Meter, repairs.Status);
         meter.CreateObservableCounter(
             "kv.repair.copied_entries", () => status.Copied, "{entry}",
             "Entries copied by this node's repairs, refills and moves.");
@@ -21,15 +20,14 @@ internal static class AntiEntropyMetrics
             "kv.tombstones.backlog", () => status.TombstoneBacklog, "{tombstone}",
             "Tombstones of this node that are past their grace period and not yet purged.");
         meter.CreateObservableGauge(
-            "kv.repair.oldest.age", () => OldestAge(repair), "s",
+            "kv.repair.oldest.age", () => OldestAge(node, repairs), "s",
             "Longest time since a partition's last complete repair; the node's uptime before the first one.");
     }
 
     /// <summary>It also grows on a node that was never repaired, so that one alert covers both cases.</summary>
-    private static double OldestAge(RepairContext repair)
+    private static double OldestAge(NodeContext node, RepairReadings repairs)
     {
-        var since = RepairReadings.AntiEntropy(repair).RepairedAt
-            ?? repair.Node.Status.StartedAt.ToUnixTimeMilliseconds();
-        return Math.Max(0, repair.Replication.Now - since) / 1000.0;
+        var since = repairs.AntiEntropy().RepairedAt ?? node.Status.StartedAt.ToUnixTimeMilliseconds();
+        return Math.Max(0, node.Time.GetUtcNow().ToUnixTimeMilliseconds() - since) / 1000.0;
     }
 }

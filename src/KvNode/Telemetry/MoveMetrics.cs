@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using KvMessages.Admin;
+using KvNode.Peers;
 using KvNode.Repair;
 
 namespace KvNode.Telemetry;
@@ -7,15 +8,16 @@ namespace KvNode.Telemetry;
 /// <summary>This node's place in the ring, and its progress in a move or a refill.</summary>
 internal static class MoveMetrics
 {
-    public static void AddTo(Meter meter, RepairContext repair)
+    public static void AddTo(Meter meter, PeerTable peers, RepairReadings repairs)
     {
+        var self = peers.Self.Member.Address;
         meter.CreateObservableGauge(
-            "kv.ring.moving", () => repair.Ring.IsMoving ? 1 : 0, unit: null, "1 while the ring is moving data.");
+            "kv.ring.moving", () => peers.Ring.IsMoving ? 1 : 0, unit: null, "1 while the ring is moving data.");
         meter.CreateObservableGauge(
-            "kv.ring.place", () => Tagged(1, "place", MemberStates.Of(repair.Ring, repair.Self.Address)), unit: null,
+            "kv.ring.place", () => Tagged(1, "place", MemberStates.Of(peers.Ring, self)), unit: null,
             "Always 1; this node's place in the ring.");
         meter.CreateObservableGauge(
-            "kv.transfer.active", () => Stages(RepairReadings.Transfer(repair)), unit: null,
+            "kv.transfer.active", () => Stages(repairs.Transfer()), unit: null,
             "1 while this node is in the labelled stage of a move or refill.");
         Add("kv.transfer.remaining_partitions", now => now.Partitions - now.PartitionsDone, "{partition}",
             "Partitions remaining in the current stage.");
@@ -28,12 +30,11 @@ internal static class MoveMetrics
         Add("kv.transfer.lost_partitions", now => now.PartitionsLost ?? 0, "{partition}",
             "Partitions that have lost a majority of their copies; their refill waits for 'pbm kv accept-loss'.");
         meter.CreateObservableGauge(
-            "kv.restore.lost_partitions", () => RepairReadings.Restore(repair)?.PartitionsLost ?? 0, "{partition}",
+            "kv.restore.lost_partitions", () => repairs.Restore()?.PartitionsLost ?? 0, "{partition}",
             "Partitions that were restored from too few backups, until 'pbm kv accept-loss'.");
 
         void Add(string name, Func<TransferReport, double> read, string? unit, string description) =>
-            meter.CreateObservableGauge(
-                name, () => RepairReadings.Transfer(repair) is { } now ? read(now) : 0, unit, description);
+            meter.CreateObservableGauge(name, () => repairs.Transfer() is { } now ? read(now) : 0, unit, description);
     }
 
     private static IEnumerable<Measurement<int>> Stages(TransferReport? now) => Enum.GetValues<TransferStage>()

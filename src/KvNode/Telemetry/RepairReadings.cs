@@ -5,8 +5,11 @@ using KvNode.Restore;
 namespace KvNode.Telemetry;
 
 /// <summary>Reads the state of this node's repairs and moves, for metrics and reports. Thread-safe.</summary>
-internal static class RepairReadings
+/// <param name="startedAt">The start of the node, by its wall clock.</param>
+internal sealed class RepairReadings(RepairContext repair, DateTimeOffset startedAt)
 {
+    public RepairStatus Status => repair.Status;
+
     public static string NameOf(TransferStage stage) => stage switch
     {
         TransferStage.Refilling => "refilling",
@@ -21,7 +24,7 @@ internal static class RepairReadings
         ring.IsMoving ? NameOf(ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp) : null;
 
     /// <summary>Includes work that is due but has not begun, so a node never looks idle between two stages.</summary>
-    public static TransferReport? Transfer(RepairContext repair)
+    public TransferReport? Transfer()
     {
         if (repair.StageIn(repair.Ring) is not { } stage)
             return null;
@@ -34,15 +37,15 @@ internal static class RepairReadings
         };
     }
 
-    public static RestoreReport? Restore(RepairContext repair)
+    public RestoreReport? Restore()
     {
-        var (loss, copies) = (repair.Restore.UnacceptedLoss(repair.Ring.State!), FormerCopies(repair));
+        var (loss, copies) = (repair.Restore.UnacceptedLoss(repair.Ring.State!), FormerCopies());
         return loss is null && copies is null
             ? null
             : new RestoreReport(loss?.Partitions ?? 0, loss?.Missing ?? []) { FormerCopies = copies };
     }
 
-    public static AntiEntropyReport AntiEntropy(RepairContext repair)
+    public AntiEntropyReport AntiEntropy()
     {
         var (status, oldest) = (repair.Status, repair.Marks.Sheet.Marks.Min(mark => mark.RepairedAt));
         return new AntiEntropyReport(status.Copied, status.Bytes, status.Purged, oldest > 0 ? oldest : null)
@@ -52,13 +55,13 @@ internal static class RepairReadings
     }
 
     /// <summary>Only in the run that founds the ring: the operator may have meant to change the number.</summary>
-    private static string? FormerCopies(RepairContext repair)
+    private string? FormerCopies()
     {
         var (ring, self) = (repair.Ring.State!, repair.Self.Address);
         return repair.Restore.Record?.Backup?.Share is { Copies: var former }
             && ring.Header.Copies is { Turn: 0, Wanted: var copies } && copies != former
             && RestoreRules.IsFounding(ring, self)
-            && ring.Find(self)!.Incarnation >= repair.Node.Status.StartedAt.ToUnixTimeMilliseconds()
+            && ring.Find(self)!.Incarnation >= startedAt.ToUnixTimeMilliseconds()
             ? RingCopies.TextOf(former)
             : null;
     }

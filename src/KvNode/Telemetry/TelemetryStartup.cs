@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
 using KvNode.Hints;
 using KvNode.Lifecycle;
-using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Requests;
 
 namespace KvNode.Telemetry;
 
@@ -25,10 +25,9 @@ internal static class TelemetryStartup
     /// <param name="memoryLimit">Bytes that may be in memory and not flushed.</param>
     /// <param name="zone">The configured one.</param>
     public static void Start(
-        NodeContext node, TelemetrySettings settings, RepairContext repair, LocalReplica store, HintCounters? hints,
-        long memoryLimit, string? zone)
+        NodeContext node, TelemetrySettings settings, Replication replication, RepairReadings repairs,
+        LocalReplica store, HintCounters? hints, long memoryLimit, string? zone)
     {
-        var replication = repair.Replication;
         node.Meter.CreateObservableGauge(
             "kv.ready", () => node.Status.IsReady ? 1 : 0, unit: null, "1 while this node is ready for clients.");
         MemoryMetrics.AddTo(node);
@@ -38,8 +37,8 @@ internal static class TelemetryStartup
         ZoneMetrics.AddTo(node.Meter, replication, zone);
         StorageMetrics.AddTo(node.Meter, store, memoryLimit);
         RepairMetrics.AddTo(node.Meter, replication.Extra, store.Late);
-        AntiEntropyMetrics.AddTo(node.Meter, repair);
-        MoveMetrics.AddTo(node.Meter, repair);
+        AntiEntropyMetrics.AddTo(node, repairs);
+        MoveMetrics.AddTo(node.Meter, replication.Peers, repairs);
         if (hints is not null)
             HintMetrics.AddTo(node.Meter, hints, node.Time);
         if (settings.OtlpEndpoint is { } collector)

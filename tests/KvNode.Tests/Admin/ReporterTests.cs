@@ -6,6 +6,7 @@ using KvNode.Admin;
 using KvNode.Health;
 using KvNode.Repair;
 using KvNode.Repair.Watermarks;
+using KvNode.Telemetry;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Restore;
 
@@ -161,8 +162,10 @@ public sealed class ReporterTests : ActorTest
         var repair =
             new RepairContext(node, new RepairSettings(), _stage.Replication, state, watermarks, Restores.None);
         var store = TestStore.Of(state);
+        var readings = new RepairReadings(repair, node.Status.StartedAt);
+        var health = new OwnHealth(node.Status, _stage.Replication, readings, store);
         var self = new NodeDescription(
-            repair, store, new OwnHealth(repair, store), hints: null, zone: null, settings.ResidentMemory);
+            node, _stage.Replication, readings, store, health, hints: null, zone: null, settings.ResidentMemory);
         return Sys.ActorOf(Props.Create(() => new Reporter(node, settings, _stage.Replication, self)));
     }
 

@@ -27,10 +27,10 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
         var roots = await sources.SurveyAsync(end);
         if (LossRules.Unaccepted(roots) is { } ofCopies)
             return await AcceptAsync(ofCopies, roots, isForced, end);
-        if (sources.Context.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
+        if (sources.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
             return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", roots, isForced, end);
-        if (sources.Context.Restore.Check.Foreign is not null)
-            throw new CommandFailedException(sources.Context.Restore.Check.Objection!);
+        if (sources.Restore.Check.Foreign is not null)
+            throw new CommandFailedException(sources.Restore.Check.Objection!);
         if (roots.Restoring.Length > 0)
         {
             throw new CommandFailedException(

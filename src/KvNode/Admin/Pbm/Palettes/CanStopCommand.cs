@@ -35,7 +35,7 @@ internal sealed class CanStopCommand(MoveSources sources)
 
     private async IAsyncEnumerable<Answer> RunAsync(ParseResult given, [EnumeratorCancellation] CancellationToken end)
     {
-        var node = given.GetValue(_node) is [var named] ? named : sources.Context.Self.Address;
+        var node = given.GetValue(_node) is [var named] ? named : sources.Self.Address;
         var zone = given.GetValue(_zone);
         var subject = zone is null ? node : $"zone {zone}";
         string? told = null;

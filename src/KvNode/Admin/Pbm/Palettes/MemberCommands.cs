@@ -55,13 +55,13 @@ internal sealed class MemberCommands(MoveSources sources)
 
     private Task<Answer> LeaveAsync(ParseResult given, CancellationToken end)
     {
-        var nodes = given.GetValue(_leavers) is { Length: > 0 } named ? named : [sources.Context.Self.Address];
+        var nodes = given.GetValue(_leavers) is { Length: > 0 } named ? named : [sources.Self.Address];
         return ChangeAsync([], nodes, Decide, end);
 
         RingChange Decide(MoveGuards guards, ClusterReport _)
         {
             var change = new Together([.. nodes.Select(node => Unless(guards.WhyNotLeave(node), new TakeOut(node)))]);
-            return Unless(guards.WhyNotShrink(sources.Preview(sources.Context.Ring.State!, change)), change);
+            return Unless(guards.WhyNotShrink(sources.Preview(sources.Ring.State!, change)), change);
         }
     }
 
@@ -87,7 +87,7 @@ internal sealed class MemberCommands(MoveSources sources)
     {
         var joiners = await sources.ProbeAsync(coming, end);
         var cluster = await sources.DescribeAsync(end);
-        var (ring, settings) = (sources.Context.Ring, sources.Context.Replication.Settings);
+        var (ring, settings) = (sources.Ring, sources.ReplicationSettings);
         var guards = sources.GuardsOf(ring, cluster, settings.ConfiguredCopies);
         var change = decide(guards, cluster);
         var after = sources.Preview(ring.State!, change);

@@ -48,13 +48,13 @@ internal sealed class MoveCommands(MoveSources sources)
 
     private async Task<Answer> RepairAsync(CancellationToken end)
     {
-        var time = sources.Context.Node.Time;
+        var time = sources.Time;
         var began = time.GetTimestamp();
         var outcome = await sources.RepairAsync(end);
         var took = time.GetElapsedTime(began);
         var text = $"{outcome.Repaired} of {outcome.Partitions} partitions were repaired with all nodes "
             + $"in {Display.Duration(took)}; entries copied: {outcome.Copied}"
-            + RestoreNotes.Of(sources.Context.Restore.UnacceptedLoss(sources.Context.Ring.State!));
+            + RestoreNotes.Of(sources.Restore.UnacceptedLoss(sources.Ring.State!));
         var json = JsonSerializer.Serialize(
             new { partitions = outcome.Partitions, copied = outcome.Copied, milliseconds = took.TotalMilliseconds });
         return outcome.Fault is null

@@ -1,9 +1,12 @@
 using KvMessages.Admin;
 using KvNode.Admin.Moves;
+using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Rounds;
+using KvNode.Requests;
+using KvNode.Restore;
 using KvPlatform.Text;
 
 namespace KvNode.Admin.Pbm.Palettes;
@@ -12,12 +15,23 @@ namespace KvNode.Admin.Pbm.Palettes;
 /// The calls into the node that the commands about members, moves and refills make. Failures are
 /// <see cref="CommandFailedException"/>s.
 /// </summary>
-internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, AdminSettings settings)
+internal sealed class MoveSources(
+    NodeContext node, Replication replication, RepairStartup repair, IActorRef gossiper, AdminSettings settings)
 {
-    public RepairContext Context => repair.Context;
+    public HashRing Ring => replication.Ring;
+
+    public RingMember Self => replication.Peers.Self.Member;
+
+    public TimeProvider Time => node.Time;
+
+    public ReplicationSettings ReplicationSettings => replication.Settings;
+
+    public RepairSettings RepairSettings => repair.Context.Settings;
+
+    public RingRestore Restore => repair.Context.Restore;
 
     /// <summary>A node that moves data is busy, so it gets as long as in a repair.</summary>
-    private TimeSpan AnswerTimeout => settings.ReportTimeout + Context.Settings.Timeout;
+    private TimeSpan AnswerTimeout => settings.ReportTimeout + RepairSettings.Timeout;
 
     /// <summary>A report that does not come from the cache.</summary>
     public Task<ClusterReport> DescribeAsync(CancellationToken end) => DescribeAsync(isBrief: false, end);
@@ -28,9 +42,9 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
     /// <summary>The reports of those of the nodes that are no members; null for each that does not answer.</summary>
     public async Task<Dictionary<string, NodeReport?>> ProbeAsync(string[] nodes, CancellationToken end)
     {
-        var limit = settings.ReportTimeout + Context.Node.Remoting.LongestDial;
-        var asked = nodes.Where(node => Context.Ring.Find(node) is null)
-            .Select(async node => (node, await AskAsync<NodeReport>(node, DescribeNode.Instance, limit, end)));
+        var limit = settings.ReportTimeout + node.Remoting.LongestDial;
+        var asked = nodes.Where(address => Ring.Find(address) is null).Select(async address =>
+            (address, await AskAsync<NodeReport>(address, DescribeNode.Instance, limit, end)));
         return (await Task.WhenAll(asked)).ToDictionary();
     }
 
@@ -40,16 +54,16 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
 
     /// <param name="copies">Of each key, if the ring does not hold that number.</param>
     public MoveGuards GuardsOf(HashRing ring, ClusterReport cluster, int copies) =>
-        new(ring, cluster, copies) { IsFounding = Founding.IsUnderWay(Context.Node.Status) };
+        new(ring, cluster, copies) { IsFounding = Founding.IsUnderWay(node.Status) };
 
     /// <summary>What a change would make of a state.</summary>
     public RingState Preview(RingState ring, RingChange change)
     {
-        if (ring.Find(Context.Self.Address) is not { IsDead: false } self)
+        if (ring.Find(Self.Address) is not { IsDead: false } self)
             throw new CommandFailedException($"this node has left the ring; ask {ring.Members[0]} or another member");
         try
         {
-            return change.ApplyTo(ring, self, Context.Replication.Now);
+            return change.ApplyTo(ring, self, replication.Now);
         }
         catch (InvalidOperationException refusal)
         {
@@ -81,19 +95,19 @@ internal sealed class MoveSources(RepairStartup repair, IActorRef gossiper, Admi
 
     /// <summary>The time between two reports for a command that watches.</summary>
     public Task PauseAsync(CancellationToken end) =>
-        Pause.For(new[] { settings.ShareReportFor, Context.Settings.LookInterval }.Max(), Context.Node).WaitAsync(end);
+        Pause.For(new[] { settings.ShareReportFor, RepairSettings.LookInterval }.Max(), node).WaitAsync(end);
 
     private async Task<ClusterReport> DescribeAsync(bool isBrief, CancellationToken end) =>
-        await AskAsync<ClusterReport>(Context.Self.Address, new Reporter.DescribeAnew(isBrief), AnswerTimeout, end)
+        await AskAsync<ClusterReport>(Self.Address, new Reporter.DescribeAnew(isBrief), AnswerTimeout, end)
         ?? throw new CommandFailedException(
             $"no report within {Display.Duration(AnswerTimeout)}: the node is overloaded or stopping");
 
-    private async Task<T?> AskAsync<T>(string node, object request, TimeSpan limit, CancellationToken end)
+    private async Task<T?> AskAsync<T>(string address, object request, TimeSpan limit, CancellationToken end)
         where T : class
     {
         try
         {
-            return await Context.Node.Remoting.Resolve(node, Reporter.Name).Ask<T>(request, limit, end);
+            return await node.Remoting.Resolve(address, Reporter.Name).Ask<T>(request, limit, end);
         }
         catch (AskTimeoutException)
         {

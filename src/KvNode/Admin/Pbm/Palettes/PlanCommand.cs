@@ -26,7 +26,7 @@ internal sealed class PlanCommand(MoveSources sources)
     private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
     {
         var (roots, cluster) = (await sources.SurveyAsync(end), await sources.DescribeAsync(end));
-        var (context, ring, copies) = (sources.Context, roots.Ring, roots.CopiesIn(roots.Ring));
+        var (ring, copies) = (roots.Ring, roots.CopiesIn(roots.Ring));
         if (given.GetValue(_zones) && sources.GuardsOf(ring, cluster, copies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var zones = ZonesIn(given, ring.State!, cluster);
@@ -36,14 +36,14 @@ internal sealed class PlanCommand(MoveSources sources)
         if (!roots.Answers.Any(answer => ring.Members.Contains(answer.Node)))
             throw new CommandFailedException($"no member reported its partition sizes: {roots.Absence}");
 
-        var warnings = new MoveNotes(ring.State!, state, cluster, context.Replication.Settings.DefaultFrom)
+        var warnings = new MoveNotes(ring.State!, state, cluster, sources.ReplicationSettings.DefaultFrom)
             .Warnings(new Dictionary<string, NodeReport?>()).Concat(ZoneNotes.OfChange(state, zones));
         if (roots.Absence is { } absence && ring.Members.Except(roots.Answers.Select(one => one.Node)).Any())
             warnings = warnings.Append($"the sizes may be too low, with no answer from {absence}");
         if (!given.GetValue(_zones) && RingZones.Waiting(state).Length > 0)
             warnings = warnings.Append("to include joining nodes whose zone is new to the ring, add --zones");
         var after = HashRing.Of(RingMove.EndOf(state), ring);
-        var plan = MovePlan.Between(before, after, copies, SizesIn(roots), context.Settings.MoveRate);
+        var plan = MovePlan.Between(before, after, copies, SizesIn(roots), sources.RepairSettings.MoveRate);
         plan = plan with { Warnings = [.. warnings] };
         return new Answer(MoveTables.Plan(plan), JsonSerializer.Serialize(plan, JsonSerializerOptions.Web));
     }

@@ -36,7 +36,7 @@ internal sealed class ZonesCommand(MoveSources sources)
     {
         var cluster = await sources.DescribeAsync(end);
         var (ring, settings, zones) =
-            (sources.Context.Ring, sources.Context.Replication.Settings, cluster.ZonesByNode());
+            (sources.Ring, sources.ReplicationSettings, cluster.ZonesByNode());
         if (sources.GuardsOf(ring, cluster, settings.ConfiguredCopies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var (before, change) = (ring.State!, ConfiguredZones.ToChange(zones));
