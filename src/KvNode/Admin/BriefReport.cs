@@ -1,4 +1,6 @@
 using KvMessages.Admin;
+using KvNode.Peers.Health;
+using KvNode.Telemetry;
 
 namespace KvNode.Admin;
 
@@ -18,7 +20,7 @@ internal static class BriefReport
     /// <param name="ring">Its size decides how many samples become one.</param>
     public static NodeReport Of(NodeReport report, HashRing ring) => report with
     {
-        Peers = [.. report.Peers.Where(peer => peer.State != "up")],
+        Peers = [.. report.Peers.Where(peer => PeerStates.Parse(peer.State) != HealthState.Closed)],
         Traffic = report.Traffic with
         {
             Operations = [],

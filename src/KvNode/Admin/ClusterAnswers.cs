@@ -46,7 +46,10 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
     public ClusterReport Report(long now, int from)
     {
         var members = Array.ConvertAll(_nodes, node =>
-            ZoneNotes.Describe(ring, _members[node.Address]) with { Place = MemberStates.Of(ring, node.Address) });
+            ZoneNotes.Describe(ring, _members[node.Address]) with
+            {
+                Place = MemberStates.NameOf(MemberStates.Of(ring, node.Address)),
+            });
         var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
         var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
         var health = RingVerdict.Of(cluster).Report();

@@ -4,7 +4,6 @@ using KvNode.Health;
 using KvNode.Hints;
 using KvNode.Lifecycle;
 using KvNode.Peers;
-using KvNode.Peers.Health;
 using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Telemetry;
@@ -24,7 +23,7 @@ internal sealed class NodeDescription(
         {
             Address = peers.Self.Member.Address,
             Url = status.Url,
-            State = state,
+            State = NodeStates.NameOf(state),
             Reason = reason,
             Version = Build.Version,
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
@@ -61,16 +60,9 @@ internal sealed class NodeDescription(
     {
         var (state, reason, open) = peer.Condition;
         return new PeerReport(
-            peer.Member.Address, NameOf(state), reason, Milliseconds(peer.Silence), Milliseconds(peer.ReadMedian),
-            Milliseconds(peer.ReadPercentile95), open);
+            peer.Member.Address, PeerStates.NameOf(state), reason, Milliseconds(peer.Silence),
+            Milliseconds(peer.ReadMedian), Milliseconds(peer.ReadPercentile95), open);
     }
-
-    private static string NameOf(HealthState state) => state switch
-    {
-        HealthState.Closed => "up",
-        HealthState.HalfOpen => "slow",
-        _ => "down",
-    };
 
     /// <summary>To the microsecond.</summary>
     private static double Milliseconds(TimeSpan time) => Math.Round(time.TotalMilliseconds, 3);
@@ -81,7 +73,9 @@ internal sealed class NodeDescription(
         return new StorageReport(size.Rows, size.Bytes, state.Unflushed, memory(), store.Damage.Count)
         {
             FreeBytes = store.Space.Free,
-            Faults = health.StorageFaults is [_, ..] faults ? faults : null,
+            Faults = health.StorageFaults is [_, ..] faults
+                ? Array.ConvertAll(faults, fault => new StorageFault(fault.Kind.Code, fault.Detail!))
+                : null,
         };
     }
 

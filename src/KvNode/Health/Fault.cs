@@ -1,8 +1,7 @@
-using KvMessages.Admin;
 using KvMessages.Peer;
+using KvNode.Lifecycle;
 using KvNode.Repair;
 using KvNode.Restore;
-using KvNode.Telemetry;
 using KvPlatform.Text;
 
 namespace KvNode.Health;
@@ -16,49 +15,36 @@ internal sealed record Fault(FaultKind Kind, string? Detail = null)
         ? []
         : FaultKind.All.Where(kind => flags.HasFlag(kind.Flag)).Select(kind => new Fault(kind));
 
-    /// <summary>Also of older releases, which report no faults of their storage.</summary>
-    public static IEnumerable<Fault> In(NodeReport report) => In(
-        report.Address, (report.State, report.Reason), report.Storage.Faults ?? [], report.Storage.DamagedRows,
-        report.Transfer, report.Restore);
-
-    /// <summary>From the parts of a <see cref="NodeReport"/> that tell of faults.</summary>
-    public static IEnumerable<Fault> In(
-        string node, (string State, string? Reason) condition, IReadOnlyList<StorageFault> storage, long damagedRows,
-        TransferReport? transfer, RestoreReport? restore)
+    public static IEnumerable<Fault> In(NodeCondition node)
     {
-        var isReady = condition.State == "ready";
-        List<Fault> faults = [.. storage.Select(Of), .. OfTransfer(node, transfer, isReady)];
+        List<Fault> faults = [.. node.StorageFaults, .. OfTransfer(node)];
         // All but two of these make a node not ready, and say more than that.
         var isExplained = faults.Exists(one => one.Kind != FaultKind.DiskFull && one.Kind != FaultKind.SlowStorage);
-        if (restore is { PartitionsLost: > 0 })
+        if (node.Restore is { PartitionsLost: > 0 } restore)
             faults.Add(new(FaultKind.DataLoss, $"{new RestoreLoss(restore.PartitionsLost, restore.MissingBackups)}"));
-        if (damagedRows > 0)
+        if (node.DamagedRows > 0)
             faults.Add(new(FaultKind.Damaged));
-        if (condition.State is "starting" or "stopping")
-            faults.Add(new(condition.State == "starting" ? FaultKind.Starting : FaultKind.Stopping));
-        else if (!isReady && !isExplained)
-            faults.Add(new(FaultKind.NotReady, condition.Reason));
+        if (!node.IsRunning)
+            faults.Add(new(node.State == NodeState.Starting ? FaultKind.Starting : FaultKind.Stopping));
+        else if (node.State == NodeState.NotReady && !isExplained)
+            faults.Add(new(FaultKind.NotReady, node.Reason));
         return faults;
     }
 
     public string Describe(string node) => $"{node} {Kind.OfOne}" + (Detail is null ? "" : $" ({Detail})");
 
-    /// <summary>A kind that a later release has added is taken for one that keeps the node from storing.</summary>
-    private static Fault Of(StorageFault fault) =>
-        new(FaultKind.All.FirstOrDefault(kind => kind.Code == fault.Code) ?? FaultKind.CannotWrite, fault.Detail);
-
-    private static IEnumerable<Fault> OfTransfer(string node, TransferReport? transfer, bool isReady)
+    private static IEnumerable<Fault> OfTransfer(NodeCondition node)
     {
-        if (transfer?.Stage == RepairReadings.NameOf(TransferStage.Refilling))
+        if (node.Stage == TransferStage.Refilling)
             yield return new(FaultKind.Refilling);
         // A node whose own backup suffices is ready, and serves while it merges.
-        if (transfer?.Stage == RepairReadings.NameOf(TransferStage.Restoring) && !isReady)
+        if (node.Stage == TransferStage.Restoring && node.State != NodeState.Ready)
             yield return new(FaultKind.Restoring);
-        if (transfer?.PartitionsLost is { } lost)
+        if (node.PartitionsLost is { } lost)
         {
             yield return new(
                 FaultKind.DataLoss,
-                $"{node} cannot refill {Display.Partitions(lost)}: a majority of the copies is lost");
+                $"{node.Address} cannot refill {Display.Partitions(lost)}: a majority of the copies is lost");
         }
     }
 }

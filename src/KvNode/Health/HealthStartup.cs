@@ -16,8 +16,6 @@ internal static class HealthStartup
     /// <summary>A node cannot tell these of itself.</summary>
     private const NodeFaults SeenByOthers = NodeFaults.Unreachable | NodeFaults.Dead | NodeFaults.CutOff;
 
-    private static readonly string[] Statuses = [RingVerdict.Healthy, RingVerdict.Degraded, RingVerdict.Unavailable];
-
     /// <param name="remindInterval">Between two log lines about the same finding.</param>
     public static OwnHealth Start(
         NodeContext node, Replication replication, RepairReadings repairs, LocalReplica store, TimeSpan remindInterval)
@@ -34,7 +32,7 @@ internal static class HealthStartup
     {
         meter.CreateObservableGauge(
             "kv.ring.health",
-            () => StatusFlags(LocalVerdict.Of(replication).Status),
+            () => StatusFlags(LocalVerdict.Of(replication).Level),
             unit: null,
             "1 for the ring's verdict as this node sees it: healthy, degraded or unavailable.");
         meter.CreateObservableGauge(
@@ -50,8 +48,8 @@ internal static class HealthStartup
             "1 while this node has the fault.");
     }
 
-    private static IEnumerable<Measurement<int>> StatusFlags(string verdict) =>
-        Statuses.Select(status => Flag("status", status, status == verdict));
+    private static IEnumerable<Measurement<int>> StatusFlags(HealthLevel verdict) =>
+        Enum.GetValues<HealthLevel>().Select(level => Flag("status", RingVerdict.NameOf(level), level == verdict));
 
     private static Measurement<int> Flag(string label, string value, bool isSet) =>
         new(isSet ? 1 : 0, new KeyValuePair<string, object?>(label, value));

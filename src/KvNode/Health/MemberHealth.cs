@@ -7,18 +7,18 @@ namespace KvNode.Health;
 /// <summary>A node of the ring, and those of its faults that matter to the ring.</summary>
 internal sealed class MemberHealth
 {
-    /// <param name="place">As <see cref="MemberReport.Place"/>.</param>
-    public MemberHealth(string address, string place, IEnumerable<Fault> faults)
+    public MemberHealth(string address, MemberState place, IEnumerable<Fault> faults)
     {
         Address = address;
-        IsMember = place is MemberStates.Member or "arriving" or "leaving" or MemberStates.Dead;
+        IsMember = place is MemberState.Member or MemberState.Arriving or MemberState.Leaving or MemberState.Dead;
         Faults = place switch
         {
-            MemberStates.Dead => [new Fault(FaultKind.Dead)],
-            "left" or "cancelled" => [],
+            MemberState.Dead => [new Fault(FaultKind.Dead)],
+            MemberState.Left or MemberState.Cancelled => [],
             // These nodes are not ready for as long as their move takes, as planned.
-            "joining" => [.. faults.Where(one => one.Kind != FaultKind.NotReady && one.Kind != FaultKind.Starting)],
-            "arriving" or "departing" => [.. faults.Where(one => one.Kind != FaultKind.NotReady)],
+            MemberState.Joining =>
+                [.. faults.Where(one => one.Kind != FaultKind.NotReady && one.Kind != FaultKind.Starting)],
+            MemberState.Arriving or MemberState.Departing => [.. faults.Where(one => one.Kind != FaultKind.NotReady)],
             _ => [.. faults],
         };
         Impact = Faults.Count == 0 ? FaultImpact.None : Faults.Max(fault => fault.Kind.Impact);
@@ -37,15 +37,16 @@ internal sealed class MemberHealth
     /// <summary>Of its worst fault.</summary>
     public FaultImpact Impact { get; }
 
+    /// <param name="condition">From its report; null if it has not answered.</param>
     /// <param name="running">The nodes that it should be able to reach.</param>
-    public static MemberHealth Of(MemberReport member, IReadOnlySet<string> running) => new(
-        member.Address, member.Place ?? MemberStates.Member,
-        member.Report is { } report
-            ? Fault.In(report).Concat(CutOffFrom(running, report))
+    public static MemberHealth Of(MemberReport member, NodeCondition? condition, IReadOnlySet<string> running) => new(
+        member.Address, MemberStates.Parse(member.Place),
+        condition is not null
+            ? Fault.In(condition).Concat(CutOffFrom(running, condition))
             : Fault.In(member.Announced ?? NodeFaults.Unreachable));
 
-    private static IEnumerable<Fault> CutOffFrom(IReadOnlySet<string> running, NodeReport report) => report.Peers
-        .Where(peer => peer.State == "down" && peer.SilentMs >= UnreachableAfter.TotalMilliseconds)
+    private static IEnumerable<Fault> CutOffFrom(IReadOnlySet<string> running, NodeCondition node) => node.DownPeers
+        .Where(peer => peer.SilentMs >= UnreachableAfter.TotalMilliseconds)
         .Where(peer => running.Contains(peer.Address)).Take(1)
         .Select(peer => new Fault(FaultKind.CutOff, $"it gets no answer from {peer.Address}"));
 }

@@ -1,4 +1,3 @@
-using KvMessages.Admin;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Replica;
@@ -31,13 +30,9 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
 
     public bool IsDiskFull => _isOutOfSpace || store.Space.Reading.Refusal is not null;
 
-    public StorageFault[] StorageFaults =>
-    [
-        .. _probed.Select(fault => new StorageFault(fault.Kind.Code, fault.Detail!)),
-        .. IsDiskFull
-            ? [new StorageFault(FaultKind.DiskFull.Code, $"{Display.Bytes(store.Space.Reading.Free)} free")]
-            : (StorageFault[])[],
-    ];
+    public Fault[] StorageFaults => IsDiskFull
+        ? [.. _probed, new Fault(FaultKind.DiskFull, $"{Display.Bytes(store.Space.Reading.Free)} free")]
+        : [.. _probed];
 
     /// <summary>
     /// All faults, as the peers hear of them. What is planned for a joining node is left out here already, since the
@@ -49,10 +44,7 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
         {
             var self = replication.Peers.Self.Member.Address;
             var place = MemberStates.Of(replication.Ring, self);
-            var faults = Fault.In(
-                self, status.Condition, StorageFaults, store.Damage.Count, repairs.Transfer(),
-                repairs.Restore());
-            return new MemberHealth(self, place, faults).Faults
+            return new MemberHealth(self, place, Fault.In(ReadCondition(self))).Faults
                 .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
         }
     }
@@ -88,6 +80,20 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
             Judge(Reads, FaultKind.CannotRead, "read"),
         ];
         _probed = [.. found.OfType<Fault>().DistinctBy(fault => fault.Kind)];
+    }
+
+    private NodeCondition ReadCondition(string self)
+    {
+        var (state, reason) = status.Condition;
+        var transfer = repairs.Progress();
+        return new NodeCondition(self, state, reason)
+        {
+            StorageFaults = StorageFaults,
+            DamagedRows = store.Damage.Count,
+            Stage = transfer?.Stage,
+            PartitionsLost = transfer is { PartitionsLost: > 0 and var lost } ? lost : null,
+            Restore = repairs.Restore(),
+        };
     }
 
     private Fault? Judge(ProbeHistory history, FaultKind failing, string operation) => history.State switch

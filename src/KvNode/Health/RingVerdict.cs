@@ -45,15 +45,20 @@ internal sealed class RingVerdict
     /// <summary>Not even a read with the default quorum can succeed, whatever its key.</summary>
     public bool ServesNothing { get; }
 
-    public string Status =>
-        _faulty.Count == 0 ? Healthy
-        : PartitionsWithoutMajority > 0 || _faulty.Keys.Any(node => Has(node, NodeFaults.DataLoss)) ? Unavailable
-        : Degraded;
+    public HealthLevel Level =>
+        _faulty.Count == 0 ? HealthLevel.Healthy
+        : PartitionsWithoutMajority > 0 || HasLostData ? HealthLevel.Unavailable
+        : HealthLevel.Degraded;
+
+    /// <summary>The name of the <see cref="Level"/>.</summary>
+    public string Status => NameOf(Level);
 
     /// <summary>Null while every partition has a majority.</summary>
     public HealthReason? Outage => PartitionsWithoutMajority == 0
         ? null
         : HealthReasons.OfOutage([.. _nodes.Where(node => node.IsMember)], PartitionsWithoutMajority);
+
+    private bool HasLostData => _faulty.Keys.Any(node => Has(node, NodeFaults.DataLoss));
 
     /// <summary>The sum of the nodes' <see cref="AntiEntropyReport.UnsettledTombstones"/>; only reports tell.</summary>
     private long UnsettledTombstones { get; init; }
@@ -61,13 +66,24 @@ internal sealed class RingVerdict
     /// <param name="stopping">Nodes that are about to stop, so that it is no fault to be cut off from them.</param>
     public static RingVerdict Of(ClusterReport cluster, IEnumerable<string>? stopping = null)
     {
-        var running = cluster.Members.Where(member => member.Report is { State: not ("starting" or "stopping") })
-            .Select(member => member.Address).Except(stopping ?? []).ToHashSet();
-        return new([.. cluster.Members.Select(member => MemberHealth.Of(member, running))], cluster.Ring.Owners)
+        var nodes = cluster.Members
+            .Select(member => (Member: member, Condition: member.Report is { } own ? NodeCondition.Parse(own) : null))
+            .ToArray();
+        var running = nodes.Where(node => node.Condition is { IsRunning: true })
+            .Select(node => node.Member.Address).Except(stopping ?? []).ToHashSet();
+        var members = Array.ConvertAll(nodes, node => MemberHealth.Of(node.Member, node.Condition, running));
+        return new(members, cluster.Ring.Owners)
         {
             UnsettledTombstones = cluster.Members.Sum(member => member.Report?.AntiEntropy?.UnsettledTombstones ?? 0),
         };
     }
+
+    public static string NameOf(HealthLevel level) => level switch
+    {
+        HealthLevel.Healthy => Healthy,
+        HealthLevel.Degraded => Degraded,
+        _ => Unavailable,
+    };
 
     public static string TextOf(HealthReason reason) => $"{reason.Message}. {reason.Remedy}";
 

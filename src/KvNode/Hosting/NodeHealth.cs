@@ -13,5 +13,5 @@ internal sealed class NodeHealth(NodeStatus status) : INodeHealth
 
     public bool Reports => status.HasStarted;
 
-    public string Reason => status.Reason ?? $"the node is {status.State}";
+    public string Reason => status.Reason ?? $"the node is {NodeStates.NameOf(status.State)}";
 }

@@ -9,12 +9,7 @@ namespace KvNode.Lifecycle;
 /// <param name="startedAt">By its wall clock.</param>
 internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 {
-    private const string Starting = "starting";
-    private const string Ready = "ready";
-    private const string NotReady = "not-ready";
-    private const string Stopping = "stopping";
-
-    private volatile string _state = Starting;
+    private volatile NodeState _state = NodeState.Starting;
     private volatile string? _url;
     private volatile string? _putRefusal;
     private ImmutableSortedDictionary<string, Refusal> _refusals = ImmutableSortedDictionary<string, Refusal>.Empty;
@@ -25,20 +20,19 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
 
     public ITraffic Traffic => traffic;
 
-    /// <summary><c>starting</c>, <c>ready</c>, <c>not-ready</c> or <c>stopping</c>.</summary>
-    public string State => _state == Ready && Reasons.Any() ? NotReady : _state;
+    public NodeState State => _state == NodeState.Ready && Reasons.Any() ? NodeState.NotReady : _state;
 
     /// <summary>As <c>http://host:port</c>; null without a listener.</summary>
     public string? Url => _url;
 
-    public bool IsReady => State == Ready;
+    public bool IsReady => State == NodeState.Ready;
 
     /// <summary>The start is over, and the stop has not begun.</summary>
-    public bool HasStarted => _state == Ready;
+    public bool HasStarted => _state == NodeState.Ready;
 
-    public bool IsStarting => _state == Starting;
+    public bool IsStarting => _state == NodeState.Starting;
 
-    public bool IsStopping => _state == Stopping;
+    public bool IsStopping => _state == NodeState.Stopping;
 
     /// <summary>Why PUTs are refused. The node stays ready, so that a load balancer still sends it DELETEs.</summary>
     public string? PutRefusal
@@ -51,12 +45,12 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     public string? Reason => string.Join("; ", Reasons) is { Length: > 0 } reasons ? reasons : null;
 
     /// <summary><see cref="State"/> and <see cref="Reason"/> from one reading, so that they agree.</summary>
-    public (string State, string? Reason) Condition
+    public (NodeState State, string? Reason) Condition
     {
         get
         {
             var (state, reason) = (_state, Reason);
-            return (state == Ready && reason is not null ? NotReady : state, reason);
+            return (state == NodeState.Ready && reason is not null ? NodeState.NotReady : state, reason);
         }
     }
 
@@ -68,10 +62,10 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     public void Serve(string? url)
     {
         _url = url;
-        _state = Ready;
+        _state = NodeState.Ready;
     }
 
-    public void Stop() => _state = Stopping;
+    public void Stop() => _state = NodeState.Stopping;
 
     /// <summary>While a refusal is set, the node is not ready and refuses the affected requests.</summary>
     /// <param name="subject">The reporting part; each has at most one refusal.</param>

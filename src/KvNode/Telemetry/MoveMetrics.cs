@@ -14,10 +14,10 @@ internal static class MoveMetrics
         meter.CreateObservableGauge(
             "kv.ring.moving", () => peers.Ring.IsMoving ? 1 : 0, unit: null, "1 while the ring is moving data.");
         meter.CreateObservableGauge(
-            "kv.ring.place", () => Tagged(1, "place", MemberStates.Of(peers.Ring, self)), unit: null,
-            "Always 1; this node's place in the ring.");
+            "kv.ring.place", () => Tagged(1, "place", MemberStates.NameOf(MemberStates.Of(peers.Ring, self))),
+            unit: null, "Always 1; this node's place in the ring.");
         meter.CreateObservableGauge(
-            "kv.transfer.active", () => Stages(repairs.Transfer()), unit: null,
+            "kv.transfer.active", () => Stages(repairs.Progress()?.Stage), unit: null,
             "1 while this node is in the labelled stage of a move or refill.");
         Add("kv.transfer.remaining_partitions", now => now.Partitions - now.PartitionsDone, "{partition}",
             "Partitions remaining in the current stage.");
@@ -37,8 +37,8 @@ internal static class MoveMetrics
             meter.CreateObservableGauge(name, () => repairs.Transfer() is { } now ? read(now) : 0, unit, description);
     }
 
-    private static IEnumerable<Measurement<int>> Stages(TransferReport? now) => Enum.GetValues<TransferStage>()
-        .Select(RepairReadings.NameOf).Select(stage => Tagged(stage == now?.Stage ? 1 : 0, "stage", stage));
+    private static IEnumerable<Measurement<int>> Stages(TransferStage? now) => Enum.GetValues<TransferStage>()
+        .Select(stage => Tagged(stage == now ? 1 : 0, "stage", RepairReadings.NameOf(stage)));
 
     private static Measurement<int> Tagged(int value, string tag, string text) =>
         new(value, new KeyValuePair<string, object?>(tag, text));

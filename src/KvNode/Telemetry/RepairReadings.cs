@@ -19,17 +19,28 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
         _ => "shedding",
     };
 
+    /// <summary>Null for no stage, and for one that a later release has added.</summary>
+    public static TransferStage? ParseStage(string? name) =>
+        Enum.GetValues<TransferStage>().Where(stage => NameOf(stage) == name).Cast<TransferStage?>().FirstOrDefault();
+
     /// <summary>Null when the members are not changing.</summary>
     public static string? StageOf(HashRing ring) =>
         ring.IsMoving ? NameOf(ring.Former is null ? TransferStage.Copying : TransferStage.CatchingUp) : null;
 
     /// <summary>Includes work that is due but has not begun, so a node never looks idle between two stages.</summary>
-    public TransferReport? Transfer()
+    public TransferProgress? Progress()
     {
         if (repair.StageIn(repair.Ring) is not { } stage)
             return null;
-        var now = repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : new TransferProgress(stage);
-        return new TransferReport(NameOf(stage), now.PartitionsDone, now.Partitions, now.BytesDone, now.Bytes)
+        return repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : new TransferProgress(stage);
+    }
+
+    /// <inheritdoc cref="Progress"/>
+    public TransferReport? Transfer()
+    {
+        if (Progress() is not { } now)
+            return null;
+        return new TransferReport(NameOf(now.Stage), now.PartitionsDone, now.Partitions, now.BytesDone, now.Bytes)
         {
             TimeLeftMs = (long?)now.TimeLeft?.TotalMilliseconds,
             WaitsFor = now.WaitsFor,

@@ -164,6 +164,37 @@ public sealed class RingVerdictTests
     }
 
     [Fact]
+    public void A_node_in_an_unknown_state_is_not_ready()
+    {
+        var cluster = Without(Three, "").With("b:1", report => report with { State = "unheard-of" });
+
+        Assert.Equal("not-ready", Assert.Single(RingVerdict.Of(cluster).Report().Reasons).Code);
+    }
+
+    [Fact]
+    public void An_unknown_stage_or_state_of_a_peer_is_no_fault()
+    {
+        var cluster = Without(Three, "").With("b:1", report => report with
+        {
+            Transfer = new("unheard-of", 0, 256, 0, 0),
+            Peers = [new("a:1", "unheard-of", "silent", SilentMs: 3000, 0, 0, 0)],
+        });
+
+        Assert.Equal(HealthLevel.Healthy, RingVerdict.Of(cluster).Level);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData("unheard-of")]
+    public void A_missing_or_unknown_place_excuses_no_fault(string? place)
+    {
+        var cluster = Without(Three, "").With("b:1", Showing["not-ready"]);
+        cluster = cluster with { Members = [.. cluster.Members.Select(member => member with { Place = place })] };
+
+        Assert.True(RingVerdict.Of(cluster).Has("b:1", NodeFaults.NotReady));
+    }
+
+    [Fact]
     public void A_reason_gives_the_cause_of_each_node_where_they_differ()
     {
         var cluster = Without(Three, "").With("b:1", Showing["not-ready"])

@@ -19,7 +19,7 @@ public sealed class NodeStatusTests
     [Fact]
     public void A_node_without_a_refusal_is_ready_and_accepts_all_requests()
     {
-        Assert.Equal(("ready", true, null), (_status.State, _status.IsReady, _status.Reason));
+        Assert.Equal((NodeState.Ready, true, null), (_status.State, _status.IsReady, _status.Reason));
         Assert.Null(_status.WhyRefused(Put));
     }
 
@@ -31,9 +31,9 @@ public sealed class NodeStatusTests
 
         var (before, after) = (_status.Condition, _status.Condition);
 
-        Assert.Equal("not-ready", before.State);
+        Assert.Equal(NodeState.NotReady, before.State);
         Assert.Equal("refilling", before.Reason);
-        Assert.Equal("ready", after.State);
+        Assert.Equal(NodeState.Ready, after.State);
         Assert.Null(after.Reason);
     }
 
@@ -42,7 +42,7 @@ public sealed class NodeStatusTests
     {
         _status.Set("ring", new Refusal("another ring"));
 
-        Assert.Equal(("not-ready", false, "another ring"), (_status.State, _status.IsReady, _status.Reason));
+        Assert.Equal((NodeState.NotReady, false, "another ring"), (_status.State, _status.IsReady, _status.Reason));
         Assert.All([Put, Delete, Get], (ClientRequest request) =>
             Assert.Equal("another ring", _status.WhyRefused(request)));
 
@@ -87,7 +87,7 @@ public sealed class NodeStatusTests
         var reason = (string?)"it is being refilled";
         _status.AddCheck(() => reason);
 
-        Assert.Equal(("not-ready", reason), (_status.State, _status.Reason));
+        Assert.Equal((NodeState.NotReady, reason), (_status.State, _status.Reason));
         Assert.Null(_status.WhyRefused(Put));
 
         reason = null;
@@ -116,6 +116,6 @@ public sealed class NodeStatusTests
         _status.Set("ring", new Refusal("another ring"));
         _status.Stop();
 
-        Assert.Equal("stopping", _status.State);
+        Assert.Equal(NodeState.Stopping, _status.State);
     }
 }

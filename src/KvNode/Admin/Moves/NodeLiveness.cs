@@ -1,4 +1,6 @@
 using KvMessages.Admin;
+using KvNode.Peers.Health;
+using KvNode.Telemetry;
 
 namespace KvNode.Admin.Moves;
 
@@ -13,11 +15,13 @@ internal static class NodeLiveness
     public static string[] WhoReaches(this ClusterReport cluster, string address) =>
     [
         .. cluster.Members
-            .Where(member => member.Report?.Peers.Any(peer => peer.Address == address && peer.State != "down") == true)
+            .Where(member => member.Report?.Peers.Any(peer => peer.Address == address && !IsDown(peer)) == true)
             .Select(member => member.Address),
     ];
 
     /// <summary>No move, refill or cleanup is left. A live node that was too busy to answer may have one.</summary>
     public static bool IsAtRest(this ClusterReport cluster) => !cluster.Moving
         && cluster.Members.All(member => member.IsReachable || cluster.WhoReaches(member.Address).Length == 0);
+
+    private static bool IsDown(PeerReport peer) => PeerStates.Parse(peer.State) == HealthState.Open;
 }

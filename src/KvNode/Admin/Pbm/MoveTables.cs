@@ -20,7 +20,8 @@ internal static class MoveTables
     public static string Summary(ClusterReport cluster, bool withTime = true)
     {
         TransferReport[] all = [.. cluster.Members.Select(member => member.Report?.Transfer).OfType<TransferReport>()];
-        var silent = cluster.Members.Where(member => !member.IsReachable && member.Place != MemberStates.Dead)
+        var silent = cluster.Members
+            .Where(member => !member.IsReachable && MemberStates.Parse(member.Place) != MemberState.Dead)
             .Select(member => member.Address).ToArray();
         var stages = string.Join(" and ", all.Select(transfer => InWords(transfer.Stage)).Distinct());
         var held = string.Concat(cluster.Members.Select(member => member.WaitsFor is { } why ? $"\n{why}" : ""));

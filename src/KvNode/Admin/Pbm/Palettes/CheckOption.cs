@@ -19,11 +19,11 @@ internal sealed class CheckOption : Option<bool>
     /// <exception cref="CommandFailedException">The option is given, and the ring is not healthy.</exception>
     public void ThrowIfUnhealthy(ParseResult given, ClusterReport cluster)
     {
-        if (given.GetValue(this) && RingVerdict.Of(cluster).Status is var status and not RingVerdict.Healthy)
+        if (given.GetValue(this) && RingVerdict.Of(cluster) is { Level: not HealthLevel.Healthy } verdict)
         {
             throw new CommandFailedException(
-                $"the check failed: the ring is {status}",
-                status == RingVerdict.Degraded ? ExitCode.Degraded : ExitCode.Unavailable);
+                $"the check failed: the ring is {verdict.Status}",
+                verdict.Level == HealthLevel.Degraded ? ExitCode.Degraded : ExitCode.Unavailable);
         }
     }
 }

@@ -35,8 +35,7 @@ internal sealed class ZonesCommand(MoveSources sources)
     private async Task<Answer> ApplyAsync(bool isForced, CancellationToken end)
     {
         var cluster = await sources.DescribeAsync(end);
-        var (ring, settings, zones) =
-            (sources.Ring, sources.ReplicationSettings, cluster.ZonesByNode());
+        var (ring, settings, zones) = (sources.Ring, sources.ReplicationSettings, cluster.ZonesByNode());
         if (sources.GuardsOf(ring, cluster, settings.ConfiguredCopies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var (before, change) = (ring.State!, ConfiguredZones.ToChange(zones));
