@@ -27,6 +27,7 @@ internal sealed class PeerLink(
     internal const int Overhead = 4 * 1024;
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly IScheduler _clock = Context.System.Scheduler;
@@ -34,9 +35,9 @@ internal sealed class PeerLink(
     private readonly uint _run = remoting.Run;
     private readonly ParcelWriter _parcel = new(remoting.Run);
     private readonly LinkFlow _flow = session.Flow;
-    private readonly Dictionary<uint, OpenAsk> _open = [];
+    private readonly OpenAsks _open = new();
+    private readonly DeferredWrites _deferred = new(memory.Limit / 4);
     private readonly LinkMemory _received = new(memory);
-    private TimeSpan _polledAt;
     private bool _isDue;
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -52,6 +53,12 @@ internal sealed class PeerLink(
     {
         switch (message)
         {
+            case WriteReplica write when !_deferred.IsEmpty && LinkMemory.ChargeOf(write) > 0:
+                Defer(write, Sender);
+                break;
+            case RetryDue:
+                AskDeferred();
+                break;
             case ReplicaRequest request:
                 Ask(request, Sender);
                 break;
@@ -63,7 +70,8 @@ internal sealed class PeerLink(
                     Answer(answer.Number, answer.Reply);
                 break;
             case ExpiryDue:
-                if (_received.ReleaseExpired(_clock.MonotonicClock))
+                _open.ForgetLate(_clock.MonotonicClock);
+                if (_received.ReleaseExpired(_clock.MonotonicClock) || _open.HoldsValues)
                     ScheduleExpiry();
                 break;
             case Parcel parcel:
@@ -72,7 +80,7 @@ internal sealed class PeerLink(
             case Due:
                 _isDue = false;
                 Send();
-                ForgetLate();
+                _open.ForgetLate(_clock.MonotonicClock);
                 break;
             default:
                 Unhandled(message);
@@ -84,8 +92,8 @@ internal sealed class PeerLink(
     protected override void PostStop()
     {
         _received.ReleaseExpired(TimeSpan.MaxValue);
-        foreach (var ask in _open.Values)
-            ask.Asker.Tell(new ReplicaFailed("the link to this peer stopped"), ActorRefs.NoSender);
+        foreach (var asker in _open.Askers.Concat(_deferred.Askers))
+            asker.Tell(new ReplicaFailed("the link to this peer stopped"), ActorRefs.NoSender);
     }
 
     private void Ask(ReplicaRequest request, IActorRef asker)
@@ -102,10 +110,28 @@ internal sealed class PeerLink(
             return;
         }
 
+        var largeWrite = LinkMemory.ChargeOf(request) > 0 ? request as WriteReplica : null;
+        if (largeWrite is not null)
+            ScheduleExpiry();
         if (Pack(number, request) is { } refusal)
             asker.Tell(new ReplicaFailed(refusal), ActorRefs.NoSender);
         else
-            _open[number] = new OpenAsk(asker, request.Deadline);
+            _open.Add(number, new OpenAsk(asker, request.Deadline, largeWrite));
+    }
+
+    private void Defer(WriteReplica write, IActorRef asker)
+    {
+        if (!_deferred.TryAdd(write, asker))
+            asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
+        ScheduleRetry();
+    }
+
+    /// <summary>One goes for each large write that the peer has finished, and one more per interval.</summary>
+    private void AskDeferred()
+    {
+        if (_deferred.Take(_clock.MonotonicClock) is var (write, asker))
+            Ask(write, asker);
+        ScheduleRetry();
     }
 
     private void Answer(uint number, object reply)
@@ -212,13 +238,26 @@ internal sealed class PeerLink(
             Serve(number, request);
         else if (isRequest)
             Answer(number, message);
-        else if (isOwn && _open.Remove(number, out var ask))
-            ask.Asker.Tell(message, ActorRefs.NoSender);
+        else if (isOwn && _open.Take(number) is { } ask)
+            OnReply(ask, message);
+    }
+
+    private void OnReply(OpenAsk ask, object reply)
+    {
+        if (ask.LargeWrite is { } write && reply is ReplicaFailed { Kind: FailureKind.OutOfMemory })
+        {
+            Defer(write, ask.Asker);
+            return;
+        }
+
+        ask.Asker.Tell(reply, ActorRefs.NoSender);
+        if (ask.LargeWrite is not null)
+            AskDeferred();
     }
 
     private void Serve(uint number, ReplicaRequest request)
     {
-        if (LinkMemory.ChargeOf(request) > 0 && !Timers.IsTimerActive(nameof(ExpiryDue)))
+        if (LinkMemory.ChargeOf(request) > 0)
             ScheduleExpiry();
         if (_received.TryHold(session.PeerRun, number, request))
             replicas.Tell(request, new LinkedAsker(Self, _other, number, session.PeerRun, memory));
@@ -226,23 +265,19 @@ internal sealed class PeerLink(
             Answer(number, LinkMemory.Refused);
     }
 
-    private void ScheduleExpiry() => Timers.StartSingleTimer(nameof(ExpiryDue), new ExpiryDue(), PollInterval);
-
-    /// <summary>Forgets expired requests, which replicas drop without an answer.</summary>
-    private void ForgetLate()
+    private void ScheduleExpiry()
     {
-        var now = _clock.MonotonicClock;
-        if (now - _polledAt < PollInterval)
-            return;
-        _polledAt = now;
-        foreach (var (number, ask) in _open)
-        {
-            if (ask.Until < now)
-                _open.Remove(number);
-        }
+        if (!Timers.IsTimerActive(nameof(ExpiryDue)))
+            Timers.StartSingleTimer(nameof(ExpiryDue), new ExpiryDue(), PollInterval);
     }
 
-    private readonly record struct OpenAsk(IActorRef Asker, TimeSpan Until);
+    private void ScheduleRetry()
+    {
+        if (!_deferred.IsEmpty && !Timers.IsTimerActive(nameof(RetryDue)))
+            Timers.StartSingleTimer(nameof(RetryDue), new RetryDue(), RetryInterval);
+    }
+
+    private sealed class RetryDue;
 
     private sealed class ExpiryDue;
 

@@ -232,6 +232,23 @@ public sealed class PeerLinkTests : ActorTest
         _asker.ExpectMsg(LinkMemory.Refused);
     }
 
+    [Fact]
+    public void A_write_for_which_the_peer_lacks_memory_is_sent_again_until_it_is_taken()
+    {
+        var write = WriteOf(100_000);
+        var taken = new Journaled(write.Entry.Version);
+        _link.Tell(write, _asker);
+
+        foreach (var reply in new object[] { LinkMemory.Refused, LinkMemory.Refused, taken })
+        {
+            var (number, sent) = Assert.Single(Next());
+            Assert.Equal(write, sent);
+            _link.Tell(Parcel(OtherRun, askedBy: Run, (number, reply)));
+        }
+
+        _asker.ExpectMsg<Journaled>();
+    }
+
     /// <summary>What the link answers when a replica has a value of this size, and what it has sent.</summary>
     private (ulong Sent, object Message) AnswerOf(int? size, uint run = OtherRun)
     {

@@ -6,7 +6,7 @@ internal static class WriteMutants
     private const string Quorum = "src/KvNode/Requests/Writes/WriteQuorum.cs";
     private const string Write = "src/KvNode/Requests/Writes/PlainWrite.cs";
     private const string Ask = "src/KvNode/Requests/Asks/ReplicaAsk.cs";
-    private const string Link = "src/KvNode/Peers/Links/PeerLink.cs";
+    private const string OpenAsks = "src/KvNode/Peers/Links/OpenAsks.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -44,7 +44,7 @@ internal static class WriteMutants
         new(
             "duplicate-acknowledgement-counted-twice",
             "A duplicated acknowledgement counts twice",
-            new Edit(Link, "_open.Remove(number, out var ask)", "_open.TryGetValue(number, out var ask)"),
+            new Edit(OpenAsks, "_open.Remove(number, out var ask)", "_open.TryGetValue(number, out var ask)"),
             new Edit(Ask, "Context.Stop(Self);", "if (reply is not Journaled) Context.Stop(Self);"),
             new Edit(
                 Quorum,
