@@ -21,6 +21,10 @@ internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
 
     public HashSet<string> OneWay { get; } = [];
 
+    public HashSet<string> Congested { get; init; } = [];
+
+    public bool HasTraffic(string node, TimeSpan within) => Congested.Contains(node);
+
     public bool IsOneWay(string node) => OneWay.Contains(node);
 
     public IActorRef Resolve(string node, string name) => at(node);

@@ -32,6 +32,12 @@ internal interface IRemoting
     /// </summary>
     bool IsOneWay(string node);
 
+    /// <summary>
+    /// Whether that node and this one have both read bytes of the other within this time. False if the transport does
+    /// not tell, which it need only do while large messages travel.
+    /// </summary>
+    bool HasTraffic(string node, TimeSpan within);
+
     /// <summary>Closes the connections with a node. The next message opens a new one.</summary>
     void Disconnect(string node);
 }

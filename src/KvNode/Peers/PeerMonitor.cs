@@ -7,9 +7,8 @@ using KvNode.Peers.Health;
 namespace KvNode.Peers;
 
 /// <summary>
-/// Tracks which peers are up. It greets them all at the start, so that they know this node is back, then probes each by
-/// its <see cref="ProbeSchedule"/>, notes broken connections and closes dead ones. It records its findings in the
-/// <see cref="Peer"/>s, which the coordinators read.
+/// Exchanges probes with the peers. It greets them all at the start, so that they know this node is back, and then
+/// probes each by its <see cref="ProbeSchedule"/>. <see cref="PeerLiveness"/> decides which of them are up.
 /// </summary>
 /// <param name="common">The settings that should be the same on all nodes.</param>
 /// <param name="clocks">Outlives the actor: without its readings, the clock would be provisional again.</param>
@@ -24,19 +23,15 @@ internal sealed class PeerMonitor(
     private readonly PeerHello _hello = new(node.Remoting.Address, node.Remoting.Run);
     private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
     private readonly SettingsMonitor _settings = new(common, Context.GetLogger());
-    private readonly PeerConnections _connections = new(node.Remoting.LongestDial + settings.SilentAfter, node.Time);
     private readonly Dictionary<Peer, IActorRef> _monitors = [];
     private readonly ProbePlan _plan = new(settings, peers, detector);
-    private readonly Dictionary<Peer, ulong> _incarnations = [];
     private readonly OwnLatency _latency = new();
-
-    /// <summary>Nodes outside the ring that the log has already warned about.</summary>
-    private readonly HashSet<string> _strangers = [];
 
     private readonly Greeting _greeting =
         new(node, [.. peers.Others], settings.HelloTimeout, Context.GetLogger(), settled);
 
     private PollTimer _polls = null!;
+    private PeerLiveness _liveness = null!;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -58,6 +53,7 @@ internal sealed class PeerMonitor(
     {
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
         _polls = new PollTimer(settings, node.Time, Timers, Self);
+        _liveness = new PeerLiveness(node, settings, peers, _greeting, _log, Probe);
         peers.Changed += _polls.Notify;
         detector.Advanced += _polls.Notify;
         _greeting.Check();
@@ -94,23 +90,11 @@ internal sealed class PeerMonitor(
                 if (peers.FindOther(probe.Node) is { } peer)
                     Probe(peer);
                 break;
-            case DisassociatedEvent broken:
-                Lost(broken.RemoteAddress, "the connection was closed");
-                break;
-            case AssociationErrorEvent error:
-                Lost(error.RemoteAddress, $"cannot be reached: {error.Cause.Message}");
-                break;
-            case QuarantinedEvent quarantined:
-                Lost(quarantined.Address, "quarantined by Akka.Remote");
-                break;
             case ThisActorSystemQuarantinedEvent refused:
                 LeaveQuarantine(refused);
                 break;
-            case AssociatedEvent made:
-                if (FindOther(made.RemoteAddress) is { } connected)
-                    _connections.Changed(connected);
-                break;
-            case RemotingLifecycleEvent:
+            case RemotingLifecycleEvent change:
+                _liveness.OnConnection(change);
                 break;
             default:
                 Unhandled(message);
@@ -147,7 +131,7 @@ internal sealed class PeerMonitor(
     private void Answer(PeerHello hello)
     {
         detector.Hear(hello.Node, hello.Own, hello.Seen);
-        Heard(hello, isAnswer: false);
+        _liveness.Heard(hello, Sender, isAnswer: false);
         // An echo may be older than the failure that has opened the breaker, so only a real answer closes that.
         if (hello.Answer is not null && peers.FindOther(hello.Node) is { State: HealthState.Closed } peer)
             HearEcho(peer, hello);
@@ -173,57 +157,12 @@ internal sealed class PeerMonitor(
     {
         detector.Hear(alive.Node, alive.Own, alive.Seen);
         peers.FindOther(alive.Node)?.Faults = alive.Faults;
-        Heard(alive, isAnswer: true);
+        _liveness.Heard(alive, Sender, isAnswer: true);
         peers.FindOther(alive.Node)?.Offer = ForwardOffer.In(alive, node.System.Scheduler.MonotonicClock);
         clocks.Hear(alive);
         _settings.Hear(alive);
         if (clocks.HasJump)
             _polls.Resume();
-    }
-
-    /// <param name="isAnswer">
-    /// Only an answer proves that the peer hears this node. If the link works one way only, every request times out.
-    /// </param>
-    private void Heard(PeerMessage message, bool isAnswer)
-    {
-        if (peers.FindOther(message.Node) is not { } peer)
-        {
-            if (_strangers.Add(message.Node))
-                _log.Warning(PeerEvents.PeerUnknown, message.Node);
-            // This node may have lost its data folder, and with it the ring that the stranger knows it from.
-            Context.System.EventStream.Publish(new MetOtherRing(Sender.Path.Address));
-            return;
-        }
-
-        var isKnown = _incarnations.TryGetValue(peer, out var before);
-        if (isKnown && before == message.Incarnation)
-        {
-            if (isAnswer)
-                RecordAnswer(peer, message.Node);
-        }
-        else
-        {
-            _log.Info(PeerEvents.PeerUp, message.Node);
-            _incarnations[peer] = message.Incarnation;
-            // Requests to the peer's previous run will never be answered.
-            if (isKnown)
-                peer.Lost("restarted before answering");
-            peer.Restored();
-            // Measure the peer's clock before anything is written to it.
-            if (!isAnswer)
-                Probe(peer);
-        }
-
-        // A hello may overtake the answer, without which this node asks no peer.
-        if (isAnswer)
-            _greeting.Heard(peer);
-    }
-
-    private void RecordAnswer(Peer peer, string address)
-    {
-        var isBack = peer.RecordProbe();
-        if (isBack)
-            _log.Info(PeerEvents.PeerBack, address);
     }
 
     private void Poll()
@@ -232,14 +171,11 @@ internal sealed class PeerMonitor(
         var (reports, due) = (_plan.DueCommitReports(), _plan.Due(Now));
         var isIdle = settled.Task.IsCompleted && reports.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
-        _connections.BeginPoll();
+        _liveness.BeginPoll();
         foreach (var peer in peers.Others)
         {
-            if (_plan.Of(peer).IsSilent(Now, peer.Silence))
-                MarkDown(peer, $"no response for {settings.SilentAfter.TotalMilliseconds} ms");
+            _liveness.Check(peer, isOverdue: _plan.Of(peer).IsSilent(Now, peer.Silence));
             peer.FadeReads();
-            if (_connections.TryBeginRedial(peer))
-                Disconnect(peer);
             if (reports.Contains(peer.Member) || due.Contains(peer))
                 Probe(peer);
         }
@@ -249,36 +185,6 @@ internal sealed class PeerMonitor(
         peers.Self.Offer = ForwardOffer.In(Alive, node.System.Scheduler.MonotonicClock);
         _greeting.Check();
         _polls.EndPoll(isIdle && clocks.Agree ? _plan.Rest(Now) : null);
-    }
-
-    private void Lost(Address address, string reason)
-    {
-        if (FindOther(address) is not { } peer)
-            return;
-        _connections.Changed(peer);
-        // The peer may have reconnected already, so probe now rather than at the next tick. Probe only once: remoting
-        // redials a peer that has restarted before, and is down now, for every message.
-        var wasUp = MarkDown(peer, reason);
-        if (wasUp)
-            Probe(peer);
-    }
-
-    /// <summary>False when the peer was already known to be down.</summary>
-    private bool MarkDown(Peer peer, string reason)
-    {
-        var isNews = peer.Lost(reason);
-        if (isNews)
-            _log.Warning(PeerEvents.PeerDown, peer.Member.Address, reason);
-        _greeting.StopAwaiting(peer);
-        return isNews;
-    }
-
-    private Peer? FindOther(Address address) => peers.FindOther($"{address.Host}:{address.Port}");
-
-    private void Disconnect(Peer peer)
-    {
-        _log.Warning(PeerEvents.PeerRedialled, peer.Member.Address, _connections.RedialAfter.TotalMilliseconds);
-        node.Remoting.Disconnect(peer.Member.Address);
     }
 
     private void Probe(Peer peer)

@@ -27,12 +27,15 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
 
     public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
 
-    public bool IsOneWay(string node) =>
-        _connected.IsOutboundOnly(Handshake.NameOf(ActorPath.Parse(SystemAt(node)).Address));
+    public bool IsOneWay(string node) => _connected.IsOutboundOnly(NameOf(node));
+
+    public bool HasTraffic(string node, TimeSpan within) => _connected.HasTraffic(NameOf(node), within);
 
     /// <remarks>A quarantine without the remote system's UID only closes the connections.</remarks>
     public void Disconnect(string node) =>
         ((IRemoteActorRefProvider)_provider).Quarantine(ActorPath.Parse(SystemAt(node)).Address, uid: null);
+
+    private string NameOf(string node) => Handshake.NameOf(ActorPath.Parse(SystemAt(node)).Address);
 
     private string SystemAt(string node) => $"{_provider.DefaultAddress.Protocol}://{system.Name}@{node}";
 }

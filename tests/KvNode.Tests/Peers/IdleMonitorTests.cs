@@ -23,6 +23,7 @@ public sealed class IdleMonitorTests : ActorTest
     private readonly Queue<(string Node, PeerHello Hello)> _unanswered = [];
     private readonly List<(string Node, int At)> _probes = [];
     private readonly List<int> _polls = [];
+    private readonly HashSet<string> _congested = [];
     private readonly PeerTable _peers;
     private readonly HybridClock _clock;
     private readonly IActorRef _monitor;
@@ -41,7 +42,8 @@ public sealed class IdleMonitorTests : ActorTest
         var detector = new RollbackDetector(
             FolderHistory.None.Begin(100, default, isIntact: true), _journal, () => Stage.First, 0, Assert.Fail);
         detector.OnRunSaved();
-        var node = TestNode.In(Sys, new FakeRemoting(peer => new Recorder(this, peer))) with { Time = _time };
+        var remoting = new FakeRemoting(peer => new Recorder(this, peer)) { Congested = _congested };
+        var node = TestNode.In(Sys, remoting) with { Time = _time };
         var clocks = new ClockMonitor(_clock, _time, _peers, Ms(1000), _ => { }, Sys.Log);
         _monitor = ActorOfAsTestActorRef<PeerMonitor>(Props.Create<PeerMonitor>(
             node, new PeerSettings(Ms(100), Ms(1000), Ms(1000)), new Dictionary<string, string>(), _peers, clocks,
@@ -76,6 +78,19 @@ public sealed class IdleMonitorTests : ActorTest
         _silent = null;
         RunUntil(1200 + Step);
         Assert.Equal(HealthState.Closed, B.State);
+    }
+
+    [Fact]
+    public void A_peer_whose_answers_queue_behind_other_traffic_is_down_only_once_that_has_stopped()
+    {
+        _congested.Add("b:1");
+        _silent = "b:1";
+        RunUntil(3000);
+        Assert.Equal(HealthState.Closed, B.State);
+
+        _congested.Clear();
+        RunUntil(3100);
+        Assert.Equal(HealthState.Open, B.State);
     }
 
     [Theory]

@@ -4,19 +4,30 @@ namespace KvNode.Remoting.Sockets;
 /// The peers at the other end of an actor system's open connections, named as in their handshakes. It lets the node ask
 /// about connections without reaching the transport, whose <see cref="ConnectionSet"/> owns them.
 /// </summary>
-internal sealed class ConnectedPeers : IExtension
+internal sealed class ConnectedPeers(ITimeProvider clock) : IExtension
 {
-    private readonly List<(string Peer, bool IsInbound, Task Ended)> _connections = [];
+    private readonly List<(string Peer, bool IsInbound, Task Ended, PeerTraffic Traffic)> _connections = [];
+
+    public TimeSpan Now => clock.MonotonicClock;
 
     public static ConnectedPeers Of(ActorSystem system) => system.WithExtension<ConnectedPeers, Provider>();
 
-    public void Add(string peer, bool isInbound, Task ended)
+    /// <returns>What all open connections with that peer share.</returns>
+    public PeerTraffic Add(string peer, bool isInbound, Task ended)
     {
         lock (_connections)
         {
             _connections.RemoveAll(connection => connection.Ended.IsCompleted);
-            _connections.Add((peer, isInbound, ended));
+            var traffic = TrafficWith(peer) ?? new PeerTraffic();
+            _connections.Add((peer, isInbound, ended, traffic));
+            return traffic;
         }
+    }
+
+    public bool HasTraffic(string peer, TimeSpan within)
+    {
+        lock (_connections)
+            return TrafficWith(peer)?.HasFlowedSince(Now - within) == true;
     }
 
     public bool IsOutboundOnly(string peer)
@@ -28,8 +39,10 @@ internal sealed class ConnectedPeers : IExtension
         }
     }
 
+    private PeerTraffic? TrafficWith(string peer) => _connections.Find(connection => connection.Peer == peer).Traffic;
+
     private sealed class Provider : ExtensionIdProvider<ConnectedPeers>
     {
-        public override ConnectedPeers CreateExtension(ExtendedActorSystem system) => new();
+        public override ConnectedPeers CreateExtension(ExtendedActorSystem system) => new(system.Scheduler);
     }
 }

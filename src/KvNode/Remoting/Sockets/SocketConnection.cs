@@ -35,8 +35,11 @@ internal sealed class SocketConnection : AssociationHandle
     /// <summary>Completes when the send buffer has room again.</summary>
     private Task _room = Task.CompletedTask;
 
+    /// <summary>Null until the peer's handshake has arrived.</summary>
+    private volatile PeerTraffic? _traffic;
+
     private bool _isClosed;
-    private bool _hasWritten;
+    private volatile bool _hasWritten;
 
     /// <summary>The first frame is a handshake. Its low limit cuts off servers that speak another protocol.</summary>
     private bool _hasRead;
@@ -63,7 +66,7 @@ internal sealed class SocketConnection : AssociationHandle
     public required Func<Handshake?, bool>? Verify { get; init; }
 
     /// <summary>Is told whose handshake has arrived.</summary>
-    public ConnectedPeers? Peers { get; init; }
+    public required ConnectedPeers Peers { get; init; }
 
     private Stream Stream => Tls?.Stream ?? _stream;
 
@@ -79,6 +82,7 @@ internal sealed class SocketConnection : AssociationHandle
             if (!_hasWritten && Verify is not null)
                 payload = Handshake.WithTarget(payload, Handshake.NameOf(RemoteAddress));
             _hasWritten = true;
+            NoteSize(payload.Length);
             var writer = _unsent.Writer;
             BinaryPrimitives.WriteInt32LittleEndian(writer.GetSpan(sizeof(int)), payload.Length);
             writer.Advance(sizeof(int));
@@ -200,9 +204,13 @@ internal sealed class SocketConnection : AssociationHandle
         {
             var result = await reader.ReadAsync();
             var rest = result.Buffer;
+            if (Greeting is not null && !result.IsCompleted)
+                Acknowledge(rest.Length);
             while (TryReadFrame(ref rest, out var payload))
             {
-                if (payload is not null)
+                if (payload == PeerTraffic.Receipt)
+                    _traffic?.OnReceipt(Peers.Now);
+                else if (payload is not null)
                     listener.Notify(new InboundPayload(payload));
             }
 
@@ -212,6 +220,20 @@ internal sealed class SocketConnection : AssociationHandle
         }
 
         await reader.CompleteAsync();
+    }
+
+    /// <summary>A receipt must not precede this node's handshake.</summary>
+    private void Acknowledge(long buffered)
+    {
+        NoteSize(buffered);
+        if (_hasWritten && _traffic?.OnRead(Peers.Now) == true)
+            Write(PeerTraffic.Receipt);
+    }
+
+    private void NoteSize(long bytes)
+    {
+        if (bytes >= PeerTraffic.LargeFrame)
+            _traffic?.OnLargeFrame(Peers.Now);
     }
 
     private async Task<bool> TryRenewAsync()
@@ -261,6 +283,6 @@ internal sealed class SocketConnection : AssociationHandle
     private void Announce(ByteString firstFrame)
     {
         if (Handshake.Parse(firstFrame) is { } handshake)
-            Peers?.Add(handshake.Sender, isInbound: Greeting is not null, _closed.Task);
+            _traffic = Peers.Add(handshake.Sender, isInbound: Greeting is not null, _closed.Task);
     }
 }
