@@ -45,6 +45,27 @@ internal sealed class ChangeRecorder
         }
     }
 
+    /// <returns>False if the journal's message is not about polls.</returns>
+    public bool TryReceive(object message, IActorRef sender, ITimerScheduler timers)
+    {
+        switch (message)
+        {
+            case ReadChanges read:
+                if (Take(read, sender))
+                    timers.StartSingleTimer(sender.Path.Address, new HoldOver(sender.Path.Address), read.Hold);
+                return true;
+            case HoldOver over:
+                Release(over.Node);
+                return true;
+            // The next poll of a node that has missed the change makes the two exchange their rings.
+            case RingChanged:
+                ReleaseAll();
+                return true;
+            default:
+                return false;
+        }
+    }
+
     /// <returns>True if the poll is held. The caller must <see cref="Release"/> it when its time is over.</returns>
     public bool Take(ReadChanges request, IActorRef asker)
     {
@@ -98,4 +119,6 @@ internal sealed class ChangeRecorder
 
     /// <param name="Since">A timestamp.</param>
     private sealed record HeldPoll(ReadChanges Request, IActorRef Asker, long Since);
+
+    private sealed record HoldOver(Address Node);
 }

@@ -69,24 +69,17 @@ internal sealed class Journal(
             case StorageProbe probe:
                 Take(probe);
                 break;
-            case ReadChanges read:
-                if (_changes.Take(read, Sender))
-                    Timers.StartSingleTimer(Sender.Path.Address, new HoldOver(Sender.Path.Address), read.Hold);
-                break;
-            case HoldOver over:
-                _changes.Release(over.Node);
-                break;
-            // The next poll of a node that has missed the change makes the two exchange their rings.
-            case RingChanged:
-                _changes.ReleaseAll();
-                break;
             case FlushNow:
                 _events.Tell(message, Self);
                 _flusher.Forward(message);
                 break;
             case TrimLog trim:
+                _admission.IsFlushFailing = false;
                 Trim(trim.SequenceNr);
-                CommitProbe();
+                Commit();
+                break;
+            case FlushFailed:
+                OnFlushFailed();
                 break;
             case Alarm.Ringing ringing:
                 _groupDelay.Take(ringing)?.Invoke();
@@ -100,7 +93,8 @@ internal sealed class Journal(
                     OnNews(news);
                 break;
             default:
-                Unhandled(message);
+                if (!_changes.TryReceive(message, Sender, Timers))
+                    Unhandled(message);
                 break;
         }
     }
@@ -159,14 +153,16 @@ internal sealed class Journal(
         _probes.Add(probe);
         if (_rules.Refusal is { } reason)
             _probes.Fail(reason);
-        CommitProbe();
+        Commit();
     }
 
-    /// <summary>A state that is full may merely be busy, so a probe then waits for the flush.</summary>
-    private void CommitProbe()
+    /// <summary>Writes wait for a slow flush, but not for a table that fails.</summary>
+    private void OnFlushFailed()
     {
-        if (_probes.AreWaiting && !state.IsFull)
-            Commit();
+        _admission.IsFlushFailing = true;
+        if (_admission.Blockage is { } reason)
+            Refuse(_groups.TakeWaiting().ConvertAll(write => new JournalRefusal(write, reason)));
+        Commit();
     }
 
     private void Trim(long flushed)
@@ -190,11 +186,12 @@ internal sealed class Journal(
             _groupDelay.Set(settings.GroupDelay, CommitNow);
     }
 
+    /// <summary>While the state is full, writes and probes wait for the end of its flush.</summary>
     private void CommitNow()
     {
         _groupDelay.Clear();
         DropLate();
-        if (_groups.Next(evenIfEmpty: _probes.AreWaiting && !state.IsFull) is not { } group)
+        if (state.IsFull || _groups.Next(evenIfEmpty: _probes.AreWaiting) is not { } group)
             return;
         _probes.JoinCommit();
         node.Commits.Start();
@@ -283,6 +280,4 @@ internal sealed class Journal(
         refusals.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
 
     private sealed record OpenAgain;
-
-    private sealed record HoldOver(Address Node);
 }

@@ -28,6 +28,9 @@ internal sealed record FlushNow : JournalMessage;
 
 internal sealed record FlushDone : JournalMessage;
 
+/// <summary>The flusher will try again. It reports a success with <see cref="TrimLog"/>.</summary>
+internal sealed record FlushFailed : JournalMessage;
+
 /// <summary>
 /// Deletes the events up to this one, which the state holds durably. Answer: <see cref="LogTrimmed"/>.
 /// </summary>

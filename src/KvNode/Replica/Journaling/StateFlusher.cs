@@ -94,6 +94,7 @@ internal sealed class StateFlusher(
             var pause = _backoff.Next();
             _log.Error(ReplicaEvents.FlushFailed, pause.TotalMilliseconds, e.Message);
             _isDue = false;
+            journal.Tell(new FlushFailed(), Self);
             Timers.StartSingleTimer(Retry, new FlushDue(), pause);
         }
     }

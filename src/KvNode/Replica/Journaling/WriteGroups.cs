@@ -118,10 +118,18 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// <summary>Removes and returns all writes, both those being committed and those waiting.</summary>
     public List<JournalWrite> GiveUp()
     {
-        List<JournalWrite> all = [.. _committing, .. _waiting];
-        _waiting.Clear();
-        (_committing, _event, _bytes) = ([], null, 0);
+        List<JournalWrite> all = [.. _committing, .. TakeWaiting()];
+        (_committing, _event) = ([], null);
         return all;
+    }
+
+    /// <summary>Removes and returns the writes that have not been sent to the log.</summary>
+    public List<JournalWrite> TakeWaiting()
+    {
+        List<JournalWrite> waiting = [.. _waiting];
+        _waiting.Clear();
+        _bytes = 0;
+        return waiting;
     }
 
     /// <summary>

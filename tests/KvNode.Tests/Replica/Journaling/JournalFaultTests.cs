@@ -108,11 +108,15 @@ public sealed class JournalFaultTests : ActorTest
     }
 
     [Fact]
-    public void While_the_state_is_full_writes_are_refused()
+    public void While_the_state_is_full_and_cannot_be_flushed_writes_are_refused()
     {
         var journal = Start();
         _state.IsFullNow = true;
+        Tell(journal, "waiting");
 
+        journal.Tell(new FlushFailed(), ActorRefs.NoSender);
+
+        Assert.StartsWith("the state is full", ExpectMsg<JournalRefusal>(Limit).Reason);
         Assert.StartsWith("the state is full", Assert.IsType<JournalRefusal>(Write(journal, "a")).Reason);
 
         _state.IsFullNow = false;

@@ -46,18 +46,20 @@ public sealed class JournalProbeTests : ActorTest
     }
 
     [Fact]
-    public void A_probe_waits_for_the_flush_of_a_full_state()
+    public void A_probe_and_a_write_wait_for_the_flush_of_a_full_state()
     {
         _state.IsFullNow = true;
         Send();
         _journal.Tell(TestStore.Write(Samples.Put("a", 1), TestActor), ActorRefs.NoSender);
-        ExpectMsg<JournalRefusal>(Limit);
+        _journal.Tell(new Identify(0), TestActor);
+        ExpectMsg<ActorIdentity>(Limit);
         Assert.Equal(1, _state.Mark.SequenceNr);
 
         _state.IsFullNow = false;
         _journal.Tell(new FlushNow(), ActorRefs.NoSender);
 
         Assert.Null(ExpectMsg<ProbeResult>(Limit).Failure);
+        ExpectMsg<JournalWrite>(Limit);
     }
 
     private void Send() => _journal.Tell(new StorageProbe(ProbeKind.Commit, TestActor, 0), ActorRefs.NoSender);
