@@ -2,7 +2,7 @@ namespace KvHttp.Front;
 
 /// <summary>
 /// Starts one coordinator per request or batch, which replies directly. Nothing queues here: the listener has admitted
-/// the request. But coordinators may outlive their replies, so the front bounds their requests itself.
+/// the request. Beyond the limits of its settings, the front refuses at once, whoever the client is.
 /// </summary>
 public sealed class HttpFront : UntypedActor
 {

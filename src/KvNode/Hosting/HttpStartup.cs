@@ -57,8 +57,9 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Grace = () => grace.Shortest,
             IsDurable = settings.Storage.Fsync,
         };
-        // The listener admits ranges chunk by chunk.
-        var limits = new HttpFrontSettings(settings.Http.MaxInFlight, MaxRanges: int.MaxValue, settings.Http.RetryAfter)
+        // The listener admits requests and ranges in turn, and the limit per peer bounds those that outlive their
+        // replies. A limit here would refuse a modest client for the requests of a flood.
+        var limits = new HttpFrontSettings(MaxInFlight: int.MaxValue, MaxRanges: int.MaxValue, settings.Http.RetryAfter)
         {
             WhyRefused = node.Status.WhyRefused,
             Watches = WatchStartup.Start(node, replication, watches),
