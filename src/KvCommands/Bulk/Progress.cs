@@ -37,6 +37,13 @@ internal sealed class Progress(TextWriter errors, bool isTerminal, TimeProvider 
         }
     }
 
+    /// <summary>Says nothing for null. A warning begins alike in all commands.</summary>
+    public void Warn(string? warning)
+    {
+        if (warning is not null)
+            Note($"{DataCommand.ProgramName}: Warning: {warning}");
+    }
+
     public void Note(string message)
     {
         lock (_lock)

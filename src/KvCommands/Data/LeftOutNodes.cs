@@ -15,18 +15,18 @@ internal sealed class LeftOutNodes : IDisposable
 
     public IReadOnlyList<string> Nodes { get; private set; }
 
-    /// <summary>Says nothing if all nodes were read.</summary>
-    public void Warn(Action<string> note)
-    {
-        if (Nodes.Count == 0)
-            return;
-        note(
-            $"Warning: The ring left out {string.Join(" and ", Nodes)} for being down or too slow. Only writes below "
-            + "a quorum, as with ack=1, can have been missed. If you make such writes, repeat the command once all "
-            + "nodes answer.");
-    }
+    /// <summary>Null if all nodes were read.</summary>
+    public string? ListingWarning => Warning("The result may lack writes that were made below a quorum");
+
+    /// <inheritdoc cref="ListingWarning"/>
+    public string? DeletionWarning => Warning("Keys may still exist if they were written below a quorum");
 
     public void Dispose() => _client.Ring.NodeLeftOut -= Add;
+
+    private string? Warning(string consequence) => Nodes.Count == 0
+        ? null
+        : $"The ring left out {string.Join(" and ", Nodes)} for being down or too slow. {consequence}, as with "
+            + "ack=1. If you make such writes, repeat the command once all nodes answer.";
 
     private void Add(string node) => Nodes = [.. Nodes.Union([node])];
 }

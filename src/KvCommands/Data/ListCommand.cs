@@ -52,7 +52,7 @@ internal static class ListCommand
         }
 
         output.Flush();
-        leftOut.Warn(DataCommand.Report);
+        Warnings.Note(leftOut.ListingWarning);
         if (listed == 0)
             Warnings.Note(OperandSlips.OfEmptyListing(Prefix.In(parsed)));
     }

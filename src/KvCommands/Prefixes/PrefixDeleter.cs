@@ -17,7 +17,7 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
         using var leftOut = new LeftOutNodes(command.Client);
         var count = await CountDeletesAsync();
         command.Progress.Clear();
-        leftOut.Warn(command.Progress.Note);
+        command.Progress.Warn(leftOut.DeletionWarning);
         Output.PrintApplied(AsJson ? ToJson(count) : count.ToString(CultureInfo.InvariantCulture));
     }
 
@@ -38,7 +38,7 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
 
         command.Progress.Clear();
         output.Flush();
-        leftOut.Warn(command.Progress.Note);
+        command.Progress.Warn(leftOut.ListingWarning);
         command.Progress.Note($"Would delete {Keys(count)}. Nothing was deleted.");
     }
 

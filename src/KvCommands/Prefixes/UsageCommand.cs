@@ -43,7 +43,7 @@ internal static class UsageCommand
 
         var report = tally.Finish();
         command.Progress.Clear();
-        leftOut.Warn(command.Progress.Note);
+        command.Progress.Warn(leftOut.ListingWarning);
         using var output = new Output();
         output.WriteLine(parsed.GetValue(Json) ? report.ToJson() : report.ToText());
     }

@@ -47,6 +47,7 @@ internal static class RestoreCommand
         progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");
         if (!snapshot.Manifest.WholeTransactions)
             progress.Note($"{SnapshotText.EarlierRelease}.");
+        progress.Warn(SnapshotText.LeftOutWarning(snapshot.Id, snapshot.Manifest));
         var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
         command.Aftermath = () => restorer.Aftermath;
         var tally = await restorer.RunAsync(snapshot, state);

@@ -35,6 +35,8 @@ internal static class SnapshotCommand
             progress.Note(problem);
         if (SnapshotText.Caveat(snapshots) is { } caveat)
             progress.Note(caveat);
+        foreach (var snapshot in snapshots)
+            progress.Warn(SnapshotText.LeftOutWarning(snapshot.Id, snapshot.Manifest));
     }
 
     private static void Verify(ParseResult parsed, Progress progress)

@@ -12,6 +12,7 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
     private readonly List<SnapshotPart> _parts = [];
     private readonly MemoryStream _packed = new();
     private ExportState _reached = new(prefix, FileFormat.Jsonl);
+    private IReadOnlyList<string> _leftOut = [];
     private OpenPart? _open;
     private int _longestLine;
 
@@ -24,6 +25,7 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
 
     public void Write(ReadOnlySpan<byte> lines, ExportState reached)
     {
+        _leftOut = reached.LeftOut;
         if (lines.IsEmpty)
             return;
         _open ??= new(new(_packed, CompressionLevel.Optimal, leaveOpen: true), FirstKeyOf(lines), _reached);
@@ -43,6 +45,7 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
         Prefix = prefix,
         StartedAt = start,
         EndedAt = end,
+        LeftOut = _leftOut,
         HighestVersion = _reached.HighestVersion.ToString(),
         LongestLine = _longestLine,
         Entries = _reached.Entries,

@@ -20,6 +20,12 @@ internal static class SnapshotText
         return ids.Count == 0 ? null : $"{EarlierRelease}: {string.Join(", ", ids)}.";
     }
 
+    /// <returns>Null unless its save has left a node out.</returns>
+    public static string? LeftOutWarning(string id, SnapshotManifest? manifest) => manifest?.LeftOut is [_, ..] nodes
+        ? $"The snapshot {id} was saved without {string.Join(" and ", nodes)}, so it may lack writes that were made "
+            + "below a quorum, as with ack=1."
+        : null;
+
     public static string Table(IEnumerable<StoredSnapshot> snapshots) => TextTable.Of(
         ["id", "status", "started", "took", "ring", "entries", "size", "prefix"], snapshots.Select(RowOf));
 
@@ -40,15 +46,17 @@ internal static class SnapshotText
             size = snapshot.Files.Sum(file => file.Size),
             problem = snapshot.Problem,
             wholeTransactions = manifest?.WholeTransactions,
+            leftOut = manifest?.LeftOut,
         }));
 
     private static string[] RowOf(StoredSnapshot snapshot)
     {
         if (snapshot.Manifest is not { } manifest)
             return [snapshot.Id, StatusOf(snapshot), "-", "-", "-", "-", SizeOf(snapshot), ""];
+        var status = StatusOf(snapshot) + (manifest.LeftOut is [_, ..] ? " (node left out)" : "");
         return
         [
-            snapshot.Id, StatusOf(snapshot), $"{manifest.StartedAt:u}",
+            snapshot.Id, status, $"{manifest.StartedAt:u}",
             $"{(manifest.EndedAt - manifest.StartedAt).TotalSeconds:N1} s", Escaping.Field(manifest.Ring ?? "-"),
             $"{manifest.Entries:N0}", SizeOf(snapshot), Escaping.Field(manifest.Prefix),
         ];

@@ -67,7 +67,7 @@ public sealed class DisasterTests(SharedRing source) : IDisposable
             Assert.Fail($"The save ended before a node was killed: {await saving}");
         await (await wire.Tripped).Kill();
         wire.Cut();
-        Assert.Matches(@"^Warning: The ring left out .*\nSaved ", await saving);
+        Assert.Matches(@"^akka-kv: Warning: The ring left out .*\nSaved ", await saving);
     }
 
     private async Task Write(CancellationToken stop)

@@ -14,6 +14,7 @@ public sealed class LeftOutNodesTests
         Assert.Equal(2, await client.DeletePrefixAsync("p"));
 
         Assert.Equal(["c:1"], leftOut.Nodes);
+        Assert.Matches("left out c:1 .* Keys may still exist", leftOut.DeletionWarning);
     }
 
     private sealed class RingWithoutOneNode : HttpMessageHandler

@@ -19,6 +19,21 @@ public sealed class LeftOutTests : SnapshotTest
         Assert.All(pages, query => Assert.Contains("&waitForAll=1", query));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("without-entries/")]
+    public async Task The_list_says_that_a_node_was_left_out(string prefix)
+    {
+        Source.PageHeaders["Kv-Left-Out"] = "c:1";
+
+        await Save(prefix: prefix);
+
+        var snapshot = Assert.Single(Catalog.List());
+        Assert.Contains("complete (node left out)", SnapshotText.Table([snapshot]));
+        Assert.Matches("""status":"complete",.*"leftOut":\["c:1"]""", SnapshotText.JsonLines([snapshot]));
+        Assert.Contains("was saved without c:1", SnapshotText.LeftOutWarning(snapshot.Id, snapshot.Manifest));
+    }
+
     [Fact]
     public async Task A_save_that_has_read_all_nodes_does_not_warn()
     {
@@ -27,5 +42,6 @@ public sealed class LeftOutTests : SnapshotTest
         await Save();
 
         Assert.DoesNotContain("Warning", Said.ToString());
+        Assert.DoesNotContain("left out", SnapshotText.Table(Catalog.List()));
     }
 }

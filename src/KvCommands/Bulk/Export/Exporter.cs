@@ -31,7 +31,7 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
 
         Flush();
         target.Complete();
-        leftOut.Warn(progress.Note);
+        progress.Warn(leftOut.ListingWarning);
         return count;
 
         void Flush()

@@ -30,6 +30,9 @@ internal sealed record SnapshotManifest
     /// <summary>It holds each transaction wholly or not at all. Earlier releases neither write nor read this.</summary>
     public bool WholeTransactions { get; init; }
 
+    /// <summary>The nodes that the save went on without. Null from an earlier release, which ignores it.</summary>
+    public IReadOnlyList<string>? LeftOut { get; init; }
+
     /// <summary>In hexadecimal, as in an ETag; zero without entries.</summary>
     public required string HighestVersion { get; init; }
 
