@@ -152,9 +152,9 @@ groups:
           summary: "{{ $labels.instance }} is failing more than 0.1% of requests"
           description: "Too few replicas are answering in time. Check which peers are down or slow."
 
-      # The rate is the lowest at which 'akka-kv status' warns. One burst leaves the range before the alert fires.
+      # A node's rate is the lowest at which 'akka-kv status' warns. One burst leaves the range before the alert fires.
       - alert: KvRingOverloaded
-        expr: sum by (cluster, namespace, service) (rate(kv_admission_refusals_total[2m])) >= 0.3
+        expr: sum by (cluster, namespace, service) (rate(kv_admission_refusals_total[2m]) >= 5)
         for: 5m
         labels:
           severity: warning

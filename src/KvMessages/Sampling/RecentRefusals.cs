@@ -11,6 +11,12 @@ internal sealed class RecentRefusals
     /// <summary>The refusals of one burst come together, and so fall into at most two seconds.</summary>
     private const int SecondsOfOverload = 3;
 
+    /// <summary>
+    /// An import keeps a dozen requests open, and pauses after a refusal, so it stays below this.
+    /// The alert <c>KvRingOverloaded</c> has the same rate.
+    /// </summary>
+    private const int RequestsOfOverload = 5 * Seconds;
+
     private const int ClientsPerSecond = 32;
 
     /// <summary>Only those with a refusal, the oldest first.</summary>
@@ -33,7 +39,10 @@ internal sealed class RecentRefusals
     public RefusedWork? OverloadAt(TimeSpan now)
     {
         Forget(now);
-        return _seconds.Count < SecondsOfOverload ? null : RefusedWork.Sum(_seconds.ConvertAll(one => one.Work));
+        if (_seconds.Count < SecondsOfOverload)
+            return null;
+        var refused = RefusedWork.Sum(_seconds.ConvertAll(one => one.Work));
+        return refused.Requests < RequestsOfOverload ? null : refused;
     }
 
     private void Forget(TimeSpan now) => _seconds.RemoveAll(one => one.Number <= (long)now.TotalSeconds - Seconds);

@@ -27,6 +27,7 @@ public sealed class AlertTests
             .With(Remaining, "900-1x40", node: 1),
         Ring("no-repair-in-a-move").WithAll("kv_ring_moving", 1).With("kv_repair_oldest_age_seconds", 7200),
         Ring("lone-refusals").With(Refusals, "0+1x40"),
+        Ring("lone-import").With(Refusals, "0+120x40"),
         Ring("one-burst").With(Refusals, "0+0x34 9000+0x5"),
         Ring("overload-is-over").With(Refusals, "0+600x37 22200+0x2"),
         Ring("zone-a-degraded").WithAll(UpInA, 1),

@@ -15,18 +15,29 @@ public sealed class RecentRefusalsTests
     public void Only_refusals_that_go_on_are_an_overload(bool isOverload, params double[] seconds)
     {
         foreach (var second in seconds)
-            Refuse("a", cost: 1, second);
+            RefuseMany(100, second);
 
         Assert.Equal(isOverload, At(seconds[^1]) is not null);
+    }
+
+    [Theory]
+    [InlineData(4, false)]
+    [InlineData(5, true)]
+    public void A_few_refusals_a_second_are_no_overload_however_long_they_go_on(int perSecond, bool isOverload)
+    {
+        for (var second = 0; second <= 100; second++)
+            RefuseMany(perSecond, second);
+
+        Assert.Equal(isOverload, At(100) is not null);
     }
 
     [Fact]
     public void An_overload_ends_within_seconds_of_the_last_refusal_however_long_it_was()
     {
         for (var second = 0; second <= 1_000; second++)
-            Refuse("a", cost: 1, second);
+            RefuseMany(100, second);
 
-        Assert.Equal([10, 3, null], new[] { At(1_000)?.Requests, At(1_007)?.Requests, At(1_008)?.Requests });
+        Assert.Equal([1_000, 300, null], new[] { At(1_000)?.Requests, At(1_007)?.Requests, At(1_008)?.Requests });
     }
 
     [Fact]
@@ -47,6 +58,12 @@ public sealed class RecentRefusalsTests
         Assert.Equal(("large", 30_000L), overload.LargestClient);
         Assert.Equal((30_003L, 60_000L), (overload.Requests, overload.Cost));
         Assert.InRange(overload.Clients.Rows.Count, 2, 16);
+    }
+
+    private void RefuseMany(int count, double second)
+    {
+        for (var i = 0; i < count; i++)
+            Refuse("a", cost: 1, second);
     }
 
     private void Refuse(string client, long cost, double second) =>

@@ -17,7 +17,7 @@ public sealed class OverloadWarningTests
         Assert.Equal("healthy", Overloaded.Health!.Status);
         Assert.Equal(["a:1", "c:1"], Overloaded.Overloaded);
         Assert.Contains(
-            "the ring is overloaded: a:1, c:1 refused 12 requests in the last 10 s", ClusterTables.Status(Overloaded));
+            "the ring is overloaded: a:1, c:1 refused 120 requests in the last 10 s", ClusterTables.Status(Overloaded));
     }
 
     [Fact]
@@ -43,7 +43,7 @@ public sealed class OverloadWarningTests
         var recent = new RecentRefusals();
         for (var second = 1; second <= 3; second++)
         {
-            foreach (var (client, cost) in eachSecond)
+            foreach (var (client, cost) in eachSecond.SelectMany(one => Enumerable.Repeat(one, 10)))
                 recent.Add(client, cost, TimeSpan.FromSeconds(second));
         }
 
