@@ -20,13 +20,15 @@ public sealed class LeftOutTests : SnapshotTest
     }
 
     [Theory]
-    [InlineData("")]
-    [InlineData("without-entries/")]
-    public async Task The_list_says_that_a_node_was_left_out(string prefix)
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_list_says_that_a_node_was_left_out(bool isEmpty)
     {
         Source.PageHeaders["Kv-Left-Out"] = "c:1";
+        if (isEmpty)
+            Source.Values.Clear();
 
-        await Save(prefix: prefix);
+        await Save();
 
         var snapshot = Assert.Single(Catalog.List());
         Assert.Contains("complete (node left out)", SnapshotText.Table([snapshot]));
