@@ -203,7 +203,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} has seen versions {{ $value | humanizeDuration }} ahead of its clock"
-          description: "A node's clock is wrong. Check time synchronization: beyond kv.clock.max-drift, that node's writes are refused."
+          description: "A node's clock is wrong, or all clocks have stepped back. Check time synchronization, and see 'Wrong clocks' in docs/operate/troubleshoot.md."
 
       - alert: KvSlowSyncs
         expr: histogram_quantile(0.99, sum by (cluster, namespace, service, instance, le) (rate(kv_journal_sync_duration_seconds_bucket[5m]))) > 0.1

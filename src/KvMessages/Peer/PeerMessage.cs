@@ -55,6 +55,12 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     public long? RingTime { get; init; }
 
     /// <summary>
+    /// If not 0, the clocks have stepped back: <see cref="Time"/> is then the time that the sender carries on, and so
+    /// many milliseconds ahead of its wall clock. Older releases send null, and take that time for the wall clock.
+    /// </summary>
+    internal long? Lead { get; init; }
+
+    /// <summary>
     /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line; null = its release
     /// announces none.
     /// </summary>

@@ -96,6 +96,7 @@ internal static class FromProto
         AskedAt = proto.HasAskedAt ? proto.AskedAt : null,
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
+        Lead = proto.HasLeadMs ? proto.LeadMs : null,
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,

@@ -139,6 +139,8 @@ internal static class ToProto
             proto.LatencyMs = uint.CreateSaturating(latency.TotalMilliseconds);
         if (alive.RingTime is { } ringTime)
             proto.RingTime = ringTime;
+        if (alive.Lead is { } lead)
+            proto.LeadMs = lead;
         if (alive.Settings is { } settings)
             proto.Settings = settings;
         if (alive.AskedAt is { } askedAt)

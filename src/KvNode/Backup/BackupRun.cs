@@ -45,8 +45,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             CopyState();
             share = share?.KeptUntil(FolderShare.Read(NodeAddress(), _source));
             var entries = Count();
-            using (var ceiling = new CeilingFile(_target.Clock))
-                ceiling.Save(CeilingFile.Peek(_source.Clock));
+            CeilingFile.Copy(_source.Clock, _target.Clock);
             Checksum.OfCopied(dataFolder, target, FolderFiles.FormatName, progress);
             var manifest = new BackupManifest(
                 BackupManifest.KnownFormat, now, NodeAddress(), entries,

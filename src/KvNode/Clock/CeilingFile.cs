@@ -6,16 +6,19 @@ namespace KvNode.Clock;
 
 /// <summary>
 /// Stores the ceiling in two checksummed slots, written in turn. If a crash tears one slot, the other still holds the
-/// previous ceiling, and no version above that was handed out.
+/// previous ceiling, and no version above that was handed out. Each slot has a <see cref="ReachedTime"/> further on in
+/// the file, where older releases do not look.
 /// </summary>
-public sealed class CeilingFile : ICeilingStore, IDisposable
+public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
 {
     private const int SlotSize = 2 * sizeof(ulong);
     private const int Slots = 2;
+    private const int ReachedSize = 3 * sizeof(ulong);
 
     private readonly string _path;
     private readonly SafeFileHandle _file;
     private int _nextSlot;
+    private volatile ReachedTime? _reached;
 
     /// <summary>Opens the file, or makes it.</summary>
     /// <exception cref="IOException">It cannot be opened.</exception>
@@ -27,6 +30,12 @@ public sealed class CeilingFile : ICeilingStore, IDisposable
         _file = BusyFiles.Retry(() => File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read));
     }
 
+    ReachedTime? IReachedTimeStore.Reached
+    {
+        get => _reached;
+        set => _reached = value;
+    }
+
     /// <summary>The ceiling in a file that another process may be writing.</summary>
     /// <exception cref="IOException">It cannot be read.</exception>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
@@ -36,18 +45,63 @@ public sealed class CeilingFile : ICeilingStore, IDisposable
         return Load(file, path, out _);
     }
 
-    public long Load() => Load(_file, _path, out _nextSlot);
+    public long Load()
+    {
+        var ceiling = Load(_file, _path, out _nextSlot);
+        _reached = LoadReached(_file, _nextSlot);
+        return ceiling;
+    }
 
     public void Save(long ceiling)
     {
         Span<byte> slot = stackalloc byte[SlotSize];
         Write(slot, ceiling);
         RandomAccess.Write(_file, slot, _nextSlot * SlotSize);
+        if (_reached is { } reached)
+            WriteReached(reached);
         DiskSync.Sync(_file, _path);
         _nextSlot = (_nextSlot + 1) % Slots;
     }
 
     public void Dispose() => _file.Dispose();
+
+    /// <summary>Copies a file that another process may be writing.</summary>
+    /// <exception cref="IOException">It cannot be read, or the copy cannot be written.</exception>
+    /// <exception cref="InvalidDataException">It is damaged.</exception>
+    internal static void Copy(string source, string target)
+    {
+        using var file = File.OpenHandle(source, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        var ceiling = Load(file, source, out var nextSlot);
+        using var copy = new CeilingFile(target);
+        copy._reached = LoadReached(file, nextSlot);
+        copy.Save(ceiling);
+    }
+
+    private static int ReachedOffset(int slot) => Slots * SlotSize + slot * ReachedSize;
+
+    private static ReachedTime? LoadReached(SafeFileHandle file, int nextSlot) =>
+        ReadReached(file, (nextSlot + 1) % Slots) ?? ReadReached(file, nextSlot);
+
+    private static ReachedTime? ReadReached(SafeFileHandle file, int slot)
+    {
+        Span<byte> content = stackalloc byte[ReachedSize];
+        var length = RandomAccess.Read(file, content, ReachedOffset(slot));
+        var sum = BinaryPrimitives.ReadUInt64LittleEndian(content[^sizeof(ulong)..]);
+        if (length < ReachedSize || sum != XxHash64.Hash(content[..^sizeof(ulong)]))
+            return null;
+        return new ReachedTime(
+            BinaryPrimitives.ReadUInt64LittleEndian(content),
+            BinaryPrimitives.ReadInt64LittleEndian(content[sizeof(ulong)..]));
+    }
+
+    private void WriteReached(ReachedTime reached)
+    {
+        Span<byte> content = stackalloc byte[ReachedSize];
+        BinaryPrimitives.WriteUInt64LittleEndian(content, reached.Ring);
+        BinaryPrimitives.WriteInt64LittleEndian(content[sizeof(ulong)..], reached.Time);
+        BinaryPrimitives.WriteUInt64LittleEndian(content[^sizeof(ulong)..], XxHash64.Hash(content[..^sizeof(ulong)]));
+        RandomAccess.Write(_file, content, ReachedOffset(_nextSlot));
+    }
 
     private static long Load(SafeFileHandle file, string path, out int nextSlot)
     {

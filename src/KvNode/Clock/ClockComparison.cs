@@ -36,8 +36,8 @@ internal sealed record ClockComparison
     public required RingTime AtMost { get; init; }
 
     /// <summary>
-    /// The time that the wall clocks of a majority show at least, without any <see cref="Holdover"/>; null = fewer are
-    /// heard.
+    /// The time that the wall clocks or the floors of a majority show at least, without any <see cref="Holdover"/>;
+    /// null = fewer are heard.
     /// </summary>
     public required RingTime? Confirmed { get; init; }
 
@@ -77,6 +77,9 @@ internal sealed record ClockComparison
             Confirmed = heard.Length >= members / 2 ? RingTime.Of(members, heard) : null,
         };
     }
+
+    public ClockComparison NotBefore(long time) =>
+        this with { AtLeast = AtLeast.NotBefore(time), AtMost = AtMost.NotBefore(time) };
 
     /// <summary>The most clocks that certainly agree with one another.</summary>
     private static PeerClock[] LargestGroup(PeerClock[] peers, long maxDrift)

@@ -7,15 +7,17 @@ internal static class ClockStartup
 {
     /// <param name="ordinal">This node's number in the ring.</param>
     /// <param name="members">How many nodes the ring has.</param>
+    /// <param name="ring">The ring's id.</param>
     /// <exception cref="IOException">The ceiling cannot be read.</exception>
     /// <exception cref="InvalidDataException">A file of the clock is damaged.</exception>
     public static HybridClock Start(
         NodeContext node, ClockSettings settings, ICeilingStore ceiling, ILoneStore provisional, int ordinal,
-        int members)
+        int members, ulong ring)
     {
         var clock = new HybridClock(node.Time, ceiling, ordinal, settings, provisional);
-        if (members == 1)
-            clock.Comparison = ClockComparison.Alone;
+        var own = clock.WallClock() - clock.Steady;
+        var poll = new ClockPoll(members, clock.Steady, own, Peers: []);
+        clock.Follow(members == 1 ? ClockComparison.Alone : ClockComparison.None, poll, ring);
         node.System.RegisterOnTermination(clock.Dispose);
         return clock;
     }

@@ -21,6 +21,7 @@ public sealed class HybridClock : IDisposable
     private readonly long _maxDrift;
     private readonly ITimer _timer;
     private readonly ProvisionalTime _provisional;
+    private readonly IReachedTimeStore? _reached;
 
     /// <summary>Milliseconds and counter of the last version handed out or shown. Never decreases.</summary>
     private long _last;
@@ -40,6 +41,8 @@ public sealed class HybridClock : IDisposable
         _maxDrift = (long)settings.MaxDrift.TotalMilliseconds;
         _source = new TimeSource(time, _maxDrift);
         _ceiling = new Ceiling(store, settings, () => (Math.Min(StampTime, Now), LastTime));
+        _reached = store as IReachedTimeStore;
+        Floor = new TimeFloor(_maxDrift);
         Restored = _ceiling.Value - _maxDrift;
         _provisional = new ProvisionalTime(lone ?? new NoProvisionalStore(), node, _ceiling.Value);
         _last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;
@@ -90,6 +93,9 @@ public sealed class HybridClock : IDisposable
                 _comparison = value;
         }
     }
+
+    /// <summary>Only for the caller of <see cref="Follow"/>, since it is not safe for many threads.</summary>
+    internal TimeFloor Floor { get; }
 
     internal ExpiryClock Expiry => new(this);
 
@@ -181,6 +187,21 @@ public sealed class HybridClock : IDisposable
             _isDisposed = true;
     }
 
+    /// <summary>Adopts a comparison of the wall clocks, raised to the <see cref="Floor"/>.</summary>
+    /// <param name="ring">The id of this node's ring.</param>
+    internal void Follow(ClockComparison comparison, ClockPoll poll, ulong ring)
+    {
+        var isOnlyMember = poll is { Members: 1, HasVote: true };
+        if (_reached?.Reached is { } saved && (saved.Ring == ring || isOnlyMember))
+            Floor.Reach(saved.Time);
+        // Its own versions are those of a majority, even if no poll has seen the time at which they were made.
+        if (isOnlyMember)
+            Floor.Reach(LastTime - _maxDrift);
+        var raised = Floor.Apply(comparison, poll);
+        _reached?.Reached = new ReachedTime(ring, Floor.Reached);
+        Comparison = raised;
+    }
+
     /// <summary>A call that has begun goes on after the timer's disposal.</summary>
     private void OnTimer()
     {
@@ -212,7 +233,7 @@ public sealed class HybridClock : IDisposable
         return !hasBegun || _ceiling.TrySave(() =>
         {
             if (!_comparison.IsMade && !_provisional.IsBegun)
-                _provisional.Begin(LastTime, WallClock(), Steady);
+                _provisional.Begin(LastTime, Now, Steady);
         });
     }
 

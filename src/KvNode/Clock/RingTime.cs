@@ -12,6 +12,9 @@ internal readonly record struct RingTime(long Earliest, long Latest, long Last)
     /// <summary>Only the local clock is known.</summary>
     public static readonly RingTime Own = new(long.MinValue, long.MaxValue, long.MaxValue);
 
+    /// <summary>The <see cref="TimeFloor"/>, if there is one. A wall clock behind it stamps no versions.</summary>
+    public long? Floor { get; init; }
+
     /// <param name="members">The size of the ring, this node included.</param>
     /// <param name="others">Each measured peer's clock minus this node's steady clock.</param>
     public static RingTime Of(int members, IEnumerable<long> others)

@@ -21,6 +21,8 @@ internal sealed class TimeSource(TimeProvider time, long maxDrift)
         var steady = Steady;
         var own = wall - steady;
         var ringTime = others.With(own);
+        if (own < others.Floor)
+            return (steady + ringTime, steady + ringTime);
         // A wall clock too far ahead of any peer's may be the wrong one; the ring's time is always safe.
         var isTrusted = own <= ringTime ? ringTime - own <= maxDrift : own - others.Last <= maxDrift;
         return (isTrusted ? wall : steady + ringTime, steady + ringTime);

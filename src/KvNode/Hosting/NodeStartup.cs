@@ -53,7 +53,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var saveTimeout = new[] { settings.Replication.Deadline, settings.Clock.CeilingWindow }.Max();
         var clock = ClockStartup.Start(
             node, settings.Clock with { SaveTimeout = saveTimeout }, storage.OpenCeiling(), storage.OpenLone(),
-            ring.Self.Ordinal, ring.Ring.Members.Union([ring.Self]).Count());
+            ring.Self.Ordinal, ring.Ring.Members.Union([ring.Self]).Count(), ring.Ring.Id);
         var peers = new PeerStartup(
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.LegacyFrameSize);
         var requests = new RequestDefaults(copies, settings.Replication.AskAgainAfter);

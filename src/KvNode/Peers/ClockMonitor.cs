@@ -18,7 +18,7 @@ internal sealed class ClockMonitor
     private readonly ILoggingAdapter _log;
     private readonly TimeSpan _silentAfter;
     private readonly Holdover _holdover;
-    private readonly Dictionary<Peer, (ClockReading Reading, ClockReading? RingTime, long At)> _readings = [];
+    private readonly Dictionary<Peer, (PeerClock Clock, long At)> _readings = [];
     private readonly Dictionary<Peer, ProbeEcho> _echoes = [];
     private readonly Dictionary<Peer, TimeSpan> _roundTrips = [];
 
@@ -27,6 +27,13 @@ internal sealed class ClockMonitor
 
     private ClockVerdict _verdict = ClockVerdict.Agrees;
     private ClockVerdict? _refused;
+    private bool _isLeadLogged;
+
+    /// <summary>The wall clock minus the steady clock at the last poll.</summary>
+    private long? _own;
+
+    /// <summary>When a poll last found that the wall clock had stepped far, by the steady clock.</summary>
+    private long _steppedAt;
 
     /// <param name="silentAfter">A peer that is silent this long has no vote.</param>
     /// <param name="setRefusal">Is told why the clock refuses to stamp, and null when the refusal ends.</param>
@@ -105,12 +112,11 @@ internal sealed class ClockMonitor
         if (alive.AskedAt is { } asked)
         {
             _roundTrips[peer] = TimeSpan.FromMilliseconds(now - asked);
-            var reading = ClockReading.Of(alive.Time, asked, now);
             isNews |= !_readings.TryGetValue(peer, out var former);
-            HasJump |= !isNews && (reading.Lowest > former.Reading.Highest || reading.Highest < former.Reading.Lowest);
-            // Rounded down: nodes take the latest of these from each other, so a rounding error would accumulate.
-            ClockReading? ringTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null;
-            _readings[peer] = (isNews ? reading : former.Reading.With(reading), ringTime, now);
+            var clock = ClockIn(alive, asked, now);
+            var (reading, before) = (clock.Reading, isNews ? clock.Reading : former.Clock.Reading);
+            HasJump |= reading.Lowest > before.Highest || reading.Highest < before.Lowest;
+            _readings[peer] = (clock with { Reading = before.With(reading) }, now);
         }
 
         if (isNews)
@@ -123,24 +129,66 @@ internal sealed class ClockMonitor
         HasJump = false;
         var ring = _peers.Ring;
         var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();
-        var (members, own) = (voters.Count + 1, WallClock - _clock.Steady);
-        // Only answers count: a peer's own hellos also arrive over a link that works one way only.
-        var heardSince = _clock.Steady - (long)_silentAfter.TotalMilliseconds;
-        var known = voters.Where(_readings.ContainsKey).Select(peer => new PeerClock(
-            peer.Member.Address, _readings[peer].Reading,
-            IsHeard: peer.State != HealthState.Open && _readings[peer].At >= heardSince,
-            _readings[peer].RingTime)).ToList();
+        var (wall, now) = (WallClock, _clock.Steady);
+        var (members, own) = (voters.Count + 1, wall - now);
+        var measured = voters.FindAll(_readings.ContainsKey);
+        var known = measured.ConvertAll(peer => ClockOf(peer, now));
         _isAnswered |= voters.Count == 0;
         var comparison = ClockComparison.Of(members, own, known, _clock.MaxDrift, _isAnswered);
-        _clock.Comparison = _holdover.Apply(comparison, members, own, known);
+        comparison = _holdover.Apply(comparison, members, own, known);
+
+        if (Math.Abs(own - (_own ?? own)) > _clock.MaxDrift)
+            _steppedAt = now;
+        _own = own;
+        // The peers' clocks may have stepped with this one, so readings from before its step cannot outvote it.
+        if (_verdict != ClockVerdict.OddOneOut
+            && measured.Exists(peer => _readings[peer].At < _steppedAt && ClockOf(peer, now).IsHeard))
+            comparison = comparison with { Verdict = _verdict };
+
+        var poll = new ClockPoll(members, now, own, known) { HasVote = IsVoter(_peers.Self, ring) };
+        _clock.Follow(comparison, poll, ring.Id);
         Tell(_clock.Comparison, _clock.Refusal);
+        if (comparison.Confirmed is not null)
+            TellLead(_clock.Floor.Offset - comparison.AtLeast.With(own));
+    }
+
+    private static PeerClock ClockIn(PeerAlive alive, long asked, long now)
+    {
+        var (wall, lead) = (alive.Time - (alive.Lead ?? 0), alive.Lead);
+        // Rounded down: nodes take the latest of these from each other, so a rounding error would accumulate.
+        return new PeerClock(alive.Node, ClockReading.Of(wall, asked, now), IsHeard: true)
+        {
+            RingTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null,
+            Floor = lead is null or 0 ? null : alive.Time - (now + 1),
+            KnowsFloor = lead is not null,
+        };
+    }
+
+    private PeerClock ClockOf(Peer peer, long now)
+    {
+        var (clock, at) = _readings[peer];
+        // Only answers count: a peer's own hellos also arrive over a link that works one way only.
+        var isRecent = now - at <= (long)_silentAfter.TotalMilliseconds;
+        var slewedSince = (now - at) / TimeFloor.SlewPeriod + 1;
+        return clock with
+        {
+            IsHeard = isRecent && peer.State != HealthState.Open,
+            Floor = isRecent ? clock.Floor - slewedSince : null,
+        };
     }
 
     private static bool IsVoter(Peer peer, HashRing ring) =>
         ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member);
 
-    private PeerAlive WithTime(PeerAlive alive, long askedAt) =>
-        alive with { AskedAt = askedAt, Time = WallClock, RingTime = _holdover.Reached + _clock.Steady };
+    /// <summary>An older release takes the floor for this node's clock, so it follows when it is outvoted.</summary>
+    private PeerAlive WithTime(PeerAlive alive, long askedAt)
+    {
+        var (wall, now) = (WallClock, _clock.Steady);
+        var (floor, held) = (_clock.Floor.Offset + now, _holdover.Reached + now);
+        var time = floor ?? wall;
+        var ringTime = floor > held ? floor : held;
+        return alive with { AskedAt = askedAt, Time = time, Lead = time - wall, RingTime = ringTime };
+    }
 
     private ProbeEcho EchoOf(Peer peer) =>
         _echoes.TryGetValue(peer, out var echo) ? echo : _echoes[peer] = new((long)_silentAfter.TotalMilliseconds);
@@ -163,6 +211,21 @@ internal sealed class ClockMonitor
         }
 
         _verdict = comparison.Verdict;
+    }
+
+    /// <param name="lead">How far the floor is ahead of the clocks, in milliseconds; null = there is none.</param>
+    private void TellLead(long? lead)
+    {
+        if (lead > _clock.MaxDrift && !_isLeadLogged)
+        {
+            _log.Warning(PeerEvents.ClocksSteppedBack, (long)Math.Round(lead.Value / 1000.0));
+            _isLeadLogged = true;
+        }
+        else if (lead is null && _isLeadLogged)
+        {
+            _log.Info(PeerEvents.ClocksCaughtUp);
+            _isLeadLogged = false;
+        }
     }
 
     private long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();

@@ -44,6 +44,14 @@ internal static class PeerEvents
         "the clocks of this node and of {peers} are {difference} s apart, and no majority shows which is right; "
         + "synchronize them";
 
+    [LogEvent(2127)]
+    public const string ClocksSteppedBack =
+        "the clocks have stepped back; writes go on by the ring's time, which is {lead} s ahead of them. See "
+        + "docs/operate/troubleshoot.md, 'Clocks that stepped back'";
+
+    [LogEvent(2128)]
+    public const string ClocksCaughtUp = "the ring's time follows the clocks again";
+
     [LogEvent(2131)]
     public const string SettingsDiffer =
         "{peer} is configured differently: {difference}. Give all nodes the same value";

@@ -1,3 +1,4 @@
+using KvNode.Clock;
 using KvNode.Lifecycle;
 
 namespace KvNode.Telemetry;
@@ -5,7 +6,7 @@ namespace KvNode.Telemetry;
 /// <summary>What repairs, refills and moves have done, and how long ago all partitions were repaired.</summary>
 internal static class AntiEntropyMetrics
 {
-    public static void AddTo(NodeContext node, RepairReadings repairs)
+    public static void AddTo(NodeContext node, RepairReadings repairs, HybridClock clock)
     {
         var (meter, status) = (node.Meter, repairs.Status);
         meter.CreateObservableCounter(
@@ -20,14 +21,16 @@ internal static class AntiEntropyMetrics
             "kv.tombstones.backlog", () => status.TombstoneBacklog, "{tombstone}",
             "Tombstones of this node that are past their grace period and not yet purged.");
         meter.CreateObservableGauge(
-            "kv.repair.oldest.age", () => OldestAge(node, repairs), "s",
+            "kv.repair.oldest.age", () => OldestAge(node, repairs, clock), "s",
             "Longest time since a partition's last complete repair; the node's uptime before the first one.");
     }
 
     /// <summary>It also grows on a node that was never repaired, so that one alert covers both cases.</summary>
-    private static double OldestAge(NodeContext node, RepairReadings repairs)
+    private static double OldestAge(NodeContext node, RepairReadings repairs, HybridClock clock)
     {
-        var since = repairs.AntiEntropy().RepairedAt ?? node.Status.StartedAt.ToUnixTimeMilliseconds();
-        return Math.Max(0, node.Time.GetUtcNow().ToUnixTimeMilliseconds() - since) / 1000.0;
+        var age = repairs.AntiEntropy().RepairedAt is { } repairedAt
+            ? TimeSpan.FromMilliseconds(clock.Now - repairedAt)
+            : node.Time.GetUtcNow() - node.Status.StartedAt;
+        return Math.Max(0, age.TotalSeconds);
     }
 }

@@ -37,7 +37,7 @@ internal static class TelemetryStartup
         ZoneMetrics.AddTo(node.Meter, replication, zone);
         StorageMetrics.AddTo(node.Meter, store, memoryLimit);
         RepairMetrics.AddTo(node.Meter, replication.Extra, store.Late);
-        AntiEntropyMetrics.AddTo(node, repairs);
+        AntiEntropyMetrics.AddTo(node, repairs, replication.Clock);
         MoveMetrics.AddTo(node.Meter, replication.Peers, repairs);
         if (hints is not null)
             HintMetrics.AddTo(node.Meter, hints, node.Time);

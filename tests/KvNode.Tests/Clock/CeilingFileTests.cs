@@ -87,6 +87,43 @@ public sealed class CeilingFileTests : IDisposable
         Assert.Contains("move the file aside", Assert.Throws<InvalidDataException>(() => file.Load()).Message);
     }
 
+    [Fact]
+    public void The_reached_time_outlasts_a_torn_save_a_restore_and_a_copy()
+    {
+        using (var file = new CeilingFile(_path))
+        {
+            file.Load();
+            foreach (var time in (long[])[100, 200])
+            {
+                ((IReachedTimeStore)file).Reached = new ReachedTime(7, time);
+                file.Save(time);
+            }
+        }
+
+        Assert.Equal(new ReachedTime(7, 200), ReachedIn(_path));
+        Damage(40);
+        Save(300, 400);
+        CeilingFile.Copy(_path, _path + ".copy");
+
+        Assert.Equal(new ReachedTime(7, 100), ReachedIn(_path + ".copy"));
+        Assert.Equal(400, CeilingFile.Peek(_path + ".copy"));
+    }
+
+    [Fact]
+    public void The_file_of_an_older_release_has_no_reached_time()
+    {
+        Save(100, 200);
+
+        Assert.Null(ReachedIn(_path));
+    }
+
+    private static ReachedTime? ReachedIn(string path)
+    {
+        using var file = new CeilingFile(path);
+        file.Load();
+        return ((IReachedTimeStore)file).Reached;
+    }
+
     private void Save(params long[] ceilings)
     {
         using var file = new CeilingFile(_path);

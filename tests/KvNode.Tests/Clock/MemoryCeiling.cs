@@ -3,8 +3,10 @@ using KvNode.Clock;
 namespace KvNode.Tests.Clock;
 
 /// <summary>A ceiling that survives as long as the test, and fails to be saved on request.</summary>
-internal sealed class MemoryCeiling : ICeilingStore
+internal sealed class MemoryCeiling : ICeilingStore, IReachedTimeStore
 {
+    public ReachedTime? Reached { get; set; }
+
     public long Saved { get; private set; }
 
     public int Saves { get; private set; }

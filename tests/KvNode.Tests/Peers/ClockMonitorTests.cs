@@ -129,8 +129,44 @@ public sealed class ClockMonitorTests : ActorTest
         Assert.Null(_monitor.AnswerIn(hello));
     }
 
+    [Fact]
+    public void A_clock_that_has_stepped_is_outvoted_only_by_later_readings()
+    {
+        BothAnswer(ahead: 0);
+        _time.Milliseconds += 100;
+
+        _time.Set(-66_000);
+        _monitor.Poll();
+
+        Assert.Null(_refusal);
+        EventFilter.Error(contains: "66 s behind").ExpectOne(() => BothAnswer(ahead: 66_000));
+    }
+
+    [Fact]
+    public void A_step_of_all_clocks_is_logged_and_peers_are_told_the_time_that_goes_on()
+    {
+        BothAnswer(ahead: 0);
+        var reached = _time.Milliseconds;
+
+        _time.Set(-66_000);
+        EventFilter.Warning(contains: "66 s ahead of them").ExpectOne(() => BothAnswer(ahead: 0));
+
+        var told = _monitor.Answer(Alive, new PeerHello("b:1", 1) { AskedAt = 5 });
+        Assert.Equal(reached, told.Time);
+        Assert.Equal(66_000, told.Lead);
+        _time.Set(66_000);
+        EventFilter.Info(contains: "follows the clocks again").ExpectOne(() => BothAnswer(ahead: 0));
+    }
+
+    private void BothAnswer(long ahead)
+    {
+        Answer("b:1", ahead);
+        Answer("c:1", ahead);
+        _monitor.Poll();
+    }
+
     private PeerHello Ask(string node) => _monitor.Ask(_peers.FindOther(node)!, Hello, Alive);
 
     private void Answer(string node, long ahead) => _monitor.Hear(
-        new PeerAlive(node, 1) { AskedAt = Ask(node).AskedAt, Time = _time.Milliseconds + ahead });
+        new PeerAlive(node, 1) { AskedAt = Ask(node).AskedAt, Time = _time.Milliseconds + ahead, Lead = 0 });
 }

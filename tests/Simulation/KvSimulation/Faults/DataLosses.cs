@@ -1,4 +1,5 @@
 using KvNode.Backup;
+using KvNode.Clock;
 using KvNode.History;
 using KvNode.Restore;
 using KvSimulation.Storage;
@@ -59,12 +60,12 @@ internal sealed class DataLosses(Cluster cluster)
         if (!_backups.TryGetValue(owner, out var backups))
             return false;
         // One of the older half, so that tombstones have gone since.
-        var (disk, (entries, ceiling, lineage, source)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
+        var (disk, (entries, clock, lineage, source)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
         var state = SimulatedState.FileOf(disk);
         state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
         state.Sync();
         new SimulatedCeiling(disk).Value =
-            Math.Max(ceiling, machine.Clock.Highest + (long)owner.MaxDrift.TotalMilliseconds);
+            (Math.Max(clock.Ceiling, machine.Clock.Highest + (long)owner.MaxDrift.TotalMilliseconds), clock.Reached);
         new SimulatedHistory(disk).Value = FolderHistory.Restored(lineage).ToString();
         new SimulatedRestore(disk).Value = new RestoreRecord(source).ToString();
         return true;
@@ -79,5 +80,6 @@ internal sealed class DataLosses(Cluster cluster)
         StoredRings.OnDisk(machine)?.Allows(RingLevel.Transactions) == true
         || RestoreRecord.Read(new SimulatedRestore(machine.Hardware.Disk).Value)?.Backup?.HasTransactions == true;
 
-    private sealed record Backup(Entry[] Entries, long Ceiling, Lineage Lineage, RestoredBackup Source);
+    private sealed record Backup(
+        Entry[] Entries, (long Ceiling, ReachedTime? Reached) Clock, Lineage Lineage, RestoredBackup Source);
 }

@@ -42,7 +42,19 @@ internal abstract class SimulatedValue<T>(SimulatedDisk disk, string name)
 }
 
 /// <summary>The clock's ceiling.</summary>
-internal sealed class SimulatedCeiling(SimulatedDisk disk) : SimulatedValue<long>(disk, "clock"), ICeilingStore;
+internal sealed class SimulatedCeiling(SimulatedDisk disk)
+    : SimulatedValue<(long Ceiling, ReachedTime? Reached)>(disk, "clock"), ICeilingStore, IReachedTimeStore
+{
+    public ReachedTime? Reached { get; set; }
+
+    long ICeilingStore.Load()
+    {
+        (var ceiling, Reached) = Load();
+        return ceiling;
+    }
+
+    void ICeilingStore.Save(long ceiling) => Save((ceiling, Reached));
+}
 
 /// <summary>How far a node's partitions are repaired.</summary>
 internal sealed class SimulatedMarks(SimulatedDisk disk) : SimulatedValue<string>(disk, "repairs"), IMarkStore;

@@ -1,0 +1,14 @@
+namespace KvNode.Clock;
+
+/// <summary>What a node knows of its ring's clocks at one moment, in milliseconds.</summary>
+/// <param name="Members">The size of the ring, this node included.</param>
+/// <param name="Steady">What the steady clock shows.</param>
+/// <param name="Own">The local wall clock minus the steady clock.</param>
+/// <param name="Peers">The voters whose clocks were measured.</param>
+internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyList<PeerClock> Peers)
+{
+    /// <summary>False while this node is no member: a majority that includes it may be none of the ring.</summary>
+    public bool HasVote { get; init; } = true;
+
+    public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
+}
