@@ -33,7 +33,8 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 
     private static readonly VersionOption VersionOption = new();
 
-    private static readonly Command Own = new(
+    /// <summary>The program's own options and arguments. The node defines the commands.</summary>
+    public static Command Own { get; } = new(
         "pbm",
         """
         Sends a command to a running node, or reads commands from a prompt.

@@ -1,4 +1,3 @@
-using System.CommandLine;
 using KvNode.Access;
 using KvNode.Admin.Pbm;
 using KvNode.Admin.Pbm.Palettes;
@@ -16,7 +15,7 @@ namespace KvNode.Admin;
 
 /// <summary>
 /// Starts the operator's tools: the reports, and the <c>pbm</c> commands. Read <see cref="Reporter"/> next, then
-/// <see cref="KvPalette"/>.
+/// <see cref="NodePalettes"/>.
 /// </summary>
 internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
 {
@@ -42,7 +41,7 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
         var refusals = CommandAccess.CreateCounter(node.Meter);
         if (!pbm.Enabled)
             return;
-        var store = new KvPalette(new KvSources
+        var store = new KvSources
         {
             Reporter = node.Remoting.Resolve(node.Remoting.Address, Reporter.Name),
             Flush = end => entries.Journal.Ask<FlushDone>(new FlushNow(), end),
@@ -51,20 +50,12 @@ internal sealed class AdminStartup(NodeContext node, AdminSettings settings)
                 node.System.ActorOf(BackupWorker.Props(backUp)).Ask<Answer>(folder, Timeout.InfiniteTimeSpan),
             Settings = settings,
             Time = node.Time,
-        }).Create();
+        };
         var moves = new MoveSources(node, replication, repair, gossiper, settings);
         var sampling = new RingSampling(node.Remoting, settings, replication, TopCommand.Grace);
-        Command[] more =
-        [
-            .. new MemberCommands(moves).Create(), new ZonesCommand(moves).Create(), new PlanCommand(moves).Create(),
-            .. new MoveCommands(moves).Create(), new CanStopCommand(moves).Create(),
-            new AcceptLossCommand(moves, entries).Create(), new TopCommand(sampling).Create(),
-        ];
-        foreach (var command in more)
-            store.Add(command);
-        List<Command> palettes = [store, new ActorPalette(node.System).Create(), RemotePalette.Create(_connections)];
-        if (cluster is not null)
-            palettes.Add(new ClusterPalette(cluster, replication.Peers).Create());
+        var palettes = NodePalettes.Create(
+            store, moves, entries, sampling, node.System, _connections,
+            cluster is null ? null : new ClusterPalette(cluster, replication.Peers));
         var access = NodeAccess.Of(node.System) is { } secured
             ? new CommandAccess(secured, refusals, node.Loggers.CreateLogger<CommandServer>())
             : null;

@@ -1,0 +1,28 @@
+namespace Pbm.Tests.Manual;
+
+/// <summary>Lists settings in the order of reference.conf, and the variables that set them.</summary>
+internal static class SettingsReference
+{
+    public static string Of(IReadOnlyList<Setting> settings, IReadOnlyDictionary<string, string> variables)
+    {
+        List<string> blocks = ["## Everyday settings", Table(settings.Where(setting => !setting.IsTuning))];
+        blocks.Add("## Environment variables");
+        blocks.Add(Markdown.Table(
+            ["variable", "key"],
+            variables.OrderBy(variable => variable.Key, StringComparer.Ordinal)
+                .Select(variable => new[] { Markdown.Code(variable.Key), Markdown.Code(variable.Value) })));
+        blocks.Add("## Tuning");
+        foreach (var section in settings.Where(setting => setting.IsTuning).GroupBy(setting => setting.Section))
+            blocks.AddRange($"### {Markdown.Code(section.Key)}", Table(section));
+        return Markdown.Join(blocks);
+    }
+
+    private static string Table(IEnumerable<Setting> settings) => Markdown.Table(
+        ["key", "default", "meaning"],
+        settings.GroupBy(setting => setting.Comment).Select(row => new[]
+        {
+            string.Join(", ", row.Select(setting => Markdown.Code(setting.Key))),
+            string.Join(", ", row.Select(setting => Markdown.Code(setting.Default))),
+            Markdown.Text(row.Key),
+        }));
+}
