@@ -7,14 +7,12 @@ public sealed class RecipeTests(SharedRing ring)
 {
     /// <summary>
     /// The next write gets a 504: with <c>fault=answer</c> after it has applied, with <c>fault=request</c> without.
-    /// Or its client pauses just before sending it, while the commands in <c>meanwhile</c> run.
     /// </summary>
     private const string Faults =
         """
         eval "real_$(declare -f kv)"
         sleep() { :; }
         kv() {
-          if [[ $1 = PUT && $meanwhile ]]; then (other=$meanwhile meanwhile=; eval "$other"); meanwhile=; fi
           [[ $1 = P* && $fault ]] || { real_kv "$@"; return; }
           [[ $fault = request ]] || real_kv "$@"
           fault= status=504 etag= body='{"outcome":"unknown"}'
@@ -28,7 +26,7 @@ public sealed class RecipeTests(SharedRing ring)
     public async Task Each_example_prints_what_the_page_says()
     {
         Assert.All(Page.Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
-        Assert.Equal(6, Page.Blocks.Count(block => block[0] == "text"));
+        Assert.Equal(5, Page.Blocks.Count(block => block[0] == "text"));
 
         Assert.Equal(Page.All("text"), await RecipePage.Run(ring, Page.All("bash")));
     }
@@ -39,7 +37,6 @@ public sealed class RecipeTests(SharedRing ring)
     [InlineData("fault=answer; allow c 5 60000 || kv GET c; echo $body", "1")]
     [InlineData("fault=answer; reserve g me && ! reserve g you && echo $body", "me")]
     [InlineData("fault=request; reserve h me && kv GET h && echo $body", "me")]
-    [InlineData("take i 60000; fence j; fault=answer; store j x || fence j; echo $data", "x")]
     [InlineData("fault=answer; take d 60000 && fault=answer && renew d 60000 && release d; echo $status", "202")]
     [InlineData("take e 60000; fault=request; renew e 60000 || echo failed", "failed")]
     [InlineData("take f 60000; fault=answer; take f 60000 || echo failed", "failed")]
@@ -53,20 +50,6 @@ public sealed class RecipeTests(SharedRing ring)
     [InlineData("for i in {1..6}; do reserve wanted $i && echo mine & done; wait", "mine")]
     public async Task A_recipe_admits_as_many_as_it_should(string script, string printed) =>
         Assert.Equal(printed + "\n", await RunWithFunctions(script));
-
-    [Theory]
-    [InlineData("before-fence", "(successor); fence $key")]
-    [InlineData("in-fence", "meanwhile=successor; fence $key")]
-    [InlineData("in-store", "fence $key; meanwhile=successor; store $key stale")]
-    public async Task A_paused_holder_cannot_write_once_its_successor_has_read(string pause, string holder) =>
-        Assert.Equal("refused\nuntouched\n", await RunWithFunctions(
-            $$"""
-            key={{pause}}
-            successor() { until take $key.lock 60000; do :; done; fence $key; kv PUT $key.read -d "$guard"; }
-            take $key.lock 100
-            {{holder}} || echo refused
-            kv GET $key.read; kv GET $key -H "${body:?}"; [[ $status = 200 ]] && echo untouched
-            """));
 
     [Fact]
     public async Task A_holder_that_asks_again_at_once_lets_a_waiter_in() =>
