@@ -20,8 +20,11 @@ internal static class CommandReference
             .Select(uses => uses.Key)
             .DistinctBy(option => option.Name)
             .ToList();
-        var sections = commands.SelectMany(one => Section(one.Path, one.Command, shared));
-        return Markdown.Join([.. sections, "## Shared options", Table(shared)]);
+        var areUniversal = commands.All(one => !shared.Except(OptionsOf(one.Command)).Any());
+        var sections = commands.SelectMany(one => Section(one.Path, one.Command, shared, namesShared: !areUniversal));
+        return areUniversal
+            ? Markdown.Join(["## Options of every command", Table(shared), .. sections])
+            : Markdown.Join([.. sections, "## Shared options", Table(shared)]);
     }
 
     public static string ParametersOf(Command command) => Table([.. ArgumentsOf(command), .. OptionsOf(command)]);
@@ -31,7 +34,7 @@ internal static class CommandReference
             ? [($"{path} {command.Name}", command)]
             : Leaves($"{path} {command.Name}", command.Subcommands));
 
-    private static IEnumerable<string> Section(string path, Command command, List<Parameter> shared)
+    private static IEnumerable<string> Section(string path, Command command, List<Parameter> shared, bool namesShared)
     {
         yield return $"## {Markdown.Code(path)}";
         yield return $"{Markdown.Text(DescriptionOf(command))}.";
@@ -39,7 +42,7 @@ internal static class CommandReference
         if (own.Length > 0)
             yield return Table(own);
         var others = OptionsOf(command).Intersect(shared).Select(option => Markdown.Code(option.Name)).ToList();
-        if (others.Count > 0)
+        if (namesShared && others.Count > 0)
             yield return $"[Shared options](#shared-options): {string.Join(", ", others)}.";
     }
 
@@ -63,7 +66,8 @@ internal static class CommandReference
             return new(option.Name, names, meaning);
         if (option.HasDefaultValue)
             meaning += $" [default: {option.GetDefaultValue()}]";
-        return new(option.Name, $"{names} {Placeholder(option, option.HelpName)}", meaning);
+        var more = option.AllowMultipleArgumentsPerToken ? "..." : "";
+        return new(option.Name, $"{names} {Placeholder(option, option.HelpName)}{more}", meaning);
     }
 
     private static string Placeholder(Symbol symbol, string? helpName)
