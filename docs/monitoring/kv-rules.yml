@@ -150,7 +150,7 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $labels.instance }} is failing more than 0.1% of requests"
-          description: "Too few replicas are answering in time. Check which peers are down or slow."
+          description: "Too few replicas are answering in time. Check which peers are down or slow. If many requests fail, 'akka-kv status' shows the commonest failure."
 
       # A node's rate is the lowest at which 'akka-kv status' warns. One burst leaves the range before the alert fires.
       - alert: KvRingOverloaded

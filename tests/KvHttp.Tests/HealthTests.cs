@@ -50,6 +50,16 @@ public sealed class HealthTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("", 200)]
+    [InlineData("?quorum=true", 503)]
+    public async Task A_withdrawn_node_fails_only_the_probe_of_load_balancers(string query, int status)
+    {
+        await using var listener = await Listener.StartAsync(Listener.Settings with { IsWithdrawn = () => true });
+
+        Assert.Equal(status, (await listener.SendAsync("GET", $"/health/ready{query}")).Status);
+    }
+
+    [Theory]
     [InlineData("/v0/entity?id=k")]
     [InlineData("/v0/keys")]
     [InlineData("/v0/entities?start=a")]

@@ -190,6 +190,7 @@ public sealed class PageTests(WebCluster cluster)
         await Expect(open.NodeAt(node)).ToContainTextAsync("unreachable");
         await Expect(open.Summary).ToContainTextAsync("The ring is degraded.");
         await Expect(open.Reasons.First).ToContainTextAsync($"127.0.0.1:{node.RemotePort}");
+        await Expect(open.Reasons.First).ToContainTextAsync("Since ");
         await open.Send("PUT", "while one is down", "v");
         await Expect(open.Status).ToContainTextAsync("201 Created");
         await Expect(open.Replicas.Filter(new() { HasText = "did not answer" })).ToHaveCountAsync(1);

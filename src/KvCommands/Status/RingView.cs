@@ -5,7 +5,7 @@ namespace KvCommands.Status;
 /// <param name="Health">Null from an older release.</param>
 internal sealed record RingView(
     string Node, IReadOnlyList<RingView.Member> Members, RingView.Verdict? Health = null,
-    IReadOnlyList<string>? Warnings = null)
+    IReadOnlyList<string>? Warnings = null, long Time = 0)
 {
     public const string Healthy = "healthy";
     public const string Degraded = "degraded";
@@ -41,7 +41,8 @@ internal sealed record RingView(
 
     internal sealed record Verdict(string Status, int PartitionsWithoutMajority, IReadOnlyList<Reason> Reasons);
 
-    internal sealed record Reason(string Code, IReadOnlyList<string> Nodes, string Message, string Remedy);
+    internal sealed record Reason(
+        string Code, IReadOnlyList<string> Nodes, string Message, string Remedy, long? Since = null);
 
     internal sealed record Member(
         string Address, bool IsReachable, string? Place = null, string? Zone = null, OwnReport? Report = null)

@@ -12,8 +12,7 @@ internal static class StatusText
         string[] paragraphs =
         [
             Escaping.Message($"The ring is {view.Health!.Status}, as {view.Node} sees it."),
-            .. view.Reasons.Select(
-                reason => $"- {Escaping.Message(reason.Message)}.\n  {Escaping.Message(reason.Remedy)}."),
+            .. view.Reasons.Select(reason => Paragraph(reason, view.Time)),
             Nodes(view),
             .. view.OtherWarnings.Select(warning => $"Warning: {Escaping.Message(warning)}."),
         ];
@@ -31,10 +30,16 @@ internal static class StatusText
             WriteTexts(json, "nodes", reason.Nodes);
             json.WriteString("message", reason.Message);
             json.WriteString("remedy", reason.Remedy);
+            if (reason.Since is { } since)
+                json.WriteNumber("since", since);
         });
         WriteObjects(json, "nodes", view.Members, member => WriteNode(json, view, member));
         WriteTexts(json, "warnings", view.OtherWarnings);
     });
+
+    private static string Paragraph(RingView.Reason reason, long now) =>
+        $"- {Escaping.Message(reason.Message)}.\n  {Escaping.Message(reason.Remedy)}."
+        + (reason.Since is { } since ? $"\n  {Display.Since(since, now)}." : "");
 
     private static string Nodes(RingView view)
     {

@@ -5,6 +5,10 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
 {
     private const string Quorum = "quorum";
 
+    private const string Withdrawn =
+        "most requests through this node have failed, while most other nodes report no fault. Use another node; "
+        + "'akka-kv status' shows the commonest failure";
+
     private static readonly byte[] Live = """{"status":"live"}"""u8.ToArray();
     private static readonly byte[] Ready = """{"status":"ready"}"""u8.ToArray();
 
@@ -40,7 +44,10 @@ internal sealed class HealthRoute(HttpSettings settings, INodeHealth health)
     }
 
     /// <summary>While some keys are served, a load balancer that dropped every node would fail those too.</summary>
-    private string? WhyNoQuorum() => settings.Outage() is { IsTotal: true } outage ? outage.Explanation : null;
+    private string? WhyNoQuorum() =>
+        settings.Outage() is { IsTotal: true } outage ? outage.Explanation
+        : settings.IsWithdrawn() ? Withdrawn
+        : null;
 
     /// <summary>Looks twice: the reason has no meaning if the node has become ready meanwhile.</summary>
     private string? WhyNotReady()

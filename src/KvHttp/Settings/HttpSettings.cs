@@ -157,6 +157,9 @@ public sealed record HttpSettings
     /// <summary>Why some keys, or all, have no majority now; null = all have one. Called from any thread.</summary>
     internal Func<(string Explanation, bool IsTotal)?> Outage { get; init; } = () => null;
 
+    /// <summary>Whether clients are better served by the other nodes now. Called from any thread.</summary>
+    internal Func<bool> IsWithdrawn { get; init; } = () => false;
+
     /// <summary>Called from any thread.</summary>
     internal Func<Hardware> Hardware { get; init; } = () => default;
 

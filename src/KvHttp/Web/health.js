@@ -1,7 +1,7 @@
 // The ring's verdict and warnings, as the node gives them. The page judges nothing itself.
 
 import { h } from './dom.js';
-import { counted } from './format.js';
+import { counted, date } from './format.js';
 import { isLarge, shortName } from './members.js';
 
 const meanings = {
@@ -17,9 +17,10 @@ export function verdict(report) {
         : `The ring's health is unknown: ${report.node} runs an older release, which gives no verdict.`;
 }
 
-export const reasons = report => reasonsIn(report).map(({ message, remedy, nodes }) => h('li', null,
+export const reasons = report => reasonsIn(report).map(({ message, remedy, nodes, since }) => h('li', null,
     h('p', null, h('strong', null, sentence(message, text => withShortNames(text, nodes, report.members)))),
-    h('p', null, sentence(remedy))));
+    h('p', null, sentence(remedy)),
+    since !== undefined && h('p', null, `Since ${date(since)}.`)));
 
 /** Names the nodes as their rows do. */
 const withShortNames = (text, nodes, members) => isLarge(members)

@@ -14,4 +14,18 @@ public sealed record HealthReport(string Status, int PartitionsWithoutMajority, 
 /// <param name="Nodes">The nodes that have it, by their names in the ring.</param>
 /// <param name="Message">What is wrong, for a person.</param>
 /// <param name="Remedy">What to do.</param>
-public sealed record HealthReason(string Code, IReadOnlyList<string> Nodes, string Message, string Remedy);
+public sealed record HealthReason(string Code, IReadOnlyList<string> Nodes, string Message, string Remedy)
+{
+    /// <summary>
+    /// Since when it has held, in milliseconds since the Unix epoch by the reporting node's clock. Null if that node's
+    /// release does not say.
+    /// </summary>
+    public long? Since { get; init; }
+}
+
+/// <summary>A fault that one node sees, in itself or in another.</summary>
+/// <param name="Node">The node that has it, by its name in the ring.</param>
+/// <param name="Code">As <see cref="HealthReason.Code"/>.</param>
+/// <param name="AgeMs">How long it has lasted.</param>
+/// <param name="Detail">For a fault that the observer has found by failed requests or absences; otherwise null.</param>
+public sealed record ObservedFault(string Node, string Code, long AgeMs, string? Detail = null);

@@ -19,4 +19,7 @@ internal enum NodeFaults
     Starting = 1 << 11,
     Stopping = 1 << 12,
     NotReady = 1 << 13,
+    Flapping = 1 << 14,
+    FailingRequests = 1 << 15,
+    FailingReplica = 1 << 16,
 }

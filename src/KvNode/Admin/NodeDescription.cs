@@ -44,6 +44,7 @@ internal sealed class NodeDescription(
                 ? new(access.KeysHash, access.Expires.ToUnixTimeMilliseconds(), access.IsStale)
                 : null,
             Peers = [.. peers.Others.Select(PeerOf)],
+            Observed = health.Sightings.Report(node.Time.GetElapsedTime(0)),
         };
     }
 

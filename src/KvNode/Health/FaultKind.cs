@@ -9,10 +9,16 @@ namespace KvNode.Health;
 internal sealed record FaultKind(
     NodeFaults Flag, string Code, FaultImpact Impact, string OfOne, string OfMany, string Remedy)
 {
+    /// <summary>The faults that are found by their effects, whatever the cause.</summary>
+    public const NodeFaults Symptoms = NodeFaults.Flapping | NodeFaults.FailingRequests | NodeFaults.FailingReplica;
+
     private const string Manual = "docs/operate/troubleshoot.md";
 
     private const string MendStorage =
         $"Check the disk or the database, and stop no other node. See 'Storage that fails or is slow' in {Manual}";
+
+    private const string FindCause =
+        $"Check the logs and the network, and stop no other node. See 'Requests keep failing' in {Manual}";
 
     private const string AwaitTransfer = "Stop no other node until that is over; 'pbm kv moves' shows the progress";
 
@@ -55,6 +61,18 @@ internal sealed record FaultKind(
         NodeFaults.Damaged, "damaged", FaultImpact.Unreliable, "has damaged entries", "have damaged entries",
         $"See {Manual}, 'Damage on disk'");
 
+    public static FaultKind FailingRequests { get; } = new(
+        NodeFaults.FailingRequests, "failing-requests", FaultImpact.Unreliable, "keeps failing its clients' requests",
+        "keep failing their clients' requests", FindCause);
+
+    public static FaultKind FailingReplica { get; } = new(
+        NodeFaults.FailingReplica, "failing-replica", FaultImpact.Unreliable, "keeps failing its peers' requests",
+        "keep failing their peers' requests", FindCause);
+
+    public static FaultKind Flapping { get; } = new(
+        NodeFaults.Flapping, "flapping", FaultImpact.Unreliable, "keeps coming and going", "keep coming and going",
+        $"Look for pauses, crashes or a bad link, and stop no other node. See 'A node comes and goes' in {Manual}");
+
     public static FaultKind CutOff { get; } = new(
         NodeFaults.CutOff, "cut-off", FaultImpact.Unreliable, "cannot reach all running nodes",
         "cannot reach all running nodes", "Check the network between them; 'pbm kv health' shows who reaches whom");
@@ -75,7 +93,7 @@ internal sealed record FaultKind(
     public static IReadOnlyList<FaultKind> All { get; } =
     [
         DataLoss, Unreachable, CannotRead, CannotWrite, DiskFull, SlowStorage, Dead, Refilling, Restoring, Damaged,
-        CutOff, NotReady, Starting, Stopping,
+        FailingRequests, FailingReplica, Flapping, CutOff, NotReady, Starting, Stopping,
     ];
 }
 

@@ -23,4 +23,17 @@ internal static class HealthEvents
 
     [LogEvent(2483)]
     public const string StorageRecovered = "this node's commits and reads succeed in time again";
+
+    [LogEvent(2486)]
+    public const string SymptomsFound = "{reason}. Stop no other node; 'akka-kv status' says what to check";
+
+    [LogEvent(2487)]
+    public const string SymptomsOver = "this node no longer sees requests keep failing, or a node come and go";
+
+    [LogEvent(2488)]
+    public const string Withdrawn =
+        "this node leaves the load balancer, since most of its requests fail. It returns by itself";
+
+    [LogEvent(2489)]
+    public const string Returned = "this node returns to the load balancer";
 }

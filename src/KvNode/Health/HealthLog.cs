@@ -8,6 +8,8 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
 {
     private (string Finding, long At)? _storage;
     private (string Finding, long At)? _outage;
+    private (string Finding, long At)? _symptoms;
+    private bool _isWithdrawn;
 
     /// <param name="isDiskFull">Commits are then not probed, so the end of a fault is no recovery.</param>
     public void ReportStorage(IReadOnlyList<Fault> faults, bool isDiskFull)
@@ -43,6 +45,31 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
         {
             log.Warning(HealthEvents.MajorityAbsent, RingVerdict.TextOf(outage));
         }
+    }
+
+    public void ReportSymptoms(IReadOnlyList<Sighting> symptoms)
+    {
+        if (symptoms.Count == 0)
+        {
+            if (_symptoms is not null)
+                log.Info(HealthEvents.SymptomsOver);
+            _symptoms = null;
+        }
+        else if (IsDue(ref _symptoms, string.Join(' ', symptoms.Select(one => $"{one.Node} {one.Code}"))))
+        {
+            var reasons = symptoms.Select(one =>
+                new Fault(FaultKind.All.First(kind => kind.Code == one.Code), one.Detail).Describe(one.Node));
+            log.Warning(HealthEvents.SymptomsFound, string.Join("; ", reasons));
+        }
+    }
+
+    public void ReportWithdrawal(bool isWithdrawn)
+    {
+        if (isWithdrawn && !_isWithdrawn)
+            log.Warning(HealthEvents.Withdrawn);
+        else if (!isWithdrawn && _isWithdrawn)
+            log.Info(HealthEvents.Returned);
+        _isWithdrawn = isWithdrawn;
     }
 
     private bool IsDue(ref (string Finding, long At)? told, string finding)

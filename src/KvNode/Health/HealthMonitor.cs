@@ -9,17 +9,19 @@ namespace KvNode.Health;
 
 /// <summary>
 /// Probes the node's storage with a commit and a read, and publishes what the <see cref="ProbeHistory"/> makes of the
-/// results. It never touches the storage itself, so it goes on while that hangs.
+/// results. It never touches the storage itself, so it goes on while that hangs. Each tick also updates the
+/// <see cref="RecentResults"/>.
 /// </summary>
 /// <param name="remindInterval">Between two log lines about the same finding.</param>
 internal sealed class HealthMonitor(
-    NodeContext node, Replication replication, LocalReplica store, OwnHealth own, TimeSpan remindInterval)
-    : UntypedActor, IWithTimers
+    NodeContext node, Replication replication, LocalReplica store, OwnHealth own, RecentResults results,
+    TimeSpan remindInterval) : UntypedActor, IWithTimers
 {
     public const string Name = "health";
 
     private readonly HealthLog _log = new(Context.GetLogger(), node.Time, remindInterval);
     private IActorRef _reader = ActorRefs.Nobody;
+    private bool _mayFailKeys;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -65,12 +67,19 @@ internal sealed class HealthMonitor(
             ProbeIfDue(ProbeKind.Commit, store.Journal);
         ProbeIfDue(ProbeKind.Read, _reader);
 
+        var now = node.Time.GetElapsedTime(0);
+        var symptoms = results.OnTick(now, _mayFailKeys);
         own.Update();
         AnnounceFaults();
+        var verdict = LocalVerdict.Of(replication);
+        _mayFailKeys = verdict.MayFailKeys;
+        own.Observe(now, symptoms, verdict);
+        _log.ReportSymptoms(symptoms);
+        _log.ReportWithdrawal(node.Status.IsWithdrawn);
         _log.ReportStorage(own.Probed, own.IsDiskFull);
         var isMember = replication.Ring.Find(replication.Peers.Self.Member.Address) is not null;
         if (node.Status.HasStarted && !Founding.IsUnderWay(node.Status) && isMember)
-            _log.ReportOutage(LocalVerdict.Of(replication).Outage);
+            _log.ReportOutage(verdict.Outage);
     }
 
     private void AnnounceFaults() => replication.Peers.Self.Faults = own.Flags;

@@ -14,7 +14,8 @@ namespace KvNode.Health;
 internal static class HealthStartup
 {
     /// <summary>A node cannot tell these of itself.</summary>
-    private const NodeFaults SeenByOthers = NodeFaults.Unreachable | NodeFaults.Dead | NodeFaults.CutOff;
+    private const NodeFaults SeenByOthers =
+        NodeFaults.Unreachable | NodeFaults.Dead | NodeFaults.CutOff | NodeFaults.FailingReplica;
 
     /// <param name="remindInterval">Between two log lines about the same finding.</param>
     public static OwnHealth Start(
@@ -22,8 +23,9 @@ internal static class HealthStartup
     {
         var own = new OwnHealth(node.Status, replication, repairs, store);
         node.Status.AddCheck(own.WhyNotReady);
-        node.System.ActorOf(
-            Props.Create(() => new HealthMonitor(node, replication, store, own, remindInterval)), HealthMonitor.Name);
+        var results = new RecentResults(node, replication);
+        var monitor = Props.Create(() => new HealthMonitor(node, replication, store, own, results, remindInterval));
+        node.System.ActorOf(monitor, HealthMonitor.Name);
         AddMetrics(node.Meter, replication);
         return own;
     }
@@ -42,10 +44,17 @@ internal static class HealthStartup
             "Partitions of which this node knows no majority of owners that read and store.");
         meter.CreateObservableGauge(
             "kv.node.fault",
-            () => FaultKind.All.Where(kind => !SeenByOthers.HasFlag(kind.Flag))
-                .Select(kind => Flag("fault", kind.Code, replication.Peers.Self.Faults.HasFlag(kind.Flag))),
+            () => FaultFlags(replication),
             unit: null,
             "1 while this node has the fault.");
+    }
+
+    private static IEnumerable<Measurement<int>> FaultFlags(Replication replication)
+    {
+        var self = replication.Peers.Self;
+        var verdict = LocalVerdict.Of(replication);
+        return FaultKind.All.Where(kind => !SeenByOthers.HasFlag(kind.Flag)).Select(kind => Flag(
+            "fault", kind.Code, self.Faults.HasFlag(kind.Flag) && !verdict.IsExplained(self.Member.Address, kind)));
     }
 
     private static IEnumerable<Measurement<int>> StatusFlags(HealthLevel verdict) =>

@@ -7,8 +7,9 @@ using KvNode.Telemetry;
 namespace KvNode.Health;
 
 /// <summary>
-/// The ring's verdict by what the peers have said in answer to the routine probes. It takes no message, so it suits
-/// readiness and metrics, but it has no details. Thread-safe.
+/// The ring's verdict by what the peers have said in answer to the routine probes, and by this node's
+/// <see cref="RecentResults"/>. It takes no message, so it suits readiness and metrics, but it has no details.
+/// Thread-safe.
 /// </summary>
 internal static class LocalVerdict
 {
@@ -26,10 +27,12 @@ internal static class LocalVerdict
             Enumerable.Range(0, Key.Partitions).Select(partition =>
                 Array.ConvertAll(ring.Owners(partition, copies).AsSpan().ToArray(), owner => indexes.Value[owner])));
 
-        MemberHealth HealthOf(RingMember node) => new(
-            node.Address, MemberStates.Of(ring, node.Address),
-            Fault.In(AnnouncedBy(replication.Peers[node], replication.Peers, MemberHealth.UnreachableAfter)
-                ?? NodeFaults.Unreachable));
+        MemberHealth HealthOf(RingMember node)
+        {
+            var peer = replication.Peers[node];
+            var faults = AnnouncedBy(peer, replication.Peers, MemberHealth.UnreachableAfter) ?? NodeFaults.Unreachable;
+            return new(node.Address, MemberStates.Of(ring, node.Address), Fault.In(faults | peer.Symptoms));
+        }
     }
 
     /// <summary>The faults that a node has announced last; null if it is absent or unknown.</summary>

@@ -39,11 +39,15 @@ internal sealed class MemberHealth
 
     /// <param name="condition">From its report; null if it has not answered.</param>
     /// <param name="running">The nodes that it should be able to reach.</param>
-    public static MemberHealth Of(MemberReport member, NodeCondition? condition, IReadOnlySet<string> running) => new(
-        member.Address, MemberStates.Parse(member.Place),
-        condition is not null
+    public static MemberHealth Of(
+        MemberReport member, NodeCondition? condition, IReadOnlySet<string> running, Observations observations)
+    {
+        var faults = condition is not null
             ? Fault.In(condition).Concat(CutOffFrom(running, condition))
-            : Fault.In(member.Announced ?? NodeFaults.Unreachable));
+            : Fault.In(member.Announced ?? NodeFaults.Unreachable);
+        return new MemberHealth(
+            member.Address, MemberStates.Parse(member.Place), faults.Concat(observations.SymptomsOf(member.Address)));
+    }
 
     private static IEnumerable<Fault> CutOffFrom(IReadOnlySet<string> running, NodeCondition node) => node.DownPeers
         .Where(peer => peer.SilentMs >= UnreachableAfter.TotalMilliseconds)

@@ -9,8 +9,8 @@ namespace KvNode.Health;
 
 /// <summary>
 /// What is wrong with this node. Only the <see cref="HealthMonitor"/> uses the histories and calls
-/// <see cref="Update"/> and <see cref="Reconsider"/>; the rest is for any thread. It outlives that actor, whose restart
-/// would otherwise end a fault.
+/// <see cref="Update"/>, <see cref="Reconsider"/> and <see cref="Observe"/>; the rest is for any thread. It outlives
+/// that actor, whose restart would otherwise end a fault.
 /// </summary>
 internal sealed class OwnHealth(NodeStatus status, Replication replication, RepairReadings repairs, LocalReplica store)
 {
@@ -19,6 +19,7 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
 
     private readonly CeilingCheck _ceiling = new(replication.Clock, replication.Settings.Deadline);
     private volatile Fault[] _probed = [];
+    private volatile Sightings _sightings = Sightings.None;
     private volatile bool _isOutOfSpace;
 
     public ProbeHistory Commits { get; } = new(replication.Settings.Deadline);
@@ -27,6 +28,8 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
 
     /// <summary>What the probes have found.</summary>
     public IReadOnlyList<Fault> Probed => _probed;
+
+    public Sightings Sightings => _sightings;
 
     public bool IsDiskFull => _isOutOfSpace || store.Space.Reading.Refusal is not null;
 
@@ -45,7 +48,7 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
             var self = replication.Peers.Self.Member.Address;
             var place = MemberStates.Of(replication.Ring, self);
             return new MemberHealth(self, place, Fault.In(ReadCondition(self))).Faults
-                .Aggregate(NodeFaults.None, (flags, fault) => flags | fault.Kind.Flag);
+                .Aggregate(replication.Peers.Self.Symptoms, (flags, fault) => flags | fault.Kind.Flag);
         }
     }
 
@@ -80,6 +83,21 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
             Judge(Reads, FaultKind.CannotRead, "read"),
         ];
         _probed = [.. found.OfType<Fault>().DistinctBy(fault => fault.Kind)];
+    }
+
+    /// <summary>Notes when each fault of the ring began. Call it once each tick.</summary>
+    /// <param name="now">On a steady clock.</param>
+    public void Observe(TimeSpan now, IEnumerable<Sighting> symptoms, RingVerdict verdict)
+    {
+        var peers = replication.Peers;
+        var faults =
+            from member in verdict.Faulty
+            from fault in member.Faults
+            let silence = fault.Kind == FaultKind.Unreachable ? peers.FindOther(member.Address)?.Silence : null
+            select new Sighting(member.Address, fault.Kind.Code, now - (silence ?? TimeSpan.Zero));
+        if (verdict.PartitionsWithoutMajority > 0)
+            faults = faults.Append(new Sighting(peers.Self.Member.Address, RingVerdict.NoMajority, now));
+        _sightings = _sightings.Next([.. symptoms, .. faults]);
     }
 
     private NodeCondition ReadCondition(string self)

@@ -58,10 +58,19 @@ internal sealed class RingVerdict
         ? null
         : HealthReasons.OfOutage([.. _nodes.Where(node => node.IsMember)], PartitionsWithoutMajority);
 
+    /// <summary>Whether requests for some keys may fail through any node.</summary>
+    public bool MayFailKeys =>
+        Level == HealthLevel.Unavailable || _faulty.Keys.Any(node => Has(node, NodeFaults.Damaged));
+
+    public IEnumerable<MemberHealth> Faulty => _faulty.Values;
+
     private bool HasLostData => _faulty.Keys.Any(node => Has(node, NodeFaults.DataLoss));
 
     /// <summary>The sum of the nodes' <see cref="AntiEntropyReport.UnsettledTombstones"/>; only reports tell.</summary>
     private long UnsettledTombstones { get; init; }
+
+    /// <summary>Null unless the verdict is made of reports.</summary>
+    private Observations? Observations { get; init; }
 
     /// <param name="stopping">Nodes that are about to stop, so that it is no fault to be cut off from them.</param>
     public static RingVerdict Of(ClusterReport cluster, IEnumerable<string>? stopping = null)
@@ -71,9 +80,11 @@ internal sealed class RingVerdict
             .ToArray();
         var running = nodes.Where(node => node.Condition is { IsRunning: true })
             .Select(node => node.Member.Address).Except(stopping ?? []).ToHashSet();
-        var members = Array.ConvertAll(nodes, node => MemberHealth.Of(node.Member, node.Condition, running));
+        var observed = new Observations(cluster, [.. stopping ?? []]);
+        var members = Array.ConvertAll(nodes, node => MemberHealth.Of(node.Member, node.Condition, running, observed));
         return new(members, cluster.Ring.Owners)
         {
+            Observations = observed,
             UnsettledTombstones = cluster.Members.Sum(member => member.Report?.AntiEntropy?.UnsettledTombstones ?? 0),
         };
     }
@@ -89,10 +100,17 @@ internal sealed class RingVerdict
 
     public HealthReport Report()
     {
-        var reasons = FaultKind.All.Select(kind => HealthReasons.Of(kind, _nodes)).Prepend(Outage)
-            .Append(HealthReasons.OfCollection(_nodes, UnsettledTombstones));
-        return new HealthReport(Status, PartitionsWithoutMajority, [.. reasons.OfType<HealthReason>()]);
+        var reasons = FaultKind.All
+            .Select(kind => HealthReasons.Of(kind, _nodes.Where(node => !IsExplained(node.Address, kind))))
+            .Prepend(Outage).Append(HealthReasons.OfCollection(_nodes, UnsettledTombstones)).OfType<HealthReason>()
+            .Select(reason => reason with { Since = Observations?.Since(reason) });
+        return new HealthReport(Status, PartitionsWithoutMajority, [.. reasons]);
     }
+
+    /// <summary>Failing requests need no reason or alert beside a fault that is known to fail them.</summary>
+    public bool IsExplained(string node, FaultKind kind) =>
+        kind.Flag is NodeFaults.FailingRequests or NodeFaults.FailingReplica
+        && (PartitionsWithoutMajority > 0 || _faulty.GetValueOrDefault(node)?.Impact > FaultImpact.Unreliable);
 
     /// <summary>Whether the node has any of these faults.</summary>
     public bool Has(string node, NodeFaults faults) => Find(node, faults) is not null;

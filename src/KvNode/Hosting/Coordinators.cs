@@ -38,6 +38,7 @@ internal sealed class Coordinators : IBatchCoordinators
     public void Start(IActorContext front, ClientRequest request, IActorRef replyTo)
     {
         _parent ??= new RequestParent(front);
+        replyTo = Recorded(request, replyTo);
         if (request is GetEntity get)
             Spawn(request, ReadCoordinator.Props(get, replyTo, _replication));
         else if (request is TransactionRequest transaction)
@@ -80,10 +81,19 @@ internal sealed class Coordinators : IBatchCoordinators
         }
         else if (requests.Count > 1)
         {
+            requests = requests.ConvertAll(one => one with { ReplyTo = Recorded(one.Request, one.ReplyTo) });
             var plan =
                 new BatchPlan(requests, _replication, _finishByBallot, more => Interlocked.Add(ref _sharers, more));
             (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
         }
+    }
+
+    private IActorRef Recorded(ClientRequest request, IActorRef replyTo)
+    {
+        var settings = _replication.Settings;
+        return OutcomeRules.IsOrdinary(request, settings.ReplicasIn(_replication.Ring), settings.Deadline)
+            ? _replication.Outcomes.Record(request, replyTo)
+            : replyTo;
     }
 
     private void FinishByBallot(UnfinishedWrite write) => Spawn(

@@ -187,6 +187,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             Outage = () => LocalVerdict.Of(replication) is { Outage: { } outage } verdict
                 ? (RingVerdict.TextOf(outage), verdict.ServesNothing)
                 : null,
+            IsWithdrawn = () => node.Status.IsWithdrawn,
             Hardware = () => HardwareOf(replication, node.Commits),
             TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),

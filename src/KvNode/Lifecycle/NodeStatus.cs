@@ -12,6 +12,7 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     private volatile NodeState _state = NodeState.Starting;
     private volatile string? _url;
     private volatile string? _putRefusal;
+    private volatile bool _isWithdrawn;
     private ImmutableSortedDictionary<string, Refusal> _refusals = ImmutableSortedDictionary<string, Refusal>.Empty;
     private ImmutableList<Func<string?>> _checks = [];
     private ImmutableArray<Func<ClientRequest, string?>> _gates = [];
@@ -39,6 +40,13 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     {
         get => _putRefusal;
         set => _putRefusal = value;
+    }
+
+    /// <summary>Load balancers should avoid the node, since its requests fail. It still carries them out.</summary>
+    public bool IsWithdrawn
+    {
+        get => _isWithdrawn;
+        set => _isWithdrawn = value;
     }
 
     /// <summary>The reasons of all refusals and failing checks; null when there are none.</summary>

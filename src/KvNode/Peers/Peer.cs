@@ -26,6 +26,7 @@ public sealed class Peer
     private long _heardAt;
     private int _breaks;
     private volatile NodeFaults _faults;
+    private volatile NodeFaults _symptoms;
     private volatile ForwardOffer? _offer;
 
     /// <summary>A peer that only its health keeps from being asked.</summary>
@@ -66,6 +67,15 @@ public sealed class Peer
         get => _faults;
         set => _faults = value;
     }
+
+    /// <summary>What this node has lately observed of the peer.</summary>
+    internal NodeFaults Symptoms
+    {
+        get => _symptoms;
+        set => _symptoms = value;
+    }
+
+    internal PeerCounters Counters { get; } = new();
 
     /// <summary>Null unless the peer's present run has last said that it takes forwarded transactions.</summary>
     internal ForwardOffer? Offer
@@ -254,6 +264,7 @@ public sealed class Peer
     internal void Restored()
     {
         _offer = null;
+        Counters.AddRun();
         Volatile.Write(ref _heardAt, _time.GetTimestamp());
         lock (_lock)
         {

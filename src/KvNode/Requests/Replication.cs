@@ -24,6 +24,8 @@ public sealed record Replication(
 
     internal WriteClock WriteClock { get; } = new(Clock);
 
+    internal ClientOutcomes Outcomes { get; } = new();
+
     /// <summary>
     /// Takes the entries that replicas have missed; null = hints are off. Only <see cref="WriteHints"/> adds to it:
     /// reads, repairs and hint deliveries leave no hints.

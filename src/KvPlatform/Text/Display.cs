@@ -30,6 +30,11 @@ internal static class Display
         _ => $"{(long)time.TotalHours} h",
     };
 
+    /// <summary>As <c>Since 2026-03-01T12:00:00Z (5 min)</c>. Both are milliseconds since the Unix epoch.</summary>
+    public static string Since(long began, long now) =>
+        $"Since {DateTimeOffset.FromUnixTimeMilliseconds(began).ToString("s", CultureInfo.InvariantCulture)}Z "
+        + $"({(now - began < 1000 ? "just now" : Duration(TimeSpan.FromMilliseconds(now - began)))})";
+
     /// <param name="milliseconds">Since the Unix epoch; null is written as a dash.</param>
     public static string Moment(long? milliseconds) => milliseconds is { } some
         ? DateTimeOffset.FromUnixTimeMilliseconds(some).ToString("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", null)

@@ -7,7 +7,7 @@ public sealed class StatusTextTests
 {
     private const string Outage =
         """
-        {"node": "a:1", "addedLater": true,
+        {"node": "a:1", "addedLater": true, "time": 360000,
          "members": [
            {"address": "a:1", "isReachable": true, "place": "member",
             "report": {"state": "ready", "storage": {"freeBytes": 3221225472}}},
@@ -18,7 +18,8 @@ public sealed class StatusTextTests
            {"code": "no-majority", "nodes": ["b:1", "c:1"], "message": "256 partitions have no majority",
             "remedy": "Bring nodes back"},
            {"code": "cannot-write", "nodes": ["b:1"], "message": "b:1 cannot write", "remedy": "Check its disk"},
-           {"code": "unreachable", "nodes": ["c:1"], "message": "c:1 is silent", "remedy": "Start it"}]}}
+           {"code": "unreachable", "nodes": ["c:1"], "message": "c:1 is silent", "remedy": "Start it",
+            "since": 60000}]}}
         """;
 
     [Fact]
@@ -34,6 +35,7 @@ public sealed class StatusTextTests
 
         - c:1 is silent.
           Start it.
+          Since 1970-01-01T00:01:00Z (5 min).
 
         NODE  STATE        PLACE    FREE   FAULTS
         a:1   ready        member   3 GiB  -

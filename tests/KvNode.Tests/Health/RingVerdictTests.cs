@@ -23,6 +23,9 @@ public sealed class RingVerdictTests
         ["data-loss"] = report => report with { Restore = new(7, ["x:1"]) },
         ["damaged"] = report => report with { Storage = report.Storage with { DamagedRows = 1 } },
         ["cut-off"] = report => report with { Peers = [new("a:1", "down", "silent", SilentMs: 3000, 0, 0, 0)] },
+        ["flapping"] = report => report with { Observed = [new(report.Address, "flapping", 0, "x")] },
+        ["failing-requests"] = report => report with { Observed = [new(report.Address, "failing-requests", 0, "x")] },
+        ["failing-replica"] = report => report with { Observed = [new(report.Address, "failing-replica", 0, "x")] },
         ["not-ready"] = report => report with { State = "not-ready", Reason = "the clock is wrong" },
         ["starting"] = report => report with { State = "starting" },
         ["stopping"] = report => report with { State = "stopping" },
@@ -46,6 +49,9 @@ public sealed class RingVerdictTests
     [InlineData("restoring", "degraded", "unavailable", false)]
     [InlineData("data-loss", "unavailable", "unavailable", false)]
     [InlineData("damaged", "degraded", "degraded", false)]
+    [InlineData("flapping", "degraded", "degraded", false)]
+    [InlineData("failing-requests", "degraded", "degraded", false)]
+    [InlineData("failing-replica", "degraded", "degraded", false)]
     [InlineData("cut-off", "degraded", "degraded", false)]
     [InlineData("not-ready", "degraded", "degraded", false)]
     [InlineData("starting", "degraded", "degraded", false)]

@@ -23,6 +23,8 @@ public sealed class CoreTests
         "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone",
         "ZoneFounding", "FoundingRules", "PreferenceLists", "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
+        "OutcomeRules", "OutcomeWindow", "FailureHistory", "AbsenceHistory", "PeerHistory", "CoordinatorHistory",
+        "Withdrawal", "Sightings", "Observations",
         "ReadWindow", "PrefixPage", "TransferPolling", "HintTurns", "StorageSizes",
         "ProbeSchedule", "ProbeEcho", "CommitReports", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
         "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency",

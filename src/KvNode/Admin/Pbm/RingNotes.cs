@@ -1,5 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Health;
+using KvPlatform.Text;
 
 namespace KvNode.Admin.Pbm;
 
@@ -15,7 +16,9 @@ internal static class RingNotes
     {
         var health = RingVerdict.Of(cluster).Report();
         return $"\nThe ring is {health.Status}"
-            + string.Concat(health.Reasons.Select(reason => $"\n- {RingVerdict.TextOf(reason)}"));
+            + string.Concat(health.Reasons.Select(reason => $"\n- {RingVerdict.TextOf(reason)}{Since(reason)}"));
+
+        string Since(HealthReason reason) => reason.Since is { } at ? $"\n  {Display.Since(at, cluster.Time)}" : "";
     }
 
     private static string OnCopies(ClusterReport cluster)

@@ -81,7 +81,7 @@ internal sealed class ReplicaAsk : UntypedActor
         // This node has no breaker for itself: no probe would ever close it.
         if (_open.IsOpen && _arguments.Replication is { } replication && IsOverdue
             && _arguments.Peer != replication.Peers.Self)
-            _arguments.Peer.TimedOut(_open, replication.Settings.SlowAfter);
+            AskOutcomes.CountTimeout(_arguments, _open, replication);
         else
             _arguments.Peer.GivenUp(_open);
         _span?.Dispose();
@@ -118,6 +118,7 @@ internal sealed class ReplicaAsk : UntypedActor
 
     private void Finish(ReplicaReply reply)
     {
+        AskOutcomes.CountReply(_arguments, reply);
         _span?.SetTag("kv.answer", reply.GetType().Name);
         Context.Parent.Tell(new ReplicaAnswer(_arguments.Round, _arguments.Replica, reply), Self);
         Context.Stop(Self);

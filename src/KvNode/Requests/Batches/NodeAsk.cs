@@ -63,7 +63,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
                 continue;
             _calls[number] = null;
             if (call.Ask.Request.Deadline <= now && peer != replication.Peers.Self)
-                peer.TimedOut(call.Open, replication.Settings.SlowAfter);
+                AskOutcomes.CountTimeout(call.Ask, call.Open, replication);
             else
                 peer.GivenUp(call.Open);
             call.Span?.Dispose();
@@ -101,6 +101,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
 
     private void Finish(Call call, ReplicaReply reply)
     {
+        AskOutcomes.CountReply(call.Ask, reply);
         call.Span?.SetTag("kv.answer", reply.GetType().Name);
         call.Span?.Dispose();
         object answer = reply is OtherRing other

@@ -16,6 +16,9 @@ internal sealed class HealthWatch(SimulationWorld world, Cluster cluster)
     /// <summary>A commit may wait for the one before, and for a trim of the journal.</summary>
     private const int SyncsOfACommit = 3;
 
+    /// <summary>The verdict remembers failed requests and absences, but for less than this.</summary>
+    private static readonly TimeSpan Recovery = TimeSpan.FromMinutes(1);
+
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
 
     private readonly OrderedDictionary<string, TimeSpan> _objections = [];
@@ -44,7 +47,7 @@ internal sealed class HealthWatch(SimulationWorld world, Cluster cluster)
     /// <summary>Once all faults are mended and all moves have ended, every member must call the ring healthy.</summary>
     public void AwaitHealthy()
     {
-        var end = world.Now + DiskRecord.Notice;
+        var end = world.Now + Recovery;
         for (var doubters = Doubters(cluster.Members); doubters.Count > 0; doubters = Doubters(doubters.Keys))
         {
             if (world.Now > end)

@@ -1,0 +1,67 @@
+using KvMessages.Peer;
+using KvNode.Peers.Health;
+
+namespace KvNode.Health;
+
+/// <summary>Decides when a node whose requests mostly fail leaves the load balancer, and when it returns.</summary>
+/// <remarks>
+/// Only requests can show that the cause is gone, and a withdrawn node gets none. So it returns on trial: it keeps its
+/// fault, and withdraws again at the first failures. Times are on a steady clock.
+/// </remarks>
+internal sealed class Withdrawal
+{
+    private const int SecondsToWithdraw = 10;
+    private const int ManyKeys = 8;
+
+    /// <summary>With the trial, this leaves time to be healthy within a minute of the last failure's cause.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(25);
+
+    /// <summary>Long enough for a load balancer to send requests again.</summary>
+    private static readonly TimeSpan Trial = TimeSpan.FromSeconds(20);
+
+    /// <summary>In this time, peers that began to fail together with this node have announced that.</summary>
+    private static readonly TimeSpan Announcement = TimeSpan.FromSeconds(3);
+
+    /// <summary>An older word of a peer says nothing about the present.</summary>
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(15);
+
+    private readonly OutcomeWindow _window = new();
+    private TimeSpan _failedAt;
+
+    /// <summary>Null unless the node wants to withdraw, or is on trial.</summary>
+    public Symptom? Symptom { get; private set; }
+
+    /// <inheritdoc cref="OutcomeWindow.Add" path="/param"/>
+    public void Add(TimeSpan now, OutcomeCounts second, bool blamesRing)
+    {
+        var hasFailed = _window.Add(now, second, blamesRing).HaveMostlyFailed
+            && (blamesRing || _window.FailedKeys >= ManyKeys);
+        if (hasFailed && (Symptom is not null || MostlyFails()))
+        {
+            _failedAt = now;
+            Symptom = new Symptom(
+                Symptom?.Since ?? now, $"most requests failed, most often with: {_window.CommonestFailure}");
+        }
+        else if (now - _failedAt >= Pause + Trial)
+        {
+            Symptom = null;
+        }
+    }
+
+    /// <summary>
+    /// A node withdraws only while most members have no fault. It has announced its own by then, so the nodes that
+    /// withdraw are a minority.
+    /// </summary>
+    /// <param name="others">What each other member has announced last, and how long it has been silent.</param>
+    public bool IsWithdrawn(TimeSpan now, IReadOnlyCollection<(NodeFaults Faults, TimeSpan Silence)> others)
+    {
+        if (Symptom is not { Since: var since } || now - _failedAt >= Pause)
+            return false;
+        var sound = others.Count(peer =>
+            peer.Faults == NodeFaults.None && peer.Silence < MaxSilence && now - peer.Silence >= since + Announcement);
+        return sound >= Quorum.Majority(others.Count + 1).Ack;
+    }
+
+    private bool MostlyFails() => _window.Seconds.Count(second => second.Counts.HaveMostlyFailed) is var failed
+        && failed >= SecondsToWithdraw && (2 * failed > _window.Seconds.Count || _window.Total.HaveMostlyFailed);
+}
