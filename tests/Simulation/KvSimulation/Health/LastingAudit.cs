@@ -1,3 +1,4 @@
+using KvMessages.Peer;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Health;
@@ -23,6 +24,7 @@ internal sealed class LastingAudit(SimulationWorld world, Cluster cluster, Plan 
     public void Run(TimeSpan loadBegan)
     {
         AwaitNotice(loadBegan + plan.Faults.Max(one => _lasting.Contains(one) ? one.At : one.At + one.For));
+        AwaitEndOfSymptoms();
         CountSituation();
         var abilities = new Abilities(world, cluster, plan.Options.Copies);
         var approved = new List<Machine[]>();
@@ -49,6 +51,17 @@ internal sealed class LastingAudit(SimulationWorld world, Cluster cluster, Plan 
             world.RunFor(LookInterval);
         }
     }
+
+    /// <summary>Nodes remember the failures and absences of the short faults, and refuse stops meanwhile.</summary>
+    private void AwaitEndOfSymptoms()
+    {
+        var end = world.Now + TimeSpan.FromMinutes(1);
+        while (world.Now < end && cluster.Machines.Where(Abilities.Runs).Any(SeesSymptoms))
+            world.RunFor(LookInterval);
+    }
+
+    private static bool SeesSymptoms(Machine machine) => machine.Node?.Replication.Peers is { } peers
+        && peers.Others.Append(peers.Self).Any(peer => peer.Symptoms != NodeFaults.None);
 
     private bool IsSettled(Machine machine) => machine.Disk.IsBroken
         ? machine.Disk.IsLongBroken
