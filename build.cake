@@ -3,6 +3,8 @@
 #load "build/phases.cake"
 #load "build/pack.cake"
 #load "build/archive.cake"
+#load "build/docs.cake"
+#load "build/chart.cake"
 #load "build/release.cake"
 #load "build/upload.cake"
 #load "build/filter.cake"
@@ -72,6 +74,12 @@ Task("_pack").IsDependentOn("_publish").Does(() =>
         Pack();
 });
 
+Task("_docs").Does(() =>
+{
+    BuildSite();
+    Console.WriteLine($"The site is in {Site}. To read it, run: dotnet tool exec {Docfx} -- serve {Site} --port 8000");
+});
+
 Task("_release").Does(PackRelease);
 Task("_upload").Does(UploadRelease);
 
@@ -80,6 +88,7 @@ Task("run").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
 Task("pack").IsDependentOn("_pack");
+Task("docs").IsDependentOn("_docs");
 Task("release").IsDependentOn("_release");
 Task("upload").IsDependentOn("_upload");
 

@@ -42,9 +42,7 @@ string PackArchive(string platform)
     foreach (var earlier in System.IO.Directory.GetFiles(Archives, $"akka-kv-*-{platform}.*"))
         System.IO.File.Delete(earlier);
     var name = $"akka-kv-{VersionBuiltFor(platform)}-{platform}";
-    var files = System.IO.Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
-        .Order(StringComparer.Ordinal)
-        .Select(file => (file, $"{name}/{System.IO.Path.GetRelativePath(folder, file).Replace('\\', '/')}"));
+    var files = EntriesOf(folder, name);
     var archive = $"{Archives}/{name}.{(IsForWindows(platform) ? "zip" : "tar.gz")}";
     if (IsForWindows(platform))
         WriteZip(archive, files);
@@ -72,6 +70,12 @@ void RequireNativeLibraries(string platform, string folder)
 string VersionBuiltFor(string platform) => System.Diagnostics.FileVersionInfo
     .GetVersionInfo(System.IO.Path.GetFullPath($"src/KvNode/bin/{Configuration}/net10.0/{platform}/KvNode.dll"))
     .ProductVersion.Split('+')[0];
+
+// An archive unpacks into one folder, its root.
+IEnumerable<(string Source, string Name)> EntriesOf(string folder, string root) =>
+    System.IO.Directory.GetFiles(folder, "*", SearchOption.AllDirectories)
+        .Order(StringComparer.Ordinal)
+        .Select(file => (file, $"{root}/{System.IO.Path.GetRelativePath(folder, file).Replace('\\', '/')}"));
 
 void WriteZip(string archive, IEnumerable<(string Source, string Name)> files)
 {

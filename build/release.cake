@@ -36,9 +36,10 @@ List<string> Git(params string[] arguments)
 void PackRelease()
 {
     var version = ReleaseVersion();
-    // First, so that a missing helm is reported before the long steps.
+    // First, so that a missing helm or a broken link is reported before the long steps.
     CleanDirectory(ReleaseFolder);
-    PackChart(version);
+    PackChart(version, Variable("KV_IMAGE"), ReleaseFolder);
+    PackSite(version, ReleaseFolder);
 
     Publish("KvNode", PublishedNode);
     Pack();
@@ -54,15 +55,8 @@ void PackRelease()
     Console.WriteLine($"{ReleaseFolder} has {files.Count} files of version {version}, and their checksums.");
 }
 
-void PackChart(string version)
-{
-    // tests/install.sh puts it there.
-    const string Installed = "artifacts/tools/bin/helm";
-    var helm = FileExists(Installed) ? MakeAbsolute(File(Installed)).FullPath : "helm";
-    Require(
-        helm, "package", "deploy/helm/akka-kv", "--version", version, "--app-version", version,
-        "--destination", ReleaseFolder);
-}
+// GitHub passes a variable or secret that the owner has not set as an empty one.
+string Variable(string name) => EnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
 List<string> ReleaseFiles() => System.IO.Directory.GetFiles(ReleaseFolder)
     .Select(file => $"{ReleaseFolder}/{System.IO.Path.GetFileName(file)}")

@@ -51,6 +51,8 @@ jobs:
       - uses: azure/setup-helm@v4
 
       - run: ./build.sh release
+        env:
+          KV_IMAGE: ${{ vars.KV_IMAGE }}
 
       # The image for Arm installs a package, and so runs a program of that processor.
       - uses: docker/setup-qemu-action@v3

@@ -33,7 +33,7 @@ public sealed class ProjectTests
             .Select(task => task.Groups[1].Value)
             .ToList();
 
-        Assert.Equal(["bench", "build", "pack", "release", "run", "test", "upload"], targets.Order());
+        Assert.Equal(["bench", "build", "docs", "pack", "release", "run", "test", "upload"], targets.Order());
         AssertNone(
             from document in SourceTree.All
             where document.Path.EndsWith(".md", StringComparison.Ordinal)

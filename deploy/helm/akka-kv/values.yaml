@@ -1,4 +1,5 @@
-# No image is published: build deploy/Dockerfile, and push it to your registry. Repository and tag are required.
+# If the repository is empty, build deploy/Dockerfile and push the image to your registry.
+# The tag is required, except in the chart of a release, where it defaults to the release's version.
 image:
   repository: ""
   tag: ""

@@ -7,8 +7,8 @@ namespace KvNode.Commands;
 /// <summary>What the program says of itself. As an action, it adds first steps to the usual <c>--help</c>.</summary>
 internal sealed class Overview : SynchronousCommandLineAction
 {
-    private const string FirstSteps =
-        """
+    private static string FirstSteps =>
+        $"""
         Example:
           akka-kv local                  # three nodes; leave them running
           akka-kv put greeting hello
@@ -16,6 +16,7 @@ internal sealed class Overview : SynchronousCommandLineAction
 
         Options follow the command. --url or KV_URL names the ring; 'akka-kv help COMMAND' has the rest.
         To add, remove or repair nodes, use the program pbm: see 'pbm help kv'.
+        The manual starts at {ManualIndex()}
         """;
 
     private static readonly (string Title, string[] Names)[] Groups =
@@ -43,5 +44,12 @@ internal sealed class Overview : SynchronousCommandLineAction
         if (parseResult.CommandResult.Parent is null)
             parseResult.InvocationConfiguration.Output.WriteLine(FirstSteps);
         return code;
+    }
+
+    /// <summary>Only a published program has the manual beside it.</summary>
+    private static string ManualIndex()
+    {
+        var index = Path.Combine(AppContext.BaseDirectory, "manual", "docs", "README.md");
+        return File.Exists(index) ? index : "docs/README.md in the repository.";
     }
 }

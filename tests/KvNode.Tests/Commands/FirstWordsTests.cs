@@ -9,14 +9,14 @@ public sealed class FirstWordsTests
     [InlineData("", 2)]
     [InlineData("help", 0)]
     [InlineData("--help", 0)]
-    public async Task The_overview_has_every_command_an_example_and_pbm(string line, int exitCode)
+    public async Task The_overview_has_every_command_an_example_pbm_and_the_manual(string line, int exitCode)
     {
         var said = await RunAsync(line, exitCode);
 
         Assert.All(
             CommandLine.Create().Subcommands.Where(command => !command.Hidden),
             command => Assert.Contains($"\n  {command.Name} ", said));
-        Assert.Matches("(?s)akka-kv put greeting.*pbm help kv", said);
+        Assert.Matches("(?s)akka-kv put greeting.*pbm help kv.*docs/README.md in the repository", said);
     }
 
     [Theory]

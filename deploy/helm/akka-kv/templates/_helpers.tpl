@@ -121,3 +121,9 @@ node.conf: |
   kv.ring.join-timeout = 2m
   {{- .Values.config | nindent 2 }}
 {{- end -}}
+
+{{/* Only the chart of a release has an appVersion. */}}
+{{- define "akka-kv.image" -}}
+{{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
+{{- required $noImage .Values.image.repository }}:{{ required $noImage (.Values.image.tag | default .Chart.AppVersion) }}
+{{- end }}

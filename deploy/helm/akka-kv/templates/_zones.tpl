@@ -29,7 +29,7 @@ operator: Exists
 
 {{- define "akka-kv.zoneReader" -}}
 name: zone
-image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+image: {{ include "akka-kv.image" . | quote }}
 imagePullPolicy: {{ .Values.image.pullPolicy }}
 command: [sh, /etc/akka-kv/chart/read-zone.sh]
 env:

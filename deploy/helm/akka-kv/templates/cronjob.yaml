@@ -52,7 +52,7 @@ spec:
           {{- end }}
           containers:
             - name: snapshot
-              image: "{{ .Values.image.repository }}:{{ .Values.image.tag }}"
+              image: {{ include "akka-kv.image" . | quote }}
               imagePullPolicy: {{ .Values.image.pullPolicy }}
               # What to do. A Job that lists, verifies or restores replaces this, and keeps the args.
               command: [akka-kv, snapshot, save{{ with $snapshots.keep }}, --keep={{ int . }}{{ end }}]

@@ -1,6 +1,5 @@
 {{- include "akka-kv.checkValues" . }}
 {{- include "akka-kv.checkChanges" . }}
-{{- $noImage := "set image.repository and image.tag to an image built from deploy/Dockerfile" }}
 {{- $secret := include "akka-kv.secret" . }}
 {{- $zoneSource := include "akka-kv.zoneSource" . }}
 apiVersion: apps/v1
@@ -57,7 +56,7 @@ spec:
       {{- end }}
       containers:
         - name: node
-          image: "{{ required $noImage .Values.image.repository }}:{{ required $noImage .Values.image.tag }}"
+          image: {{ include "akka-kv.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [sh, /etc/akka-kv/chart/{{ if $zoneSource }}start-in-zone.sh{{ else }}start.sh{{ end }}]
           envFrom:
