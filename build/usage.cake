@@ -20,7 +20,7 @@ const string Usage = """
               linux-x64, linux-arm64, linux-musl-x64, win-x64, osx-arm64, several of them with commas, or all
       docs    makes the manual and the reference of the .NET packages into a site with search, in artifacts/site.
               It downloads docfx
-      release gathers the packages, archives, chart, site and checksums of the commit's version tag in artifacts/release.
+      release gathers the packages, archives, chart, site and checksums of the commit's tag in artifacts/release.
               It needs git and helm, and publishes nothing. The chart names the image KV_IMAGE, if that is set
       upload  attaches those files to the tag's release on GitHub, with gh. It pushes the packages if KV_NUGET_SOURCE and
               KV_NUGET_KEY are set, and an image if KV_IMAGE is
