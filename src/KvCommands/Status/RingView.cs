@@ -39,6 +39,10 @@ internal sealed record RingView(
         .Where(reason => reason.Code != "no-majority" && reason.Nodes.Contains(member.Address))
         .Select(reason => reason.Code).Distinct();
 
+    /// <summary>A member without a report and without a fault is only too busy to report in time.</summary>
+    public string StateOf(Member member) => member.Report?.State
+        ?? (Health is not null && member.Place == "member" && !FaultsOf(member).Any() ? "late" : "unreachable");
+
     internal sealed record Verdict(string Status, int PartitionsWithoutMajority, IReadOnlyList<Reason> Reasons);
 
     internal sealed record Reason(
@@ -47,8 +51,6 @@ internal sealed record RingView(
     internal sealed record Member(
         string Address, bool IsReachable, string? Place = null, string? Zone = null, OwnReport? Report = null)
     {
-        public string State => Report?.State ?? "unreachable";
-
         public long? FreeBytes => Report?.Storage.FreeBytes;
     }
 

@@ -46,7 +46,7 @@ internal static class StatusText
         var hasZones = view.Members.Any(member => member.Zone is not null);
         var rows = view.Members.Select(member => (string[])
         [
-            member.Address, member.State, member.Place ?? None, .. IfZoned(member.Zone ?? None),
+            member.Address, view.StateOf(member), member.Place ?? None, .. IfZoned(member.Zone ?? None),
             member.FreeBytes is { } free ? Display.Bytes(free) : None,
             string.Join(", ", view.FaultsOf(member).DefaultIfEmpty(None)),
         ]);
@@ -60,7 +60,7 @@ internal static class StatusText
     private static void WriteNode(Utf8JsonWriter json, RingView view, RingView.Member member)
     {
         json.WriteString("address", member.Address);
-        json.WriteString("state", member.State);
+        json.WriteString("state", view.StateOf(member));
         if (member.Place is { } place)
             json.WriteString("place", place);
         if (member.Zone is { } zone)

@@ -7,7 +7,7 @@ import { faultName, faultsOf } from './health.js';
 import { byZone, grouped, isCrowded, isLarge, shortName, unreachable } from './members.js';
 import { transfer, transferInBrief } from './moves.js';
 
-const signs = { ready: '●', starting: '◐', 'not-ready': '◌', stopping: '◑', unreachable: '✕' };
+const signs = { ready: '●', starting: '◐', 'not-ready': '◌', stopping: '◑', late: '◌', unreachable: '✕' };
 
 /**
  * A list of nodes for each zone. All charts have the same scale.
@@ -122,7 +122,8 @@ const heading = (cluster, member, tag) => h(tag, null,
 
 function standing(cluster, member) {
     const { address, isReachable, place, zone, nextZone, report } = member;
-    const state = isReachable ? report.state : 'unreachable';
+    const isBlamed = !cluster.health || place !== 'member' || faultsOf(cluster, member).length > 0;
+    const state = isReachable ? report.state : isBlamed ? 'unreachable' : 'late';
     return [
         h('span', { class: `state ${state}` }, h('span', { 'aria-hidden': 'true' }, `${signs[state]} `), state),
         faultsOf(cluster, member).filter(code => code !== state && code !== place)

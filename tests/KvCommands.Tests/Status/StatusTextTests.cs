@@ -64,6 +64,14 @@ public sealed class StatusTextTests
     }
 
     [Fact]
+    public void A_member_that_the_verdict_does_not_blame_is_late_and_not_unreachable()
+    {
+        var view = Reports.Parse(Outage) with { Health = new(RingView.Healthy, 0, []) };
+
+        Assert.Equal(["ready", "not-ready", "late"], view.Members.Select(view.StateOf));
+    }
+
+    [Fact]
     public void No_text_of_a_node_steers_the_terminal()
     {
         const string Text = @"x\u001b[2J\u009b\u202e\n";
