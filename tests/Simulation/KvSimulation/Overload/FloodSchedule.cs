@@ -3,7 +3,7 @@ namespace KvSimulation.Overload;
 /// <summary>When a flood and its stall happen, and which times are judged.</summary>
 internal sealed class FloodSchedule
 {
-    public FloodSchedule(OverloadPlan plan, TimeSpan start)
+    public FloodSchedule(OverloadPlan plan, TimeSpan start, double capacity)
     {
         // The first requests of the flood have had their answer by then.
         var settled = start + plan.Timeout;
@@ -11,7 +11,9 @@ internal sealed class FloodSchedule
         Excused = plan.HasStall ? Stall with { Until = Stall.Until + OverloadPlan.Recovery } : default;
         var from = plan.HasStall ? Excused.Until : settled;
         // Long enough to include one of the admission's measurements of the latency without load.
-        Measured = new Period(from, from + TimeSpan.FromSeconds(6));
+        // A slow ring needs a whole cycle of them, or a handful of writes and round trips would decide the verdict.
+        var isSlow = capacity < 10 || plan.RoundTrip > TimeSpan.FromMilliseconds(100);
+        Measured = new Period(from, from + TimeSpan.FromSeconds(isSlow ? 20 : 6));
         Whole = new Period(start, Measured.Until);
     }
 

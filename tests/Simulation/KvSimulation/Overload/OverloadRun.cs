@@ -53,7 +53,7 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
         var flood = new Flood(world, plan, listeners);
         var capacity = flood.MeasureCapacity();
 
-        var schedule = new FloodSchedule(plan, world.Now + Settling);
+        var schedule = new FloodSchedule(plan, world.Now + Settling, capacity);
         var (start, end) = schedule.Whole;
         Neighbour[] neighbours = [new(world, plan, listeners[0]), new(world, plan, listeners[^1])];
         var neighboursDone = Task.WhenAll(neighbours.Select(neighbour => neighbour.Begin(end)));
