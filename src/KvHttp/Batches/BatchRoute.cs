@@ -54,7 +54,7 @@ internal sealed class BatchRoute
         if (unread is not null)
         {
             memory.Body.Resize(0);
-            await _discards.RefuseAsync(context, unread);
+            await _discards.RefuseAsync(context, unread, head.Common.Timeout);
             return;
         }
 

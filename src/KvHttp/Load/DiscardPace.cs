@@ -2,37 +2,45 @@ namespace KvHttp.Load;
 
 /// <summary>
 /// Kestrel reads and discards a refused body as soon as its route returns. Hundreds at once would starve the admitted
-/// requests, so each waits for its turn, after its response is sent.
+/// requests, so each waits for its turn. Its response waits too, or the client would send its next request on a
+/// connection that nobody reads, and that request would miss its deadline.
 /// </summary>
 internal sealed class DiscardPace(HttpSettings settings)
 {
     private readonly Lock _turns = new();
     private TimeSpan _freeAt;
 
-    public async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem)
+    /// <param name="timeout">The request's. It is refused within half of that, or of the default.</param>
+    public async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem, TimeSpan? timeout = null)
     {
-        await context.RefuseAsync(problem);
         if (context.Request is { ContentLength: > MemoryBudget.SmallValue and var unread, Headers.Expect.Count: 0 })
-            await WaitAsync(unread);
+        {
+            var maxWait = (timeout < settings.DefaultTimeout ? timeout.Value : settings.DefaultTimeout) / 2;
+            var waited = settings.TimeProvider.GetElapsedTime(Exchange.Of(context).BeganAt);
+            await WaitAsync(Reserve(unread, maxWait - waited));
+        }
+
+        await context.RefuseAsync(problem);
     }
 
-    /// <summary>Waits no longer than a request may take: some clients read the response only after sending.</summary>
-    private async Task WaitAsync(long bytes)
+    private async Task WaitAsync(TimeSpan wait)
     {
+        if (wait == TimeSpan.Zero)
+            return;
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var timer = settings.TimeProvider.CreateTimer(
-            _ => turn.SetResult(), null, Reserve(bytes), Timeout.InfiniteTimeSpan);
+        using var timer =
+            settings.TimeProvider.CreateTimer(_ => turn.SetResult(), null, wait, Timeout.InfiniteTimeSpan);
         await turn.Task;
     }
 
-    private TimeSpan Reserve(long bytes)
+    private TimeSpan Reserve(long bytes, TimeSpan maxWait)
     {
         var now = settings.TimeProvider.GetElapsedTime(0);
         lock (_turns)
         {
-            var wait = TimeSpan.FromTicks(Math.Clamp((_freeAt - now).Ticks, 0, settings.DefaultTimeout.Ticks));
-            _freeAt = now + wait + TimeSpan.FromSeconds((double)bytes / settings.DiscardRate);
-            return wait;
+            var wait = Math.Clamp((_freeAt - now).Ticks, 0, settings.DefaultTimeout.Ticks / 2);
+            _freeAt = now + TimeSpan.FromTicks(wait) + TimeSpan.FromSeconds((double)bytes / settings.DiscardRate);
+            return TimeSpan.FromTicks(Math.Clamp(maxWait.Ticks, 0, wait));
         }
     }
 }

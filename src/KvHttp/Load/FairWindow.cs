@@ -14,6 +14,9 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     /// <summary>With so many requests of one flow waiting, their refusals take much of the processor.</summary>
     private const int Crowd = 256;
 
+    /// <summary>About so many windows are served while a request with the default timeout may wait.</summary>
+    private const int WaitingWindows = 3;
+
     private readonly long _createdAt = time.GetTimestamp();
     private readonly Lock _lock = new();
     private readonly Flows _flows = new(limits.MaxRequests);
@@ -22,6 +25,8 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     private readonly WindowSize? _size =
         limits.OverloadWait is { } wait ? new(limits.FirstSize, limits.MaxSize, wait) : null;
 
+    private Burst? _burst;
+    private ITimer? _burstEnd;
     private volatile int _waiting;
 
     public int Waiting => _waiting;
@@ -42,10 +47,24 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         Flow flow, in Work work, TimeSpan timeout, CancellationToken gone = default,
         CancellationToken stopping = default)
     {
+        if (work.IsLarge)
+            AdaptToDisks(work);
         var granted = Fit(work);
         return TryTake(flow, granted, out var load)
             ? new(TurnOf(flow, granted, load))
             : WaitAsync(new QueuedWork(flow, work, Now, timeout), gone, stopping);
+    }
+
+    /// <summary>Refuses work whose flow is being refused, and has enough waiting to keep the window full.</summary>
+    public bool TryRefuse(string client, in Work work)
+    {
+        if (_waiting == 0 || _size?.IsOverloaded(Now) != true)
+            return false;
+        var waiting = FlowOf(client, work).Line.Requests.Count * work.Cost;
+        if (waiting <= WaitingWindows * Math.Max(Size, limits.FirstSize))
+            return false;
+        onRefused(client, work.Cost);
+        return true;
     }
 
     /// <summary>Takes room that is nobody else's due. The caller must <see cref="Return"/> it.</summary>
@@ -84,6 +103,16 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         }
     }
 
+    /// <summary>Disks that are known to be slow need not be flooded before late answers shrink the window.</summary>
+    private void AdaptToDisks(in Work work)
+    {
+        var load = Load + work.Cost;
+        if (load <= WindowSize.Smallest || _size?.IsUntried(Now) != true || load <= limits.RoomOfDisks())
+            return;
+        lock (_lock)
+            _size.LimitTo(limits.RoomOfDisks());
+    }
+
     private async ValueTask<Turn> WaitAsync(QueuedWork queued, CancellationToken gone, CancellationToken stopping)
     {
         LinkedListNode<QueuedWork> place;
@@ -91,6 +120,9 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         lock (_lock)
         {
             _size?.OnFull(queued.Arrived, limits.CalmSizeFor(queued.Work));
+            if (_queue.Count == 0)
+                BeginQueue(queued);
+            _burst?.OnQueued(queued);
             place = _queue.Add(queued.Flow.Line, queued);
             timer = time.CreateTimer(GiveUp, place, RefusalDue(queued), Timeout.InfiniteTimeSpan);
             // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
@@ -102,6 +134,24 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         using (gone.UnsafeRegister(GiveUp, place))
         using (stopping.UnsafeRegister(GiveUp, place))
             return await queued.Task;
+    }
+
+    private void BeginQueue(QueuedWork first)
+    {
+        _burstEnd?.Dispose();
+        _burst = _size?.IsCalm(first.Arrived) == true ? new Burst(Load, limits.RoomOfDisks) : null;
+        if (_burst is not null)
+            _burstEnd = time.CreateTimer(EndBurst, _burst, first.MaxWait / 2, Timeout.InfiniteTimeSpan);
+
+        void EndBurst(object? burst)
+        {
+            lock (_lock)
+            {
+                if (_size?.IsCalm(Now) == true)
+                    ((Burst)burst!).End(Now);
+                Admit(first.Flow);
+            }
+        }
     }
 
     /// <summary>
@@ -154,7 +204,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     {
         var queued = place.Value;
         var (flow, work, waited) = (queued.Flow, Fit(queued.Work), now - queued.Arrived);
-        if (!(isItsTurn ? _flows.HasRoom(work, Size) : _flows.IsWithinShare(flow, work, Size)))
+        if (!(isItsTurn ? _flows.HasRoom(work, RoomAt(now)) : _flows.IsWithinShare(flow, work, Size)))
             return false;
         if (waited > queued.MaxWait || (waited > LongWait && WouldBeLate(work, queued.Timeout - waited, now)))
         {
@@ -165,9 +215,13 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         if (!_flows.TryTake(flow, work, out var load))
             return false;
         _queue.Remove(flow.Line, place, isItsTurn ? work.Cost : 0);
+        _burst?.OnStarted(queued);
         queued.SetResult(TurnOf(flow, work, load) with { Waited = waited });
         return true;
     }
+
+    private long RoomAt(TimeSpan now) =>
+        _burst is not null && _size?.IsOverloaded(now) == false ? Math.Max(Size, _burst.RoomAt(now)) : Size;
 
     private void Refuse(LinkedListNode<QueuedWork> place, TimeSpan now)
     {

@@ -8,7 +8,8 @@ namespace KvHttp.Load;
 /// <param name="onRefused">See <see cref="FairWindow"/>.</param>
 internal sealed class FairWindows(HttpSettings settings, Action<string, long> onRefused, CancellationToken stopping)
 {
-    public const string Overloaded = "the node is overloaded and cannot answer more requests in time";
+    public const string Overloaded =
+        "the node is overloaded and cannot answer more requests in time; retry after a pause, or send fewer at once";
 
     /// <summary>A crowd on one key is that key's trouble, and no overload of the node.</summary>
     private readonly FairWindow _busyKeys =

@@ -34,8 +34,10 @@ internal sealed class Flows(int maxRequests)
         return _flows.GetOrAdd(name, static name => new Flow(name.Client));
     }
 
-    /// <summary>Whether most of the work fits. Work of any cost fits an empty window.</summary>
-    public bool HasRoom(in Work work, long size) => Cost is var taken && (taken == 0 || taken + work.Cost / 2 <= size);
+    /// <summary>
+    /// Whether most of the work fits. Any work fits a half-empty window, or small requests would starve it.
+    /// </summary>
+    public bool HasRoom(in Work work, long size) => Cost + Math.Min(work.Cost, size) / 2 <= size;
 
     /// <summary>Whether the flow would stay within an equal share, which it gets even if the window is full.</summary>
     public bool IsWithinShare(Flow flow, in Work work, long size) =>

@@ -20,7 +20,7 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
     /// <summary>With three copies, each disk takes as much as three coordinators send.</summary>
     private const int WindowsPerDisk = 3;
 
-    public Func<Hardware> Hardware { get; init; } = static () => default;
+    public Func<Hardware> Hardware { get; init; } = static () => Settings.Hardware.Unknown;
 
     /// <summary>Reads begin with much room, since one that misses its deadline leaves nothing behind.</summary>
     public static WindowLimits OfReads(HttpSettings settings) =>
@@ -41,14 +41,20 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
 
     /// <summary>
     /// What a burst finds on a calm node. Few large values fit the first window, and above a latency of 100 ms it grows
-    /// too late for the others. So it covers the wait, but at most 400 ms, since a stall looks like slow hardware.
+    /// too late for the others. So it covers the wait for both trips, but at most 400 ms, since a stall looks like slow
+    /// hardware.
     /// </summary>
     public long CalmSizeFor(in Work work)
     {
-        var (latency, diskRate) = work.IsLarge ? Hardware() : default;
-        var rate = Math.Min(AssumedRate, diskRate / WindowsPerDisk);
-        return Math.Min(MaxSize, FirstSize + (long)(rate * Math.Clamp(latency.TotalSeconds - 0.1, 0, 0.3)));
+        if (!work.IsLarge)
+            return FirstSize;
+        var hoped = FirstSize + AssumedRate * Math.Clamp(2 * (Hardware().Latency.TotalSeconds - 0.1), 0, 0.4);
+        return Math.Min(RoomOfDisks(), (long)hoped);
     }
+
+    /// <summary>This node's share of what the disks write in a second.</summary>
+    public long RoomOfDisks() =>
+        (long)Math.Clamp(Hardware().BytesPerSecond / WindowsPerDisk, FirstSize / 2, MaxSize);
 
     /// <summary>Leaves a sixteenth of a peer's limit to hints, repairs and the reads of watches.</summary>
     private static int RequestsOf(HttpSettings settings) =>

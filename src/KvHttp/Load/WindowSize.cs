@@ -44,14 +44,22 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     /// <summary>Whether a request has lately waited in vain, or missed its deadline.</summary>
     public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
 
+    /// <summary>Whether no answer has been late, and no request refused, since the window last had room.</summary>
+    public bool IsCalm(TimeSpan now) => _safeSize == _max && !IsOverloaded(now);
+
     /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
     public bool CanFinish(in Work work, TimeSpan left) => _recent is not { } recent
         || left.TotalSeconds > BusyFactor * recent.Latency * Math.Min(1, work.Trips / recent.Trips);
 
+    /// <summary>Whether the window has had room for so long that its size says little about the ring.</summary>
+    public bool IsUntried(TimeSpan now) => now >= _calmAt;
+
+    public void LimitTo(long size) => _size = Math.Min(_size, size);
+
     /// <summary>A request has found no room. After a calm time, an old shortage must not refuse a burst.</summary>
     public void OnFull(TimeSpan now, long calmSize)
     {
-        if (now >= _calmAt)
+        if (IsUntried(now))
         {
             _safeSize = _max;
             _lateSince = null;
@@ -102,15 +110,16 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
             LearnBaseline(latency / work.Trips, request.At, now);
 
         var seen = new Averages(request.Load, work.Cost, isServed ? latency : MissFactor * latency, work.Trips);
-        // The averages span about half a window.
-        var recent = _recent?.Toward(seen, Math.Min(0.5, 2.0 * work.Cost / request.Load)) ?? seen;
+        // The averages span about half a window. A timely answer in the smallest one shows that the queue is gone.
+        var isOver = _size == _min && isLight && !IsLate(latency, work.Trips);
+        var recent = _recent?.Toward(seen, Math.Min(isOver ? 1 : 0.5, 2.0 * work.Cost / request.Load)) ?? seen;
         _recent = recent;
         if (recent.Latency / recent.Trips < _baseline)
             _baseline = recent.Latency / recent.Trips;
         if (!IsLate(recent.Latency, recent.Trips))
             Grow(recent);
         else if (IsLate(latency, work.Trips) && (!isLight || !isServed))
-            Shrink(recent, request.At, now);
+            Shrink(recent, load, request.At, now);
     }
 
     private void EndMeasuring()
@@ -124,7 +133,7 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
         if (_measuring is not { } measuring || began < measuring.From)
         {
             // In a crowded ring, even a lone request meets the queue of other nodes.
-            if (_baseline is null || trip < _baseline || now >= _calmAt)
+            if (_baseline is null || trip < _baseline || IsUntried(now))
                 _baseline = (trip + (_baseline ?? trip)) / 2;
         }
         else if (measuring.HasSample)
@@ -140,10 +149,10 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     }
 
     /// <summary>A stall makes all that is in flight late, so at first the window is at most halved.</summary>
-    private void Shrink(in Averages recent, TimeSpan departed, TimeSpan now)
+    private void Shrink(in Averages recent, long load, TimeSpan departed, TimeSpan now)
     {
         if (_lateSince is null)
-            (_lateSince, _safeSize) = (now, Math.Min(_size, (long)recent.Load) / 2);
+            (_lateSince, _safeSize) = (now, Math.Min(_size, Math.Max(load, (long)recent.Load)) / 2);
         var least = departed < _lateSince ? Math.Max(_min, _safeSize) : _min;
         _size = Math.Min(_size, Math.Max(least, (long)FittingFor(recent)));
         PostponeCalm(now);

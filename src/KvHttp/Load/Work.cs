@@ -31,9 +31,9 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
         ? new(2 * Unit + size, Trips: 2) { HasBallots = true }
         : new(Unit + size, Trips: size > MemoryBudget.SmallValue ? 2 : 1);
 
-    /// <summary>Each written key takes two ballots, but one after the other.</summary>
+    /// <summary>Each written key takes two ballots with its value, but one after the other.</summary>
     public static Work Of(TransactionRequest request) => new(
-        request.Operations.Sum(operation => operation.Writes ? 2L * Unit + operation.Value.Length : Unit),
+        request.Operations.Sum(operation => operation.Writes ? 2L * (Unit + operation.Value.Length) : Unit),
         request.Operations.Sum(operation => operation.Writes ? 2 : 1) + (request.Writes ? 2 : 0),
         request.Writes ? TransactionTrips : 2)
     {

@@ -161,7 +161,7 @@ public sealed record HttpSettings
     internal Func<bool> IsWithdrawn { get; init; } = () => false;
 
     /// <summary>Called from any thread.</summary>
-    internal Func<Hardware> Hardware { get; init; } = () => default;
+    internal Func<Hardware> Hardware { get; init; } = () => Settings.Hardware.Unknown;
 
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

@@ -26,11 +26,21 @@ internal sealed class EntityRoute(
     public ValueTask HandleAsync(HttpContext context) =>
         (_check.Check(context, out var options) ?? grants.Check(context, options.Key, options.IsWrite)) is { } problem
             ? context.RefuseAsync(problem)
-            : AnswerAsync(context, options);
+            : TryRefuseUnread(context, options)
+                ? discards.RefuseAsync(context, _noWrites, options.Timeout)
+                : AnswerAsync(context, options);
 
     /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) =>
         Problems.Unavailable(FairWindows.Overloaded, settings.RetryAfter, isWrite);
+
+    /// <summary>Keeping the large values of a flood, only to refuse them, would take most of the processor.</summary>
+    private bool TryRefuseUnread(HttpContext context, in EntityOptions options) =>
+        options.Operation == Operation.Put
+        && context.Request.ContentLength is > MemoryBudget.SmallValue and var size
+        && options.Timeout <= settings.DefaultTimeout
+        && admission.Windows.Writes.TryRefuse(
+            Requester.Of(context).Client, Work.OfWrite((int)size, needsBallot: options.Condition is not null));
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)
@@ -44,7 +54,7 @@ internal sealed class EntityRoute(
         if (problem is not null)
         {
             lease.Resize(0);
-            await discards.RefuseAsync(context, problem);
+            await discards.RefuseAsync(context, problem, options.Timeout);
             return;
         }
 

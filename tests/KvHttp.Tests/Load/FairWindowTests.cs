@@ -105,9 +105,9 @@ public sealed class FairWindowTests
 
     [Theory]
     [InlineData(5, 1e9, 1)]
-    [InlineData(300, 1e9, 6)]
+    [InlineData(300, 1e9, 11)]
     [InlineData(300, 2e6, 1)]
-    [InlineData(4000, double.PositiveInfinity, 8)]
+    [InlineData(4000, double.PositiveInfinity, 11)]
     public void A_burst_finds_more_room_where_fast_disks_answer_late(int milliseconds, double rate, int admitted)
     {
         var settings = Listener.Settings with { Hardware = () => new(TimeSpan.FromMilliseconds(milliseconds), rate) };
@@ -117,6 +117,47 @@ public sealed class FairWindowTests
             _ = window.EnterAsync(window.FlowOf("a", new(Size)), new(Size), Second).AsTask();
 
         Assert.Equal(admitted * Size, window.Load);
+    }
+
+    [Theory]
+    [InlineData(8, 1e9, 0, 0)]
+    [InlineData(9, 1e9, 0, 5)]
+    [InlineData(8, 2e6, 0, 6)]
+    [InlineData(8, 1e9, 450, 4)]
+    public void The_smaller_half_of_a_burst_that_has_ended_starts_beyond_the_window_if_the_disks_are_fast(
+        int burst, double diskRate, int lastArrival, int waiting)
+    {
+        var limits = new WindowLimits(32, 4 * Size, 32 * Size, Second / 2) { Hardware = () => new(default, diskRate) };
+        var window = new FairWindow(limits, _time, (_, _) => { });
+        for (var i = 1; i <= burst; i++)
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(i == burst ? lastArrival : 0));
+            _ = window.EnterAsync(window.FlowOf("a", new(Size)), new(Size), 2 * Second).AsTask();
+        }
+
+        _time.Advance(TimeSpan.FromMilliseconds(500 - lastArrival));
+
+        Assert.Equal(waiting, window.Waiting);
+    }
+
+    [Fact]
+    public async Task A_small_request_does_not_keep_out_one_that_is_larger_than_the_window()
+    {
+        await Enter("small", Work.Unit);
+
+        Assert.True(Enter("large", 4 * Size).IsCompletedSuccessfully);
+    }
+
+    [Fact]
+    public void Only_a_client_with_a_long_queue_on_an_overloaded_node_is_refused_without_waiting()
+    {
+        for (var i = 0; i < 6; i++)
+            _ = Enter("flood", Size, seconds: i == 5 ? 1 : 10);
+        Assert.False(_window.TryRefuse("flood", new(Size)));
+
+        _time.Advance(Second / 2);
+
+        Assert.Equal((true, false), (_window.TryRefuse("flood", new(Size)), _window.TryRefuse("modest", new(Size))));
     }
 
     [Fact]
