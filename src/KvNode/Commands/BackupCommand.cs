@@ -1,6 +1,7 @@
 using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Logging;
+using KvNode.Storage;
 using KvPlatform;
 using Microsoft.Extensions.Logging;
 
@@ -41,7 +42,7 @@ internal static class BackupCommand
         catch (Exception e)
         {
             var isKnown = StartFault.IsExpected(e) || e is OperationCanceledException;
-            BackupLog.Failed(log, isKnown ? null : e, e.Message);
+            BackupLog.Failed(log, isKnown ? null : e, DiskShortage.Explain(e.Message, target));
             return ExitCode.Failure;
         }
     }

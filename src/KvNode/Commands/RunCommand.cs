@@ -3,6 +3,7 @@ using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
+using KvNode.Storage;
 using KvPlatform;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -120,7 +121,8 @@ internal static class RunCommand
         }
         catch (Exception e)
         {
-            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, ReservedPorts.Explain(StartFault.CauseOf(e)));
+            var reason = DiskShortage.Explain(ReservedPorts.Explain(StartFault.CauseOf(e)), settings.DataFolder);
+            NodeLog.Failed(log, StartFault.IsExpected(e) ? null : e, reason);
             return ExitCode.Failure;
         }
     }

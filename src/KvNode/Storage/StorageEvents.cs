@@ -75,4 +75,12 @@ internal static class StorageEvents
 
     [LogEvent(2475)]
     public const string SpaceNotFreed = "cannot free or reserve disk space: {reason}";
+
+    [LogEvent(2476)]
+    public const string InodesLow =
+        "the disk has {inodes} inodes left, although it has {free} MiB free; writes fail once no file can be created. "
+        + DiskShortage.InodeRemedy;
+
+    [LogEvent(2477)]
+    public const string InodesRecovered = "the disk has {inodes} free inodes again";
 }

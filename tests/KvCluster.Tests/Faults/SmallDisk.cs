@@ -9,6 +9,7 @@ internal sealed class SmallDisk : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly int _megabytes;
+    private int _emptyFiles;
 
     private string Filler => System.IO.Path.Combine(Path, "filler");
 
@@ -38,6 +39,24 @@ internal sealed class SmallDisk : IDisposable
 
     /// <summary>Gives back what <see cref="Fill"/> took.</summary>
     public void Free() => File.Delete(Filler);
+
+    /// <summary>Takes all inodes, and no space. Its node may log failed commits and flushes.</summary>
+    public void UseUpInodes()
+    {
+        NodeErrors.Expect(2302, 2403);
+        Run("mount", "-o", "remount,nr_inodes=200", Path);
+        try
+        {
+            while (true)
+                File.Create($"{Filler}{_emptyFiles++}").Dispose();
+        }
+        catch (IOException)
+        {
+            // None is left.
+        }
+    }
+
+    public void AddInodes() => Run("mount", "-o", "remount,nr_inodes=10000", Path);
 
     public void MakeReadOnly() => Run("mount", "-o", "remount,ro", Path);
 

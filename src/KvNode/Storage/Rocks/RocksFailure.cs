@@ -16,7 +16,7 @@ internal static class RocksFailure
         var text = RocksText.Mend(RocksText.Mend(failure.Message, target ?? ""), place);
         return IsDamage(failure) || Is(failure, "No such file")
             ? new TableDamagedException($"{place} is damaged: {text}. {Cure}", failure)
-            : new EntryTableException(Describe(place, text), failure);
+            : new EntryTableException(Describe(place, text, target), failure);
     }
 
     /// <summary>
@@ -44,8 +44,8 @@ internal static class RocksFailure
 
     public static bool IsFull(string message) => message.Contains("No space left", StringComparison.Ordinal);
 
-    private static string Describe(string place, string text) => IsFull(text)
-        ? $"cannot write {place}, the disk is full: {text}. A running node resumes when space is available"
+    private static string Describe(string place, string text, string? target = null) => IsFull(text)
+        ? $"cannot write {place} ({text}): {DiskShortage.Describe(target ?? place)}"
         : $"{place}: {text}";
 
     private static bool Is(RocksDbException failure, string kind) =>

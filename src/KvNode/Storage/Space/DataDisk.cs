@@ -10,6 +10,9 @@ internal sealed class DataDisk(FolderFiles files, HeldFiles held)
 
     public long Free => DiskSpace.Of(files.Folder).Free;
 
+    /// <summary>Null if unknown or unlimited.</summary>
+    public long? FreeInodes => Inodes.Free(files.Folder);
+
     /// <summary>The space that is held back for deletes, in case another program fills the disk.</summary>
     public long Ballast => new FileInfo(files.Ballast) is { Exists: true } file ? file.Length : 0;
 

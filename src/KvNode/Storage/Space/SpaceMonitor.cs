@@ -31,6 +31,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
 
     private bool _isCompacting;
     private bool _isFailing;
+    private bool _lacksInodes;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -83,6 +84,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
             var free = Math.Max(0, disk.Free + disk.Ballast - threshold.Ballast);
             var reading = new SpaceReading(threshold.Next(gate.Reading.Level, free), free, threshold);
             Publish(reading);
+            ReportInodes(free, disk.FreeInodes);
             if (reading.Level == SpaceLevel.Enough)
                 Provide(reading);
             else
@@ -103,6 +105,21 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
             _log.Info(StorageEvents.DiskRecovered, freeMiB);
         gate.Reading = reading;
         status.PutRefusal = reading.Refusal;
+    }
+
+    /// <summary>Nothing is refused: the journal needs no new file, and health notices when the state does.</summary>
+    private void ReportInodes(long freeBytes, long? freeInodes)
+    {
+        if (!_lacksInodes && DiskShortage.LacksInodes(freeBytes, freeInodes))
+        {
+            _lacksInodes = true;
+            _log.Warning(StorageEvents.InodesLow, freeInodes, freeBytes >> 20);
+        }
+        else if (_lacksInodes && freeInodes >= 2 * DiskShortage.FewInodes)
+        {
+            _lacksInodes = false;
+            _log.Info(StorageEvents.InodesRecovered, freeInodes);
+        }
     }
 
     private void Provide(SpaceReading reading)

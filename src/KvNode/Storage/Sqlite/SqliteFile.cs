@@ -67,6 +67,8 @@ internal sealed class SqliteFile : IDisposable
         var extended = raw.sqlite3_extended_errcode(_handle);
         var advice = Advice(extended == raw.SQLITE_IOERR_SHMSIZE ? raw.SQLITE_FULL : code & 0xff);
         var message = $"cannot use {Path}: {raw.sqlite3_errmsg(_handle).utf8_to_string()}. {advice}";
+        if ((code & 0xff) == raw.SQLITE_CANTOPEN)
+            message = DiskShortage.Explain(message, Path);
         if (extended is raw.SQLITE_IOERR_FSYNC or raw.SQLITE_IOERR_DIR_FSYNC)
             return new SyncFailedException(message);
         return (code & 0xff) is raw.SQLITE_CORRUPT or raw.SQLITE_NOTADB
