@@ -6,11 +6,10 @@ namespace KvPlatform;
 /// </summary>
 internal static class ClosedPipe
 {
-    // POLLOUT, POLLERR, POLLHUP and EINTR, on Linux and macOS.
+    // POLLOUT, POLLERR and POLLHUP, on Linux and macOS.
     private const short Writable = 0x4;
     private const short Error = 0x8;
     private const short HungUp = 0x10;
-    private const int Interrupted = 4;
 
     /// <summary>Windows and macOS are asked at this interval.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
@@ -42,26 +41,6 @@ internal static class ClosedPipe
             closed.SetResult();
     }
 
-    private static bool HasHungUp(short requested, int timeout)
-    {
-        var output = new PollRequest { Descriptor = 1, Requested = requested, Returned = 0 };
-        int ready;
-        do
-            ready = Poll(ref output, 1, timeout);
-        while (ready < 0 && Marshal.GetLastPInvokeError() == Interrupted);
-
-        return ready > 0 && (output.Returned & (Error | HungUp)) != 0;
-    }
-
-    /// <param name="count">It has 32 bits on macOS, which reads the lower half of the same register.</param>
-    [DllImport("libc", EntryPoint = "poll", SetLastError = true)]
-    private static extern int Poll(ref PollRequest request, nuint count, int timeout);
-
-    [StructLayout(LayoutKind.Sequential)]
-    private struct PollRequest
-    {
-        public int Descriptor;
-        public short Requested;
-        public short Returned;
-    }
+    private static bool HasHungUp(short requested, int timeout) =>
+        (DescriptorPoll.Wait(descriptor: 1, requested, timeout) & (Error | HungUp)) != 0;
 }

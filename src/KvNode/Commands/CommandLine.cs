@@ -4,6 +4,7 @@ using KvCommands;
 using KvCommands.Data;
 using KvNode.Access;
 using KvNode.Commands.Secure;
+using KvNode.Logging;
 using KvPlatform;
 using KvPlatform.Text;
 
@@ -174,7 +175,8 @@ internal static class CommandLine
             string[] assignments = [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)];
             return parsed.GetValue(PrintConfig)
                 ? RunCommand.PrintConfigAsync(files, assignments, streams.Output, streams.Error)
-                : RunCommand.RunAsync(files, assignments, parsed.GetValue(Restore), parsed.GetValue(Stdin));
+                : ProcessOutput.RunAsync(
+                    () => RunCommand.RunAsync(files, assignments, parsed.GetValue(Restore), parsed.GetValue(Stdin)));
         });
         return command;
     }
@@ -185,11 +187,11 @@ internal static class CommandLine
         {
             Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
         };
-        command.SetAction(parsed => LocalCommand.RunAsync(
+        command.SetAction(parsed => ProcessOutput.RunAsync(() => LocalCommand.RunAsync(
             parsed.GetValue(Nodes),
             parsed.GetValue(Config) ?? [],
             [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)],
-            parsed.GetValue(SecureLocal)));
+            parsed.GetValue(SecureLocal))));
         return command;
     }
 
@@ -199,10 +201,10 @@ internal static class CommandLine
         {
             Config, Set, Data, Target,
         };
-        command.SetAction(parsed => BackupCommand.RunAsync(
+        command.SetAction(parsed => ProcessOutput.RunAsync(() => BackupCommand.RunAsync(
             parsed.GetValue(Config) ?? [],
             [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)],
-            parsed.GetValue(Target)!));
+            parsed.GetValue(Target)!)));
         return command;
     }
 

@@ -50,8 +50,7 @@ internal static class RunCommand
         using var signal = new StopSignal(ignoresKeys: endWithStdin);
         using var host = BuildHost(settings, restore, signal);
         var log = host.Services.GetRequiredService<ILogger>();
-        var sinks = host.Services.GetServices<ILoggerProvider>().ToList();
-        BackgroundTasks.Watch(log, () => sinks.ForEach(sink => sink.Dispose()));
+        BackgroundTasks.Watch(log, ProcessOutput.Flush);
         if (endWithStdin)
             signal.TakeEndOfInputAsync().EndProcessOnFailure();
         hangup.ServeAsync(host.Services.GetRequiredService<CurrentAccess>().Reload).EndProcessOnFailure();

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace KvNode.Logging;
 
-/// <summary>Makes the process's loggers: to stderr, as text or JSON.</summary>
+/// <summary>Makes the process's loggers: to stderr, as text or JSON. Read <see cref="LineQueue"/> next.</summary>
 internal static class ConsoleLoggers
 {
     public static ILoggerFactory Create(LogSettings settings) =>
@@ -15,17 +15,32 @@ internal static class ConsoleLoggers
         builder.SetMinimumLevel(settings.Level);
         // Below Warning, Kestrel logs every misbehaving client, which is not a problem of the node.
         builder.AddFilter("Microsoft", LogLevel.Warning);
-        builder.AddConsole(options => options.LogToStandardErrorThreshold = LogLevel.Trace);
         if (settings.Json)
         {
             builder.AddJsonConsole(options =>
                 (options.TimestampFormat, options.UseUtcTimestamp) = ("yyyy-MM-dd'T'HH:mm:ss.fff'Z'", true));
+            // Only its formatter is wanted. Its provider either blocks, or reports drops in a line that is not JSON.
+            builder.ClearProviders();
         }
-        else
+
+        builder.Services.AddSingleton<ILoggerProvider>(services =>
         {
-            builder.AddConsoleFormatter<TextFormatter, ConsoleFormatterOptions>();
-            builder.Services.Configure<ConsoleLoggerOptions>(
-                options => options.FormatterName = TextFormatter.FormatterName);
+            var format = settings.Json
+                ? services.GetServices<ConsoleFormatter>().First(one => one.Name == ConsoleFormatterNames.Json)
+                : new TextFormatter();
+            ProcessOutput.Format = format;
+            return new Provider(ProcessOutput.Log, format);
+        });
+    }
+
+    private sealed class Provider(LineQueue queue, ConsoleFormatter format) : ILoggerProvider
+    {
+        public ILogger CreateLogger(string categoryName) =>
+            new LineLogger(categoryName, format, line => queue.Add(categoryName, line));
+
+        public void Dispose()
+        {
+            // The queue belongs to the process, which may log until it ends.
         }
     }
 }

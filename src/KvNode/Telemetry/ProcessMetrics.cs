@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using KvNode.Logging;
 
 namespace KvNode.Telemetry;
 
 /// <summary>
-/// The standard process metrics, under the names that Prometheus client libraries use. The runtime's meter has the
-/// rest.
+/// The standard process metrics, under the names that Prometheus client libraries use, and that of the process's log.
+/// The runtime's meter has the rest.
 /// </summary>
 internal static class ProcessMetrics
 {
@@ -19,5 +20,8 @@ internal static class ProcessMetrics
             "process.resident_memory", () => Environment.WorkingSet, "By", "Resident memory of the process.");
         meter.CreateObservableGauge(
             "process.start_time", () => started, "s", "Start time of the process, since the Unix epoch.");
+        meter.CreateObservableCounter(
+            "kv.log.dropped_lines", () => ProcessOutput.Dropped, unit: null,
+            "Log lines that were not read in time or could not be written.");
     }
 }
