@@ -40,6 +40,9 @@ internal sealed class CommandOptions(Command command)
         return () => TimeSpan.FromSeconds(seconds());
     }
 
+    public Func<TimeSpan> WarmUpLimit() =>
+        Seconds(180, "--warm-up", "the most seconds of load that a store gets for its rate to become level");
+
     public Func<int> Rounds(int usual) => Number("--rounds", "how often each load is measured", usual);
 
     public Func<int> Connections() => Number("--connections", "open connections", 64);

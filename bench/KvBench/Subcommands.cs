@@ -54,7 +54,7 @@ internal static class Subcommands
     private static Command Cache(CommandOptions options)
     {
         var (turn, rounds) = (options.Seconds(2), options.Rounds(4));
-        var warmUp = options.Seconds(36, "--warm-up", "unmeasured seconds, for all loads together");
+        var warmUp = options.WarmUpLimit();
         var callers = options.Number("--callers", "calls in flight", 64);
         var keys = options.Number("--keys", "how many keys are used", 5_000);
         var size = options.Number("--value-size", "bytes of each value; 0 = 6 to 9", 1_000, least: 0);

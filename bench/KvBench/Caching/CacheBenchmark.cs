@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace KvBench.Caching;
 
 /// <summary>Our distributed cache, the client below it, and Microsoft's cache on Redis, in turn.</summary>
-internal sealed class CacheBenchmark(DataSet data, int callers, TimeSpan turn, TimeSpan warmUp, int rounds)
+internal sealed class CacheBenchmark(DataSet data, int callers, TimeSpan turn, TimeSpan warmUpLimit, int rounds)
 {
     private const string NoRedis = "Redis is not measured: there is no redis-server (apt install redis-server).\n";
 
@@ -32,12 +32,13 @@ internal sealed class CacheBenchmark(DataSet data, int callers, TimeSpan turn, T
             reads.Add(redisGet);
         }
 
-        Console.WriteLine("filling and warming up");
+        Console.WriteLine("filling");
         foreach (var load in writes)
             await load.Fill(data);
         List<CacheLoad> loads = [.. writes, .. reads];
         await Measure(loads);
         return $"{CacheTables.Figures(loads)}\n{CacheTables.Ratios((set, put), (cacheGet, get))}"
+            + $"\n{WarmUpReport.ToMarkdown(loads.Select(load => load.Ring).Distinct())}"
             + (redis is null ? $"\n{NoRedis}" : "");
     }
 
@@ -59,8 +60,8 @@ internal sealed class CacheBenchmark(DataSet data, int callers, TimeSpan turn, T
 
     private async Task Measure(List<CacheLoad> loads)
     {
-        foreach (var load in loads)
-            await load.WarmUp(warmUp / loads.Count);
+        foreach (var ofRing in loads.GroupBy(load => load.Ring))
+            await ofRing.Key.WarmUntilLevel(ofRing.ToList(), (load, length) => load.WarmUp(length), warmUpLimit);
         for (var round = 1; round <= rounds; round++)
         {
             Console.WriteLine($"round {round} of {rounds}");

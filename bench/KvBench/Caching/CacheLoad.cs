@@ -9,6 +9,8 @@ internal sealed class CacheLoad(string name, Ring ring, IStoreClient client, Wor
 
     public string Name => name;
 
+    public Ring Ring => ring;
+
     public Tally Tally { get; } = new();
 
     public double RequestsPerCall => (double)_requests / (Tally.Total.Entries + Tally.Failed);
@@ -22,11 +24,12 @@ internal sealed class CacheLoad(string name, Ring ring, IStoreClient client, Wor
                 () => client.Ask(put).AsTask(), answer => answer.IsSuccess, $"filling by {name}", Eventually.Patience);
         });
 
-    /// <summary>Waits for the work that it leaves behind, which the next turn would be charged with.</summary>
-    public async Task WarmUp(TimeSpan length)
+    /// <summary>A turn that does not count.</summary>
+    public async Task<Turn> WarmUp(TimeSpan length)
     {
-        await NextLoop().Run(length);
-        await ring.Settle();
+        var tally = new Tally();
+        await NextLoop().Run(length, tally);
+        return tally.Total;
     }
 
     public async Task Measure(TimeSpan length)

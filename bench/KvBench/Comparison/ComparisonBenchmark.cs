@@ -13,13 +13,13 @@ internal sealed class ComparisonBenchmark(
 
     private Workload Puts => loadsByName["put"];
 
+    /// <summary>Whether there are rings of ours besides the first one and its control.</summary>
+    private bool HasVariants => rings.Count(ring => ring is NodeRing) > 2;
+
     public async Task<ComparisonResult> Run()
     {
         var loads = loadsByName.Where(load => options.Includes(load.Key)).Select(load => load.Value).ToList();
-        foreach (var ring in rings)
-            await WarmUp(ring, loads.Count > 0 ? loads : [Puts], options);
-        foreach (var load in loads)
-            await MeasureLoad(await BestRuns(load), run => Turn(run, options.Turn));
+        await MeasureLoads(loads);
         if (options.Includes(ComparisonOptions.Idle))
             await MeasureIdle();
         if (options.Includes(ComparisonOptions.Faults))
@@ -27,7 +27,9 @@ internal sealed class ComparisonBenchmark(
         if (options.Includes(ComparisonOptions.Start))
         {
             var early = Puts with { Title = $"PUT, the first {FirstSeconds.TotalSeconds} s after a start" };
-            await MeasureLoad([.. (await BestRuns(Puts)).Select(run => run with { Load = early })], TurnAfterStart);
+            LoadRun[] runs = [.. (await BestRuns(Puts)).Select(run => run with { Load = early })];
+            await TakeTurns(runs, options.Rounds, TurnAfterStart);
+            _result.Rows.Add(Row.Of(runs));
         }
 
         return _result;
@@ -36,6 +38,13 @@ internal sealed class ComparisonBenchmark(
     /// <summary>Every other round goes backwards (A B B A), so that a drift of the machine favours none.</summary>
     public static IEnumerable<T> InTurn<T>(IEnumerable<T> items, int rounds) =>
         Enumerable.Range(0, rounds).SelectMany(round => round % 2 == 0 ? items : items.Reverse());
+
+    /// <summary>
+    /// Of two identical rings, the one that starts first can be slower for as long as it runs. So in the second order,
+    /// the first ring starts last.
+    /// </summary>
+    public static IReadOnlyList<T>[] StartingOrders<T>(IReadOnlyList<T> items, bool both) =>
+        both ? [items, [.. items.Skip(1), items[0]]] : [items];
 
     /// <summary>The ring is charged for the work that the turn leaves behind, but not for its upkeep.</summary>
     private static async Task Turn(LoadRun run, TimeSpan length)
@@ -59,28 +68,62 @@ internal sealed class ComparisonBenchmark(
         ring.Pause();
     }
 
-    /// <summary>Goes through the loads twice, so that the runtime has seen them all when it optimizes.</summary>
+    /// <summary>Filling warms a ring too, so the warm-up is timed on new processes. They are left paused.</summary>
     public static async Task WarmUp(Ring ring, List<Workload> loads, ComparisonOptions options)
     {
-        Console.WriteLine($"{ring.Name}: filling and warming up");
-        await ring.Start();
-        foreach (var data in loads.Select(load => load.Data).OfType<DataSet>().Distinct())
-            await ring.Fill(data);
+        if (ring.WarmUps.Count == 0)
+            await StartAndFill(ring, loads);
+        await ring.Restart();
 
         if (options.WithAlternatives.Contains(ring))
             loads = [.. loads, .. loads.Select(load => load.Alternative).OfType<Workload>()];
+        var way = options.TriesWays ? ring.Ways[^1] : null;
+        await ring.WarmUntilLevel(
+            loads, async (load, length) => (await ring.Load(load, Task.Delay(length), way)).Total, options.WarmUpLimit);
+        ring.Pause();
+    }
 
-        // etcd compiles nothing at run time, and keeps up to 100,000 writes in memory, however large.
-        var length = options.WarmUp * (ring is EtcdRing ? 0.25 : 1) / (2 * loads.Count);
-        for (var pass = 0; pass < 2; pass++)
+    private static async Task StartAndFill(Ring ring, List<Workload> loads)
+    {
+        Console.WriteLine($"{ring.Name}: filling");
+        await ring.Start();
+        foreach (var data in loads.Select(load => load.Data).OfType<DataSet>().Distinct())
+            await ring.Fill(data);
+        await ring.WaitUntilWhole();
+        await ring.Settle();
+    }
+
+    private static async Task TakeTurns(IEnumerable<LoadRun> runs, int rounds, Func<LoadRun, Task> turn)
+    {
+        foreach (var run in InTurn(runs, rounds))
         {
+            await turn(run);
+            Console.WriteLine($"{run.Load.Title}, {run.Ring.Name}: {run.Tally.Turns[^1].Rate:N0}/s");
+        }
+    }
+
+    /// <summary>The orders of starting get equal shares of the rounds, rounded up.</summary>
+    private async Task MeasureLoads(List<Workload> loads)
+    {
+        var orders = StartingOrders(rings, both: HasVariants && loads.Count > 0);
+        var rounds = (options.Rounds + orders.Length - 1) / orders.Length;
+        var rowsByLoad = new OrderedDictionary<Workload, LoadRun[][]>();
+        foreach (var order in orders)
+        {
+            foreach (var ring in order)
+                await WarmUp(ring, loads.Count > 0 ? loads : [Puts], options);
             foreach (var load in loads)
-                await ring.Load(load, Task.Delay(length), options.TriesWays ? ring.Ways[^1] : null);
-            await ring.Tidy();
-            await ring.Settle();
+            {
+                if (!rowsByLoad.TryGetValue(load, out var rows))
+                    rowsByLoad[load] = rows = await RowsOf(load);
+                await TakeTurns(rows.SelectMany(runs => runs).Distinct(), rounds, run => Turn(run, options.Turn));
+            }
         }
 
-        ring.Pause();
+        _result.Rows.AddRange(
+            from rows in rowsByLoad.Values
+            from runs in rows
+            select Row.Of(runs) with { HasBothOrders = orders.Length > 1 });
     }
 
     private async Task<LoadRun[]> BestRuns(Workload load)
@@ -102,18 +145,12 @@ internal sealed class ComparisonBenchmark(
         return trials.MaxBy(trial => trial.Tally.Total.Rate)!.Way;
     }
 
-    private async Task MeasureLoad(LoadRun[] runs, Func<LoadRun, Task> turn)
+    /// <summary>The runs of a load's row, and those of its alternative's row if it has one.</summary>
+    private async Task<LoadRun[][]> RowsOf(Workload load)
     {
+        var runs = await BestRuns(load);
         var alternatives = Array.ConvertAll(runs, AlternativeTo);
-        foreach (var run in InTurn(runs.Union(alternatives), options.Rounds))
-        {
-            await turn(run);
-            Console.WriteLine($"{run.Load.Title}, {run.Ring.Name}: {run.Tally.Turns[^1].Rate:N0}/s");
-        }
-
-        _result.Rows.Add(Row.Of(runs));
-        if (alternatives[0] != runs[0])
-            _result.Rows.Add(Row.Of(alternatives));
+        return alternatives[0] == runs[0] ? [runs] : [runs, alternatives];
     }
 
     /// <summary>The run itself, if its ring or its load has no alternative.</summary>

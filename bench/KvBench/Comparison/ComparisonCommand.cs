@@ -16,7 +16,7 @@ internal static class ComparisonCommand
         var seconds = options.OptionalNumber("--seconds", "length of each turn [default: 3; without etcd 10]");
         var rounds = options.OptionalNumber("--rounds", "turns for each ring and row [default: 4; without etcd 8]");
         var trials = options.OptionalNumber("--trials", "short turns for each way to ask a store [default: --rounds]");
-        var warmUp = options.Seconds(60, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
+        var warmUp = options.WarmUpLimit();
         var keys = options.Number("--keys", "keys with small values, and YCSB's records", 100_000, Workloads.BatchSize);
         var newRings = Rings(options);
         var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");
@@ -34,7 +34,7 @@ internal static class ComparisonCommand
             var result = await Finish(comparing, rings, options.Cancellation);
             if (chart() is { } file)
                 await File.WriteAllTextAsync(file, ComparisonChart.Draw(result));
-            return new ComparisonTables(result).ToMarkdown();
+            return $"{new ComparisonTables(result).ToMarkdown()}\n{WarmUpReport.ToMarkdown(rings)}";
         });
     }
 

@@ -2,11 +2,11 @@ namespace KvBench.Comparison;
 
 /// <summary>What to compare, and for how long.</summary>
 /// <param name="Rounds">The turns of each ring for each row.</param>
-/// <param name="WarmUp">How long a ring of ours works before its first turn, under all loads together.</param>
+/// <param name="WarmUpLimit">How long a ring is warmed up if its rate does not become level.</param>
 /// <param name="Only">The names of the rows; empty = all.</param>
 /// <param name="TriesWays">Whether each store gets its fastest way to connect, rather than its usual one.</param>
 internal sealed record ComparisonOptions(
-    TimeSpan Turn, int Rounds, TimeSpan WarmUp, IReadOnlyList<string> Only, bool TriesWays)
+    TimeSpan Turn, int Rounds, TimeSpan WarmUpLimit, IReadOnlyList<string> Only, bool TriesWays)
 {
     public const string Idle = "idle";
     public const string Faults = "faults";

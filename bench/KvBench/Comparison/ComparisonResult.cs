@@ -17,6 +17,9 @@ internal sealed record ComparisonResult(IReadOnlyList<string> Rings)
 /// <param name="Runs">Null unless the figure is the rate of a load.</param>
 internal sealed record Row(string Title, Func<double, string> Show, double[][] Samples, LoadRun[]? Runs = null)
 {
+    /// <summary>Whether our ring had started first for the first half of the samples, and last for the rest.</summary>
+    public bool HasBothOrders { get; init; }
+
     public static Row Of(LoadRun[] runs) => new(
         runs[0].Load.Title, rate => $"{rate:N0}/s", [.. runs.Select(run => run.Each(turn => turn.Rate))], runs);
 }

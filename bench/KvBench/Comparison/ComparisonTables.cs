@@ -21,6 +21,7 @@ internal sealed class ComparisonTables(ComparisonResult result)
         string[] parts =
         [
             .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside),
+            ByOrder(),
             Legend + (result.Rows.Exists(row => row.Runs is null) ? FaultLegend : ""),
             Details("load", result.Runs), Details("trial", result.Trials),
         ];
@@ -77,6 +78,25 @@ internal sealed class ComparisonTables(ComparisonResult result)
             from failure in run.Tally.Failures
             select $"- {run.Load.Title}, {run.Ring.Name}, {run.Way.Name}: {failure.Value:N0} ({failure.Key.Trim()})\n");
         return lines == "" ? "No request failed.\n" : $"Failed requests, which do not count:\n\n{lines}";
+    }
+
+    /// <summary>A difference that appears in only one order is due to the start, and not to the variant.</summary>
+    private string ByOrder()
+    {
+        var table = Markdown.Table("load", "beside", "ratio if ours started first", "if ours started last");
+        foreach (var row in result.Rows.Where(row => row.HasBothOrders))
+        {
+            var half = row.Samples[0].Length / 2;
+            for (var other = 1; other < result.Rings.Count; other++)
+            {
+                var (ours, theirs) = (row.Samples[0], row.Samples[other]);
+                table.AddRow(
+                    row.Title, result.Rings[other], Ratio(ours[..half], theirs[..half]),
+                    Ratio(ours[half..], theirs[half..]));
+            }
+        }
+
+        return table.Rows.Count == 0 ? "" : table.ToMarkDownString();
     }
 
     private string Beside(int other)

@@ -12,7 +12,7 @@ internal static class OverloadCommand
         var loads = options.Numbers("--percent", "the loads to offer, in percent of capacity", [100, 300, 1_000]);
         var connections = options.Number("--connections", "the flood's limit for each node", PacedLoad.Connections);
         var turn = options.Seconds(4);
-        var warmUp = options.Seconds(30, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
+        var warmUp = options.WarmUpLimit();
         var newRings = ComparisonCommand.Rings(options);
         var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");
         return options.Runs(async () =>
@@ -24,7 +24,7 @@ internal static class OverloadCommand
             var runs = await ComparisonCommand.Finish(measuring, rings, options.Cancellation);
             if (chart() is { } file)
                 await File.WriteAllTextAsync(file, new OverloadChart(runs).Draw());
-            return OverloadTable.ToMarkdown(runs);
+            return $"{OverloadTable.ToMarkdown(runs)}\n{WarmUpReport.ToMarkdown(rings)}";
         });
     }
 }

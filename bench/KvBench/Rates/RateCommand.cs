@@ -11,7 +11,7 @@ internal static class RateCommand
             new Command("rates", "p50 and p99 of GET and PUT at rising constant rates, beside etcd's"));
         var rates = options.Numbers("--rates", "requests a second", [500, 1_000, 2_000, 4_000, 8_000, 16_000]);
         var (turn, rounds) = (options.Seconds(3), options.Rounds(4));
-        var warmUp = options.Seconds(60, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
+        var warmUp = options.WarmUpLimit();
         var newRings = ComparisonCommand.Rings(options);
         var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");
         return options.Runs(async () =>
@@ -22,7 +22,7 @@ internal static class RateCommand
             var runs = await ComparisonCommand.Finish(measuring, rings, options.Cancellation);
             if (chart() is { } file)
                 await File.WriteAllTextAsync(file, new RateChart(runs).Draw());
-            return RateTable.ToMarkdown(runs);
+            return $"{RateTable.ToMarkdown(runs)}\n{WarmUpReport.ToMarkdown(rings)}";
         });
     }
 }

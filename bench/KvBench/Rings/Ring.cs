@@ -24,6 +24,9 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <summary>Its index, as of the last <see cref="WaitUntilWhole"/>; null if the store has none.</summary>
     public int? Leader { get; protected set; }
 
+    /// <summary>One for each start after which the ring was warmed up.</summary>
+    public List<WarmUp> WarmUps { get; } = [];
+
     /// <summary>Processor time that all servers have used so far.</summary>
     public TimeSpan Processor => TimeSpan.FromTicks(Processes.Sum(process => process.Processor.Ticks));
 
@@ -63,6 +66,14 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     {
         ProcessOf(server).Kill();
         return ProcessOf(server).WaitForExit(Eventually.Patience);
+    }
+
+    /// <summary>Replaces all processes, running or paused, and keeps their data.</summary>
+    public async Task Restart()
+    {
+        await Task.WhenAll(Enumerable.Range(0, size).Select(Kill));
+        await Start();
+        await WaitUntilWhole();
     }
 
     /// <summary>Kills a server and deletes its data.</summary>

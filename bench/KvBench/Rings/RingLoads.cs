@@ -27,6 +27,18 @@ internal static class RingLoads
         return tally;
     }
 
+    /// <summary>Also waits for the work that is left behind, which the first turn would be charged with.</summary>
+    /// <inheritdoc cref="WarmUp.UntilLevel"/>
+    public static async Task WarmUntilLevel<TLoad>(
+        this Ring ring, IReadOnlyList<TLoad> loads, Func<TLoad, TimeSpan, Task<Turn>> run, TimeSpan limit)
+    {
+        Console.WriteLine($"{ring.Name}: warming up");
+        var warmUp = await WarmUp.UntilLevel(loads, run, limit, ring.Tidy);
+        ring.WarmUps.Add(warmUp);
+        Console.WriteLine(WarmUpReport.Line(ring.Name, warmUp));
+        await ring.Settle();
+    }
+
     /// <summary>Sends so many requests a second until a task ends. Its failure is left to the caller.</summary>
     /// <param name="servers">The first so many are asked, in turn.</param>
     public static async Task<Timeline> Pace(this Ring ring, int servers, Workload load, double rate, Task end)

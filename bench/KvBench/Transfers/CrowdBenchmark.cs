@@ -24,6 +24,9 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
     /// <summary>Nodes go on forwarding a key's transactions for two seconds after they last met a rival.</summary>
     private static readonly TimeSpan Rest = Scale.Seconds(2.5);
 
+    /// <summary>Fixed: these nodes recompile nothing, and a crowd's rate varies too much to become level.</summary>
+    private static readonly TimeSpan WarmUpLength = Scale.Seconds(30);
+
     public static NodeRing NewRing(string build)
     {
         var ring = new NodeRing(NodeRing.Product, new RingOptions { Nodes = 5 }, build);
@@ -41,7 +44,7 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
         Console.WriteLine("five nodes: warming up");
         await ring.Start();
         await Bank.Busy.Open(ring);
-        await ring.Load(load, Task.Delay(options.WarmUp), crowd.Run.Way);
+        await ring.Load(load, Task.Delay(WarmUpLength), crowd.Run.Way);
 
         foreach (var side in ComparisonBenchmark.InTurn([few, crowd], options.Rounds))
         {

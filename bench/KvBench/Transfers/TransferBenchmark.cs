@@ -42,7 +42,7 @@ internal sealed class TransferBenchmark(IReadOnlyList<Ring> rings, ComparisonOpt
 
         return string.Join(
             '\n', new ComparisonTables(result).ToMarkdown(), Contention("load", result.Runs),
-            Contention("trial", result.Trials), Legend);
+            Contention("trial", result.Trials), Legend, WarmUpReport.ToMarkdown(rings));
     }
 
     private async Task<Workload> Open(Bank bank, IReadOnlyList<Ring> where)

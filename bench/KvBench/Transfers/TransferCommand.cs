@@ -16,7 +16,7 @@ internal static class TransferCommand
                 .AcceptOnlyFromAmong([.. UsualParts, Bank.Lone.Name]),
             "measure these parts; 'lone', one caller's transfers, PUTs and GETs, runs only if it is named");
         var (turn, rounds) = (options.Seconds(3), options.Rounds(3));
-        var warmUp = options.Seconds(30, "--warm-up", "seconds of load before the first turn; etcd gets a quarter");
+        var warmUp = options.WarmUpLimit();
         var newRings = ComparisonCommand.Rings(options);
         return options.Runs(() =>
         {
