@@ -13,6 +13,9 @@ public sealed class RepairSpecs : IAsyncLifetime
         .. Repairs.Quick, "kv.repair.interval=100ms", "kv.cluster.look-interval=50ms", "kv.tombstones.gc-grace=1s",
     ];
 
+    /// <summary>Random, so that it fills most of the largest file even if that is compressed.</summary>
+    private static readonly string LargeValue = new Random(1).GetString("abcdefghijklmnopqrstuvwxyz", 100_000);
+
     private readonly TestCluster _cluster = TestCluster.Empty();
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -83,7 +86,7 @@ public sealed class RepairSpecs : IAsyncLifetime
         await Start(Repairs.Quick);
         var node = _cluster[2];
         await node.Fill(Keys, All);
-        Assert.True((await node.Client.Put("large", new string('x', 100_000), All)).IsSuccess);
+        Assert.True((await node.Client.Put("large", LargeValue, All)).IsSuccess);
         await StopAndDamage(node);
 
         await _cluster.Start(node, Repairs.Quick);
@@ -103,7 +106,7 @@ public sealed class RepairSpecs : IAsyncLifetime
         await _cluster.Start(node, "kv.shutdown.flush-timeout=1m");
         await node.Fill(10);
         // It sorts first, and so shares no block with the other keys.
-        Assert.True((await node.Client.Put("big", new string('x', 100_000))).IsSuccess);
+        Assert.True((await node.Client.Put("big", LargeValue)).IsSuccess);
         await StopAndDamage(node);
         await _cluster.Start(node, pbm.Settings);
         Assert.Equal(504, (int?)(await node.Client.Get("big")).Status);

@@ -9,7 +9,7 @@ namespace KvSmoke;
 /// <summary>Writes to a node, and remembers what it and every copy of its data must hold.</summary>
 internal sealed class Entries
 {
-    /// <summary>Above the 32 KiB from which a flush puts a value into a blob file.</summary>
+    /// <summary>Above the 16 KiB from which a flush puts a value into a blob file.</summary>
     private const int Large = 200_000;
 
     private const int Writers = 4;

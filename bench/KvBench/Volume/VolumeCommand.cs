@@ -20,7 +20,7 @@ internal static class VolumeCommand
         var options = new CommandOptions(new Command(
             "volume", "three nodes with much data: filling, reading, restart, refill, snapshot, join; needs Linux"));
         var megabytes = options.Number("--megabytes", "data on each node; less if the disk is too small", 10_000);
-        var size = options.Number("--value-size", "bytes of each value; from 32 KiB on they go to blob files", 30_000);
+        var size = options.Number("--value-size", "bytes of each value; from 16 KiB on they go to blob files", 30_000);
         var only = options.Add(
             new Option<string[]>("--only") { AllowMultipleArgumentsPerToken = true }
                 .AcceptOnlyFromAmong(VolumeBenchmark.Phases),

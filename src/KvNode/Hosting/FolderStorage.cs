@@ -177,6 +177,7 @@ internal sealed class FolderStorage : INodeStorage
             {
                 IndexCache = storage.IndexCache,
                 CompactionThreads = storage.CompactionThreads,
+                Compresses = storage.Compresses,
                 CompactionNice = storage.BackgroundNice,
                 Log = Log,
                 Held = Held,

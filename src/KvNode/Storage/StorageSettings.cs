@@ -64,6 +64,9 @@ public sealed record StorageSettings
     /// <summary>The most compactions that RocksDB runs at once.</summary>
     internal int CompactionThreads { get; init; } = StorageSizes.Smallest.CompactionThreads;
 
+    /// <summary>Whether RocksDB compresses its new tables of entries.</summary>
+    internal bool Compresses { get; init; } = true;
+
     /// <summary>An entry table up to this size, in bytes, is verified in full at startup.</summary>
     public required int CheckBelow { get; init; }
 
@@ -123,6 +126,7 @@ public sealed record StorageSettings
             IndexCache = auto.IndexCache,
             CompactionThreads =
                 reader.NumberOr("auto", "kv.storage.compaction-threads", 1, 64) ?? auto.CompactionThreads,
+            Compresses = reader.Switch("kv.storage.compression"),
             CheckBelow = reader.Size("kv.storage.check-below", 0, int.MaxValue),
             ScrubRate = reader.Size("kv.storage.scrub-rate", 1024, int.MaxValue),
             ScrubInterval = reader.DurationOr("off", "kv.storage.scrub-interval", TimeSpan.FromMilliseconds(1)),

@@ -41,5 +41,6 @@ internal sealed class Ballast(int megabytes)
         Assert.Empty(copies.Index().Where(key => key.Item != expected).Take(10));
     }
 
-    private static string ValueOf(int key) => $"{key}".PadRight(ValueSize, (char)('a' + (key % 26)));
+    /// <summary>Random, since compressed values would take little space even on a node that frees none.</summary>
+    private static string ValueOf(int key) => new Random(key).GetString("abcdefghijklmnopqrstuvwxyz", ValueSize);
 }

@@ -11,8 +11,11 @@ internal static class RocksOptions
     public const string MetaName = "meta";
     public const string IndexName = "index";
 
-    /// <summary>Rows of this many bytes or more go to blob files, which ordinary compactions do not rewrite.</summary>
-    public const int BlobSize = 32 << 10;
+    /// <summary>
+    /// Rows of this many bytes or more go to blob files, which ordinary compactions do not rewrite. A lower limit would
+    /// slow scans, which read each blob separately.
+    /// </summary>
+    public const int BlobSize = 16 << 10;
 
     private const int BloomBitsPerKey = 10;
 
@@ -105,6 +108,8 @@ internal static class RocksOptions
             table.Handle, IndexRestartInterval);
         // One half is filled while the other is flushed.
         var entries = Family(table, settings.WriteBuffer / 2)
+            // Only the tables. BlobCollector compares the sizes of blob files with those of values.
+            .SetCompression(settings.Compresses ? Compression.Lz4 : Compression.No)
             .SetLevel0FileNumCompactionTrigger(FlushesPerCompaction)
             // A first level larger than those flushes would be rewritten many times before anything moves on.
             .SetMaxBytesForLevelBase(FlushesPerCompaction * (ulong)DirectState.FlushBytesOf(settings.WriteBuffer))

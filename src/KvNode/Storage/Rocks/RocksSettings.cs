@@ -23,6 +23,9 @@ internal sealed record RocksSettings(string Folder, long WriteBuffer, long Block
     /// <summary>For a read-only state that another process may write.</summary>
     public FrozenState? Frozen { get; init; }
 
+    /// <summary>Whether new tables of entries are compressed. Both kinds are always readable.</summary>
+    public bool Compresses { get; init; } = true;
+
     /// <summary>Whether large values go to blob files from the start.</summary>
     public bool UsesBlobs { get; init; }
 

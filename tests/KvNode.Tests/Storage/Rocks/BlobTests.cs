@@ -34,6 +34,16 @@ public sealed class BlobTests : IDisposable
         Assert.Equal(Filled(), RocksFolder.ReadAll(table).Rows);
     }
 
+    [Theory]
+    [InlineData(16_000, false)]
+    [InlineData(16_384, true)]
+    public void They_begin_at_16_KiB(int size, bool isBlob)
+    {
+        _folder.Fill(RowsPerFlush, size);
+
+        Assert.Equal(isBlob, Files.Length > 0);
+    }
+
     [Fact]
     public async Task New_keys_cause_no_rewrite_of_older_values()
     {

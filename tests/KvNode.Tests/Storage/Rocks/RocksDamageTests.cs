@@ -66,8 +66,7 @@ public sealed class RocksDamageTests : IDisposable
     public void A_scan_ends_even_if_its_last_block_is_damaged()
     {
         _folder.Fill(Rows);
-        // The last block of rows; index, filter and properties come behind it.
-        RocksFolder.Damage(_folder.Rows(), 0.97);
+        _folder.Damage(RocksFolder.Row(Rows - 1));
         using var table = _folder.Open();
 
         var (rows, damages) = RocksFolder.ReadAll(table);

@@ -1,3 +1,4 @@
+using KvNode.Storage.Rocks;
 using KvNode.Storage.State;
 
 namespace KvNode.Tests.Storage.Rocks;
@@ -14,7 +15,9 @@ public sealed class RocksFlushTests : IDisposable
     [Fact]
     public void A_flush_is_due_before_RocksDB_flushes_by_itself_so_it_leaves_one_file_of_entries()
     {
-        using var table = _folder.Open(writeBuffer: Memory);
+        // Without compression, the file's size shows that it has all rows.
+        using var table = RocksTable.Open(
+            new RocksSettings(_folder.State, Memory, 1 << 20, CheckBelow: 0, MustExist: false) { Compresses = false });
         var state = new DirectState(table, DirectState.FlushBytesOf(Memory)) { MustNotBlock = () => false };
         var events = 0;
         while (!state.IsFlushDue)

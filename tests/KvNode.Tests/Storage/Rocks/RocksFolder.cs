@@ -48,7 +48,7 @@ internal sealed class RocksFolder : IDisposable
         ];
     }
 
-    /// <summary>Writes rows in one file, each with its number as value.</summary>
+    /// <summary>Writes rows in one file, each with its number at the start of its value.</summary>
     public void Fill(int rows, int valueSize = 100)
     {
         using var table = Open();
@@ -58,9 +58,11 @@ internal sealed class RocksFolder : IDisposable
 
     public static string KeyOf(int row) => $"key{row:d6}";
 
+    /// <summary>Half of the value is random: its block is compressed, and rows still fill most of a file.</summary>
     public static Entry Row(int row, int valueSize = 100)
     {
         var value = new byte[valueSize];
+        new Random(row).NextBytes(value.AsSpan(0, valueSize / 2));
         BitConverter.TryWriteBytes(value, row);
         return Entry.Put(Key.Of(KeyOf(row)), Version.Of(row + 1, 0, 0), value);
     }
@@ -81,6 +83,15 @@ internal sealed class RocksFolder : IDisposable
         var octet = (byte)(stream.ReadByte() ^ 1);
         stream.Position--;
         stream.WriteByte(octet);
+    }
+
+    /// <summary>Flips a bit of a value that begins with 48 random bytes, which compression leaves alone.</summary>
+    public void Damage(Entry entry)
+    {
+        var (file, at) = new DirectoryInfo(State).GetFiles()
+            .Select(file => (file, At: File.ReadAllBytes(file.FullName).AsSpan().IndexOf(entry.Value.Span[8..40])))
+            .Single(found => found.At >= 0);
+        Damage(file, (at + 0.5) / file.Length);
     }
 
     /// <summary>False when it is an error; nothing and another value are wrong.</summary>

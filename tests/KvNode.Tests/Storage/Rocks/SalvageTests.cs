@@ -24,7 +24,7 @@ public sealed class SalvageTests : IDisposable
     {
         var rows = RowsOf(Enumerable.Range(0, Rows), size);
         Write(hasIndex: false, [Samples.Put("config", 1), .. rows]);
-        Damage(rows[damaged]);
+        _folder.Damage(rows[damaged]);
 
         Assert.InRange(LostBySalvageAndBefore(rows).Count, 1, size == Large ? 1 : 10);
     }
@@ -35,7 +35,7 @@ public sealed class SalvageTests : IDisposable
         var rows = RowsOf(Enumerable.Range(0, Rows), Large);
         Write(hasIndex: true, rows);
         Entry[] damaged = [rows[9], rows[11], rows[12], rows[100], rows[^1]];
-        Array.ForEach(damaged, Damage);
+        Array.ForEach(damaged, _folder.Damage);
 
         Assert.Equal(damaged, LostBySalvageAndBefore(rows));
         Assert.Equal(
@@ -48,7 +48,7 @@ public sealed class SalvageTests : IDisposable
     {
         var (older, newer) = (RowsOf(Enumerable.Range(1, Rows), 100), RowsOf([0, Rows + 1], 100));
         Write(hasIndex: true, older, newer);
-        Damage(newer[0]);
+        _folder.Damage(newer[0]);
 
         // The file's Bloom filter also leads one lookup in a hundred into the damaged block.
         Assert.InRange(LostBySalvageAndBefore([.. older, .. newer]).Count, 2, 12);
@@ -74,14 +74,6 @@ public sealed class SalvageTests : IDisposable
             table.Apply(entries, table.Mark.SequenceNr + 1);
             table.Flush();
         }
-    }
-
-    private void Damage(Entry entry)
-    {
-        var (file, at) = new DirectoryInfo(_folder.State).GetFiles()
-            .Select(file => (file, At: File.ReadAllBytes(file.FullName).AsSpan().IndexOf(entry.Value.Span[..64])))
-            .Single(found => found.At >= 0);
-        RocksFolder.Damage(file, (at + 0.5) / file.Length);
     }
 
     private List<Entry> LostBySalvageAndBefore(Entry[] rows)

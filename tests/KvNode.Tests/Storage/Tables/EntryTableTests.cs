@@ -92,7 +92,9 @@ public abstract class EntryTableTests : IDisposable
     [Fact]
     public void Its_size_is_known_after_each_sync()
     {
-        Merge([.. Enumerable.Range(0, 500).Select(i => Put($"k{i:000}", 5, size: 1_000))]);
+        var noise = new byte[500_000];
+        new Random(1).NextBytes(noise);
+        Merge([.. noise.Chunk(1_000).Select((value, i) => Entry.Put(Key.Of($"k{i:000}"), Version.Of(5, 0, 0), value))]);
         using (var writer = _table.OpenWriter())
             writer.Sync();
 
