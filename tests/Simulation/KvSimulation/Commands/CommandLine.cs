@@ -18,6 +18,11 @@ internal static class CommandLine
         Description = "floods a ring with slow disks; only --nodes and --set change such a run",
     };
 
+    private static readonly Option<bool> Health = new("--health")
+    {
+        Description = "compares the ring's verdict with what clients get; only --nodes, --faults and --set apply",
+    };
+
     private static readonly Option<double?> Hours =
         new("--hours") { Description = "virtual time under load for each seed [default: 12 to 33 seconds]" };
 
@@ -129,7 +134,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Crowds, Lasting, Overload, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Crowds, Lasting, Overload, Health, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -157,9 +162,9 @@ internal static class CommandLine
 
         SeedReport RunSeed(ulong seed) => isOverload
             ? runner.Run(OverloadProfile.Of(seed, parsed.GetValue(Nodes)) with { Set = parsed.GetValue(Set) ?? [] })
-            : runner.Run(OptionsOf(parsed, seed));
+            : runner.Run(PlanOf(parsed, seed));
 
-        void ShrinkSeed(ulong seed) => ShrinkReport.Write(Plan.Of(OptionsOf(parsed, seed)), Console.Out);
+        void ShrinkSeed(ulong seed) => ShrinkReport.Write(PlanOf(parsed, seed), Console.Out);
     }
 
     /// <summary>The same runs, but for what each seed has of its own.</summary>
@@ -170,6 +175,13 @@ internal static class CommandLine
             !own.Contains(argument) && (i == 0 || !own.Contains(arguments[i - 1])) && argument != UntilObjection.Name);
         return string.Join(' ', ["dotnet run -c Release --project tests/Simulation/KvSimulation --", .. rest]);
     }
+
+    private static Plan PlanOf(ParseResult parsed, ulong seed) => parsed.GetValue(Health)
+        ? HealthProfile.Of(seed, FaultsOf(parsed), parsed.GetValue(Nodes), parsed.GetValue(Set))
+        : Plan.Of(OptionsOf(parsed, seed));
+
+    private static FaultKinds FaultsOf(ParseResult parsed) =>
+        Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true);
 
     /// <summary>What was not asked for is drawn.</summary>
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
@@ -189,7 +201,7 @@ internal static class CommandLine
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
-            Faults = Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true),
+            Faults = FaultsOf(parsed),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
             Spares = parsed.GetValue(Spares) ?? drawn.Spares,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,

@@ -17,9 +17,9 @@ internal sealed class SeedRunner(string? folder)
         return OverloadRun.Of(plan, log, timeline);
     }
 
-    public SeedReport Run(RunOptions options)
+    public SeedReport Run(Plan plan)
     {
-        var (seed, plan) = (options.Seed, Plan.Of(options));
+        var seed = plan.Options.Seed;
         using var log = OpenLog(seed);
         var result = SimulationRun.Of(plan, log);
         if (folder is not null)

@@ -52,7 +52,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         cluster.Clocks.Note();
         Inject(planned);
         cluster.Clocks.Note();
-        if (planned.Fault is Pause or Cut or BadLink or Congestion)
+        if (planned.Fault is Pause or Cut or BadLink or Congestion or SizeLimit)
             cluster.Clocks.NoteDelay(planned.For);
         Refresh();
         world.After(planned.For, () => End(planned));

@@ -31,6 +31,8 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
             link.Conditions = Worse(link.Conditions, bad);
         foreach (var slow in active.OfType<Congestion>().Where(slow => Connects(slow.One, slow.Other, from, to)))
             link.Conditions = Worse(link.Conditions, slow);
+        foreach (var limit in active.OfType<SizeLimit>().Where(limit => limit.Nodes.Intersect([from, to]).Any()))
+            link.Conditions = Worse(link.Conditions, limit);
     }
 
     private static LinkConditions Slower(LinkConditions conditions, TimeSpan by) =>
@@ -51,6 +53,9 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
             : Math.Min(conditions.BytesPerSecond, slow.BytesPerSecond),
         Queue = slow.Queue,
     };
+
+    private static LinkConditions Worse(LinkConditions conditions, SizeLimit limit) =>
+        limit.Stalls ? conditions with { StallsAbove = limit.Bytes } : conditions with { LosesAbove = limit.Bytes };
 
     private static bool Connects(int one, int other, int from, int to) =>
         (one, other) == (from, to) || (other, one) == (from, to);

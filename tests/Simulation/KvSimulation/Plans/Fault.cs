@@ -76,6 +76,14 @@ internal sealed record BadLink(int One, int Other, double Loss, double Duplicati
         + $"{Number(Duplication)} reordering {Number(Reordering)} delay {Number(Delay.TotalMilliseconds)} ms";
 }
 
+/// <summary>The links from and to these nodes carry nothing larger than so many bytes.</summary>
+/// <param name="Stalls">Whether a larger message holds up its connection. Otherwise only that message is lost.</param>
+internal sealed record SizeLimit(IReadOnlyList<int> Nodes, int Bytes, bool Stalls) : Fault(FaultKinds.Network)
+{
+    public override string ToString() =>
+        $"links of {Names(Nodes)} {(Stalls ? "stall at" : "lose")} messages over {Bytes} bytes";
+}
+
 /// <summary>Stays: a clock that was set wrong is not set right by itself.</summary>
 internal sealed record ClockJump(int Node, TimeSpan By) : Fault(FaultKinds.Clock)
 {

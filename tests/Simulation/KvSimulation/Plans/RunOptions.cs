@@ -88,6 +88,9 @@ internal sealed record RunOptions
     /// <summary>Whether the <see cref="LastingPlanner"/> adds its faults. A move would wait for them to end.</summary>
     public bool HasLastingFaults => Lasting && Members is null && Faults.HasFlag(FaultKinds.Disk);
 
+    /// <summary>Whether it follows the <see cref="HealthProfile"/>.</summary>
+    public bool AuditsVerdict { get; init; }
+
     /// <summary>Keys that many clients use at the same time.</summary>
     public int HotKeys { get; init; } = 3;
 
@@ -159,6 +162,7 @@ internal sealed record RunOptions
         ["drawn"] = string.Join(" ", Drawn),
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
+        ["health"] = AuditsVerdict ? "true" : "false",
         ["hot-keys"] = Text(HotKeys),
         ["increments"] = HasIncrements ? "true" : "false",
         ["lasting"] = HasLastingFaults ? "true" : "false",

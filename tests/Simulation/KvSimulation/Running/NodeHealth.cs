@@ -67,6 +67,7 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
         FarClock far => [far.Node],
         BadLink link => [link.One],
         Congestion link => [link.One],
+        SizeLimit limit => limit.Nodes,
         Cut cut => cut.Senders.Count == 1 ? cut.Senders : cut.Receivers,
         // All have to hear of the new ring and save it, which no deadline allows for.
         RingChange when options.Latencies.IsSlow => Enumerable.Range(0, options.Machines),

@@ -97,6 +97,8 @@ internal sealed class SimulationRun
         PlanRequests();
         _disks.Begin(_plan.Options.Length);
         _cluster.HealthWatch.Begin();
+        if (_plan.Options.AuditsVerdict)
+            new VerdictAudit(_world, _cluster, _plan, _history).Begin();
         var loadBegan = _world.Now;
         _world.RunFor(_plan.Options.Length);
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");

@@ -66,6 +66,31 @@ public class NetworkTests
     }
 
     [SimulatedFact]
+    public void A_message_that_is_too_large_is_lost_alone()
+    {
+        using var cluster = new Cluster(1, "a", "b");
+        Link(cluster, "a", "b").Conditions = new LinkConditions { LosesAbove = 1000 };
+        cluster.Echo("a", "b").Tell(new string('x', 2000));
+        Assert.Equal("small", cluster.Ask<string>("a", "b", "small"));
+        Assert.Single(cluster.Got);
+    }
+
+    [SimulatedFact]
+    public void A_frame_that_is_too_large_holds_up_those_behind_it_until_the_link_heals()
+    {
+        using var cluster = new Cluster(1, "a", "b");
+        Link(cluster, "a", "b").Conditions = new LinkConditions { StallsAbove = 1000 };
+        cluster.Ask<string>("a", "b", "connect");
+        cluster.Echo("a", "b").Tell(new string('x', 2000));
+        cluster.Echo("a", "b").Tell("small");
+        cluster.World.RunFor(Second);
+        Assert.Single(cluster.Got);
+        cluster.Network.HealAll();
+        cluster.World.RunFor(Second);
+        Assert.Equal(3, cluster.Got.Count);
+    }
+
+    [SimulatedFact]
     public void A_short_partition_delays_and_loses_nothing()
     {
         using var cluster = new Cluster(1, "a", "b");

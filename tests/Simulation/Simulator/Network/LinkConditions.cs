@@ -21,6 +21,15 @@ internal sealed record LinkConditions
     /// <summary>Probability that a message never arrives.</summary>
     public double Loss { get; init; }
 
+    /// <summary>A message of more bytes never arrives; null: no limit.</summary>
+    public int? LosesAbove { get; init; }
+
+    /// <summary>
+    /// A frame of more bytes holds up its connection, as in TCP on a path that drops large packets; null: no limit.
+    /// <see cref="SimulatedLink.Unblock"/> sends it again.
+    /// </summary>
+    public int? StallsAbove { get; init; }
+
     /// <summary>Probability that a message arrives twice.</summary>
     public double Duplication { get; init; }
 

@@ -44,7 +44,7 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
         if (network.Sent is { } sent && RemoteFrame.MessageIn(frame) is { } message)
             sent(message);
         var (conditions, chance) = (link.Conditions, link.Faults);
-        if (link.IsFull || chance.Chance(conditions.Loss))
+        if (link.IsFull || frame.Length > conditions.LosesAbove || chance.Chance(conditions.Loss))
             return true;
         if (chance.Chance(conditions.Duplication))
             SendLater(frame);
@@ -102,10 +102,10 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
 
     private void AwaitArrival() => owner.World.At(_inFlight.Peek().Arrival, Arrive);
 
-    /// <summary>The first frame in flight is at the peer, or waits while the link is blocked.</summary>
+    /// <summary>The first frame in flight is at the peer, or waits while the link does not carry it.</summary>
     private void Arrive()
     {
-        if (link.IsBlocked)
+        if (link.IsBlocked || _inFlight.Peek().Bytes?.Length > link.Conditions.StallsAbove)
         {
             link.WhenUnblocked(Arrive);
             return;

@@ -1,0 +1,61 @@
+namespace KvSimulation.Plans;
+
+/// <summary>
+/// Draws runs that are long enough for the ring's verdict to follow what clients get. Few requests keep them cheap.
+/// </summary>
+internal static class HealthProfile
+{
+    /// <summary>So long after the last fault, the ring must be healthy.</summary>
+    public static readonly TimeSpan Recovery = TimeSpan.FromMinutes(1);
+
+    private static readonly TimeSpan AfterRecovery = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan LengthWithoutFaults = TimeSpan.FromSeconds(45);
+
+    /// <summary>On quick hardware, neither a short timeout nor a busy key would fail a request.</summary>
+    private static readonly Latencies Distant = new(TimeSpan.FromMilliseconds(150), TimeSpan.FromMilliseconds(30));
+
+    private static readonly string[] Settings =
+        ["kv.cluster.enabled = off", "kv.storage.flush-interval = 20s", "kv.storage.sweep-interval = 1h"];
+
+    /// <summary>Other runs may draw shorter ones.</summary>
+    private static readonly string[] DefaultClocks = ["kv.clock.max-drift = 60s", "kv.clock.ceiling-window = 3s"];
+
+    /// <param name="nodes">Null = drawn.</param>
+    /// <param name="set">Keys of the nodes' configuration.</param>
+    public static Plan Of(ulong seed, FaultKinds kinds = FaultKinds.All, int? nodes = null, string[]? set = null)
+    {
+        var chance = new SimulationRandom(seed, "health profile");
+        var drawnNodes = chance.Chance(0.2) ? 5 : 3;
+        var options = new RunOptions
+        {
+            Seed = seed,
+            AuditsVerdict = true,
+            Nodes = nodes ?? drawnNodes,
+            Faults = chance.Chance(0.15) && kinds == FaultKinds.All ? FaultKinds.None : kinds,
+            Conditions = ConditionUse.Mixed,
+            Set = [.. Settings, .. DefaultClocks, .. set ?? []],
+        };
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.Nodes, 2, nameof(nodes));
+        List<PlannedFault> faults = [.. new ChronicFaultPlanner(options).Plan()];
+        if (faults.Count == 0)
+        {
+            var sound = options.On(Distant) with { Length = LengthWithoutFaults, Timeout = options.Timeout };
+            return PlanOf(sound, faults, ordinaryUntil: sound.Length, carelessUntil: sound.Length);
+        }
+
+        var mended = faults.Max(planned => planned.At + planned.For);
+        options = options with { Length = mended + Recovery + AfterRecovery };
+        // A node that has left the load balancer must recover without requests.
+        var ordinaryUntil = chance.Chance(0.5) ? mended : options.Length;
+        return PlanOf(options, faults, ordinaryUntil, carelessUntil: chance.Chance(0.2) ? mended : TimeSpan.Zero);
+    }
+
+    private static Plan PlanOf(
+        RunOptions options, List<PlannedFault> faults, TimeSpan ordinaryUntil, TimeSpan carelessUntil)
+    {
+        var load = new SteadyLoadPlanner(options);
+        List<PlanElement> elements =
+            [.. faults, .. load.PlanOrdinary(ordinaryUntil), .. load.PlanCareless(carelessUntil)];
+        return new Plan(options with { Clients = load.Clients }, [.. elements.OrderBy(element => element.At)]);
+    }
+}
