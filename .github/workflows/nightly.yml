@@ -10,6 +10,24 @@ permissions:
   contents: read
 
 jobs:
+  verdict:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+
+      - name: Compare the ring's verdict with what clients get, on fresh seeds
+        run: >-
+          dotnet run -c Release --project tests/Simulation/KvSimulation --
+          --health --seed "${GITHUB_RUN_NUMBER}000" --seeds 300 --parallel 2
+
   all:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
