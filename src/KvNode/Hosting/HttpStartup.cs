@@ -61,7 +61,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         // replies. A limit here would refuse a modest client for the requests of a flood.
         var limits = new HttpFrontSettings(MaxInFlight: int.MaxValue, MaxRanges: int.MaxValue, settings.Http.RetryAfter)
         {
-            WhyRefused = node.Status.WhyRefused,
+            WhyRefused = new FrontRefusals(node.Status, replication).WhyRefused,
             Watches = WatchStartup.Start(node, replication, watches),
         };
         var front = node.System.ActorOf(HttpFront.Props(limits, coordinators), "front");
