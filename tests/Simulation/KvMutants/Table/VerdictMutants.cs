@@ -8,10 +8,10 @@ internal static class VerdictMutants
     public static IReadOnlyList<Mutant> All { get; } =
     [
         Audited(
-            "missed-quorum-counts-as-success",
-            "A node does not count the requests that have missed their quorum as failures",
-            new Edit(Rules, "NotEnoughReplicas few => few.Detail,", ""),
-            faults: "network",
+            "refusals-not-counted",
+            "A node does not count the requests that it refuses while it is not ready",
+            new Edit("src/KvNode/Hosting/FrontRefusals.cs", "&& HasFault)", "&& !HasFault)"),
+            faults: "farclock",
             says: "have mostly failed"),
         Audited(
             "withdrawal-never-ends",

@@ -40,7 +40,7 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
 
     private IEnumerable<PlannedFault> Flapping(Fault fault, TimeSpan from, TimeSpan length)
     {
-        var away = DrawSeconds(2, 10);
+        var away = DrawSeconds(2, 12);
         var back = DrawSeconds(0.5, 4);
         for (var at = from; at < from + length; at += away + back)
             yield return Planned(fault, at, away);

@@ -11,6 +11,9 @@ internal static class HealthProfile
     private static readonly TimeSpan AfterRecovery = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan LengthWithoutFaults = TimeSpan.FromSeconds(45);
 
+    /// <summary>A clock's step takes no time, so only the requests after it can show whether it does harm.</summary>
+    private static readonly TimeSpan LoadAfterStep = TimeSpan.FromSeconds(30);
+
     /// <summary>On quick hardware, neither a short timeout nor a busy key would fail a request.</summary>
     private static readonly Latencies Distant = new(TimeSpan.FromMilliseconds(150), TimeSpan.FromMilliseconds(30));
 
@@ -46,9 +49,12 @@ internal static class HealthProfile
         var mended = faults.Max(planned => planned.At + planned.For);
         options = options with { Length = mended + Recovery + AfterRecovery };
         // A node that has left the load balancer must recover without requests.
-        var ordinaryUntil = chance.Chance(0.5) ? mended : options.Length;
+        var ordinaryUntil = chance.Chance(0.5) ? faults.Max(LoadUntil) : options.Length;
         return PlanOf(options, faults, ordinaryUntil, carelessUntil: chance.Chance(0.2) ? mended : TimeSpan.Zero);
     }
+
+    private static TimeSpan LoadUntil(PlannedFault planned) =>
+        planned.At + (planned.For > TimeSpan.Zero ? planned.For : LoadAfterStep);
 
     private static Plan PlanOf(
         RunOptions options, List<PlannedFault> faults, TimeSpan ordinaryUntil, TimeSpan carelessUntil)
