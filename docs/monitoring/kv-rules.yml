@@ -38,7 +38,7 @@ groups:
           severity: critical
         annotations:
           summary: "The ring{{ with $labels.service }} {{ . }}{{ end }}{{ with $labels.namespace }} in {{ . }}{{ end }} is unavailable"
-          description: "Some keys have no majority that reads and stores, or data is lost. 'akka-kv status' gives the reasons, and what to do."
+          description: "Some keys have no majority that reads and stores, no node is ready, or data is lost. 'akka-kv status' gives the reasons, and what to do."
 
       # A rolling restart degrades the ring too. Raise the time if yours takes longer.
       - alert: KvRingDegraded

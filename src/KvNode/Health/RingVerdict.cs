@@ -47,7 +47,7 @@ internal sealed class RingVerdict
 
     public HealthLevel Level =>
         _faulty.Count == 0 ? HealthLevel.Healthy
-        : PartitionsWithoutMajority > 0 || HasLostData ? HealthLevel.Unavailable
+        : PartitionsWithoutMajority > 0 || HasLostData || HasNoReadyMember ? HealthLevel.Unavailable
         : HealthLevel.Degraded;
 
     /// <summary>The name of the <see cref="Level"/>.</summary>
@@ -65,6 +65,10 @@ internal sealed class RingVerdict
     public IEnumerable<MemberHealth> Faulty => _faulty.Values;
 
     private bool HasLostData => _faulty.Keys.Any(node => Has(node, NodeFaults.DataLoss));
+
+    /// <summary>The replicas may all work while no node takes a client's write, as when all clocks refuse.</summary>
+    private bool HasNoReadyMember => _nodes.Where(node => node.IsMember)
+        .All(node => Has(node.Address, NodeFaults.NotReady | NodeFaults.Unreachable | NodeFaults.Dead));
 
     /// <summary>The sum of the nodes' <see cref="AntiEntropyReport.UnsettledTombstones"/>; only reports tell.</summary>
     private long UnsettledTombstones { get; init; }

@@ -70,6 +70,14 @@ public sealed class RingVerdictTests
     }
 
     [Fact]
+    public void A_ring_in_which_no_running_member_is_ready_is_unavailable()
+    {
+        var cluster = Without(Three, "c").With("a:1", Showing["not-ready"]).With("b:1", Showing["not-ready"]);
+
+        Assert.Equal(HealthLevel.Unavailable, RingVerdict.Of(cluster).Level);
+    }
+
+    [Fact]
     public void Every_kind_of_fault_has_one_bit_and_a_row_above()
     {
         Assert.Equal(Enum.GetValues<NodeFaults>().Skip(1), FaultKind.All.Select(kind => kind.Flag).Order());
