@@ -105,7 +105,8 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
             return;
         if (!isServed)
             OnOverload(now);
-        var isLight = Math.Max(request.Load, load) <= Math.Max(_min + Work.Unit, work.Cost);
+        // Half of the last request, and other clients within their shares, may exceed the smallest window.
+        var isLight = Math.Max(request.Load, load) <= Math.Max(_min, work.Cost) + _min / 2;
         if (isServed && (request.IsAlone || isLight))
             LearnBaseline(latency / work.Trips, request.At, now);
 

@@ -55,7 +55,7 @@ public sealed class WindowSizeTests
 
         ring.Link = 700;
 
-        ring.Run(seconds: 15, load: 0.8, nodes: 1);
+        ring.Run(seconds: 10, load: 0.8, nodes: 1);
         Assert.Equal(0, ring.Run(seconds: 10, load: 0.8, nodes: 1).Refused);
     }
 
