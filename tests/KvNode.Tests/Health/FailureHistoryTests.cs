@@ -15,6 +15,7 @@ public sealed class FailureHistoryTests
     [InlineData("6x 2! 6x 2!", true)]
     [InlineData("1x 9_ 1x", false)]
     [InlineData("1x 9_ 1x 9_ 1x", true)]
+    [InlineData("5. 1x 4_ 1x 4_ 1x", true)]
     [InlineData("20x 14!", true)]
     [InlineData("20x 15!", false)]
     [InlineData("20x 15! 1x", true)]

@@ -13,7 +13,7 @@ internal sealed class FailureHistory(string requests)
     /// <summary>Outlasts what a crash of a node, a new connection or a stall of a disk costs.</summary>
     private const int BadSecondsToFault = 10;
 
-    /// <summary>Suffice where requests are rare, if most fail and that takes as long.</summary>
+    /// <summary>Suffice where requests are rare, if a third fails and that takes as long.</summary>
     private const int FewBadSeconds = 3;
 
     private const int GoodSecondsToRecover = 15;
@@ -55,7 +55,7 @@ internal sealed class FailureHistory(string requests)
             return null;
         var bad = _window.Seconds.Where(second => IsBad(second.Counts)).Select(second => second.At).ToList();
         var keepsFailing = bad.Count >= BadSecondsToFault
-            || (total.HaveMostlyFailed && bad.Count >= FewBadSeconds && bad[^1] - bad[0] >= TimeToFault);
+            || (3 * total.Failed >= total.Count && bad.Count >= FewBadSeconds && bad[^1] - bad[0] >= TimeToFault);
         if (!keepsFailing && Symptom is null)
             return null;
         return new Symptom(
