@@ -26,6 +26,9 @@ internal sealed class MergeSource
     /// </summary>
     public int Detail { get; private set; } = 1;
 
+    /// <summary>True: the node is asked only for versions, so its entries cannot be shown.</summary>
+    public bool OmitsValues { get; set; }
+
     public Entry? Head => _at < _rows.Count ? _rows[_at].Entry : null;
 
     /// <summary>The bytes of the value that <see cref="Head"/> has on its node.</summary>
@@ -67,6 +70,15 @@ internal sealed class MergeSource
     /// <summary>Whether the node may have left out a dead entry of the lowest unmerged key.</summary>
     public bool MayHide(Key key) =>
         Head?.Key.Equals(key) == false && _rows[_at].DeadBefore?.Contains(key.Partition) == true;
+
+    /// <summary>Compares two heads of one key. One version has one value, so a tie goes to the head with it.</summary>
+    public bool Supersedes(MergeSource other)
+    {
+        if (OmitsValues == other.OmitsValues)
+            return Head!.Supersedes(other.Head);
+        var (ours, theirs) = (Head!.WithoutValue(), other.Head!.WithoutValue());
+        return OmitsValues ? ours.Supersedes(theirs) : !theirs.Supersedes(ours);
+    }
 
     public void Rewind(Key key, bool includesKey)
     {

@@ -5,7 +5,7 @@ namespace KvNode.Ranges;
 internal sealed class PageDraft(ScanPage page, int maxRows)
 {
     /// <summary>A page also ends once it has skipped this many times its size, omitted values included.</summary>
-    private const int SkippedPages = 8;
+    public const int SkippedPages = 8;
 
     /// <summary>A seek counts as so many rows, since it may be a query to a database.</summary>
     private const int RowsPerSeek = 32;

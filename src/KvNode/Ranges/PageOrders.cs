@@ -32,7 +32,7 @@ internal sealed class PageOrders(
             position ?? request.Start, AfterStart: position is not null && !merge.IncludesPosition(source), request.End,
             LiveAt: request.IsCluster ? null : now, MaxEntries(source, filter), MaxBytes(source))
         {
-            KeysOnly = KeysOnly && !_withoutSizes.Contains(source),
+            KeysOnly = (KeysOnly && !_withoutSizes.Contains(source)) || merge.OmitsValues(source),
             WantsSizes = WantsSizes,
             ScanFilter = filter,
         };
@@ -65,6 +65,12 @@ internal sealed class PageOrders(
         return (int)Math.Clamp(ofFolders, quotas?[source].Entries(merge.Left) ?? left, int.MaxValue);
     }
 
-    /// <summary>Without values, fewer bytes would save no traffic, and only end the node's scan sooner.</summary>
-    private int MaxBytes(int source) => quotas is null || KeysOnly ? settings.ChunkSize : quotas[source].Bytes;
+    private int MaxBytes(int source)
+    {
+        // The node then reads as many values as fill the listing's page.
+        if (merge.OmitsValues(source))
+            return Math.Clamp(settings.Listing.PageSize / PageDraft.SkippedPages, 1, settings.ChunkSize);
+        // Without values, fewer bytes would save no traffic, and only end the node's scan sooner.
+        return quotas is null || KeysOnly ? settings.ChunkSize : quotas[source].Bytes;
+    }
 }

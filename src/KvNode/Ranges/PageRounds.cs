@@ -39,6 +39,8 @@ internal sealed class PageRounds
             ? [.. plan.Sources.Select(peer => peer.Replicas)]
             : [context.ActorOf(RangeReader.Props(plan.Own, keepsSnapshot: true), "reader")];
         var quotas = plan.Request.IsCluster ? plan.Quotas() : null;
+        if (quotas is not null && plan.SourceOfValues(quotas) is { } self)
+            merge.TakeValuesFrom(self);
         _orders = new PageOrders(plan.Request, merge, quotas, plan.Own.Settings, now);
         _wait = new PageWait(plan.Sources.Length, plan.Grace, _faults.AreEnough);
         foreach (var source in _wait.StartWithout(source => plan.Skips(source, Now)))

@@ -41,6 +41,9 @@ internal sealed class RangeMerge(
 
     private int KeysAtOnce => (int)Math.Min(Left, ResolvedIntents.AtOnce);
 
+    /// <summary>One page of versions usually lasts for a listing's whole page, so none is fetched ahead.</summary>
+    private bool LacksVersions => Array.Exists(_sources, static source => source.OmitsValues && source.IsDry);
+
     private bool IsOutOfBudget => budget is not null
         && (budget.IsSpent || Array.Exists(_sources, source => source.IsDry && !budget.AllowsScanAfter(source.Pages)));
 
@@ -50,7 +53,8 @@ internal sealed class RangeMerge(
     /// </summary>
     /// <param name="wasTooSmall">True counts the node as low, however little of its last page is merged.</param>
     public bool WantsPage(int source, bool wasTooSmall = false) => _sources[source] is { HasMore: true } node
-        && (wasTooSmall || node.IsLow) && budget?.AllowsScanAfter(node.Pages) != false;
+        && (wasTooSmall || node.IsLow) && (!node.OmitsValues || LacksVersions)
+        && budget?.AllowsScanAfter(node.Pages) != false;
 
     /// <inheritdoc cref="MergeSource.Next"/>
     public Key? PositionOf(int source) => _sources[source].Next;
@@ -60,6 +64,16 @@ internal sealed class RangeMerge(
 
     /// <inheritdoc cref="MergeSource.Detail"/>
     public int DetailOf(int source) => _sources[source].Detail;
+
+    /// <inheritdoc cref="MergeSource.OmitsValues"/>
+    public bool OmitsValues(int source) => _sources[source].OmitsValues;
+
+    /// <summary>Each other node sends only versions, until it has an entry to show that this node lacks.</summary>
+    public void TakeValuesFrom(int source)
+    {
+        foreach (var other in _sources)
+            other.OmitsValues = other != _sources[source];
+    }
 
     public void Add(int source, ScannedPage page) => _sources[source].Add(page);
 
@@ -78,15 +92,21 @@ internal sealed class RangeMerge(
         var size = 0L;
         while (Left > 0 && Lowest() is { Head: { } head } holder && Intents?.Lacks(head) != true)
         {
-            var (newest, valueSize) = head.Intent is null || Intents is null
-                ? (head, holder.HeadSize)
-                : Intents.InPlaceOf(head);
+            var isResolved = head.Intent is not null && Intents is not null;
+            var (newest, valueSize) = isResolved ? Intents!.InPlaceOf(head) : (head, holder.HeadSize);
             var folder = folders?.FolderOf(newest.Key);
             if (!newest.IsLiveAt(now))
             {
                 if (!TryPassDead(newest.Key, isName: newest.Key.Equals(folder)))
                     break;
                 continue;
+            }
+
+            if (holder.OmitsValues && folder is null && !isResolved)
+            {
+                holder.OmitsValues = false;
+                holder.Rewind(head.Key, includesKey: true);
+                break;
             }
 
             var entry = folder is null ? newest : newest.WithoutValue();
@@ -160,7 +180,7 @@ internal sealed class RangeMerge(
             }
 
             var order = lowest is null ? -1 : head.Key.CompareTo(lowest.Key);
-            if (order < 0 || (order == 0 && head.Supersedes(lowest)))
+            if (order < 0 || (order == 0 && source.Supersedes(holder!)))
                 (holder, lowest) = (source, head);
         }
 

@@ -21,6 +21,12 @@ internal sealed class ListedRing(params Entry[][] stores)
     /// <summary>What a quorum read finds for a key with an intent.</summary>
     public Func<Key, Entry?> Read { get; init; } = key => throw new InvalidOperationException($"{key} has no intent");
 
+    /// <summary>The node that is first asked for values; null = the listing has only their sizes.</summary>
+    public int? SourceOfValues { get; init; }
+
+    /// <summary>The bytes of the values that each node has sent.</summary>
+    public int[] ValueBytes { get; } = new int[stores.Length];
+
     public int Rounds { get; private set; }
 
     /// <summary>The entries that all nodes have sent.</summary>
@@ -59,13 +65,16 @@ internal sealed class ListedRing(params Entry[][] stores)
     private Key? ListPage(FolderRule? folders, int limit, Key? after, List<string> listed)
     {
         var time = TimeSpan.FromMinutes(1);
+        var keysOnly = SourceOfValues is null;
         var request = new RangeEntities(RangeSamples.First, null, limit, IsCluster: true, Quorum.Majority(3), time)
         {
-            Listing = new ListingPage(AfterStart: false, KeysOnly: true) { Folders = folders, WantsSizes = true },
+            Listing = new ListingPage(AfterStart: false, keysOnly) { Folders = folders, WantsSizes = true },
         };
-        var budget = new ListingBudget(ScanLimit, int.MaxValue, MaxScans);
-        var intents = new ResolvedIntents(keysOnly: true);
+        var budget = new ListingBudget(ScanLimit, ListingSettings.Default.PageSize, MaxScans);
+        var intents = new ResolvedIntents(keysOnly);
         var merge = new RangeMerge(_tables.Length, limit, RangeSamples.Now, budget, folders) { Intents = intents };
+        if (SourceOfValues is { } self)
+            merge.TakeValuesFrom(self);
         var orders = new PageOrders(
             request, merge, [.. _tables.Select(_ => new PageQuota(1, _tables.Length, ChunkSize))],
             new RangeSettings(1, ChunkSize, ScanLimit, time, time, time, Threads: 1), RangeSamples.Now);
@@ -77,7 +86,8 @@ internal sealed class ListedRing(params Entry[][] stores)
             else
                 AskAll(orders, after);
             var sizes = new List<int>();
-            listed.AddRange(merge.Take(int.MaxValue, sizes).Select((entry, i) => NameOf(entry, sizes[i], folders)));
+            listed.AddRange(merge.Take(int.MaxValue, sizes)
+                .Select((entry, i) => NameOf(entry, keysOnly ? sizes[i] : entry.Value.Length, folders)));
         }
 
         return merge.HasEnded ? null : Assert.IsType<Key>(merge.Next);
@@ -102,6 +112,7 @@ internal sealed class ListedRing(params Entry[][] stores)
         using var scan = SnapshotScan.Begin(reader, known);
         var page = Carried(scan.Read(known, ScanLimit));
         Sent += page.Entries.Count;
+        ValueBytes[source] += page.Entries.Sum(entry => entry.Value.Length);
         return page;
     }
 }

@@ -39,12 +39,12 @@ public abstract class RangeCoordinatorTest : ActorTest
 
     private protected IActorRef Start(
         long limit = long.MaxValue, Key? end = null, TimeSpan? timeout = null, TimeSpan? idle = null,
-        ListingPage? listing = null)
+        ListingPage? listing = null, bool waitsForAll = false)
     {
         var request = new RangeEntities(
             RangeSamples.First, end, limit, IsCluster: true, Quorum.Majority(3), timeout ?? Long);
         var range = Sys.ActorOf(RangeCoordinator.Props(
-            request with { Listing = listing }, Client.Ref, Stage.Replication,
+            request with { Listing = listing, WaitsForAll = waitsForAll }, Client.Ref, Stage.Replication,
             StoreOf(idle ?? Long, new MemoryTable())));
         return Watch(range);
     }
