@@ -10,6 +10,12 @@ namespace KvHttp.Store;
 /// </summary>
 internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageReader pages, Admission admission)
 {
+    /// <summary>
+    /// Only a full garbage collection frees the buffer of a full page. Idle buffers are outside the memory budget, so
+    /// this pool keeps at most 8 MiB, where the shared one would keep some for each thread.
+    /// </summary>
+    private readonly ArrayPool<byte> _buffers = ArrayPool<byte>.Create(maxArrayLength: 2 << 20, maxArraysPerBucket: 2);
+
     public ValueTask HandleAsync(HttpContext context)
     {
         if (KeysQuery.Parse(context.Request.QueryString.Value, settings.MaxListingLimit, out var query) is { } error)
@@ -48,7 +54,7 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
     private async ValueTask AnswerAsync(HttpContext context, RangeEntities request, ValueEncoding encoding)
     {
         using var lease = admission.Memory.Lease();
-        var body = new ArrayBufferWriter<byte>();
+        using var body = new PooledBuffer(_buffers);
         if (await ReadPageAsync(context, request with { Memory = lease }, encoding, body) is { } failure)
         {
             await EntityReply.WriteAsync(context, request, failure, settings.TimeProvider);
@@ -64,7 +70,7 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
 
     /// <returns>Null when the body holds the page; otherwise why there is none.</returns>
     private async ValueTask<ClientReply?> ReadPageAsync(
-        HttpContext context, RangeEntities request, ValueEncoding encoding, ArrayBufferWriter<byte> body)
+        HttpContext context, RangeEntities request, ValueEncoding encoding, PooledBuffer body)
     {
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
