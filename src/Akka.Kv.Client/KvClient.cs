@@ -212,7 +212,7 @@ public sealed class KvClient : IKvClient, IDisposable
     /// <summary>Like <see cref="ListAsync"/>, but waits for every node that is up.</summary>
     internal IAsyncEnumerable<KvEntry> ListOfAllNodesAsync(string prefix, string? after = null) =>
         new Listing<KvEntry>(Ring, Utf8.CheckPrefix(prefix), ListingForm.Entries) { WaitsForAll = true }
-            .ReadAsync(after, CancellationToken.None);
+            .ReadAheadAsync(after);
 
     /// <summary>Like <see cref="ListKeysAsync"/>, but waits for every node that is up.</summary>
     internal IAsyncEnumerable<KvKeyInfo> ListKeysOfAllNodesAsync(

@@ -56,7 +56,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     private Request RequestFor(Node node, List<BatchSlot> sent) =>
         new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
         {
-            Body = BatchFormat.Write(sent.Select(slot => slot.Operation)),
+            Body = BatchFormat.Write([.. sent.Select(slot => slot.Operation)]),
             IsJson = true,
             NotAfter = BatchExpiry.For(node, ring.Timeouts.Attempt, ring.Clock.Provider),
         };

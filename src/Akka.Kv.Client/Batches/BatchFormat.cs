@@ -5,14 +5,17 @@ namespace Akka.Kv.Client.Batches;
 /// <summary>The body of <c>POST /v0/batch</c> and <c>/v0/transaction</c>, and their answers.</summary>
 internal static class BatchFormat
 {
+    /// <summary>The least that a <see cref="Utf8JsonWriter"/> asks for.</summary>
+    private const int MinBuffer = 256;
+
     /// <summary>An upper bound of an operation's JSON. A character of the key may be escaped as six.</summary>
     public static long SizeOf(KvOperation operation) =>
         (operation.IsBoundedIncrement ? 192 : 128) + (6L * operation.Key.Length)
         + ((operation.Value.Length + 2L) / 3 * 4);
 
-    public static ReadOnlyMemory<byte> Write(IEnumerable<KvOperation> operations)
+    public static ReadOnlyMemory<byte> Write(IReadOnlyList<KvOperation> operations)
     {
-        var buffer = new ArrayBufferWriter<byte>();
+        var buffer = new ArrayBufferWriter<byte>((int)Math.Clamp(operations.Sum(SizeOf), MinBuffer, Array.MaxLength));
         using (var json = new Utf8JsonWriter(buffer))
         {
             json.WriteStartObject();

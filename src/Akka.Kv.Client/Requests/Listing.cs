@@ -22,21 +22,56 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
     /// <summary>True: the pages wait for every node that is up, however slow it is.</summary>
     public bool WaitsForAll { get; init; }
 
+    /// <summary>Asks for a page only when the caller has read the one before.</summary>
     public async IAsyncEnumerable<T> ReadAsync(
         string? after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         CancellationToken? leaving = null;
         do
         {
-            (var entries, after) = await Tracing.TraceAsync("list", () => PageAsync(after, cancellationToken))
-                .ConfigureAwait(false);
-            if ((leaving ??= ring.Pin.Leaving).IsCancellationRequested)
-                throw new KvUnavailableException("The ring was replaced during the listing. Start the listing again.");
+            (var entries, after) = await TracedPageAsync(after, cancellationToken).ConfigureAwait(false);
+            RequireSameRing(leaving ??= ring.Pin.Leaving);
             foreach (var entry in entries)
                 yield return entry;
         }
         while (after is not null);
     }
+
+    /// <summary>Fetches each page while the caller reads the one before.</summary>
+    public async IAsyncEnumerable<T> ReadAheadAsync(string? after)
+    {
+        using var stop = new CancellationTokenSource();
+        CancellationToken? leaving = null;
+        var page = TracedPageAsync(after, stop.Token);
+        try
+        {
+            do
+            {
+                (var entries, after) = await page.ConfigureAwait(false);
+                RequireSameRing(leaving ??= ring.Pin.Leaving);
+                if (after is not null)
+                    page = TracedPageAsync(after, stop.Token);
+                foreach (var entry in entries)
+                    yield return entry;
+            }
+            while (after is not null);
+        }
+        finally
+        {
+            // A caller that stops early needs neither the next page nor its failure.
+            await stop.CancelAsync().ConfigureAwait(false);
+            await ((Task)page).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private static void RequireSameRing(CancellationToken leaving)
+    {
+        if (leaving.IsCancellationRequested)
+            throw new KvUnavailableException("The ring was replaced during the listing. Start the listing again.");
+    }
+
+    private Task<(T[] Entries, string? Next)> TracedPageAsync(string? after, CancellationToken cancellationToken) =>
+        Tracing.TraceAsync("list", () => PageAsync(after, cancellationToken));
 
     private async Task<(T[] Entries, string? Next)> PageAsync(string? after, CancellationToken cancellationToken)
     {

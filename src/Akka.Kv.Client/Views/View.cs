@@ -34,7 +34,7 @@ internal sealed class View : IAsyncDisposable
     /// <exception cref="KvRefusedException">With <see cref="ClosedProblem"/>: the rest cannot be had.</exception>
     public IAsyncEnumerable<KvEntry> ListAsync() =>
         new Listing<KvEntry>(_ring, _prefix, ListingForm.Entries, _id) { WaitsForAll = true }
-            .ReadAsync(after: null, CancellationToken.None);
+            .ReadAheadAsync(after: null);
 
     /// <summary>Blocks, for a process that is about to end.</summary>
     public void Close(TimeSpan limit)

@@ -3,7 +3,7 @@ using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots;
 
-/// <summary>Reads one snapshot, with one compressed part in memory. No line is read before its checksum.</summary>
+/// <summary>Reads one snapshot. No line is read before the checksum of its part.</summary>
 internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotManifest manifest)
 {
     public string Id => id;
@@ -13,34 +13,19 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
     /// <summary>Checks the parts that may hold the prefix, and names each one that is damaged.</summary>
     /// <returns>The number of entries under the prefix.</returns>
     /// <exception cref="InvalidDataException">At least one is damaged.</exception>
-    public long Verify(string prefix, Progress progress)
-    {
-        var parts = PartsFor(prefix);
-        var total = parts.Sum(part => part.Entries);
-        var (read, matching, damaged) = (0L, 0L, 0);
-        progress.Begin("Verifying");
-        foreach (var part in parts)
-        {
-            try
-            {
-                foreach (var item in Checked(part))
-                {
-                    matching += item.Key.StartsWith(prefix, StringComparison.Ordinal) ? 1 : 0;
-                    progress.Show(++read, (double)read / total);
-                }
-            }
-            catch (InvalidDataException e)
-            {
-                damaged++;
-                progress.Note(
-                    $"{e.Message} Its keys run from {Cells.Quote(part.FirstKey)} to {Cells.Quote(part.LastKey)}.");
-            }
-        }
+    public long Verify(string prefix, Progress progress) => CheckParts(prefix, progress, part => Count(part, prefix));
 
-        return damaged == 0 ? matching : throw new InvalidDataException(
-            $"The snapshot {id} is damaged (bad parts: {damaged:N0} of {parts.Count:N0} checked). "
-            + "Use another snapshot, or another copy of this one.");
-    }
+    /// <summary>
+    /// Like <see cref="Verify"/>, but parses a part only if the manifest cannot tell its count. The save has verified
+    /// the lines that a checksum stands for.
+    /// </summary>
+    public long VerifyChecksums(string prefix, Progress progress) => CheckParts(prefix, progress, part =>
+    {
+        if (!part.HoldsOnly(prefix))
+            return Count(part, prefix);
+        Load(part);
+        return part.Entries;
+    });
 
     /// <exception cref="InvalidDataException">While it is read: a part is damaged.</exception>
     public IEnumerable<Item> Read(string prefix) =>
@@ -48,9 +33,53 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
 
     private List<SnapshotPart> PartsFor(string prefix) => [.. manifest.Parts.Where(part => part.MayHold(prefix))];
 
+    private long Count(SnapshotPart part, string prefix) =>
+        Checked(part).LongCount(item => item.Key.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <param name="check">Returns the part's number of entries under the prefix.</param>
+    private long CheckParts(string prefix, Progress progress, Func<SnapshotPart, long> check)
+    {
+        var parts = PartsFor(prefix);
+        var total = parts.Sum(part => part.Entries);
+        var (read, matching, damaged) = (0L, 0L, 0);
+        progress.Begin("Verifying");
+        using var workers = new PartWorkers<CheckResult>(SnapshotPart.AtOnce, Take);
+        foreach (var part in parts)
+            workers.Start(() => TryCheck(part, check));
+        workers.Finish();
+        return damaged == 0 ? matching : throw new InvalidDataException(
+            $"The snapshot {id} is damaged (bad parts: {damaged:N0} of {parts.Count:N0} checked). "
+            + "Use another snapshot, or another copy of this one.");
+
+        void Take(CheckResult result)
+        {
+            read += result.Entries;
+            matching += result.Matching;
+            progress.Show(read, (double)read / total);
+            if (result.Fault is null)
+                return;
+            damaged++;
+            progress.Note(result.Fault);
+        }
+    }
+
+    private static CheckResult TryCheck(SnapshotPart part, Func<SnapshotPart, long> check)
+    {
+        try
+        {
+            return new(part.Entries, check(part), Fault: null);
+        }
+        catch (InvalidDataException e)
+        {
+            var keys = $"Its keys run from {Cells.Quote(part.FirstKey)} to {Cells.Quote(part.LastKey)}.";
+            return new(part.Entries, Matching: 0, $"{e.Message} {keys}");
+        }
+    }
+
     private IEnumerable<Item> Checked(SnapshotPart part)
     {
-        using var items = Unpack(Load(part)).GetEnumerator();
+        using var lines = new GZipStream(new MemoryStream(Load(part)), CompressionMode.Decompress);
+        using var items = new PartLines(lines, manifest.LongestLine).Items().GetEnumerator();
         var (count, last) = (0L, "");
         while (MoveNext(items, part))
         {
@@ -81,17 +110,6 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
             : throw Damage(part, "is damaged: its SHA-256 differs from the manifest's.");
     }
 
-    private IEnumerable<Item> Unpack(byte[] packed)
-    {
-        using var lines = new GZipStream(new MemoryStream(packed), CompressionMode.Decompress);
-        using var text = new InputText(lines, InputEncoding.Named("utf-8"), manifest.LongestLine)
-        {
-            TooLong = $"It is longer than the {manifest.LongestLine:N0} bytes that the manifest allows.",
-        };
-        foreach (var item in JsonLinesInput.Read(text))
-            yield return item;
-    }
-
     private bool MoveNext(IEnumerator<Item> items, SnapshotPart part)
     {
         try
@@ -106,4 +124,6 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
 
     private InvalidDataException Damage(SnapshotPart part, string fault, Exception? cause = null) =>
         new($"{store.PathOf(id, part.Name)} {fault}", cause);
+
+    private sealed record CheckResult(long Entries, long Matching, string? Fault);
 }

@@ -18,7 +18,7 @@ internal sealed class SnapshotRestorer(
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
         await CheckKeysAsync(prefix, canResume);
-        var total = snapshot.Verify(prefix, progress);
+        var total = snapshot.VerifyChecksums(prefix, progress);
         await _ring.WaitForClocksAsync(snapshot.Manifest.LastWrite(), progress.Note);
         // Again, since those two steps can take minutes.
         var hasKeys = await CheckKeysAsync(prefix, canResume);

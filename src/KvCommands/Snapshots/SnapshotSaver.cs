@@ -14,6 +14,9 @@ internal sealed class SnapshotSaver(
 
     public int PartLength { get; init; } = SnapshotPart.FullLength;
 
+    /// <summary>With 1, the listing waits while a part is stored.</summary>
+    public int PartsAtOnce { get; init; } = SnapshotPart.AtOnce;
+
     /// <summary>How long to wait while the ring has no view to spare.</summary>
     public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
 
@@ -55,7 +58,8 @@ internal sealed class SnapshotSaver(
     {
         try
         {
-            using var target = new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength);
+            using var target =
+                new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength, PartsAtOnce);
             progress.Begin("Saving");
             await new Exporter(target, progress).RunAsync(client, entries);
             return Finish(id, target.Describe(identity, start, time.GetUtcNow()) with { WholeTransactions = true });

@@ -1,22 +1,41 @@
-using System.IO.Compression;
 using KvCommands.Bulk.Export;
 
 namespace KvCommands.Snapshots;
 
-/// <summary>Cuts an export into parts. Each is compressed in memory, so no temporary file is needed.</summary>
-/// <param name="write">Stores a file of the snapshot.</param>
-/// <param name="partLength">The bytes of lines after which a part ends.</param>
-internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, string prefix, int partLength)
-    : IExportTarget
+/// <summary>
+/// Cuts an export into parts. Each is compressed in memory, so no temporary file is needed, and is stored while the
+/// next one is listed and compressed.
+/// </summary>
+internal sealed class SnapshotTarget : IExportTarget
 {
+    private readonly Action<string, ArraySegment<byte>> _write;
+    private readonly int _partLength;
     private readonly List<SnapshotPart> _parts = [];
-    private readonly MemoryStream _packed = new();
-    private ExportState _reached = new(prefix, FileFormat.Jsonl);
+    private readonly PartWorkers<SnapshotPart> _workers;
+
+    /// <summary>Used in turn. The workers return only when the next one is free.</summary>
+    private readonly PartBuffer?[] _buffers;
+
+    private Task _lastWrite = Task.CompletedTask;
+    private ExportState _reached;
     private IReadOnlyList<string> _leftOut = [];
     private OpenPart? _open;
+    private int _begun;
     private int _longestLine;
 
-    public ExportState Start => new(prefix, FileFormat.Jsonl);
+    /// <param name="write">Stores a file. Is called for one part at a time, and never after it has failed.</param>
+    /// <param name="partLength">The bytes of lines after which a part ends.</param>
+    public SnapshotTarget(Action<string, ArraySegment<byte>> write, string prefix, int partLength, int partsAtOnce)
+    {
+        _write = write;
+        _partLength = partLength;
+        _workers = new(partsAtOnce, _parts.Add);
+        _buffers = new PartBuffer?[partsAtOnce];
+        Start = new(prefix, FileFormat.Jsonl);
+        _reached = Start;
+    }
+
+    public ExportState Start { get; }
 
     public bool IsTerminal => false;
 
@@ -28,21 +47,25 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
         _leftOut = reached.LeftOut;
         if (lines.IsEmpty)
             return;
-        _open ??= new(new(_packed, CompressionLevel.Optimal, leaveOpen: true), FirstKeyOf(lines), _reached);
+        _open ??= BeginPart(FirstKeyOf(lines));
         _open.Lines.Write(lines);
         _reached = reached;
         foreach (var line in lines.Split((byte)'\n'))
             _longestLine = Math.Max(_longestLine, lines[line].Length);
-        if (reached.Length - _open.Before.Length >= partLength)
+        if (reached.Length - _open.Before.Length >= _partLength)
             EndPart();
     }
 
-    public void Complete() => EndPart();
+    public void Complete()
+    {
+        EndPart();
+        _workers.Finish();
+    }
 
     public SnapshotManifest Describe(string? ring, DateTimeOffset start, DateTimeOffset end) => new()
     {
         Ring = ring,
-        Prefix = prefix,
+        Prefix = Start.Prefix,
         StartedAt = start,
         EndedAt = end,
         LeftOut = _leftOut,
@@ -52,7 +75,12 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
         Parts = _parts,
     };
 
-    public void Dispose() => _open?.Lines.Dispose();
+    public void Dispose()
+    {
+        _workers.Dispose();
+        foreach (var buffer in _buffers)
+            buffer?.Dispose();
+    }
 
     private static string FirstKeyOf(ReadOnlySpan<byte> lines)
     {
@@ -61,19 +89,32 @@ internal sealed class SnapshotTarget(Action<string, ArraySegment<byte>> write, s
         return line.RootElement.GetProperty("key").GetString()!;
     }
 
-    private void EndPart()
+    private OpenPart BeginPart(string firstKey)
     {
-        if (_open is not var (lines, firstKey, before))
-            return;
-        lines.Dispose();
-        var name = SnapshotNames.Part(_parts.Count + 1);
-        var content = new ArraySegment<byte>(_packed.GetBuffer(), 0, (int)_packed.Length);
-        write(name, content);
-        var entries = _reached.Entries - before.Entries;
-        _parts.Add(new(name, firstKey, _reached.After!, entries, content.Count, SnapshotPart.ChecksumOf(content)));
-        _packed.SetLength(0);
-        _open = null;
+        _begun++;
+        // The last block of lines goes beyond the part's length.
+        var buffer = _buffers[_begun % _buffers.Length] ??= new(_partLength + (_partLength / 8));
+        return new(SnapshotNames.Part(_begun), buffer, firstKey, _reached);
     }
 
-    private sealed record OpenPart(GZipStream Lines, string FirstKey, ExportState Before);
+    private void EndPart()
+    {
+        if (_open is not { } part)
+            return;
+        _open = null;
+        var (reached, previous) = (_reached, _lastWrite);
+        _lastWrite = _workers.Start(() => Store(part, reached, previous));
+    }
+
+    private SnapshotPart Store(OpenPart part, ExportState reached, Task previous)
+    {
+        var content = part.Lines.Pack();
+        var checksum = SnapshotPart.ChecksumOf(content);
+        previous.GetAwaiter().GetResult();
+        _write(part.Name, content);
+        var entries = reached.Entries - part.Before.Entries;
+        return new(part.Name, part.FirstKey, reached.After!, entries, content.Count, checksum);
+    }
+
+    private sealed record OpenPart(string Name, PartBuffer Lines, string FirstKey, ExportState Before);
 }

@@ -55,7 +55,7 @@ public sealed class DamageTests : SnapshotTest
 
         ReplaceLastPart(await Save(), packed.ToArray());
 
-        await AssertRefused($"{LastPart} {fault}");
+        await AssertFoundByParsing($"{LastPart} {fault}");
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class DamageTests : SnapshotTest
     {
         ReplaceLastPart(await Save(), "plain text"u8.ToArray());
 
-        await AssertRefused($"{LastPart} is not text compressed with gzip");
+        await AssertFoundByParsing($"{LastPart} is not text compressed with gzip");
     }
 
     [Fact]
@@ -84,6 +84,14 @@ public sealed class DamageTests : SnapshotTest
         var manifest = saved.Manifest with { Parts = parts, Entries = parts.Sum(part => part.Entries) };
         Store.Write(saved.Id, LastPart, content);
         Store.Write(saved.Id, SnapshotNames.Manifest, manifest.ToJson());
+    }
+
+    private async Task AssertFoundByParsing(string message)
+    {
+        var snapshot = Catalog.Open(null, Said.WriteLine);
+        Assert.Throws<InvalidDataException>(() => snapshot.Verify("", new(Said, false, Time)));
+        Assert.Contains(message, Said.ToString());
+        Assert.Contains(message, (await Assert.ThrowsAsync<InvalidDataException>(() => Restore())).Message);
     }
 
     private async Task AssertRefused(string message)

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace KvCommands.Tests.Snapshots;
 
 public sealed class RestoreTests : SnapshotTest
@@ -72,6 +74,31 @@ public sealed class RestoreTests : SnapshotTest
     }
 
     [Fact]
+    public async Task The_state_of_a_release_that_hashed_the_values_is_resumed_more_than_once()
+    {
+        const string ReleasedDigest = "09180A3FB0AD0697475CDEAF80450862CCBE198AB60DDE18423B907166D371D3";
+        await Save();
+        await Interrupt();
+        Assert.NotEqual(ReleasedDigest, State.Load()!.Done.Digest);
+        var state = JsonNode.Parse(File.ReadAllText(State.Path))!.AsObject();
+        Assert.True(state.Remove("omitsValues"));
+        state["done"]!["digest"] = ReleasedDigest;
+        File.WriteAllText(State.Path, state.ToJsonString());
+
+        await Interrupt(new(Resume: true));
+
+        Assert.Equal(2048, (await Restore(new(Resume: true))).Earlier);
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Theory]
+    [InlineData("", 3000)]
+    [InlineData("k1", 1000)]
+    [InlineData("x", 0)]
+    public async Task The_check_before_a_restore_counts_the_entries_of_its_prefix(string prefix, int count) =>
+        Assert.Equal(count, (await Save()).VerifyChecksums(prefix, new(Said, false, Time)));
+
+    [Fact]
     public async Task A_restore_is_not_resumed_with_another_snapshot_or_ring()
     {
         var first = await Save();
@@ -118,10 +145,10 @@ public sealed class RestoreTests : SnapshotTest
         Assert.Equal(3000, (await restore.WaitAsync(TimeSpan.FromMinutes(1))).Written);
     }
 
-    private async Task Interrupt()
+    private async Task Interrupt(RestoreSettings? settings = null)
     {
         Target.Fault = (key, _) => key == "k2500" ? 413 : null;
-        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Restore());
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Restore(settings));
         Assert.Matches("'k2500'.*kv.http.max-value-size", failure.Message);
         Target.Fault = (_, _) => null;
     }

@@ -14,6 +14,55 @@ public sealed class SaveTests : SnapshotTest
     }
 
     [Fact]
+    public async Task A_listing_that_fails_during_an_upload_leaves_no_part_behind()
+    {
+        Views.AreNeeded = true;
+        Source.RefusedAfter = "k1500";
+        var hasOutlastedListing = false;
+        var store = Writing(
+            "00001.jsonl.gz",
+            () => hasOutlastedListing = SpinWait.SpinUntil(() => Views.Open.IsEmpty, Eventually.Patience));
+
+        await Assert.ThrowsAsync<KvRefusedException>(() => Save(store: store));
+
+        Assert.True(hasOutlastedListing);
+        Assert.Empty(Store.Folders());
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task A_failed_upload_fails_the_save_and_is_its_last(int part)
+    {
+        var good = await Save();
+        var writes = 0;
+        var store = Writing("", () =>
+        {
+            if (Interlocked.Increment(ref writes) == part)
+                throw new IOException("Refused.");
+        });
+
+        Assert.Equal("Refused.", (await Assert.ThrowsAsync<IOException>(() => Save(store: store))).Message);
+
+        Assert.Equal(part, writes);
+        Assert.Equal([good.Id], Ids);
+    }
+
+    [Fact]
+    public async Task A_save_asks_for_one_page_ahead_whose_failure_waits_its_turn()
+    {
+        Source.RefusedAfter = "k0500";
+        using var client = new KvClient(new KvClientOptions().WithNodes(Source.Urls), new HttpClient(Views));
+        var listing = new WholeListing(client, "", WholeListing.DefaultTimeout, Said.WriteLine, Time);
+
+        var last = await listing.RunAsync((entries, _) => entries.ElementAtAsync(999).AsTask());
+
+        Assert.Equal("k0999", last.Key);
+        Assert.Equal(2, Source.PageQueries.Count(query => query.Contains("values=1")));
+    }
+
+    [Fact]
     public async Task The_last_snapshot_of_an_emptied_ring_outlives_any_number_of_saves()
     {
         var good = await Save(keep: 1);

@@ -28,6 +28,11 @@ public abstract class SnapshotTest : IDisposable
     /// <summary>Jumps over the client's pauses, which are tasks. All other timers wait for the test.</summary>
     internal SkippingClock Time { get; } = new(timer => timer.State is Task, Samples.Now);
 
+    /// <summary>1 lets a test act at a known point of the listing, when a part is written.</summary>
+    internal int PartsAtOnce { get; set; } = SnapshotPart.AtOnce;
+
+    internal StateFile<ImportState> State => new(Path.Combine(_folder.FullName, "state"), Time);
+
     internal StringWriter Said { get; } = new();
 
     internal FolderStore Store => new(Path.Combine(_folder.FullName, "place"));
@@ -68,6 +73,7 @@ public abstract class SnapshotTest : IDisposable
         var saver = Saver = new SnapshotSaver(client, ring, store ?? Store, new(Said, false, Time), Time)
         {
             PartLength = 100_000,
+            PartsAtOnce = PartsAtOnce,
         };
         var saved = await saver.SaveAsync(prefix, chance: 0);
         saver.Prune(saved.Id, new(keep, KeepFor: null));
@@ -79,8 +85,7 @@ public abstract class SnapshotTest : IDisposable
     {
         using var client = Target.Connect();
         using var probe = Target.Probe();
-        var state = new StateFile<ImportState>(Path.Combine(_folder.FullName, "state"), Time);
         var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
-        return await restorer.RunAsync(new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine), state);
+        return await restorer.RunAsync(new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine), State);
     }
 }

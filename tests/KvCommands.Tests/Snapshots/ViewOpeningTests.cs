@@ -5,6 +5,8 @@ namespace KvCommands.Tests.Snapshots;
 /// <summary>Rings that need no view, or have none to spare.</summary>
 public sealed class ViewOpeningTests : SnapshotTest
 {
+    public ViewOpeningTests() => PartsAtOnce = 1;
+
     [Theory]
     [InlineData(409, "view-not-needed", "")]
     [InlineData(400, "no-such-route", "/v0/view is not a route of this API")]

@@ -5,7 +5,11 @@ namespace KvCommands.Tests.Snapshots;
 /// <summary>A save writes its first two parts between pages, and its third after the last one.</summary>
 public sealed class ViewTests : SnapshotTest
 {
-    public ViewTests() => Views.AreNeeded = true;
+    public ViewTests()
+    {
+        Views.AreNeeded = true;
+        PartsAtOnce = 1;
+    }
 
     [Fact]
     public async Task The_view_is_closed_before_the_last_part_is_written()

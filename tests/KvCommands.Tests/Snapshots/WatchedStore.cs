@@ -3,6 +3,8 @@ namespace KvCommands.Tests.Snapshots;
 /// <summary>A folder of limited size whose files bear the test's time. A test can act before each call.</summary>
 internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISnapshotStore
 {
+    private readonly Lock _reads = new();
+
     public long Capacity { get; init; } = long.MaxValue;
 
     /// <summary>Gets the call, as in "write ID/FILE".</summary>
@@ -20,7 +22,8 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
 
     public FileContent? Read(string id, string file, long limit)
     {
-        Before($"read {id}/{file}");
+        lock (_reads)
+            Before($"read {id}/{file}");
         return folder.Read(id, file, limit);
     }
 

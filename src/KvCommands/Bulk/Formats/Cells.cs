@@ -1,3 +1,5 @@
+using System.Buffers;
+
 namespace KvCommands.Bulk.Formats;
 
 /// <summary>How all formats spell bytes and times. A <see cref="FormatException"/> is for the user.</summary>
@@ -13,12 +15,16 @@ internal static class Cells
            select $"yyyy-MM-dd{separator}{time}{zone}",
     ];
 
+    /// <summary>Unicode has no control character beyond U+009F.</summary>
+    private static readonly SearchValues<char> Controls = SearchValues.Create(
+        string.Concat(Enumerable.Range(0, 0xA0).Select(code => (char)code).Where(char.IsControl).Except("\t\r\n")));
+
     public static UTF8Encoding Utf8 { get; } = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     /// <returns>Null if the value is better written as Base64.</returns>
     public static string? AsText(byte[] value) =>
         System.Text.Unicode.Utf8.IsValid(value) && Utf8.GetString(value) is var text
-        && !text.Any(c => char.IsControl(c) && c is not ('\t' or '\r' or '\n'))
+        && !text.AsSpan().ContainsAny(Controls)
             ? text
             : null;
 

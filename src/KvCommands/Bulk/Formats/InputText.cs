@@ -46,7 +46,7 @@ internal sealed class InputText : TextReader
     public long BytesRead { get; private set; }
 
     /// <summary>The problem of a record beyond <see cref="MaxRecordSize"/>.</summary>
-    public string TooLong { get; init; }
+    public string TooLong { get; }
 
     /// <summary>In an input without bad bytes, their mark is a character like any other.</summary>
     public bool IsUndecodable(ReadOnlySpan<char> text) => _hasBadBytes && text.Contains(InputEncoding.Undecodable);

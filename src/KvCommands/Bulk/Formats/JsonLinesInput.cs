@@ -8,9 +8,6 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
     private readonly Lazy<string?> _layoutAdvice = new(() => JsonLayout.AdviceOn(text));
     private bool _lacksKeys;
 
-    /// <summary>Reads the lines that an <see cref="EntryWriter"/> has written, which cause no notes.</summary>
-    public static IEnumerable<Item> Read(InputText text) => new JsonLinesInput(text, ValueForm.Text, _ => { }).Items();
-
     public IEnumerable<Item> Items()
     {
         for (var number = 1L; text.NextLine(out var isWhole) is { } line; number++)

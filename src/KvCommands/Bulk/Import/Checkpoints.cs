@@ -23,6 +23,9 @@ internal sealed class Checkpoints(
     private ImportState? _state;
     private bool _cannotSave;
 
+    /// <summary>A snapshot's id and checksums already vouch for its values.</summary>
+    private bool _omitsValues = settings.Snapshot is not null;
+
     public bool CanResume => file is { Exists: true };
 
     /// <summary>Passes over what an earlier run has done, or forgets that run.</summary>
@@ -40,6 +43,7 @@ internal sealed class Checkpoints(
         {
             CheckOptions(saved);
             ring = ring.Continue(saved.Ring);
+            _omitsValues = saved.OmitsValues;
         }
 
         // Starting over does not take the earlier run's puts back.
@@ -50,7 +54,10 @@ internal sealed class Checkpoints(
 
         // On disk before the first put, since the process may be killed while a node holds that.
         _state = new(
-            settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite, settings.Snapshot);
+            settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite, settings.Snapshot)
+        {
+            OmitsValues = _omitsValues,
+        };
         Save();
         return _records;
     }
@@ -67,7 +74,8 @@ internal sealed class Checkpoints(
         }
 
         _pending.Write(MemoryMarshal.AsBytes(item.Key.AsSpan()));
-        _pending.Write(item.Value);
+        if (!_omitsValues)
+            _pending.Write(item.Value);
         if (_pending.WrittenCount >= 1 << 16)
             HashPending();
     }

@@ -6,7 +6,11 @@ namespace KvCommands.Bulk.Import;
 /// does not get to record those that it had under way.
 /// </param>
 internal sealed record ImportState(
-    string Prefix, bool NoOverwrite, RingFingerprint Ring, ImportPosition Done, bool InDoubt, string? Snapshot = null);
+    string Prefix, bool NoOverwrite, RingFingerprint Ring, ImportPosition Done, bool InDoubt, string? Snapshot = null)
+{
+    /// <summary>True: the digest covers only the lengths of the values. Earlier releases do not write this.</summary>
+    public bool OmitsValues { get; init; }
+}
 
 /// <summary>A point in an input.</summary>
 /// <param name="Records">The records before it, whether they were written or not.</param>

@@ -99,8 +99,7 @@ internal sealed record SnapshotManifest
             return $"{name} cannot have {part.Size:N0} bytes";
         if (part.Entries is < 1 or > SnapshotPart.FullLength)
             return $"{name} cannot have {part.Entries:N0} entries";
-        if (!part.FirstKey.StartsWith(Prefix, StringComparison.Ordinal)
-            || !part.LastKey.StartsWith(Prefix, StringComparison.Ordinal))
+        if (!part.HoldsOnly(Prefix))
             return $"the keys of {name} lie outside the prefix";
         var follows = index == 0 || SnapshotPart.Precedes(Parts[index - 1].LastKey, part.FirstKey);
         return follows && !SnapshotPart.Precedes(part.LastKey, part.FirstKey)

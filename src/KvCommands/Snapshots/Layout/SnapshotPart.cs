@@ -11,6 +11,9 @@ internal sealed record SnapshotPart(
     /// <summary>A part ends with the block of lines that reaches this many bytes, before compression.</summary>
     public const int FullLength = 16 << 20;
 
+    /// <summary>How many parts a command works on at once, and so holds in memory.</summary>
+    public const int AtOnce = 2;
+
     public static string ChecksumOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
     /// <summary>The ring sorts by UTF-8, which differs from the order of .NET's strings beyond U+FFFF.</summary>
@@ -19,6 +22,9 @@ internal sealed record SnapshotPart(
 
     public bool MayHold(string prefix) => FirstKey.StartsWith(prefix, StringComparison.Ordinal)
         || (Precedes(FirstKey, prefix) && !Precedes(LastKey, prefix));
+
+    public bool HoldsOnly(string prefix) =>
+        FirstKey.StartsWith(prefix, StringComparison.Ordinal) && LastKey.StartsWith(prefix, StringComparison.Ordinal);
 
     /// <param name="found">The size of the file; null if there is none.</param>
     /// <returns>What is wrong, to follow the file's name; null if nothing.</returns>
