@@ -5,6 +5,7 @@ using KvBench.Comparison;
 using KvBench.Growth;
 using KvBench.Overload;
 using KvBench.Rates;
+using KvBench.Snapshots;
 using KvBench.Transfers;
 using KvBench.Volume;
 
@@ -16,7 +17,7 @@ var root = ComparisonCommand.Create();
 Command[] careful =
 [
     RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(),
-    VolumeCommand.Create(),
+    VolumeCommand.Create(), SnapshotCommand.Create(),
 ];
 foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);
