@@ -17,7 +17,15 @@ internal sealed class VersionTable(int size)
 
     private readonly ulong[] _versions = GC.AllocateArray<ulong>(Math.Max(1, size / SetSize) * Ways, pinned: true);
 
+    private readonly int _firstSets = Math.Max(1, CacheGrowth.FirstSize(size) / SetSize);
+
+    /// <summary>How many times the first sets are in use: a power of two.</summary>
+    private int _parts = 1;
+
     private uint _evictions;
+
+    /// <summary>The bytes that may have been touched: see <see cref="CacheGrowth"/>.</summary>
+    public int BytesInUse => _parts * _firstSets * SetSize;
 
     /// <returns><see cref="Version.None"/> if the key is unknown.</returns>
     public Version Find(Key key) => SlotOf(key) is var slot and >= 0 ? new Version(_versions[slot]) : Version.None;
@@ -27,7 +35,9 @@ internal sealed class VersionTable(int size)
         var slot = SlotOf(key);
         if (slot < 0)
         {
-            var free = _versions.AsSpan(SetOf(key), Ways).IndexOf(Version.None.Value);
+            var free = FreeWayOf(key);
+            if (free < 0 && TryGrow())
+                free = FreeWayOf(key);
             slot = SetOf(key) + (free >= 0 ? free : (int)(_evictions++ % Ways));
         }
 
@@ -40,10 +50,32 @@ internal sealed class VersionTable(int size)
             _versions[slot] = Version.None.Value;
     }
 
-    /// <summary>Bits of the hash that choose neither the set nor the partition, and hardly the shard.</summary>
+    /// <summary>Bits of the hash that choose no partition, no set within a part, and hardly the shard.</summary>
     private static ushort TagOf(Key key) => (ushort)(key.Hash >> 40);
 
-    private int SetOf(Key key) => (int)((uint)key.Hash % (uint)(_tags.Length / Ways)) * Ways;
+    /// <summary>The tag chooses the part, since it is all that <see cref="TryGrow"/> knows of a key.</summary>
+    private int SetOf(Key key) =>
+        ((TagOf(key) & (_parts - 1)) * _firstSets + (int)((uint)key.Hash % (uint)_firstSets)) * Ways;
+
+    private int FreeWayOf(Key key) => _versions.AsSpan(SetOf(key), Ways).IndexOf(Version.None.Value);
+
+    /// <summary>Splits each set in two. Both keep all tags in place, so no key's slot is hidden by another.</summary>
+    private bool TryGrow()
+    {
+        var used = _parts * _firstSets * Ways;
+        if (2 * used > _tags.Length)
+            return false;
+        Array.Copy(_tags, 0, _tags, used, used);
+        Array.Copy(_versions, 0, _versions, used, used);
+        for (var slot = 0; slot < used; slot++)
+        {
+            var stays = (_tags[slot] & _parts) == 0;
+            _versions[stays ? used + slot : slot] = Version.None.Value;
+        }
+
+        _parts *= 2;
+        return true;
+    }
 
     private int SlotOf(Key key)
     {
