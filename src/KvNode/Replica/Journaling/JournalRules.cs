@@ -8,6 +8,9 @@ namespace KvNode.Replica.Journaling;
 /// <param name="headStart">The share of that number, 0 to 1, by which the first flush comes early.</param>
 internal sealed class JournalRules(long flushAfter, double headStart)
 {
+    /// <summary>A replay's duration depends more on its commits than on their entries.</summary>
+    private readonly long _maxCommits = MaxCommitsOf(flushAfter);
+
     /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
     private List<JournalRefusal> _unsure = [];
 
@@ -15,6 +18,7 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     private bool _isTrimStale;
 
     private long _unflushed = (long)(flushAfter * headStart);
+    private long _commits = (long)(MaxCommitsOf(flushAfter) * headStart);
     private string? _failure;
 
     public JournalStage Stage { get; private set; } = JournalStage.Opening;
@@ -78,9 +82,11 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     public bool OnApplied(long entries, bool stateWantsFlush)
     {
         _unflushed += entries;
-        if (_unflushed < flushAfter && !stateWantsFlush)
+        _commits++;
+        if (_unflushed < flushAfter && _commits < _maxCommits && !stateWantsFlush)
             return false;
         _unflushed = 0;
+        _commits = 0;
         return true;
     }
 
@@ -108,6 +114,8 @@ internal sealed class JournalRules(long flushAfter, double headStart)
             kept.Min(promise => promise.SequenceNr) - 1,
             [.. staying.Select(promise => Entry.Promise(promise.Key, promise.Ballot))]);
     }
+
+    private static long MaxCommitsOf(long flushAfter) => Math.Max(50_000, flushAfter / 4);
 }
 
 internal enum JournalStage

@@ -12,8 +12,8 @@ internal sealed class PackedDigests
 {
     private const int Overhead = sizeof(ushort) + DigestRow.Size;
 
-    /// <summary>Holds the default flush of 50,000 entries with short keys, and fits a buffer of 2 MiB.</summary>
-    private const int MaxBytes = 3 << 19;
+    /// <summary>Holds the default flush of 200,000 entries with short keys, and fits a buffer of 8 MiB.</summary>
+    private const int MaxBytes = 3 << 21;
 
     private readonly ArrayBufferWriter<byte> _bytes = new();
     private readonly List<(ulong Hash, int Offset)> _order = [];

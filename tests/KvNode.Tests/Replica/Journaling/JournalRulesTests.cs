@@ -61,6 +61,18 @@ public sealed class JournalRulesTests
     }
 
     [Theory]
+    [InlineData(200_000, 0, new[] { 50_000, 100_000 })]
+    [InlineData(200_000, 0.5, new[] { 25_000, 75_000 })]
+    [InlineData(400_000, 0, new[] { 100_000 })]
+    [InlineData(50_000, 0, new[] { 50_000, 100_000 })]
+    public void Many_small_commits_are_flushed_sooner(int flushAfter, double headStart, int[] due)
+    {
+        var rules = new JournalRules(flushAfter, headStart);
+
+        Assert.Equal(due, Enumerable.Range(1, 100_000).Where(_ => rules.OnApplied(1, false)).ToArray());
+    }
+
+    [Theory]
     [InlineData("", false)]
     [InlineData("recovered", true)]
     [InlineData("recovered failed", false)]
