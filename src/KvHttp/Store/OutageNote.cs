@@ -5,6 +5,6 @@ internal static class OutageNote
 {
     public static ClientReply AddTo(ClientReply reply, HttpSettings settings) =>
         reply is NotEnoughReplicas few && settings.Outage() is { } outage
-            ? few with { Detail = $"{few.Detail}. {outage.Explanation}" }
+            ? few with { Detail = $"{few.Detail.TrimEnd('.')}. {outage.Explanation}" }
             : reply;
 }

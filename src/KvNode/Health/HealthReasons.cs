@@ -39,6 +39,8 @@ internal static class HealthReasons
             {
                 [] => "",
                 [var only] => $" ({only.Detail})",
+                // Such details name other nodes, so several in a row cannot be told apart.
+                [var first, ..] when FaultKind.Symptoms.HasFlag(kind.Flag) => $" (at {first.Node}, {first.Detail})",
                 _ => $" ({Some(details.Select(one => $"{one.Node}: {one.Detail}"))})",
             };
         return new HealthReason(kind.Code, names, message, kind.Remedy);

@@ -93,11 +93,19 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
         var faults =
             from member in verdict.Faulty
             from fault in member.Faults
-            let silence = fault.Kind == FaultKind.Unreachable ? peers.FindOther(member.Address)?.Silence : null
-            select new Sighting(member.Address, fault.Kind.Code, now - (silence ?? TimeSpan.Zero));
+            select new Sighting(member.Address, fault.Kind.Code, now - AgeOfNew(member.Address, fault.Kind));
         if (verdict.PartitionsWithoutMajority > 0)
             faults = faults.Append(new Sighting(peers.Self.Member.Address, RingVerdict.NoMajority, now));
         _sightings = _sightings.Next([.. symptoms, .. faults]);
+    }
+
+    /// <summary>How long a fault has lasted when it is first seen.</summary>
+    private TimeSpan AgeOfNew(string node, FaultKind kind)
+    {
+        if (replication.Peers.FindOther(node) is { } peer)
+            return kind == FaultKind.Unreachable ? peer.Silence : TimeSpan.Zero;
+        var isProbed = !Commits.HasOnlyFailed && Array.Exists(_probed, fault => fault.Kind == kind);
+        return isProbed ? ProbeHistory.TimeToFault : TimeSpan.Zero;
     }
 
     private NodeCondition ReadCondition(string self)

@@ -15,6 +15,7 @@ using KvNode.Requests;
 using KvNode.Runtime;
 using KvNode.Storage;
 using KvNode.Watches;
+using KvPlatform;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
@@ -81,6 +82,10 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         if (!settings.Http.Enabled)
             return null;
         FailureAssemblies.Load();
+        // Kestrel retries a failed accept in silence, and a request that never arrives is counted nowhere.
+        node.Status.AddCheck(static () => DescriptorShortage.IsPresent()
+            ? "this node has run out of file descriptors, and accepts no connections; raise its limit of open files"
+            : null);
         node.Meter.CreateObservableCounter(
             "kv.admission.refusals", () => node.Refusals.Total, "{request}",
             "Requests that have waited for admission in vain.");
