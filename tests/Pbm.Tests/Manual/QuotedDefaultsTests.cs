@@ -6,7 +6,7 @@ namespace Pbm.Tests.Manual;
 /// <summary>The prose quotes a default as "2 s (`kv.some.key`)" or as "`kv.some.key` (2 s)".</summary>
 public sealed class QuotedDefaultsTests
 {
-    private const string Amount = @"(?<number>\d[\d,.]*)(\s(?<unit>[KMG]iB|ms|s|m|h|d)(inutes|ours|ays|/s)?)?";
+    private const string Amount = @"\b(?<number>\d[\d,.]*)(\s(?<unit>[KMG]iB|ms|s|m|h|d)(inutes|ours|ays|/s)?)?";
     private const string Key = @"`(?<key>kv\.[a-z.-]+)`";
 
     [Fact]
