@@ -1,6 +1,7 @@
 using System.Net.ServerSentEvents;
 using System.Text;
 using KvTesting.Load;
+using KvTesting.Network;
 
 namespace KvWeb.Tests;
 
@@ -19,7 +20,7 @@ public sealed class WatchClientTests(WebCluster cluster)
         await using var open = await cluster.Open();
         await ReachesAllPeers();
         await Write("followed/kept", "1");
-        await Follow(open.Page);
+        await Follow(open.Page, "followed/");
         using var before = Curl(lastId: "");
         await BothReach("followed/kept=1", open.Page, before);
         await Write("followed/gone", "2");
@@ -38,26 +39,69 @@ public sealed class WatchClientTests(WebCluster cluster)
         Assert.Equal((1, 1), (await open.Page.EvaluateAsync<int>("resets"), CopyOf(before, after).Resets));
     }
 
-    private static async Task Follow(IPage page)
+    [Fact]
+    public async Task The_example_warns_of_a_silent_stream_and_resumes_on_another_connection()
+    {
+        using var proxy = SilenceFirstStreamWith("silent/late");
+        await using var open = await cluster.Open(new Uri($"http://{proxy.Address}/"));
+        await ReachesAllPeers();
+        await Write("silent/kept", "1");
+        await Follow(open.Page, "silent/");
+        await BrowserReaches("silent/kept=1", open.Page);
+
+        await Write("silent/late", "2");
+
+        await BrowserReaches("silent/kept=1 silent/late=2", open.Page);
+        Assert.Equal(1, await open.Page.EvaluateAsync<int>("resets"));
+        Assert.True(await open.Page.EvaluateAsync<bool>("window.hasWarned"));
+    }
+
+    /// <summary>From this key's event on, the connection stays open but delivers nothing.</summary>
+    private TcpProxy SilenceFirstStreamWith(string key)
+    {
+        var sightings = 0;
+        var change = $"data: {{\"key\":\"{key}\"";
+        return new TcpProxy(() =>
+        {
+            var isSilent = false;
+            return new Route(Served.HttpPort)
+            {
+                ToCaller = (bytes, _) =>
+                {
+                    isSilent |= Encoding.UTF8.GetString(bytes).Contains(change, StringComparison.Ordinal)
+                        && Interlocked.Increment(ref sightings) == 1;
+                    return Task.FromResult<byte[]>(isSilent ? [] : bytes);
+                },
+            };
+        });
+    }
+
+    private static async Task Follow(IPage page, string prefix)
     {
         var manual = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/use/watches.md"));
         await page.EvaluateAsync($$"""
             () => {
               window.resets = 0;
+              window.hasWarned = false;
               class EventSource extends window.EventSource {
                 constructor(url) { super(url); this.addEventListener('reset', () => resets++); }
               }
               {{manual.Split("```js")[1].Split("```")[0]}}
-              follow('followed/', copy =>
-                window.followed = [...copy.values()].map(e => `${e.key}=${e.text}`).sort().join(' '));
+              follow(
+                '{{prefix}}',
+                copy => window.followed = [...copy.values()].map(e => `${e.key}=${e.text}`).sort().join(' '),
+                () => window.hasWarned = true);
             }
             """);
     }
 
-    private static async Task BothReach(string expected, IPage page, params ChildProcess[] curls)
-    {
+    private static async Task BrowserReaches(string expected, IPage page) =>
         await Eventually.Holds(
             () => page.EvaluateAsync<string>("window.followed"), copy => copy == expected, "Chromium's copy", Patience);
+
+    private static async Task BothReach(string expected, IPage page, params ChildProcess[] curls)
+    {
+        await BrowserReaches(expected, page);
         await Eventually.Holds(
             () => Task.FromResult(CopyOf(curls)), copy => copy.IsSynced && copy.ToString() == expected, "curl's copy",
             Patience);

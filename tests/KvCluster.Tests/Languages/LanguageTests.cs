@@ -22,23 +22,34 @@ public sealed class LanguageTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
-    [Needs(Need.TypeScript)]
-    public async Task The_TypeScript_examples_compile_and_print_what_the_manual_says()
+    [Needs(Need.Python)]
+    public async Task The_Python_examples_print_what_the_manual_says()
     {
-        _folder.Write("example.ts", LanguagesPage.Examples("ts"));
+        _folder.Write("example.py", LanguagesPage.Examples);
 
-        await _folder.CheckTypes("example.ts");
-
-        Assert.Equal(LanguagesPage.Output, await _folder.Run("example.ts"));
+        Assert.Equal(LanguagesPage.Output, await _folder.Run("example.py"));
     }
 
     [Fact]
     [Needs(Need.Python)]
-    public async Task The_Python_examples_print_what_the_manual_says()
+    public async Task The_Python_update_keeps_the_expiry()
     {
-        _folder.Write("example.py", LanguagesPage.Examples("python"));
+        _folder.Write("update.py", $$"""
+            {{LanguagesPage.Send}}
+            {{LanguagesPage.Function("update")}}
+            def entry(key):
+                page = send("GET", "keys", {"prefix": key, "values": 1, "encoding": "text"})
+                return json.loads(page.body)["entries"][0]
 
-        Assert.Equal(LanguagesPage.Output, await _folder.Run("example.py"));
+            key = "python/session"
+            send("PUT", "entity", {"id": key, "ttl": "1h"}, b"tea")
+            before = entry(key)
+            update(key, str.upper)
+            after = entry(key)
+            print(after["text"], after.get("expiresAt") == before["expiresAt"])
+            """);
+
+        Assert.Equal("TEA True\n", await _folder.Run("update.py"));
     }
 
     public void Dispose() => _folder.Dispose();

@@ -9,15 +9,18 @@ internal static class LanguagesPage
 
     public static string GeneratedOutput => Blocks[^1][1];
 
-    /// <summary>The same in both languages.</summary>
     public static string Output => string.Concat(In("text"));
 
-    /// <summary>Each language gets keys of its own, since the tests share a ring.</summary>
-    public static string Examples(string language) =>
-        string.Concat(In(language)).Replace("demo/", $"demo/{language}/", StringComparison.Ordinal);
+    /// <summary>They get keys of their own, since the tests share a ring.</summary>
+    public static string Examples =>
+        string.Concat(In("python")).Replace("demo/", "demo/python/", StringComparison.Ordinal);
 
     /// <summary>The block that defines <c>send</c>.</summary>
-    public static string Send(string language) => In(language).First();
+    public static string Send => In("python").First();
+
+    /// <summary>A function without the loop that shows its use.</summary>
+    public static string Function(string name) =>
+        In("python").Single(block => block.StartsWith($"def {name}(", StringComparison.Ordinal)).Split("\nfor ")[0];
 
     private static IEnumerable<string> In(string language) =>
         Blocks[..^2].Where(block => block[0] == language).Select(block => block[1]);
