@@ -32,8 +32,14 @@ internal sealed class CommandRunner(TimeSpan defaultTimeout, string timeoutHelp)
         return options;
     }
 
+    /// <summary>Every command connects here, and only once.</summary>
     /// <exception cref="CommandFailure">The client rejects the options.</exception>
-    public static KvClient Connect(KvClientOptions options) => CommandFailure.FromOptions(() => new KvClient(options));
+    public static KvClient Connect(KvClientOptions options)
+    {
+        var client = CommandFailure.FromOptions(() => new KvClient(options));
+        Warnings.Note(PlainHttpWarning.For(options, HttpClient.DefaultProxy));
+        return client;
+    }
 
     /// <param name="report">Tells the user of a failure.</param>
     /// <returns>The exit code.</returns>
