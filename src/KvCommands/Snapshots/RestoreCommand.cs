@@ -9,6 +9,9 @@ internal static class RestoreCommand
     private static readonly Option<string> Prefix =
         new("--prefix") { Description = "restore only keys with this prefix", HelpName = "TEXT" };
 
+    private static readonly Option<string[]> Key =
+        new("--key") { Description = "restore only this key; repeat the option for several", HelpName = "KEY" };
+
     private static readonly Option<bool> NoOverwrite =
         DataCommand.Flag("--no-overwrite", "restore only keys that have no value");
 
@@ -27,9 +30,23 @@ internal static class RestoreCommand
     public static Command Create() => BulkCommand.Running(
         StoreOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
         {
-            StoreOptions.Id, Prefix, NoOverwrite, Overwrite, Resume, ImportCommand.AssumeStopped, State,
+            StoreOptions.Id, Prefix, Key, NoOverwrite, Overwrite, DryRunOption.Flag, Resume,
+            ImportCommand.AssumeStopped, State,
         }),
         RunAsync);
+
+    /// <returns>Null without <c>--key</c>.</returns>
+    /// <exception cref="CommandFailure">The line may not mean what it says.</exception>
+    public static KeySet? KeysIn(ParseResult parsed)
+    {
+        if (parsed.GetResult(Key) is not { } given)
+            return null;
+        if (parsed.GetValue(Prefix) is not null)
+            throw CommandFailure.Usage("Give either --key or --prefix, not both.");
+        if (given.Tokens.Count < given.IdentifierTokenCount)
+            throw CommandFailure.Usage("A --key has no value. Is a variable unset?");
+        return new(given.Tokens.Select(token => Operands.CheckKey(token.Value)));
+    }
 
     private static async Task RunAsync(BulkCommand command)
     {
@@ -39,11 +56,14 @@ internal static class RestoreCommand
             prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
         {
             Timeout = command.Timeout,
+            Keys = KeysIn(parsed),
+            DryRunOutput = DryRunOption.OutputOf(command),
         };
 
         using var store = StoreOptions.Open(parsed, progress.Note);
         var snapshot = new SnapshotCatalog(store).Open(StoreOptions.IdIn(parsed), progress.Note);
-        var state = StateOf(parsed, store, snapshot.Id);
+        // Restoring a few keys must not erase the progress of an interrupted, larger restore.
+        var state = StateOf(parsed, store, settings.Keys is null ? snapshot.Id : $"{snapshot.Id}.keys");
         progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");
         if (!snapshot.Manifest.WholeTransactions)
             progress.Note($"{SnapshotText.EarlierRelease}.");
@@ -51,7 +71,7 @@ internal static class RestoreCommand
         var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
         command.Aftermath = () => restorer.Aftermath;
         var tally = await restorer.RunAsync(snapshot, state);
-        foreach (var line in tally.Describe("Restored"))
+        foreach (var line in settings.IsDryRun ? tally.DescribeDryRun() : tally.Describe("Restored"))
             progress.Note(line);
     }
 
@@ -65,12 +85,12 @@ internal static class RestoreCommand
         };
 
     /// <returns>Null if the default would lie in the store, which a restore leaves untouched.</returns>
-    private static StateFile<ImportState>? StateOf(ParseResult parsed, ISnapshotStore store, string id)
+    private static StateFile<ImportState>? StateOf(ParseResult parsed, ISnapshotStore store, string name)
     {
         var chosen = parsed.GetValue(State);
         if (chosen == "" || Directory.Exists(chosen))
             throw CommandFailure.Usage("--state needs the name of a file.");
-        var state = new StateFile<ImportState>(chosen ?? $"{id}.restore-state", TimeProvider.System);
+        var state = new StateFile<ImportState>(chosen ?? $"{name}.restore-state", TimeProvider.System);
         var isInStore = state.Path.StartsWith(store.Name + Path.DirectorySeparatorChar, FileNames.Comparison);
         return chosen is null && isInStore ? null : state;
     }

@@ -6,9 +6,17 @@ internal sealed record RestoreSettings(
 {
     /// <summary>How long to try without an answer.</summary>
     public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
+
+    /// <summary>Null for all keys under the prefix.</summary>
+    public KeySet? Keys { get; init; }
+
+    /// <summary>Prints the lines of a dry run; null for a real run.</summary>
+    public Action<IEnumerable<string>>? DryRunOutput { get; init; }
+
+    public bool IsDryRun => DryRunOutput is not null;
 }
 
-/// <summary>How a restore treats a ring that has keys under its prefix.</summary>
+/// <summary>How a restore treats a ring that has keys under its prefix, or one of its named keys.</summary>
 internal enum ExistingKeys
 {
     Refuse,

@@ -17,6 +17,14 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
         return await keys.MoveNextAsync() ? keys.Current.Key : null;
     }
 
+    /// <returns>Null if none of the keys has a value.</returns>
+    /// <exception cref="KvException">The ring cannot be reached, or denies a key.</exception>
+    public async Task<string?> FirstKeyAsync(KeySet keys)
+    {
+        await using var entries = CurrentValues.ReadAsync(client, keys.Sorted).GetAsyncEnumerator();
+        return await entries.MoveNextAsync() ? entries.Current.Key : null;
+    }
+
     /// <returns>Null if the ring has none yet. A new ring draws it once all its members have started.</returns>
     public async Task<string?> IdentityAsync()
     {
@@ -38,6 +46,18 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
     /// <exception cref="CommandFailure">A node's clock is too far behind.</exception>
     public async Task WaitForClocksAsync(DateTimeOffset lastWrite, Action<string> note)
     {
+        var lag = await CheckClocksAsync(lastWrite);
+        if (lag < TimeSpan.Zero)
+            return;
+        var wait = lag + Pause;
+        note($"Waiting {Math.Ceiling(wait.TotalSeconds)} s for the ring's clock to pass the snapshot's last write.");
+        await PauseAsync(wait);
+    }
+
+    /// <returns>How far the slowest clock is behind <paramref name="lastWrite"/>.</returns>
+    /// <exception cref="CommandFailure">That is too long to wait.</exception>
+    public async Task<TimeSpan> CheckClocksAsync(DateTimeOffset lastWrite)
+    {
         var answers = await AskUntilAsync(answer => answer.Date is not null);
         if (answers.Where(answer => answer.Date is not null).MinBy(answer => answer.Date)
             is not { Date: { } date, Node: var node })
@@ -52,11 +72,7 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
                 + "restore after that time.");
         }
 
-        if (lag < TimeSpan.Zero)
-            return;
-        var wait = lag + Pause;
-        note($"Waiting {Math.Ceiling(wait.TotalSeconds)} s for the ring's clock to pass the snapshot's last write.");
-        await PauseAsync(wait);
+        return lag;
     }
 
     /// <summary>The client takes any URL for any request, so it would mix the entries of two rings.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.IO.Compression;
 using KvCommands.Snapshots.Stores;
 
@@ -13,13 +14,14 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
     /// <summary>Checks the parts that may hold the prefix, and names each one that is damaged.</summary>
     /// <returns>The number of entries under the prefix.</returns>
     /// <exception cref="InvalidDataException">At least one is damaged.</exception>
-    public long Verify(string prefix, Progress progress) => CheckParts(prefix, progress, part => Count(part, prefix));
+    public long Verify(string prefix, Progress progress) =>
+        CheckParts(PartsFor(prefix), progress, part => Count(part, prefix));
 
     /// <summary>
     /// Like <see cref="Verify"/>, but parses a part only if the manifest cannot tell its count. The save has verified
     /// the lines that a checksum stands for.
     /// </summary>
-    public long VerifyChecksums(string prefix, Progress progress) => CheckParts(prefix, progress, part =>
+    public long VerifyChecksums(string prefix, Progress progress) => CheckParts(PartsFor(prefix), progress, part =>
     {
         if (!part.HoldsOnly(prefix))
             return Count(part, prefix);
@@ -27,19 +29,39 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
         return part.Entries;
     });
 
+    /// <summary>Checks the parts that may hold the keys.</summary>
+    /// <returns>The keys that the snapshot lacks.</returns>
+    /// <exception cref="InvalidDataException">At least one of these parts is damaged.</exception>
+    public IReadOnlyList<string> FindMissing(KeySet keys, Progress progress)
+    {
+        var found = new ConcurrentQueue<string>();
+        CheckParts(PartsFor(keys), progress, part =>
+        {
+            var held = Checked(part).Select(item => item.Key).Where(keys.Contains).ToList();
+            held.ForEach(found.Enqueue);
+            return held.Count;
+        });
+        return [.. keys.Sorted.Except(found, StringComparer.Ordinal)];
+    }
+
     /// <exception cref="InvalidDataException">While it is read: a part is damaged.</exception>
     public IEnumerable<Item> Read(string prefix) =>
         PartsFor(prefix).SelectMany(Checked).Where(item => item.Key.StartsWith(prefix, StringComparison.Ordinal));
+
+    /// <inheritdoc cref="Read(string)"/>
+    public IEnumerable<Item> Read(KeySet keys) =>
+        PartsFor(keys).SelectMany(Checked).Where(item => keys.Contains(item.Key));
+
+    private List<SnapshotPart> PartsFor(KeySet keys) => [.. manifest.Parts.Where(keys.Overlaps)];
 
     private List<SnapshotPart> PartsFor(string prefix) => [.. manifest.Parts.Where(part => part.MayHold(prefix))];
 
     private long Count(SnapshotPart part, string prefix) =>
         Checked(part).LongCount(item => item.Key.StartsWith(prefix, StringComparison.Ordinal));
 
-    /// <param name="check">Returns the part's number of entries under the prefix.</param>
-    private long CheckParts(string prefix, Progress progress, Func<SnapshotPart, long> check)
+    /// <param name="check">Returns the part's number of wanted entries.</param>
+    private long CheckParts(List<SnapshotPart> parts, Progress progress, Func<SnapshotPart, long> check)
     {
-        var parts = PartsFor(prefix);
         var total = parts.Sum(part => part.Entries);
         var (read, matching, damaged) = (0L, 0L, 0);
         progress.Begin("Verifying");

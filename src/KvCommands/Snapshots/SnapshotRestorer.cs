@@ -17,25 +17,34 @@ internal sealed class SnapshotRestorer(
     {
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
-        await CheckKeysAsync(prefix, canResume);
-        var total = snapshot.VerifyChecksums(prefix, progress);
-        await _ring.WaitForClocksAsync(snapshot.Manifest.LastWrite(), progress.Note);
-        // Again, since those two steps can take minutes.
+        // Named keys are looked up in the snapshot first, since --overwrite is no remedy for a missing one.
+        if (settings.Keys is null)
+            await CheckKeysAsync(prefix, canResume);
+        var total = settings.Keys is null
+            ? snapshot.VerifyChecksums(prefix, progress)
+            : RequireAll(settings.Keys, snapshot);
+        if (settings.IsDryRun)
+            await _ring.CheckClocksAsync(snapshot.Manifest.LastWrite());
+        else
+            await _ring.WaitForClocksAsync(snapshot.Manifest.LastWrite(), progress.Note);
+        // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
         var import = ImportOf(snapshot.Id, prefix);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, time);
         var read = 0L;
-        progress.Begin("Restoring");
+        progress.Begin(settings.IsDryRun ? "Comparing" : "Restoring");
         // An empty ring has nothing of the interrupted run, whatever its state says.
         return await _importer.RunAsync(Items(), canResume && hasKeys, () => (double)read / Math.Max(total, 1));
 
         IEnumerable<Item> Items()
         {
-            foreach (var item in snapshot.Read(prefix))
+            foreach (var item in settings.Keys is null ? snapshot.Read(prefix) : snapshot.Read(settings.Keys))
             {
                 read++;
+                if (settings.Keys is not null && item.IsExpiredAt(time.GetUtcNow()))
+                    progress.Warn($"Skipping '{item.Key}', which expired at {Cells.Time(item.ExpiresAt!.Value)}.");
                 yield return item;
             }
         }
@@ -49,19 +58,38 @@ internal sealed class SnapshotRestorer(
             $"The snapshot holds only keys under {Cells.Quote(saved)}, and so none under {Cells.Quote(wanted)}.");
     }
 
-    /// <returns>Whether the ring has keys under the prefix.</returns>
+    /// <returns>The number of keys.</returns>
+    /// <exception cref="CommandFailure">The snapshot lacks one of them.</exception>
+    private int RequireAll(KeySet keys, SnapshotReader snapshot)
+    {
+        var missing = snapshot.FindMissing(keys, progress);
+        if (missing.Count == 0)
+            return keys.Sorted.Count;
+        var saved = snapshot.Manifest.Prefix;
+        // The keys are not shortened, since a typing mistake may lie at the end.
+        throw new CommandFailure(
+            ExitCode.Failure,
+            $"The snapshot {snapshot.Id} does not have the {(missing.Count == 1 ? "key" : "keys")} "
+            + $"{string.Join(", ", missing.Select(key => $"'{key}'"))}. "
+            + (saved == "" ? "" : $"It holds only keys under {Cells.Quote(saved)}. ")
+            + "Check the spelling, or choose another snapshot with --id; 'akka-kv snapshot list' shows them.");
+    }
+
+    /// <returns>Whether the ring has one of the named keys, or without those, any key under the prefix.</returns>
     /// <exception cref="CommandFailure">It has, and the user has not said how to treat them.</exception>
     private async Task<bool> CheckKeysAsync(string prefix, bool canResume)
     {
-        var key = await _ring.FirstKeyAsync(prefix);
+        var key = await (settings.Keys is null ? _ring.FirstKeyAsync(prefix) : _ring.FirstKeyAsync(settings.Keys));
         if (key is null || canResume || settings.Existing != ExistingKeys.Refuse)
             return key is not null;
+        var found = settings.Keys is null
+            ? $"keys{(prefix == "" ? "" : $" under {Cells.Quote(prefix)}")}, such as"
+            : "the key";
         throw new CommandFailure(
             ExitCode.Failure,
             (settings.Resume ? "Found no interrupted restore of this snapshot; check --id and --state. " : "")
-            + $"The ring already has keys{(prefix == "" ? "" : $" under {Cells.Quote(prefix)}")}, such as "
-            + $"{Cells.Quote(key)}. Add --no-overwrite to restore only missing keys, or --overwrite to also replace "
-            + "existing values.");
+            + $"The ring already has {found} {Cells.Quote(key)}. Add --no-overwrite to restore only missing keys, "
+            + "or --overwrite to also replace existing values.");
     }
 
     private ImportSettings ImportOf(string id, string prefix) =>
@@ -69,6 +97,8 @@ internal sealed class SnapshotRestorer(
         {
             Timeout = settings.Timeout,
             Snapshot = id,
+            Keys = settings.Keys?.Sorted,
+            DryRunOutput = settings.DryRunOutput,
             Wording = new(
                 "restore",
                 HowToResume: $" To continue, repeat the command with --resume and --id {id}.",

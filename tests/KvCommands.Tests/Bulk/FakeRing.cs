@@ -22,6 +22,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Gets a put's key and value. 504 = outcome unknown; null = it is applied.</summary>
     public Func<string, string, int?> Fault { get; set; } = (_, _) => null;
 
+    /// <summary>A get of this key is denied.</summary>
+    public string? Unreadable { get; set; }
+
     /// <summary>A page after this key or a later one is refused.</summary>
     public string? RefusedAfter { get; set; }
 
@@ -106,6 +109,8 @@ internal sealed class FakeRing : HttpMessageHandler
         var key = (string)operation!["key"]!;
         if ((string?)operation["op"] != "get")
             return Put(operation);
+        if (key == Unreadable)
+            return new { key, status = 403, problem = Problem(403) };
         return Values.TryGetValue(key, out var value)
             ? new { key, status = 200, version = AnyVersion, value = Encoding.UTF8.GetBytes(value) }
             : new { key, status = 404 };

@@ -14,6 +14,8 @@ internal sealed record Item(Location Location, string Key, byte[] Value, DateTim
     /// <summary>False if it is empty in a format where a value that was left out looks the same.</summary>
     public bool HasValue { get; init; } = Value.Length > 0;
 
+    public bool IsExpiredAt(DateTimeOffset now) => ExpiresAt <= now;
+
     public static Item Bad(Location location, string problem) => new(location, "", []) { Problem = problem };
 
     /// <summary>Runs a parser, whose <see cref="FormatException"/> makes the record a bad one.</summary>

@@ -6,9 +6,6 @@ namespace KvCommands.Bulk.Import;
 /// </summary>
 internal sealed class BlankingCheck(KvClient client, ImportSettings settings)
 {
-    /// <summary>Bounds the memory that the ring's values take.</summary>
-    private const int KeysAtOnce = 128;
-
     private bool _hasValues;
 
     /// <summary>Passes on a record of the input, also one that is not going to be written.</summary>
@@ -24,15 +21,10 @@ internal sealed class BlankingCheck(KvClient client, ImportSettings settings)
     {
         if (_hasValues || settings.NoOverwrite || settings.AllowBlanking)
             return;
-        foreach (var some in keys.Chunk(KeysAtOnce))
+        await foreach (var entry in CurrentValues.ReadAsync(client, keys))
         {
-            foreach (var result in await client.BatchAsync(some.Select(KvOperation.Get)))
-            {
-                if (result.Error is { } error)
-                    throw error;
-                if (result.Entry is { Value.Length: > 0 })
-                    throw Refusal(result.Key);
-            }
+            if (entry.Value.Length > 0)
+                throw Refusal(entry.Key);
         }
     }
 

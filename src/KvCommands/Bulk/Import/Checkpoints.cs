@@ -8,6 +8,7 @@ namespace KvCommands.Bulk.Import;
 /// <summary>
 /// Remembers how many records are done, with a hash of them. A resumed import reads them again and compares. So it
 /// works for a pipe, notices any change to what was imported, and lets the user mend the line that stopped it.
+/// A dry run reads the state, and leaves it as it is.
 /// </summary>
 internal sealed class Checkpoints(
     StateFile<ImportState>? file, ImportSettings settings, RingProbe probe, Action<string> note, TimeProvider time)
@@ -34,7 +35,7 @@ internal sealed class Checkpoints(
     public async Task<long> BeginAsync(IEnumerator<Item> items, bool resume)
     {
         var saved = file?.Load();
-        if (settings.AssumeStopped)
+        if (settings.AssumeStopped && !settings.IsDryRun)
             await _latePuts.AssumeStoppedAsync(probe.Nodes.Union(saved?.Ring.Nodes ?? []));
         if (file is null)
             return 0;
@@ -47,7 +48,7 @@ internal sealed class Checkpoints(
         }
 
         // Starting over does not take the earlier run's puts back.
-        if (saved is { InDoubt: true } && ring.IsSameRingAs(saved.Ring))
+        if (saved is { InDoubt: true } && ring.IsSameRingAs(saved.Ring) && !settings.IsDryRun)
             await _latePuts.RuleOutAsync(saved.Ring.Nodes);
         if (saved is not null && resume)
             PassOver(items, saved.Done);
@@ -57,6 +58,7 @@ internal sealed class Checkpoints(
             settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite, settings.Snapshot)
         {
             OmitsValues = _omitsValues,
+            Keys = settings.Keys,
         };
         Save();
         return _records;
@@ -129,6 +131,13 @@ internal sealed class Checkpoints(
                 + "Repeat that command, or start over without --resume.");
         }
 
+        if (!(saved.Keys ?? []).SequenceEqual(settings.Keys ?? [], StringComparer.Ordinal))
+        {
+            throw CommandFailure.Usage(
+                $"The interrupted restore had {(saved.Keys is null ? "no --key" : "other keys in --key")}. "
+                + "Use the same options, or start over without --resume.");
+        }
+
         if ((saved.Prefix, saved.NoOverwrite) != (settings.Prefix, settings.NoOverwrite))
         {
             throw CommandFailure.Usage(
@@ -163,7 +172,7 @@ internal sealed class Checkpoints(
     /// <summary>An input in a read-only folder is still imported.</summary>
     private void Keep(Action<StateFile<ImportState>> change)
     {
-        if (file is null || _cannotSave)
+        if (file is null || _cannotSave || settings.IsDryRun)
             return;
         try
         {

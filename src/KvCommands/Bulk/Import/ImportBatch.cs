@@ -22,6 +22,9 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     public Tally Tally { get; } = new();
 
+    /// <summary>The good lines under the prefix, in the order of the input.</summary>
+    public List<Item> Entries { get; } = [];
+
     /// <summary>The lines whose values the ring has refused as too large.</summary>
     public List<Item> Refused { get; } = [];
 
@@ -48,6 +51,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         else
         {
             _size += item.Value.Length;
+            Entries.Add(item);
             if (!_lines.TryAdd(item.Key, [item]))
                 _lines[item.Key].Add(item);
         }
@@ -67,7 +71,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         {
             var now = time.GetUtcNow();
             foreach (var lines in open)
-                Tally.Expired += lines.RemoveAll(item => item.ExpiresAt <= now);
+                Tally.Expired += lines.RemoveAll(item => item.IsExpiredAt(now));
             open.RemoveAll(lines => lines.Count == 0);
             if (open.Count == 0)
                 return;

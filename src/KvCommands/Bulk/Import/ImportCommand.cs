@@ -56,7 +56,7 @@ internal static class ImportCommand
         new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
         {
             Source, Prefix, Format, Values, TextEncoding, Warnings.Strict, SkipBadLines, NoOverwrite, AllowBlanking,
-            Resume, AssumeStopped, State, MaxLineSize,
+            DryRunOption.Flag, Resume, AssumeStopped, State, MaxLineSize,
         },
         RunAsync);
 
@@ -69,6 +69,7 @@ internal static class ImportCommand
         {
             Timeout = command.Timeout,
             AllowBlanking = parsed.GetValue(AllowBlanking),
+            DryRunOutput = DryRunOption.OutputOf(command),
         };
         var encoding = parsed.GetValue(TextEncoding) is { } name
             ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
@@ -88,10 +89,10 @@ internal static class ImportCommand
             input.RequireFlawless(settings.Prefix);
         var items = input.Read(progress.Note);
         var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);
-        command.Aftermath = () => importer.Aftermath;
+        command.Aftermath = () => settings.IsDryRun ? "Nothing was written." : importer.Aftermath;
         var tally = await importer.RunAsync(
             items, parsed.GetValue(Resume), () => length > 0 ? (double)input.BytesRead / length : null);
-        foreach (var line in tally.Describe())
+        foreach (var line in settings.IsDryRun ? tally.DescribeDryRun() : tally.Describe())
             progress.Note(line);
     }
 

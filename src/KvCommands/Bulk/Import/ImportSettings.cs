@@ -21,6 +21,14 @@ internal sealed record ImportSettings(
 
     /// <summary>The id of the snapshot that is restored; null for any other input.</summary>
     public string? Snapshot { get; init; }
+
+    /// <summary>The sorted keys that a restore is limited to; null if it is not.</summary>
+    public IReadOnlyList<string>? Keys { get; init; }
+
+    /// <summary>Prints the lines of a dry run; null for a real run.</summary>
+    public Action<IEnumerable<string>>? DryRunOutput { get; init; }
+
+    public bool IsDryRun => DryRunOutput is not null;
 }
 
 /// <summary>The messages that differ between the commands that import, because their options do.</summary>

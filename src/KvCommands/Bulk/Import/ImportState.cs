@@ -10,6 +10,9 @@ internal sealed record ImportState(
 {
     /// <summary>True: the digest covers only the lengths of the values. Earlier releases do not write this.</summary>
     public bool OmitsValues { get; init; }
+
+    /// <inheritdoc cref="ImportSettings.Keys"/>
+    public IReadOnlyList<string>? Keys { get; init; }
 }
 
 /// <summary>A point in an input.</summary>

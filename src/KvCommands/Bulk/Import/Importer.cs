@@ -10,6 +10,7 @@ internal sealed class Importer(
     private readonly Tally _tally = new();
     private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
     private readonly BlankingCheck _blanking = new(client, settings);
+    private readonly DryRun? _dryRun = settings.DryRunOutput is { } print ? new(client, settings, print, time) : null;
     private bool _hasBegun;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
@@ -98,6 +99,13 @@ internal sealed class Importer(
         }
 
         await _blanking.RequireHarmlessAsync(batch.Keys);
+        if (_dryRun is not null)
+        {
+            await _dryRun.ListAsync(batch);
+            _tally.Add(batch.Tally);
+            return;
+        }
+
         _hasBegun |= batch.HasEntries;
         _running.Enqueue((batch, batch.WriteAsync(client), checkpoints.Mark()));
     }

@@ -7,6 +7,9 @@ internal sealed class Tally
 
     public long Written { get; set; }
 
+    /// <summary>Those of <see cref="Written"/> whose key had no value. Only a dry run finds that out.</summary>
+    public long Created { get; set; }
+
     /// <summary>Their key had a value, which was not to be overwritten.</summary>
     public long Kept { get; set; }
 
@@ -30,11 +33,19 @@ internal sealed class Tally
     {
         (Written, Kept, Expired) = (Written + other.Written, Kept + other.Kept, Expired + other.Expired);
         (OtherPrefix, Bad, Repeated) = (OtherPrefix + other.OtherPrefix, Bad + other.Bad, Repeated + other.Repeated);
+        Created += other.Created;
         foreach (var (loss, count) in other._losses)
             Lose(loss, count);
     }
 
-    public IEnumerable<string> Describe(string verb = "Imported")
+    public IEnumerable<string> Describe(string verb = "Imported") =>
+        Summary($"{verb} {Progress.Entries(Written)}.", "Skipped");
+
+    public IEnumerable<string> DescribeDryRun() =>
+        Summary($"Would create {Progress.Entries(Created)} and overwrite {Written - Created:N0}.", "Would skip")
+            .Append("Nothing was written.");
+
+    private IEnumerable<string> Summary(string written, string skipLabel)
     {
         (long Count, string What)[] others =
         [
@@ -42,7 +53,7 @@ internal sealed class Tally
             (OtherPrefix, "outside the prefix"), (Bad, "bad"),
         ];
         var skipped = string.Join(", ", others.Where(o => o.Count > 0).Select(o => $"{o.Count:N0} {o.What}"));
-        yield return $"{verb} {Progress.Entries(Written)}.{(skipped == "" ? "" : $" Skipped: {skipped}.")}";
+        yield return skipped == "" ? written : $"{written} {skipLabel}: {skipped}.";
         foreach (var (loss, count) in _losses)
             yield return $"{Progress.Entries(count)} {loss}.";
         if (Repeated > 0)

@@ -17,8 +17,10 @@ internal sealed record SnapshotPart(
     public static string ChecksumOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
     /// <summary>The ring sorts by UTF-8, which differs from the order of .NET's strings beyond U+FFFF.</summary>
-    public static bool Precedes(string key, string other) =>
-        Encoding.UTF8.GetBytes(key).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(other)) < 0;
+    public static int Compare(string key, string other) =>
+        Encoding.UTF8.GetBytes(key).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(other));
+
+    public static bool Precedes(string key, string other) => Compare(key, other) < 0;
 
     public bool MayHold(string prefix) => FirstKey.StartsWith(prefix, StringComparison.Ordinal)
         || (Precedes(FirstKey, prefix) && !Precedes(LastKey, prefix));

@@ -1,0 +1,76 @@
+using System.Buffers.Binary;
+using System.Security.Cryptography;
+
+namespace KvCommands.Bulk.Import;
+
+/// <summary>Takes the place of <see cref="ImportBatch.WriteAsync"/>, and lists what that would do.</summary>
+/// <param name="print">Gets the lines of one batch.</param>
+internal sealed class DryRun(
+    KvClient client, ImportSettings settings, Action<IEnumerable<string>> print, TimeProvider time)
+{
+    /// <summary>Hashes of the keys that earlier lines would create, so a long key costs no more memory.</summary>
+    private readonly HashSet<UInt128> _created = [];
+
+    /// <summary>Call it for one batch at a time, in the order of the input.</summary>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task ListAsync(ImportBatch batch)
+    {
+        var now = time.GetUtcNow();
+        var keys = batch.Entries.Where(item => !item.IsExpiredAt(now)).Select(item => item.Key);
+        var present = new HashSet<string>(StringComparer.Ordinal);
+        await foreach (var entry in CurrentValues.ReadAsync(client, keys.Distinct(StringComparer.Ordinal)))
+            present.Add(entry.Key);
+
+        var lines = new List<string>();
+        var lastWritten = new Dictionary<string, Item>(StringComparer.Ordinal);
+        foreach (var item in batch.Entries)
+        {
+            var effect = EffectOf(item, present.Contains(item.Key), now);
+            Count(effect, batch.Tally);
+            lines.Add(LineOf(effect, Escaping.Field(item.Key)));
+            if (effect is Effect.Create or Effect.Overwrite)
+                lastWritten[item.Key] = item;
+        }
+
+        foreach (var loss in lastWritten.Values.Select(item => item.Loss).OfType<string>())
+            batch.Tally.Lose(loss);
+        print(lines);
+    }
+
+    private Effect EffectOf(Item item, bool isInRing, DateTimeOffset now)
+    {
+        if (item.IsExpiredAt(now))
+            return Effect.SkipExpired;
+        // A snapshot has each key once, so none needs to be remembered.
+        if (!isInRing && (settings.Snapshot is not null || _created.Add(HashOf(item.Key))))
+            return Effect.Create;
+        return settings.NoOverwrite ? Effect.SkipPresent : Effect.Overwrite;
+    }
+
+    private static UInt128 HashOf(string key) =>
+        BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
+
+    private static void Count(Effect effect, Tally tally)
+    {
+        tally.Written += effect is Effect.Create or Effect.Overwrite ? 1 : 0;
+        tally.Created += effect is Effect.Create ? 1 : 0;
+        tally.Kept += effect is Effect.SkipPresent ? 1 : 0;
+        tally.Expired += effect is Effect.SkipExpired ? 1 : 0;
+    }
+
+    private static string LineOf(Effect effect, string key) => effect switch
+    {
+        Effect.Create => $"create\t{key}",
+        Effect.Overwrite => $"overwrite\t{key}",
+        Effect.SkipPresent => $"skip\t{key}\talready present",
+        _ => $"skip\t{key}\texpired",
+    };
+
+    private enum Effect
+    {
+        Create,
+        Overwrite,
+        SkipPresent,
+        SkipExpired,
+    }
+}
