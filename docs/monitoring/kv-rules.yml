@@ -307,6 +307,16 @@ groups:
           summary: "A certificate of {{ $labels.instance }} has expired"
           description: "The node is not ready, and new connections fail, until it is renewed. See docs/operate/security.md."
 
+      # Lower the threshold if your API keys last less than 14 days.
+      - alert: KvApiKeyExpiring
+        expr: min by (cluster, namespace, service) (kv_access_api_key_time_left_seconds) < 14 * 86400
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An API key expires in {{ $value | humanizeDuration }}"
+          description: "Its clients will then get 401. 'akka-kv status' names the API key to an admin. Give the clients a new one, and remove the old one. See docs/operate/security.md."
+
       - alert: KvAccessFileRejected
         expr: kv_access_files_rejected > 0
         for: 2m

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Http.Json;
 using KvNode.Access;
 using KvTesting.Secure;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Pbm.Tests;
 
@@ -76,6 +77,24 @@ public sealed class AccessTests
         folder.Write("access.conf", (await File.ReadAllTextAsync(folder.FileOf("access.conf"))).Replace("yes", "no"));
         node.Reload();
         Says(4, "has lost the role", await second);
+    }
+
+    [Fact]
+    public async Task An_expired_key_is_told_the_date_by_its_running_command_and_by_the_next()
+    {
+        await using var node = new SecuredNode();
+        var time = new FakeTimeProvider(DateTimeOffset.UtcNow);
+        var expires = time.Start.AddDays(1);
+        var key = node.Folder.AddKey("ci", "admin = true", expires);
+        await node.StartAsync(time: time);
+        var running = node.RunAsync(key, "text count");
+        await Eventually.Holds(() => node.Text.Counting == 1, "it counts");
+
+        time.SetUtcNow(expires);
+        Says(4, $"the API key expired on {expires:u}", await node.RunAsync(key, "text echo hi"));
+        node.AnnounceExpiries();
+
+        Says(4, $"the API key expired on {expires:u}", await running);
     }
 
     [Fact]

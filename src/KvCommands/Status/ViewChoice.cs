@@ -7,7 +7,7 @@ internal static class ViewChoice
 {
     /// <summary>
     /// The node that reaches most members knows most. Among equals, the side of a split that serves more keys counts,
-    /// and then the node that knows of more faults.
+    /// and then the node that knows of more faults, or has more warnings: an older release lacks some.
     /// </summary>
     /// <returns>A view with a verdict.</returns>
     /// <exception cref="CommandFailure">There is none, or the answers come from several rings.</exception>
@@ -18,6 +18,7 @@ internal static class ViewChoice
             .OrderByDescending(view => view.Reached)
             .ThenBy(view => view.Health!.PartitionsWithoutMajority)
             .ThenByDescending(view => view.Reasons.Count)
+            .ThenByDescending(view => view.OtherWarnings.Count())
             .FirstOrDefault() ?? throw NoVerdict(answers);
     }
 

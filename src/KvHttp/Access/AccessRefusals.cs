@@ -30,9 +30,11 @@ internal sealed class AccessRefusals
         var reason = problem.Type[(problem.Type.LastIndexOf(':') + 1)..];
         if (_counter.Add(reason) is not { } total)
             return;
+        var key = (context.User as Caller)?.Key
+            ?? _settings.Secure?.Access.Keys.FindExpired(ApiKeyHandler.HeaderOf(context));
         HttpLog.AccessCheckFailed(
             _log, RouteOf(context) ?? "an unknown path", $"{context.Connection.RemoteIpAddress}",
-            (context.User as Caller)?.Key.Name ?? "unknown", reason, total);
+            key?.Name ?? "unknown", reason, total);
     }
 
     /// <summary>Counts a request that is let through, unless a later check counts it for another reason.</summary>

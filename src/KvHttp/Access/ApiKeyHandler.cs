@@ -14,6 +14,12 @@ internal sealed class ApiKeyHandler(IServerAccess access, AccessRefusals refusal
     public static string? HeaderOf(HttpContext context) =>
         context.Request.Headers.Authorization is [var only] ? only : null;
 
+    /// <summary>The 401 for a header in which the table has found no valid key.</summary>
+    public static ProblemDocument RefusalOf(ApiKeyTable table, string? header) =>
+        table.FindExpired(header) is { Expires: { } expired }
+            ? Problems.KeyExpired(ApiKey.TextOf(expired))
+            : Problems.Unauthorized;
+
     public Task InitializeAsync(AuthenticationScheme scheme, HttpContext context)
     {
         _context = context;
@@ -29,7 +35,7 @@ internal sealed class ApiKeyHandler(IServerAccess access, AccessRefusals refusal
     }
 
     public Task ChallengeAsync(AuthenticationProperties? properties) =>
-        refusals.TurnAwayAsync(_context, Problems.Unauthorized);
+        refusals.TurnAwayAsync(_context, RefusalOf(access.Keys, HeaderOf(_context)));
 
     public Task ForbidAsync(AuthenticationProperties? properties) =>
         refusals.TurnAwayAsync(_context, Problems.Forbidden(RolePolicies.NeedOf(_context.GetEndpoint())));

@@ -74,7 +74,8 @@ internal sealed class GrantCheck
         var header = ApiKeyHandler.HeaderOf(context);
         return new ReadPermit(CheckAgain, revocations);
 
-        ProblemDocument? CheckAgain() => access.Keys.FindBearer(header) is not { } caller ? Problems.Unauthorized
+        ProblemDocument? CheckAgain() => access.Keys.FindBearer(header) is not { } caller
+            ? ApiKeyHandler.RefusalOf(access.Keys, header)
             : mayRead(caller) ? null : Forbidden(OutsidePrefix, caller);
     }
 
@@ -85,7 +86,9 @@ internal sealed class GrantCheck
         var caller = CallerIn(settings.Access.Keys, context);
         if (caller is not null && isGranted(caller, wanted))
             return null;
-        var problem = caller is null ? Problems.Unauthorized : Forbidden(reason, caller);
+        var problem = caller is null
+            ? ApiKeyHandler.RefusalOf(settings.Access.Keys, ApiKeyHandler.HeaderOf(context))
+            : Forbidden(reason, caller);
         refusals.Count(context, problem);
         return settings.Enforce ? problem : null;
     }

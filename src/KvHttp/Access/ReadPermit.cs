@@ -2,7 +2,7 @@ using KvMessages.Access;
 
 namespace KvHttp.Access;
 
-/// <summary>Lets a watch or a range go on, until its API key is removed or loses the prefix.</summary>
+/// <summary>Lets a watch or a range go on, until its API key expires, is removed or loses the prefix.</summary>
 internal sealed class ReadPermit : IDisposable
 {
     /// <summary>Never disposed: it has no timer, and its callbacks may still be running.</summary>

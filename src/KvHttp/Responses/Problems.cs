@@ -20,6 +20,9 @@ internal static class Problems
         Kind + "unauthorized", "Unauthorized", 401,
         "the API key is missing or unknown: send it in the header Authorization: Bearer KEY");
 
+    public static ProblemDocument KeyExpired(string date) =>
+        Unauthorized.WithDetail($"the API key expired on {date}: ask the ring's operator for a new one");
+
     public static ProblemDocument Forbidden(string detail) => new(Kind + "forbidden", "Forbidden", 403, detail);
 
     /// <summary>No redirect: a client that followed it would go on sending its API key in the clear first.</summary>

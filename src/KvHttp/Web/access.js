@@ -44,7 +44,7 @@ export async function fetchWithKey(url, request) {
     const response = await fetch(url, { ...request, headers, cache: 'no-store' });
     const wantsKey = response.status === 401 && /^Bearer\b/i.test(response.headers.get('WWW-Authenticate'));
     if (wantsKey && sent === apiKey && !isLocked)
-        lock(sent && 'The node does not accept this API key. It may be mistyped or revoked.');
+        lock(sent && 'The node does not accept this API key. It may be mistyped, expired or revoked.');
     return response;
 }
 

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace KvMessages.Access;
 
 /// <summary>The name and the grants of an API key. The key's text is stored nowhere.</summary>
@@ -14,6 +16,9 @@ public sealed class ApiKey(string name)
 
     /// <summary>Includes every other role, for all keys.</summary>
     public bool Admin { get; init; }
+
+    /// <summary>The first moment at which the key is refused; null = never.</summary>
+    internal DateTimeOffset? Expires { get; init; }
 
     /// <summary>For reading and writing, any one prefix is enough: a request's keys need their own check.</summary>
     public bool Has(Role role) => Admin || role switch
@@ -36,6 +41,9 @@ public sealed class ApiKey(string name)
         granted.Matches(start) && (granted.End is null || end?.CompareTo(granted.End) <= 0));
 
     public override string ToString() => Name;
+
+    /// <summary>An expiry as messages give it: <c>2027-04-02 17:10:00Z</c>.</summary>
+    internal static string TextOf(DateTimeOffset expires) => expires.ToString("u", CultureInfo.InvariantCulture);
 
     private bool MayRead(ReadOnlySpan<byte> text) => Admin || Covers(Read, text) || Covers(Write, text);
 

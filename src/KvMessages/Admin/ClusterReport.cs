@@ -14,7 +14,7 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
     /// <summary>Null if the reporting node's release gives no verdict.</summary>
     public HealthReport? Health { get; init; }
 
-    /// <summary>What an operator should know about the ring's load, zones and copies; null = nothing.</summary>
+    /// <summary>What operators should know about the ring's load, zones, copies and access; null = nothing.</summary>
     public IReadOnlyList<string>? Warnings { get; init; }
 
     /// <summary>The nodes that keep refusing requests for lack of capacity; null = none.</summary>
@@ -25,6 +25,15 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
 
     /// <summary>Only the role admin may learn who the clients are.</summary>
     internal ClusterReport ForAdmins() => this with { Warnings = AdminWarnings ?? Warnings };
+
+    /// <param name="forAdmins">The same warning with the names of clients; null if it has none to name.</param>
+    internal ClusterReport WithWarning(string warning, string? forAdmins = null) => this with
+    {
+        Warnings = [.. Warnings ?? [], warning],
+        AdminWarnings = forAdmins is null && AdminWarnings is null
+            ? null
+            : [.. AdminWarnings ?? Warnings ?? [], forAdmins ?? warning],
+    };
 }
 
 /// <summary>Where the keys are.</summary>

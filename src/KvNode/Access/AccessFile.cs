@@ -22,7 +22,8 @@ internal static class AccessFile
         var faults = entry.Read.Concat(entry.Write).Select(PrefixFault).Prepend(NameFault(entry.Name));
         if (faults.FirstOrDefault(fault => fault is not null) is { } first)
             throw new ArgumentException(first, nameof(entry));
-        List<string> fields = [$"sha256 = {Quote(entry.Sha256)}"];
+        var digits = entry.Expires is { } expires ? ExpiringHash.Format(entry.Sha256, expires) : entry.Sha256;
+        List<string> fields = [$"sha256 = {Quote(digits)}"];
         if (entry.Read.Count > 0)
             fields.Add($"read = [{string.Join(", ", entry.Read.Select(Quote))}]");
         if (entry.Write.Count > 0)
@@ -66,7 +67,7 @@ internal static class AccessFile
 }
 
 /// <summary>One API key in access.conf.</summary>
-/// <param name="Sha256">Of the key's text, in lower-case hexadecimal.</param>
+/// <param name="Sha256">Of the key's text, in lower-case hexadecimal. Only its start is stored if it expires.</param>
 internal sealed record AccessEntry(string Name, string Sha256)
 {
     public IReadOnlyList<string> Read { get; init; } = [];
@@ -76,4 +77,7 @@ internal sealed record AccessEntry(string Name, string Sha256)
     public bool Monitor { get; init; }
 
     public bool Admin { get; init; }
+
+    /// <summary>Stored in whole seconds; null = never.</summary>
+    public DateTimeOffset? Expires { get; init; }
 }

@@ -48,4 +48,8 @@ internal static partial class AccessLog
 
     [LoggerMessage(3024, LogLevel.Warning, "Clients may refuse the certificate '{Subject}': {Reason}")]
     public static partial void Flawed(ILogger log, string subject, string reason);
+
+    [LoggerMessage(3025, LogLevel.Warning,
+        "The API key {Name} expired on {Expires}; give its clients a new one, and remove it from access.conf")]
+    public static partial void KeyExpired(ILogger log, string name, string expires);
 }

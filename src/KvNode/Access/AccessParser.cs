@@ -39,7 +39,7 @@ internal sealed class AccessParser
             var entry = EntryOf(field);
             if (!names.Add(entry.Name))
                 throw Fault(field, "an earlier entry has the same name; rename or remove one");
-            if (!hashes.Add(entry.Sha256))
+            if (!hashes.Add(ExpiringHash.Shorten(entry.Sha256)) && entries.Exists(other => HaveSameKey(entry, other)))
                 throw Fault(field, "an earlier entry has the same sha256; give each entry its own API key");
             entries.Add(entry);
         }
@@ -54,6 +54,11 @@ internal sealed class AccessParser
 
     private static ValuePart? Only(IEnumerable<ValuePart> value) =>
         value.Where(part => part is not BlankPart).ToList() is [var only] ? only : null;
+
+    /// <summary>Compares as many digits as both have, so that no key is both permanent and expiring.</summary>
+    private static bool HaveSameKey(AccessEntry one, AccessEntry other) =>
+        one.Sha256.StartsWith(other.Sha256, StringComparison.Ordinal)
+        || other.Sha256.StartsWith(one.Sha256, StringComparison.Ordinal);
 
     private void RefuseIndirection()
     {
@@ -78,11 +83,12 @@ internal sealed class AccessParser
         {
             entry = field.Name switch
             {
-                "sha256" => entry with { Sha256 = HashIn(field) },
+                "sha256" => WithHash(entry, field),
                 "read" => entry with { Read = PrefixesIn(field) },
                 "write" => entry with { Write = PrefixesIn(field) },
                 "monitor" => entry with { Monitor = SwitchIn(field) },
                 "admin" => entry with { Admin = SwitchIn(field) },
+                "expires" => throw Fault(field, "the expiry is part of sha256; use 'akka-kv secure key add --expires'"),
                 _ => throw Fault(field, "unknown field; an entry has sha256, read, write, monitor and admin"),
             };
             if (field.Adds || !seen.Add(field.Name))
@@ -90,6 +96,16 @@ internal sealed class AccessParser
         }
 
         return entry.Sha256.Length > 0 ? entry : throw Fault(written, "the entry has no sha256");
+    }
+
+    private AccessEntry WithHash(AccessEntry entry, Field field)
+    {
+        var digits = HashIn(field);
+        if (!ExpiringHash.IsMarked(digits))
+            return entry with { Sha256 = digits };
+        return ExpiringHash.Parse(digits) is var (hash, expires)
+            ? entry with { Sha256 = hash, Expires = expires }
+            : throw Fault(field, $"in sha256, {ExpiringHash.Marker} must be followed by the expiry, as YYYYMMDDhhmmss");
     }
 
     private string HashIn(Field field)

@@ -26,6 +26,10 @@ internal static class AccessStartup
             () => Sample((access?.Expires - node.Time.GetUtcNow())?.TotalSeconds), "s",
             "Time until a certificate in use or one of its issuers expires; negative afterwards.");
         node.Meter.CreateObservableGauge(
+            "kv.access.api_key.time_left",
+            () => Sample((access?.Keys.NextExpiry - node.Time.GetUtcNow())?.TotalSeconds), "s",
+            "Time until the next API key expires.");
+        node.Meter.CreateObservableGauge(
             "kv.access.files.rejected", () => access is { IsStale: true } ? 1L : 0L, unit: null,
             "1 while a file of the secure folder is invalid and its previous version is in use.");
 

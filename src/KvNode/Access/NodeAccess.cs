@@ -18,6 +18,7 @@ internal sealed class NodeAccess : Setup, IServerAccess
     private readonly Reloaded<PairFiles?, HttpsCredentials> _https;
     private readonly Reloaded<SecureFile, LoadedKeys> _keys;
     private readonly Lock _reloading = new();
+    private ApiKeyTable _announced = ApiKeyTable.Empty;
 
     private NodeAccess(AccessSettings settings, SecureFolder folder, string host, TimeProvider time)
     {
@@ -29,7 +30,7 @@ internal sealed class NodeAccess : Setup, IServerAccess
         _https = new(
             folder.ReadHttps, (files, inUse) => HttpsCredentials.Load(files, inUse, time.GetUtcNow()),
             fallback: fault => new(Chain: null, fault));
-        _keys = new(folder.ReadKeys, (file, _) => KeysIn(file));
+        _keys = new(folder.ReadKeys, (file, _) => KeysIn(file, time));
     }
 
     public event Action? Changed;
@@ -72,6 +73,21 @@ internal sealed class NodeAccess : Setup, IServerAccess
 
     /// <summary>Loads the files at once, on any thread, and logs the outcome even if they have not changed.</summary>
     public void ReloadNow() => Reload(isForced: true, Log);
+
+    /// <summary>Ends the watches and commands of API keys that have expired, and logs each such key once.</summary>
+    public void AnnounceExpiries(ILogger log)
+    {
+        var keys = Keys;
+        var before = Interlocked.Exchange(ref _announced, keys);
+        if (keys == before)
+            return;
+        Changed?.Invoke();
+        foreach (var (name, expired) in ExpiredIn(keys).Except(ExpiredIn(before)))
+            AccessLog.KeyExpired(log, name, ApiKey.TextOf(expired));
+
+        static IEnumerable<(string, DateTimeOffset)> ExpiredIn(ApiKeyTable table) =>
+            table.Keys.Where(table.HasExpired).Select(key => (key.Name, key.Expires!.Value));
+    }
 
     /// <returns>Null while clients can connect.</returns>
     public string? WhyNotReady(DateTimeOffset now) =>
@@ -143,9 +159,9 @@ internal sealed class NodeAccess : Setup, IServerAccess
             AccessLog.Flawed(log, chain.Leaf.Subject, flaw.Text);
     }
 
-    private static LoadedKeys KeysIn(SecureFile file) => new(
+    private static LoadedKeys KeysIn(SecureFile file, TimeProvider time) => new(
         new(AccessFile.Parse(ConfigFile.Decode(file.Path, file.Content)).Select(entry => (entry.Sha256, KeyOf(entry)))),
-        Convert.ToHexStringLower(SHA256.HashData(file.Content)));
+        Convert.ToHexStringLower(SHA256.HashData(file.Content)), time);
 
     private static ApiKey KeyOf(AccessEntry entry) => new(entry.Name)
     {
@@ -153,7 +169,6 @@ internal sealed class NodeAccess : Setup, IServerAccess
         Write = [.. entry.Write.Select(KeyPrefix.Of)],
         Monitor = entry.Monitor,
         Admin = entry.Admin,
+        Expires = entry.Expires,
     };
-
-    private sealed record LoadedKeys(ApiKeyTable Table, string Hash);
 }

@@ -1,4 +1,5 @@
 using KvMessages.Admin;
+using KvNode.Access;
 using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Peers;
@@ -52,10 +53,21 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
         if (_answers.Missing.Count > 0)
             return;
         var cluster = _answers.Report(replication.Now, replication.Settings.ReplicasIn(_answers.Ring));
+        cluster = WithAccessWarnings(cluster);
         // Whoever has begun a move meanwhile shares this report, and must not read that the move is over.
         var hasChanged = replication.Ring.State?.Changes != _answers.Ring.State?.Changes;
         Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);
         Context.Stop(Self);
+    }
+
+    private ClusterReport WithAccessWarnings(ClusterReport cluster)
+    {
+        var access = NodeAccess.Of(Context.System);
+        cluster = PeerTlsWarning.AddTo(cluster, access?.Settings, Context.System.Settings.Config);
+        if (access is null)
+            return cluster;
+        var now = replication.Time.GetUtcNow();
+        return KeyExpiryWarning.AddTo(cluster, access.Keys.Keys, now, access.Settings.ExpiryWarning);
     }
 
     private void Fail(string node, string reason) =>

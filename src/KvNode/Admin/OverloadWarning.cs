@@ -20,15 +20,12 @@ internal static class OverloadWarning
         var refused = RefusedWork.Sum(overloaded.ConvertAll(member => member.Report!.Overload!));
         var finding = $"the ring is overloaded: {HealthReasons.Listed(nodes)} refused {refused.Requests} requests "
             + $"in the last {RecentRefusals.Seconds} s";
-        return cluster with
-        {
-            Overloaded = nodes,
-            Warnings = Saying("With the role admin, this warning names the largest client"),
-            AdminWarnings = refused.LargestClient is var (name, cost)
-                ? Saying($"The largest client is \"{name}\", with {Display.Share(cost, refused.Cost)} of that work")
-                : null,
-        };
+        var forAdmins = refused.LargestClient is var (name, cost)
+            ? Saying($"The largest client is \"{name}\", with {Display.Share(cost, refused.Cost)} of that work")
+            : null;
+        return (cluster with { Overloaded = nodes })
+            .WithWarning(Saying("With the role admin, this warning names the largest client"), forAdmins);
 
-        string[] Saying(string onClient) => [.. cluster.Warnings ?? [], $"{finding}. {onClient}. {Remedy}"];
+        string Saying(string onClient) => $"{finding}. {onClient}. {Remedy}";
     }
 }

@@ -1,5 +1,6 @@
 using System.Net;
 using KvNode.Access;
+using KvNode.Remoting.Tls;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
@@ -35,8 +36,7 @@ internal static class AccessWarnings
             yield return $"pbm on {settings.Pbm.Host}";
     }
 
-    private static bool UsesTlsConf(NodeSettings settings) =>
-        settings.Config.GetBoolean("akka.remote.dot-netty.tcp.enable-ssl");
+    private static bool UsesTlsConf(NodeSettings settings) => TlsKeys.VerifiesPeers(settings.Config);
 
     private static bool IsLoopback(string host) => host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));

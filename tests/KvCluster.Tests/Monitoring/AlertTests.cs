@@ -80,6 +80,7 @@ public sealed class AlertTests
         Ring("stalled", "KvMoveStalled").With(Refilling, 1).With("kv_transfer_waiting", 1),
         Ring("expiring", "KvCertificateExpiring").With(TimeLeft, 86400),
         Ring("expired", "KvCertificateExpired").With(TimeLeft, "600-60x40"),
+        Ring("api-key-expiring", "KvApiKeyExpiring").With("kv_access_api_key_time_left_seconds", 13 * 86400),
         Ring("bad-file", "KvAccessFileRejected").With("kv_access_files_rejected", 1),
     ];
 

@@ -52,6 +52,7 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
         ["kv_transfer_lost_partitions"] = Always(0),
         ["kv_transfer_remaining_bytes"] = Always(0),
         ["kv_transfer_waiting"] = Always(0),
+        ["kv_access_api_key_time_left_seconds"] = Always(15 * 86400),
         ["kv_access_certificate_time_left_seconds"] = Always(30 * 86400),
         ["kv_access_files_rejected"] = Always(0),
     };

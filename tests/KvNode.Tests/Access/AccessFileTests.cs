@@ -30,11 +30,14 @@ public sealed class AccessFileTests
     [InlineData("include \"SECRET\"", "includes are not allowed")]
     [InlineData("a { sha256 = HASH }", "an earlier entry has the same name")]
     [InlineData("b { sha256 = FIRST }", "an earlier entry has the same sha256")]
+    [InlineData("b { sha256 = e00000000020300101000000SHORT }", "an earlier entry has the same sha256")]
+    [InlineData("b { sha256 = e00000000020300230000000SHORT }", "in sha256, e000000000 must be followed by")]
+    [InlineData("b { sha256 = HASH, expires = SECRET }", "the expiry is part of sha256")]
     public void A_fault_is_named_by_its_line_without_quoting_it(string line, string fault)
     {
         var secret = new string('s', 43);
         line = line.Replace("SECRET", secret).Replace("HASH", Second).Replace("FIRST", First.ToUpperInvariant())
-            .Replace("EMPTY", ApiKeyTable.HashOf(""));
+            .Replace("EMPTY", ApiKeyTable.HashOf("")).Replace("SHORT", First[..40]);
 
         var message = Assert.Throws<SettingsException>(() => Parse($"a {{ sha256 = {First} }}\n{line}")).Message;
 
@@ -74,6 +77,18 @@ public sealed class AccessFileTests
         Assert.Equal(entry.Read, read.Read, StringComparer.Ordinal);
         Assert.Equal(entry.Write, read.Write, StringComparer.Ordinal);
         Assert.Equal((name, true, false), (read.Name, read.Monitor, read.Admin));
+    }
+
+    [Fact]
+    public void An_expiry_is_stored_in_UTC_within_the_64_digits_that_older_releases_read()
+    {
+        var expires = new DateTimeOffset(2030, 4, 2, 19, 10, 5, TimeSpan.FromHours(2));
+
+        var line = AccessFile.Format(new("ci", First) { Expires = expires });
+
+        Assert.Equal($"ci {{ sha256 = \"e00000000020300402171005{First[..40]}\" }}", line);
+        Assert.Equal(expires, Assert.Single(Parse(line)).Expires);
+        Assert.Throws<SettingsException>(() => Parse($"{line}\npermanent {{ sha256 = {First} }}"));
     }
 
     [Fact]

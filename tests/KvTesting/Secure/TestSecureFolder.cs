@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
@@ -31,10 +32,12 @@ public sealed class TestSecureFolder : IDisposable
 
     /// <param name="roles">As in access.conf: <c>read = ["a/"], monitor = true</c>.</param>
     /// <returns>The new API key.</returns>
-    public string AddKey(string name, string roles)
+    public string AddKey(string name, string roles, DateTimeOffset? expires = null)
     {
         var key = RandomNumberGenerator.GetHexString(64, lowercase: true);
         var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)));
+        if (expires is { UtcDateTime: var time })
+            hash = string.Create(CultureInfo.InvariantCulture, $"e000000000{time:yyyyMMddHHmmss}{hash[..40]}");
         _entries[name] = $"{name} {{ sha256 = \"{hash}\", {roles} }}\n";
         Write("access.conf", string.Concat(_entries.Values));
         return key;

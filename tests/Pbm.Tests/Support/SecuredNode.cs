@@ -37,10 +37,10 @@ internal sealed class SecuredNode : IAsyncDisposable
         .Single(record => record.Id.Id == ListeningEvent && record.Category == typeof(CommandServer).FullName)
         .Message.Split("https://")[1];
 
-    public async Task StartAsync(AccessSettings? settings = null, Command? palette = null)
+    public async Task StartAsync(AccessSettings? settings = null, Command? palette = null, TimeProvider? time = null)
     {
         settings ??= AccessSettings.Default;
-        _access = NodeAccess.Load(settings with { Folder = Folder.Path }, "localhost", TimeProvider.System)!;
+        _access = NodeAccess.Load(settings with { Folder = Folder.Path }, "localhost", time ?? TimeProvider.System)!;
         var counter = CommandAccess.CreateCounter(_meter);
         _refusals = new(counter);
         _running = await CommandServer.StartAsync(
@@ -60,6 +60,8 @@ internal sealed class SecuredNode : IAsyncDisposable
         _access!.Reload(_log.CreateLogger(""));
         _access.Reload(_log.CreateLogger(""));
     }
+
+    public void AnnounceExpiries() => _access!.AnnounceExpiries(_log.CreateLogger(""));
 
     public Task<(int ExitCode, string Output)> RunAsync(string? key, string command) =>
         PbmAsync(key, $"--ca \"{Folder.CaFile}\" {Address} {command}");

@@ -78,6 +78,12 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
                 _ = revoked.CancelAsync();
         });
 
+    /// <returns>Null unless the header has an API key that has expired.</returns>
+    public Denial? IfExpired(string? authorization) =>
+        access.Keys.FindExpired(authorization) is { Expires: { } expired }
+            ? NoKey with { Message = $"the API key expired on {ApiKey.TextOf(expired)}: put a new one in KV_API_KEY" }
+            : null;
+
     private static string ClientOf(HttpContext context) => $"{context.Connection.RemoteIpAddress}";
 
     private static Denial Forbidden(string message) =>
@@ -86,7 +92,7 @@ internal sealed class CommandAccess(NodeAccess access, Counter<long> refusals, I
     private Denial? Judge(string? authorization, Requirement? needs)
     {
         if (access.Keys.FindBearer(authorization) is not { } key)
-            return string.IsNullOrEmpty(authorization) ? NoKey : UnknownKey;
+            return string.IsNullOrEmpty(authorization) ? NoKey : IfExpired(authorization) ?? UnknownKey;
         if (needs is null)
             return null;
         var role = needs.Role.ToString().ToLowerInvariant();

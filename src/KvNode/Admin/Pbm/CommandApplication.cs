@@ -101,7 +101,9 @@ internal sealed class CommandApplication(
         }
         catch (OperationCanceledException) when (revoked.IsCancellationRequested)
         {
-            await Reply(new CommandReply("the API key was revoked, or has lost the role", CommandReply.Denied));
+            var reason = access?.IfExpired(context.Request.Headers.Authorization)?.Message
+                ?? "the API key was revoked, or has lost the role";
+            await Reply(new CommandReply(reason, CommandReply.Denied));
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {

@@ -5,7 +5,7 @@ using KvNode.Access;
 namespace KvNode.Commands.Secure;
 
 /// <summary><c>secure key</c>: edits the folder's <c>access.conf</c>, and copies it to the hosts' folders.</summary>
-internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
+internal sealed class KeyCommands(AuthorityFolder folder, DateTimeOffset now, TextWriter notes)
 {
     public const string Header = "# Hashes and roles of the API keys. See 'akka-kv secure key --help'.\n";
 
@@ -32,10 +32,14 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
         });
     }
 
+    /// <param name="lifetime">Null = the key never expires.</param>
     /// <returns>The new API key.</returns>
-    public async Task<string> AddAsync(string name, KeyRoles roles)
+    public async Task<string> AddAsync(string name, KeyRoles roles, TimeSpan? lifetime)
     {
+        if (lifetime < TimeSpan.FromSeconds(1))
+            throw new SettingsException("--expires must be at least 1s");
         var (key, entry) = Generate(name, roles);
+        entry = entry with { Expires = now + lifetime };
         // Starting from nothing would wipe out the keys that the hosts have.
         if (HostCopies().Any(File.Exists))
             folder.Require(folder.Keys);
@@ -46,7 +50,7 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
             throw new SettingsException($"{folder.Keys} already has a key named {name}; choose another name");
 
         Commit(change, before, $"{text.TrimEnd()}\n{AccessFile.Format(entry)}\n");
-        notes.WriteLine($"Added {name}: {RolesOf(entry)}. The key is shown only this once.");
+        notes.WriteLine($"Added {name}: {RolesOf(entry)}{ExpiryOf(entry)}. The key is shown only this once.");
         return key;
     }
 
@@ -61,7 +65,7 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
 
         Commit(change, before, AccessFile.Without(before, name));
         notes.WriteLine($"Removed {name}. Each node accepts the key until it has the new file.");
-        if (removed.Admin && entries.Count(entry => entry.Admin) == 1)
+        if (removed.Admin && !entries.Any(entry => entry != removed && entry.Admin && !HasExpired(entry)))
             notes.WriteLine("Warning: that was the last admin key. Make another with 'secure key add NAME --admin'.");
     }
 
@@ -71,7 +75,7 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
         folder.Require(folder.Keys);
         var entries = AccessFile.Read(folder.Keys);
         var width = entries.Select(entry => entry.Name.Length).DefaultIfEmpty().Max();
-        return entries.Select(entry => $"{entry.Name.PadRight(width)}  {RolesOf(entry)}");
+        return entries.Select(entry => $"{entry.Name.PadRight(width)}  {RolesOf(entry)}{ExpiryOf(entry)}");
     }
 
     private IReadOnlyList<AccessEntry> Parse(string text) => AccessFile.Parse(new(folder.Keys, text));
@@ -97,6 +101,12 @@ internal sealed class KeyCommands(AuthorityFolder folder, TextWriter notes)
         if (AuthorityFolder.IsHostFolder(folder.Root) && File.Exists(parent.Keys))
             notes.WriteLine($"Warning: this is one host's copy. The next change in {parent.Root} overwrites it.");
     }
+
+    private bool HasExpired(AccessEntry entry) => entry.Expires <= now;
+
+    private string ExpiryOf(AccessEntry entry) => entry.Expires is { } expires
+        ? $"; {(HasExpired(entry) ? "expired" : "expires")} on {ApiKey.TextOf(expires)}"
+        : "";
 
     private static string RolesOf(AccessEntry entry)
     {

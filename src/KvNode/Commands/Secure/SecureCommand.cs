@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Security.Cryptography;
+using KvCommands.Data;
 using KvPlatform;
 
 namespace KvNode.Commands.Secure;
@@ -88,14 +89,17 @@ internal static class SecureCommand
         var (read, write) = (Prefixes("--read", "read"), Prefixes("--write", "read and write"));
         var monitor = new Option<bool>("--monitor") { Description = "may read metrics and status" };
         var admin = new Option<bool>("--admin") { Description = "may do everything" };
-        return new Command("add", "Creates an API key and prints it once") { name, Dir, read, write, monitor, admin }
-            .Running(async parsed =>
-            {
-                var roles = new KeyRoles(
-                    PrefixesIn(parsed, read), PrefixesIn(parsed, write),
-                    parsed.GetValue(monitor), parsed.GetValue(admin));
-                Print(parsed, await Keys(parsed).AddAsync(parsed.GetRequiredValue(name), roles));
-            });
+        var expires = Duration.Option(
+            "--expires", "lifetime of the key, such as 90d; without it, the key never expires", Duration.LongestTtl);
+        return new Command("add", "Creates an API key and prints it once")
+        {
+            name, Dir, read, write, monitor, admin, expires,
+        }.Running(async parsed =>
+        {
+            var roles = new KeyRoles(
+                PrefixesIn(parsed, read), PrefixesIn(parsed, write), parsed.GetValue(monitor), parsed.GetValue(admin));
+            Print(parsed, await Keys(parsed).AddAsync(parsed.GetRequiredValue(name), roles, parsed.GetValue(expires)));
+        });
     }
 
     private static Command RemoveKey()
@@ -105,7 +109,7 @@ internal static class SecureCommand
             .Running(parsed => Keys(parsed).RemoveAsync(parsed.GetRequiredValue(name)));
     }
 
-    private static Command ListKeys() => new Command("list", "Lists the names and roles of the API keys") { Dir }
+    private static Command ListKeys() => new Command("list", "Lists the API keys with their roles and expiry") { Dir }
         .Running(parsed =>
         {
             foreach (var line in Keys(parsed).List())
@@ -144,7 +148,7 @@ internal static class SecureCommand
             Days = parsed.GetValue(Days),
         };
 
-    private static KeyCommands Keys(ParseResult parsed) => new(FolderIn(parsed, Dir), Notes(parsed));
+    private static KeyCommands Keys(ParseResult parsed) => new(FolderIn(parsed, Dir), Now, Notes(parsed));
 
     private static AuthorityCommands Authority(ParseResult parsed) => new(FolderIn(parsed, Dir), Now, Notes(parsed));
 

@@ -16,6 +16,10 @@ internal static class TlsKeys
     private const string Tcp = "akka.remote.dot-netty.tcp";
     private const string Transports = "akka.remote.enabled-transports";
 
+    /// <summary>Whether tls.conf keeps strangers from the ports between nodes.</summary>
+    public static bool VerifiesPeers(Config config) =>
+        config.GetBoolean(EnableSsl) && !config.GetBoolean(SuppressValidation);
+
     /// <returns>A key that would open a port under <c>--secure</c>, or that would be ignored there.</returns>
     public static string? ConflictWithSecure(Config config, string ownTransport)
     {

@@ -23,6 +23,31 @@ public sealed class KeyCommandsTests : SecureCommandTest
         Assert.All(["a", "b"], host => Assert.Equal(before + "\n", File.ReadAllText(At($"{host}/access.conf"))));
     }
 
+    [Fact]
+    public async Task A_key_with_a_lifetime_works_and_is_listed_with_its_date()
+    {
+        await Run("init --hosts a");
+        var earliest = DateTimeOffset.UtcNow.AddDays(90).AddSeconds(-1);
+
+        var (key, notes) = await Run("key add ci --monitor --expires 90d");
+
+        var expires = Load("a").Keys.Find(key)!.Expires!.Value;
+        Assert.InRange(expires, earliest, DateTimeOffset.UtcNow.AddDays(90));
+        Assert.Contains($"expires on {expires:u}", notes);
+        Assert.Equal($"admin  admin\nci     monitor; expires on {expires:u}", (await Run("key list")).Output);
+    }
+
+    [Fact]
+    public async Task An_expired_key_is_listed_as_such_and_counts_as_no_admin()
+    {
+        await Run("init --hosts a");
+        var old = new AccessEntry("old", new('a', 64)) { Admin = true, Expires = DateTimeOffset.UnixEpoch };
+        await File.AppendAllTextAsync(Keys, AccessFile.Format(old));
+
+        Assert.Contains("last admin", (await Run("key remove admin")).Notes);
+        Assert.Equal("old  admin; expired on 1970-01-01 00:00:00Z", (await Run("key list")).Output);
+    }
+
     [Theory]
     [InlineData("@scope/")]
     [InlineData("a,b")]
@@ -41,6 +66,7 @@ public sealed class KeyCommandsTests : SecureCommandTest
     [InlineData("key add --admin --wirte", "not an option")]
     [InlineData("key add admin --monitor", "already has")]
     [InlineData("key add app --read --monitor", "--monitor")]
+    [InlineData("key add app --admin --expires 90ms", "at least 1s")]
     [InlineData("key remove app", "no key named")]
     public async Task Bad_input_changes_nothing(string command, string reason)
     {

@@ -12,6 +12,6 @@ internal sealed record CommandReply(string Text, int ExitCode)
     /// <summary>There is no such command, or it was given wrong arguments.</summary>
     public const int BadUsage = 2;
 
-    /// <summary>The API key is missing, unknown or revoked, or lacks the role.</summary>
+    /// <summary>The API key is missing, unknown, expired or revoked, or lacks the role.</summary>
     public const int Denied = 4;
 }
