@@ -42,11 +42,11 @@ static class Tiers
     private static readonly Filter S3 = Filter.Needs("SeaweedFs");
 
     private static readonly Filter Shell =
-        Filter.Needs("ShellTools", "Curl", "Terminal", "Zsh", "PowerShell", "OpenSsl", "Bubblewrap");
+        Filter.Needs("ShellTools", "Curl", "Jq", "Terminal", "Zsh", "PowerShell", "OpenSsl", "Bubblewrap");
 
     public static readonly SortedDictionary<string, Selection> Areas = new()
     {
-        ["commands"] = new(Shell & !(Deploy | Web | Packages | S3), "bubblewrap curl openssl powershell zsh"),
+        ["commands"] = new(Shell & !(Deploy | Web | Packages | S3), "bubblewrap curl jq openssl powershell zsh"),
         ["deploy"] = new(
             Deploy,
             "bubblewrap curl docker-compose etcd git iproute2 kubernetes-client kubernetes-helm kubernetes-server "

@@ -90,6 +90,7 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has curl || missing+=(curl)
   has git || missing+=(git)
   has ip || missing+=(iproute2)
+  has jq || missing+=(jq)
   has mkfs.ext4 || missing+=(e2fsprogs)
   has nft || missing+=(nftables)
   has openssl || missing+=(openssl)

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
 using KvHttp.Access;
+using KvHttp.Audit;
 using KvHttp.Connections;
 using KvHttp.Logging;
 using KvHttp.Metrics;
@@ -31,8 +32,10 @@ internal static class ListenerHost
         var limit = new ConnectionLimit(settings, node.Meter, log);
         var ring = new RingName(settings.RingIdentity);
         var slips = new SlipRecorder(settings.TimeProvider, node.Meter, log);
+        var auditor = new Auditor(settings, loggers);
         var kestrel = new KestrelConfiguration(
-            settings, ports, connections, limit, () => new Exchange(settings, meter, slips, connections, ring));
+            settings, ports, connections, limit,
+            () => new Exchange(settings, meter, slips, connections, ring, auditor));
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore();
         builder.Services

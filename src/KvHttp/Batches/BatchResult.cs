@@ -13,6 +13,9 @@ internal readonly record struct BatchResult(
 
     public long? ExpiresAt { get; init; } = Entry?.ExpiresAt;
 
+    /// <summary>The version that a write has stored, even if its client gets no tag.</summary>
+    public Version? Stored { get; init; }
+
     /// <summary>A counter is sent like any value: as a JSON number, many parsers would round it above 2^53.</summary>
     private ReadOnlyMemory<byte>? Value { get; init; } = Entry?.Value;
 
@@ -27,10 +30,16 @@ internal readonly record struct BatchResult(
                 Of(key, NoMatch) with { Tag = tag },
             Found { Entry.Tag: var tag } when operation.IfNoneMatch?.Holds(tag) == true => new(key, 304, tag),
             Found found => new(key, status, found.Entry.Tag, found.Entry),
-            Written when request is DeleteEntity { Condition: null } => new(key, status),
-            Written written => new(key, status, written.Version) { ExpiresAt = written.ExpiresAt },
-            Added added =>
-                new(key, status, added.Tag) { ExpiresAt = added.ExpiresAt, Value = EntityReply.TextOf(added) },
+            Written written when request is DeleteEntity { Condition: null } =>
+                new(key, status) { Stored = written.Version },
+            Written written =>
+                new(key, status, written.Version) { ExpiresAt = written.ExpiresAt, Stored = written.Version },
+            Added added => new(key, status, added.Tag)
+            {
+                ExpiresAt = added.ExpiresAt,
+                Value = EntityReply.TextOf(added),
+                Stored = added.Tag,
+            },
             _ => Of(key, EntityReply.ProblemOf(request, reply)) with { Tag = (reply as ConditionFailed)?.Tag },
         };
     }

@@ -73,7 +73,10 @@ internal sealed class BatchRoute
         HttpContext context, BatchHead head, byte[] body, out IReadOnlyList<BatchOperation> operations)
     {
         var parser = _check.NewParser(head.Common);
-        return parser.Parse(body, head.Charset, out operations) ?? context.Warn(parser.Slip);
+        if (parser.Parse(body, head.Charset, out operations) is { } malformed)
+            return malformed;
+        BatchAudit.Expect(context, operations);
+        return context.Warn(parser.Slip);
     }
 
     private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)
@@ -100,6 +103,7 @@ internal sealed class BatchRoute
             return;
         }
 
+        BatchAudit.Report(context, results);
         BatchLoad.AddRun(context, operations, results);
         await SendAsync(context, results, memory, encoding);
     }

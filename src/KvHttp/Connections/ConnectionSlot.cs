@@ -23,6 +23,8 @@ internal sealed class ConnectionSlot(ConnectionContext connection, ConnectionLim
 
     public ConnectionLimit Limit => limit;
 
+    public string Address => _address;
+
     /// <summary>Whose share the latest request uses: the name of its API key, or else its address.</summary>
     public string Client => _apiKey ?? _address;
 

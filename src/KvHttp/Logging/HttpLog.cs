@@ -49,4 +49,10 @@ internal static partial class HttpLog
 
     [LoggerMessage(1014, LogLevel.Warning, "{Request} got no reply within {Timeout}")]
     public static partial void NotAnswered(ILogger log, string request, TimeSpan timeout);
+
+    [LoggerMessage(3101, LogLevel.Information, "{Record}")]
+    public static partial void AuditedWrite(ILogger log, string record);
+
+    [LoggerMessage(3102, LogLevel.Information, "{Record}")]
+    public static partial void AuditedRead(ILogger log, string record);
 }

@@ -104,6 +104,7 @@ internal sealed class DeletionRoute
         memory.Body.Resize(keys.Sum(key => Overhead + (1L + listing.Quorum.From) * key.Utf8.Length));
         var page = new PrefixPage(keys, last.Next);
         BatchOperation[] deletes = [.. page.Keys.Select(key => new BatchOperation(delete with { Key = key }, default))];
+        BatchAudit.Expect(context, deletes);
         var (results, refusal) = await _batches.RunAsync(context, deletes, memory, delete.Timeout);
         if (refusal is not null)
         {
@@ -112,6 +113,7 @@ internal sealed class DeletionRoute
             return;
         }
 
+        BatchAudit.Report(context, results);
         BatchLoad.AddRun(context, deletes, results);
         LeftOutHeader.Set(context.Response, last);
         await SendAsync(context, page.Settle(Array.ConvertAll(results, OutcomeOf)), results);
@@ -120,6 +122,7 @@ internal sealed class DeletionRoute
     private async ValueTask SendAsync(HttpContext context, PageDeletion deletion, BatchResult[] results)
     {
         Interlocked.Add(ref _deleted, deletion.Deleted);
+        Exchange.Of(context).Audit?.Deleted = deletion.Deleted;
         // Also after a failure, whose cause may be that the client has misjudged this node's clock.
         BatchExpiry.TellTime(context.Response, _settings.TimeProvider);
         if (!deletion.HasFailed)

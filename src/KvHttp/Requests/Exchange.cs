@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using KvHttp.Audit;
 using KvHttp.Connections;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
@@ -12,7 +13,8 @@ namespace KvHttp.Requests;
 /// reuses one instance, since it handles one request at a time.
 /// </summary>
 internal sealed class Exchange(
-    HttpSettings settings, RequestMeter meter, SlipRecorder slips, OpenConnections connections, RingName ring)
+    HttpSettings settings, RequestMeter meter, SlipRecorder slips, OpenConnections connections, RingName ring,
+    Auditor auditor)
 {
     private static readonly Func<object, Task> Starting = exchange => ((Exchange)exchange).CompleteHeaders();
     private static readonly Func<object, Task> Completed = exchange => ((Exchange)exchange).End();
@@ -40,6 +42,9 @@ internal sealed class Exchange(
     /// <summary>Null = the request is not traced.</summary>
     public Activity? Span { get; set; }
 
+    /// <summary>Null if the request gets no audit record, or once its records are written.</summary>
+    public RequestAudit? Audit { get; private set; }
+
     /// <summary>The response was aborted, whatever its status code.</summary>
     public bool HasFailed { get; private set; }
 
@@ -62,12 +67,14 @@ internal sealed class Exchange(
     public void Begin(HttpContext context, string? route)
     {
         // Without access control, asking for the user would create one.
-        Slot.BeginRequest(settings.Secure is null ? null : (context.User as IKeyHolder)?.Key.Name);
+        var apiKey = settings.Secure is null ? null : (context.User as IKeyHolder)?.Key.Name;
+        Slot.BeginRequest(apiKey);
         Context = context;
         BeganAt = settings.TimeProvider.GetTimestamp();
         Route = route;
         Operation = Operations.Of(route, context.Request.Method, context.Request.QueryString.Value);
         HasFailed = false;
+        Audit = auditor.Begin(context.Request, route, Operation, new AuditClient(apiKey, Slot.Address));
         var response = context.Response;
         response.Headers.CacheControl = Answers.NoStore;
         // Otherwise a browser would run a stored value that a script element names.
@@ -85,8 +92,27 @@ internal sealed class Exchange(
         Context.Abort();
     }
 
+    /// <summary>Aborts the connection of a client that has gone.</summary>
+    public void Abandon()
+    {
+        WriteAudit(status: null);
+        Context.Abort();
+    }
+
+    /// <param name="status">Null if the request has ended without an answer.</param>
+    private void WriteAudit(int? status)
+    {
+        if (Audit is not { } audit)
+            return;
+        Audit = null;
+        var problem = Context.Features.Get<ProblemDocument>();
+        audit.Write(new AuditResult(problem?.Status ?? status, problem), RequestSpan.TraceIdOf(this));
+    }
+
     private Task CompleteHeaders()
     {
+        // Not at the response's end, which a stream or a slow client can put off for ever.
+        WriteAudit(Context.Response.StatusCode);
         if ((connections.AreEnding || Slot.IsSpare) && !HasNext())
             Context.CloseAfterwards();
         if (settings.ServerTiming)
@@ -105,6 +131,7 @@ internal sealed class Exchange(
 
     private Task End()
     {
+        WriteAudit(status: null);
         meter.End(this);
         Slot.EndRequest();
         return Task.CompletedTask;

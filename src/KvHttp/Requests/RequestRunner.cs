@@ -34,7 +34,7 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
         catch (Exception error) when (IsDisconnect(error))
         {
             HttpLog.ClientGone(log, request.Method, request.Path.Value!, error.Message);
-            context.Abort();
+            exchange.Abandon();
         }
         catch (Exception error) when (!response.HasStarted)
         {

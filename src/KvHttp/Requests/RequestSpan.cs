@@ -24,6 +24,12 @@ internal static class RequestSpan
         return span;
     }
 
+    /// <summary>The client's trace id is known even if this node records no span.</summary>
+    public static string? TraceIdOf(Exchange exchange) => exchange.Span?.TraceId.ToHexString()
+        ?? (ActivityContext.TryParse(exchange.Context.Request.Headers.TraceParent, traceState: null, out var parent)
+            ? parent.TraceId.ToHexString()
+            : null);
+
     public static void End(Exchange exchange)
     {
         if (exchange.Span is not { } span)

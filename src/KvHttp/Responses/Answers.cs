@@ -56,7 +56,12 @@ internal static class Answers
         if (!StringValues.IsNullOrEmpty(context.Request.Headers.Expect))
             context.CloseAfterwards();
         if (problem.Status == 504)
+        {
             context.Features.GetRequiredFeature<IHttpResponseFeature>().ReasonPhrase = problem.Title;
+            // For the audit log: only the problem says whether a write may have been applied.
+            context.Features.Set(problem);
+        }
+
         return context.SendAsync(problem.Status, ProblemDocument.ContentType, problem.Json);
     }
 

@@ -143,6 +143,12 @@ public sealed record HttpSettings
     /// <summary>Also checks the origin of writes that did not come straight to a loopback address.</summary>
     public bool CheckOriginEverywhere { get; init; }
 
+    /// <summary>The prefixes whose writes the audit log records.</summary>
+    internal IReadOnlyList<string> AuditedWrites { get; init; } = [];
+
+    /// <summary>The same for reads.</summary>
+    internal IReadOnlyList<string> AuditedReads { get; init; } = [];
+
     /// <summary>Adds a <c>Server-Timing</c> header to each answer.</summary>
     public bool ServerTiming { get; init; }
 

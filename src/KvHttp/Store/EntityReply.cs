@@ -20,6 +20,7 @@ internal static class EntityReply
             case Found found:
                 return WriteFound(context, found.Entry, time.GetUtcNow());
             case Written written:
+                Exchange.Of(context).Audit?.Version = written.Version;
                 if (request is PutEntity or ExpireEntity)
                     AddValidators(context, written.Version, time.GetUtcNow());
                 else if (request.Condition is not null || request.Window is not null)
@@ -28,6 +29,7 @@ internal static class EntityReply
                 context.Send(status, contentLength: status == 204 ? null : 0);
                 return default;
             case Added added:
+                Exchange.Of(context).Audit?.Version = added.Tag;
                 if (added.Tag is { } stored)
                     AddValidators(context, stored, time.GetUtcNow());
                 AddExpiry(context, added.ExpiresAt);

@@ -47,7 +47,7 @@ internal static class TransactionMessages
     private static BatchResult ResultOf(TransactionOperation operation, int index, Committed reply)
     {
         var (key, entry) = (operation.Key, reply.Results[index]);
-        return operation.Verb switch
+        BatchResult result = operation.Verb switch
         {
             TransactionVerb.Check => new(key, 200, entry?.Tag),
             TransactionVerb.Get => new(key, entry is null ? 404 : 200, entry?.Tag, entry),
@@ -55,6 +55,7 @@ internal static class TransactionMessages
             TransactionVerb.Add => new(key, 200, reply.Untagged.Contains(index) ? null : entry?.Tag, entry),
             _ => new(key, 202, operation.HasCondition ? entry?.Tag : null),
         };
+        return operation.Writes ? result with { Stored = entry?.Tag } : result;
     }
 
     private static ProblemDocument ProblemOf(TransactionRefused reply)

@@ -1,4 +1,5 @@
 using System.Diagnostics.Metrics;
+using KvMessages.Access;
 using KvNode.Lifecycle;
 using Microsoft.Extensions.Logging;
 
@@ -15,6 +16,7 @@ internal static class AccessStartup
             return;
         var log = node.Loggers.CreateLogger<NodeAccess>();
         access.LogTo(log);
+        new KeyAudit(access, node.Loggers.CreateLogger(AuditRecord.Category), node.Time).Start();
         node.Status.AddCheck(() => access.WhyNotReady(node.Time.GetUtcNow()));
         node.System.ActorOf(Props.Create<AccessReloader>(access, node.Time, log), AccessReloader.Name);
     }

@@ -3,7 +3,7 @@ using KvMessages.Access;
 namespace KvNode.Access;
 
 /// <summary>The API keys of one version of access.conf. Any thread may read them.</summary>
-internal sealed class LoadedKeys(ApiKeyTable table, string hash, TimeProvider time)
+internal sealed class LoadedKeys(IReadOnlyList<AccessEntry> entries, ApiKeyTable table, string hash, TimeProvider time)
 {
     private volatile ApiKeyTable _table = table;
 
@@ -19,6 +19,8 @@ internal sealed class LoadedKeys(ApiKeyTable table, string hash, TimeProvider ti
             return current;
         }
     }
+
+    public IReadOnlyList<AccessEntry> Entries => entries;
 
     /// <summary>The SHA-256 of the file.</summary>
     public string Hash => hash;

@@ -52,6 +52,9 @@ internal sealed class NodeAccess : Setup, IServerAccess
 
     public ApiKeyTable Keys => _keys.Value.Table;
 
+    /// <summary>The API keys as the access.conf in use states them.</summary>
+    public IReadOnlyList<AccessEntry> KeyEntries => _keys.Value.Entries;
+
     /// <summary>The SHA-256 of the access.conf in use, as <c>sha256sum</c> prints it.</summary>
     public string KeysHash => _keys.Value.Hash;
 
@@ -159,9 +162,12 @@ internal sealed class NodeAccess : Setup, IServerAccess
             AccessLog.Flawed(log, chain.Leaf.Subject, flaw.Text);
     }
 
-    private static LoadedKeys KeysIn(SecureFile file, TimeProvider time) => new(
-        new(AccessFile.Parse(ConfigFile.Decode(file.Path, file.Content)).Select(entry => (entry.Sha256, KeyOf(entry)))),
-        Convert.ToHexStringLower(SHA256.HashData(file.Content)), time);
+    private static LoadedKeys KeysIn(SecureFile file, TimeProvider time)
+    {
+        var entries = AccessFile.Parse(ConfigFile.Decode(file.Path, file.Content));
+        var table = new ApiKeyTable(entries.Select(entry => (entry.Sha256, KeyOf(entry))));
+        return new(entries, table, Convert.ToHexStringLower(SHA256.HashData(file.Content)), time);
+    }
 
     private static ApiKey KeyOf(AccessEntry entry) => new(entry.Name)
     {

@@ -1,11 +1,12 @@
 using System.Net;
 using KvHttp.Settings;
+using KvNode.Access;
 using KvNode.Hosting;
 using KvNode.Remoting;
 
 namespace KvNode.Settings;
 
-/// <summary>The sections <c>kv.http</c> and <c>kv.batch</c>.</summary>
+/// <summary>The sections <c>kv.http</c>, <c>kv.batch</c> and <c>kv.audit</c>.</summary>
 public sealed record ListenerSettings
 {
     /// <summary>Room for a fully percent-encoded key (3 times 1,024 bytes) and the rest of the line.</summary>
@@ -112,7 +113,24 @@ public sealed record ListenerSettings
         AllowedOrigins = reader.List(OriginsKey).Select(origin => OriginOf(origin, reader)).ToArray(),
         CheckOriginEverywhere = reader.Switch("kv.http.check-origin-everywhere"),
         Batch = ReadBatch(reader),
+        AuditedWrites = ReadPrefixes(reader, "kv.audit.write-prefixes"),
+        AuditedReads = ReadPrefixes(reader, "kv.audit.read-prefixes"),
     };
+
+    /// <summary>Refuses what looks like a wildcard, since it would silently audit nothing.</summary>
+    private static string[] ReadPrefixes(SettingsReader reader, string path)
+    {
+        var prefixes = reader.List(path).ToArray();
+        foreach (var prefix in prefixes)
+        {
+            if (AccessFile.PrefixFault(prefix) is { } fault)
+                reader.Fault(path, $"{path}: {fault}");
+            else if (prefix.EndsWith('*'))
+                reader.Fault(path, $"{path}: a prefix has no wildcard, so omit the *. For all keys, use [\"\"]");
+        }
+
+        return prefixes;
+    }
 
     private static BatchSettings ReadBatch(SettingsReader reader)
     {

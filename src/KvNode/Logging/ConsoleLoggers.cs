@@ -1,3 +1,4 @@
+using KvMessages.Access;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Console;
@@ -15,6 +16,7 @@ internal static class ConsoleLoggers
         builder.SetMinimumLevel(settings.Level);
         // Below Warning, Kestrel logs every misbehaving client, which is not a problem of the node.
         builder.AddFilter("Microsoft", LogLevel.Warning);
+        builder.AddFilter(AuditRecord.Category, LogLevel.Information);
         if (settings.Json)
         {
             builder.AddJsonConsole(options =>
@@ -29,14 +31,16 @@ internal static class ConsoleLoggers
                 ? services.GetServices<ConsoleFormatter>().First(one => one.Name == ConsoleFormatterNames.Json)
                 : new TextFormatter();
             ProcessOutput.Format = format;
-            return new Provider(ProcessOutput.Log, format);
+            return new Provider(ProcessOutput.Log, format, settings.Json ? new AuditJsonFormatter() : format);
         });
     }
 
-    private sealed class Provider(LineQueue queue, ConsoleFormatter format) : ILoggerProvider
+    private sealed class Provider(LineQueue queue, ConsoleFormatter format, ConsoleFormatter auditFormat)
+        : ILoggerProvider
     {
-        public ILogger CreateLogger(string categoryName) =>
-            new LineLogger(categoryName, format, line => queue.Add(categoryName, line));
+        public ILogger CreateLogger(string categoryName) => new LineLogger(
+            categoryName, categoryName == AuditRecord.Category ? auditFormat : format,
+            line => queue.Add(categoryName, line));
 
         public void Dispose()
         {

@@ -28,6 +28,10 @@ internal static class ProcessOutput
     /// <summary>0 in a program that hosts a node with its own loggers.</summary>
     public static long Dropped => DroppedBy(Output) + DroppedBy(Error);
 
+    /// <inheritdoc cref="Dropped"/>
+    public static long DroppedOf(string category) =>
+        Error.IsValueCreated ? Log.CountDropped().GetValueOrDefault(category) : 0;
+
     /// <summary>Runs the process's one command, and then writes out what is queued.</summary>
     public static async Task<int> RunAsync(Func<Task<int>> command)
     {

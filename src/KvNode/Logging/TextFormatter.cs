@@ -1,4 +1,5 @@
 using System.Globalization;
+using KvMessages.Access;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
@@ -23,10 +24,15 @@ internal sealed class TextFormatter() : ConsoleFormatter(FormatterName)
         if (logEntry.EventId.Id != 0)
             textWriter.Write(string.Create(CultureInfo.InvariantCulture, $"[{logEntry.EventId.Id}]"));
         textWriter.Write(": ");
-        textWriter.WriteLine(logEntry.Formatter(logEntry.State, logEntry.Exception));
+        var message = logEntry.Formatter(logEntry.State, logEntry.Exception);
+        textWriter.WriteLine(logEntry.Category == AuditRecord.Category ? message : WithoutRecords(message));
         if (logEntry.Exception is { } exception)
-            textWriter.WriteLine(exception);
+            textWriter.WriteLine(WithoutRecords(exception.ToString()));
     }
+
+    /// <summary>Other events may quote a client's text, which must not pass for an audit record.</summary>
+    private static string WithoutRecords(string? text) =>
+        text?.Replace(AuditRecord.Opening, "{ \"time\":", StringComparison.Ordinal) ?? "";
 
     /// <summary>Padded to equal width, so that the lines align.</summary>
     private static string WordOf(LogLevel level) => level switch

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Diagnostics.Metrics;
+using KvMessages.Access;
 using KvNode.Logging;
 
 namespace KvNode.Telemetry;
@@ -23,5 +24,8 @@ internal static class ProcessMetrics
         meter.CreateObservableCounter(
             "kv.log.dropped_lines", () => ProcessOutput.Dropped, unit: null,
             "Log lines that were not read in time or could not be written.");
+        meter.CreateObservableCounter(
+            "kv.audit.dropped_records", () => ProcessOutput.DroppedOf(AuditRecord.Category), unit: null,
+            "Audit records among the dropped log lines.");
     }
 }

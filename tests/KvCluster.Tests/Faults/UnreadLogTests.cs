@@ -54,6 +54,25 @@ public sealed class UnreadLogTests : IDisposable
         Assert.Single(events[4]);
     }
 
+    [Fact]
+    public async Task Dropped_audit_records_are_counted_apart()
+    {
+        using var node = Start("run --set kv.audit.read-prefixes=a");
+        await Serves();
+        var reads = Enumerable.Range(0, 100).Select(i => new { op = "get", key = $"a{i}{new string('+', 1000)}" });
+
+        // Each record takes 6 KB, since a + is escaped.
+        for (var i = 0; i < 20; i++)
+            await _client.Transact(reads);
+        var metrics = (await _client.Call(HttpMethod.Get, "/metrics")).Body;
+        using var reader = new ChildProcess(["pipe"], program: "cat", folder: _folder.Path);
+        await Shell.Says(reader, "log line(s) of Akka.Kv.Audit");
+
+        var lost = 2000 - reader.Output.AsSpan().Count("Audit[3102]");
+        Assert.Contains($"Dropped {lost} log line(s) of Akka.Kv.Audit", reader.Output);
+        Assert.Contains($"\nkv_audit_dropped_records_total {lost}\n", metrics);
+    }
+
     /// <summary>A folder as standard input makes the loop that reads it throw.</summary>
     [Theory]
     [InlineData("run --end-with-stdin < /", 137)]

@@ -58,6 +58,9 @@ public sealed class NodeSettingsTests
     [InlineData("kv.range.chunk-size=0", "kv.range.chunk-size = 0: must be 1 to")]
     [InlineData("kv.range.scan-limit=none", "kv.range.scan-limit: 'none' is not a whole number")]
     [InlineData("kv.range.snapshot-age=forever", "kv.range.snapshot-age: 'forever' is not a duration")]
+    [InlineData(
+        "kv.audit.read-prefixes=[\"a/*\"]",
+        "kv.audit.read-prefixes: a prefix has no wildcard, so omit the *. For all keys, use [\"\"]")]
     [InlineData("kv.log.level=chatty", "kv.log.level = chatty: must be debug or info or warning or error")]
     [InlineData("kv.storage.provider=postgres", "kv.storage.postgres.connection-string is missing")]
     [InlineData("kv.storage.provider=oracle", "kv.storage.provider = oracle: must be sqlite or postgres")]

@@ -8,6 +8,7 @@ public enum Need
     Curl,
     DockerCompose,
     Helm,
+    Jq,
     OpenSsl,
     Postgres,
     PowerShell,

@@ -74,6 +74,7 @@ internal static class Requirements
         [Need.Curl] = new("curl 7.84 or later (apt install curl)", Succeeds(CurlIsRecent)),
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
         [Need.Helm] = Helm,
+        [Need.Jq] = Apt("jq", "jq"),
         [Need.Kubernetes] = Kubernetes,
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),

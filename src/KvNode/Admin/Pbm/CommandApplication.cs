@@ -1,4 +1,6 @@
+using System.CommandLine;
 using System.Text.Json;
+using KvMessages.Access;
 using KvNode.Admin.Pbm.Wire;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -12,8 +14,8 @@ namespace KvNode.Admin.Pbm;
 /// <param name="access">Null without <c>--secure</c>.</param>
 /// <param name="stopping">Cancels the running commands.</param>
 internal sealed class CommandApplication(
-    CommandTree commands, RequestGuard guard, CommandAccess? access, ILogger log, CancellationToken stopping)
-    : IHttpApplication<HttpContext>
+    CommandTree commands, RequestGuard guard, CommandAccess? access, CommandAudit audit, ILogger log,
+    CancellationToken stopping) : IHttpApplication<HttpContext>
 {
     public HttpContext CreateContext(IFeatureCollection contextFeatures) => new DefaultHttpContext(contextFeatures);
 
@@ -31,7 +33,11 @@ internal sealed class CommandApplication(
         else if (guard.Refusal(context) is var (status, reason))
             await RefuseAsync(context, status, reason);
         else if (access?.Authenticate(context) is { } denial)
+        {
+            if (context.Request.Path == WireTypes.CommandPath)
+                audit.Refuse(context);
             await RefuseAsync(context, denial);
+        }
         else
             await ServeAsync(context);
     }
@@ -87,8 +93,10 @@ internal sealed class CommandApplication(
         {
             var given = commands.Parse(words);
             var needs = CommandTree.CommandIn(given)?.Requires(given);
+            var record = audit.Begin(context, needs, words);
             if (needs is not null && access?.Authorize(context, needs, words) is { } denial)
             {
+                record?.Invoke(AuditOutcome.Refused);
                 await RefuseAsync(context, denial);
                 return;
             }
@@ -97,7 +105,7 @@ internal sealed class CommandApplication(
             await context.Response.StartAsync(end.Token);
             await context.Response.Body.FlushAsync(end.Token);
             using var watch = access?.Watch(context.Request.Headers.Authorization, needs, revoked);
-            await CommandTree.RunAsync(given, access?.AllowsAdmin(context) ?? true, Reply, end.Token);
+            await RunAsync(given, access?.AllowsAdmin(context) ?? true, Reply, record, end.Token);
         }
         catch (OperationCanceledException) when (revoked.IsCancellationRequested)
         {
@@ -121,6 +129,23 @@ internal sealed class CommandApplication(
         {
             CommandLog.Failed(log, failure, string.Join(' ', words.Take(2)), failure.Message);
             await Reply(new CommandReply(failure.Message, CommandReply.Failed));
+        }
+    }
+
+    /// <summary>Records the start too, since a command may run for hours, or outlast its node.</summary>
+    private static async Task RunAsync(
+        ParseResult given, bool isAdmin, Func<CommandReply, Task> reply, Action<string>? record, CancellationToken end)
+    {
+        record?.Invoke(AuditOutcome.Started);
+        try
+        {
+            await CommandTree.RunAsync(given, isAdmin, reply, end);
+            record?.Invoke(AuditOutcome.Ok);
+        }
+        catch (Exception failure)
+        {
+            record?.Invoke(failure is CommandFailedException ? AuditOutcome.Failed : AuditOutcome.Unknown);
+            throw;
         }
     }
 

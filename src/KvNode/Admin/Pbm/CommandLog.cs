@@ -27,4 +27,7 @@ internal static partial class CommandLog
 
     [LoggerMessage(3012, LogLevel.Warning, "{Client} is served only because kv.access.enforce is off: {Reason}")]
     public static partial void NotEnforced(ILogger log, string client, string reason);
+
+    [LoggerMessage(3103, LogLevel.Information, "{Record}")]
+    public static partial void AuditedCommand(ILogger log, string record);
 }

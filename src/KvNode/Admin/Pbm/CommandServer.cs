@@ -46,13 +46,15 @@ internal sealed class CommandServer : IAsyncDisposable
     {
         var log = loggers.CreateLogger<CommandServer>();
         var tree = new CommandTree(palettes);
+        var audit = new CommandAudit(access?.Server, loggers, time);
         var services = access is null ? null : CommandTls.CreateServices(loggers);
         CommandServer? server = null;
         try
         {
             server = new CommandServer(await KestrelOf(settings, access, services, loggers, time), services, time);
             await server._server.StartAsync(
-                new CommandApplication(tree, new RequestGuard(settings.Names), access, log, server._stopping.Token),
+                new CommandApplication(
+                    tree, new RequestGuard(settings.Names), access, audit, log, server._stopping.Token),
                 CancellationToken.None);
         }
         catch (Exception cause) when (cause is IOException or SocketException)
