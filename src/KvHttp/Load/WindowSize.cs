@@ -6,7 +6,7 @@ namespace KvHttp.Load;
 /// without load, plus half of <paramref name="overloadWait"/>. It grows while answers beat the target, and shrinks once
 /// they miss it by as much again.
 /// </summary>
-internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
+internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
 {
     /// <summary>Enough small requests to keep a node busy, and too few to form a queue.</summary>
     public const long Smallest = 64 * Work.Unit;
@@ -21,25 +21,22 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     private const int MissFactor = 3;
 
     private readonly double _allowance = overloadWait.TotalSeconds / 2;
-    private readonly long _max = max;
-    private readonly long _min = Math.Min(Smallest, max);
-    private long _size = first;
+    private readonly long _max = limits.MaxSize;
+    private readonly long _min = Math.Min(Smallest, limits.MaxSize);
+    private readonly Baseline _baseline = new(overloadWait);
+    private long _size = limits.FirstSize;
     private Averages? _recent;
 
-    /// <summary>The seconds that one trip to the replicas takes without load; null = not seen yet.</summary>
-    private double? _baseline;
-
     /// <summary>Up to here the window grows quickly: half of the load at which answers last turned late.</summary>
-    private long _safeSize = max;
+    private long _safeSize = limits.MaxSize;
 
     private TimeSpan? _lateSince;
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
     private long _period;
     private bool _wasMeasuredSlow;
-    private (TimeSpan From, TimeSpan Until, bool HasSample)? _measuring;
 
-    public long Current => _measuring is null ? _size : _min;
+    public long Current => _baseline.IsMeasuring ? _min : _size;
 
     /// <summary>Whether a request has lately waited in vain, or missed its deadline.</summary>
     public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
@@ -48,8 +45,14 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     public bool IsCalm(TimeSpan now) => _safeSize == _max && !IsOverloaded(now);
 
     /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
-    public bool CanFinish(in Work work, TimeSpan left) => _recent is not { } recent
-        || left.TotalSeconds > BusyFactor * recent.Latency * Math.Min(1, work.Trips / recent.Trips);
+    public bool CanFinish(in Work work, TimeSpan left)
+    {
+        if (_recent is not { } recent)
+            return true;
+        // The latest answers are quicker than the next ones while a window fills.
+        var expected = Math.Max(recent.Latency, TargetFor(recent.Trips));
+        return left.TotalSeconds > BusyFactor * expected * Math.Min(1, work.Trips / recent.Trips);
+    }
 
     /// <summary>Whether the window has had room for so long that its size says little about the ring.</summary>
     public bool IsUntried(TimeSpan now) => now >= _calmAt;
@@ -78,21 +81,19 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     }
 
     /// <summary>
-    /// An overloaded node never sees the latency without load, so now and then it lets its window run empty, as BBR
-    /// does (Cardwell et al., 2016). All nodes do so at the same time of day. Otherwise each would take the others'
-    /// queue for slow hardware, and add its own allowance on top.
+    /// Overloaded nodes measure the <see cref="Baseline"/> at the same times of day. Otherwise each would take the
+    /// others' queue for slow hardware, and add its own allowance on top. Only every fourth time do all take part.
     /// </summary>
     public void Advance(TimeSpan now, DateTimeOffset timeOfDay)
     {
         var (period, intoPeriod) = Math.DivRem(timeOfDay.UtcTicks, 10 * overloadWait.Ticks);
         var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
         var isDue = period != _period && intoPeriod < overloadWait.Ticks;
-        // On slow hardware an empty window idles for long, so most periods are left out.
-        var isSlow = _wasMeasuredSlow || UsualFor(_recent?.Trips ?? 1) > 5 * _allowance;
-        if (isDue && (_size == _min || (IsOverloaded(now) && (!isSlow || period % 4 == 0))))
-            _measuring = (now + drain, now + 2 * drain + overloadWait, HasSample: false);
-        else if (now >= _measuring?.Until)
-            EndMeasuring();
+        var isRequired = _size == _min || (IsOverloaded(now) && period % 4 == 0);
+        if (isDue && (isRequired || (IsOverloaded(now) && !IsMeasuringCostly())))
+            _baseline.BeginMeasuring(now, drain, mayRise: isRequired || _lateSince is not null);
+        else if (_baseline.TryEndMeasuring(now, out var hasSample))
+            _wasMeasuredSlow = hasSample && UsualFor(_recent?.Trips ?? 1) > 3 * _allowance;
         _period = period;
     }
 
@@ -101,53 +102,32 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     {
         var (work, latency) = (request.Work, Math.Max(1e-6, (now - request.At).TotalSeconds));
         // A quick failure says nothing about the load.
-        if (!isServed && !IsLate(latency, work.Trips))
+        if (!isServed && latency <= Math.Min(work.Trips * _baseline.Seconds, UsualFor(work.Trips)) + 2 * _allowance)
             return;
         if (!isServed)
             OnOverload(now);
         // Half of the last request, and other clients within their shares, may exceed the smallest window.
         var isLight = Math.Max(request.Load, load) <= Math.Max(_min, work.Cost) + _min / 2;
         if (isServed && (request.IsAlone || isLight))
-            LearnBaseline(latency / work.Trips, request.At, now);
+            _baseline.Learn(latency / work.Trips, request.At, isIdle: IsUntried(now));
 
         var seen = new Averages(request.Load, work.Cost, isServed ? latency : MissFactor * latency, work.Trips);
         // The averages span about half a window. A timely answer in the smallest one shows that the queue is gone.
         var isOver = _size == _min && isLight && !IsLate(latency, work.Trips);
         var recent = _recent?.Toward(seen, Math.Min(isOver ? 1 : 0.5, 2.0 * work.Cost / request.Load)) ?? seen;
         _recent = recent;
-        if (recent.Latency / recent.Trips < _baseline)
-            _baseline = recent.Latency / recent.Trips;
+        _baseline.LimitTo(recent.Latency / recent.Trips);
         if (!IsLate(recent.Latency, recent.Trips))
             Grow(recent);
-        else if (IsLate(latency, work.Trips) && (!isLight || !isServed))
+        else if (!isServed || (!isLight && IsLate(latency, work.Trips)))
             Shrink(recent, load, request.At, now);
     }
 
-    private void EndMeasuring()
-    {
-        _wasMeasuredSlow = _measuring is { HasSample: true } && UsualFor(_recent?.Trips ?? 1) > 3 * _allowance;
-        _measuring = null;
-    }
-
-    private void LearnBaseline(double trip, TimeSpan began, TimeSpan now)
-    {
-        if (_measuring is not { } measuring || began < measuring.From)
-        {
-            // In a crowded ring, even a lone request meets the queue of other nodes.
-            if (_baseline is null || trip < _baseline || IsUntried(now))
-                _baseline = (trip + (_baseline ?? trip)) / 2;
-        }
-        else if (measuring.HasSample)
-        {
-            _baseline = Math.Min(trip, _baseline ?? trip);
-        }
-        else
-        {
-            _baseline = trip;
-            // The other nodes' windows may take a little longer to run empty.
-            _measuring = measuring with { Until = began + overloadWait / 2, HasSample = true };
-        }
-    }
+    /// <summary>An empty window idles for long on slow hardware, and interrupts the growth of a new one.</summary>
+    private bool IsMeasuringCostly() => _recent is { } recent
+        && (_wasMeasuredSlow
+            || UsualFor(recent.Trips) > 5 * _allowance
+            || (_safeSize == _max && recent.Latency < TargetFor(recent.Trips)));
 
     /// <summary>A stall makes all that is in flight late, so at first the window is at most halved.</summary>
     private void Shrink(in Averages recent, long load, TimeSpan departed, TimeSpan now)
@@ -163,26 +143,30 @@ internal sealed class WindowSize(long first, long max, TimeSpan overloadWait)
     {
         _lateSince = null;
         var allowance = AllowanceFor(recent.Trips);
-        if (recent.Latency >= UsualFor(recent.Trips) + allowance)
+        if (recent.Latency >= TargetFor(recent.Trips))
             return;
         // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
-        var added = Math.Max(recent.Latency - recent.Trips * (_baseline ?? 0), allowance / MaxGrowth);
+        var added = Math.Max(recent.Latency - recent.Trips * _baseline.Seconds, allowance / MaxGrowth);
         var hoped = Math.Min((recent.Load - recent.Cost) * allowance / added, _safeSize);
+        if (recent.Cost > MemoryBudget.SmallValue)
+            hoped = Math.Min(hoped, limits.RoomOfDisks());
         _size = Math.Clamp((long)Math.Max(FittingFor(recent), hoped), _size, _max);
     }
 
     private double FittingFor(in Averages recent) =>
-        recent.Load * Math.Min(MaxGrowth, (UsualFor(recent.Trips) + AllowanceFor(recent.Trips)) / recent.Latency);
+        recent.Load * Math.Min(MaxGrowth, TargetFor(recent.Trips) / recent.Latency);
+
+    private double TargetFor(double trips) => UsualFor(trips) + AllowanceFor(trips);
 
     private bool IsLate(double latency, double trips) => latency > UsualFor(trips) + 2 * AllowanceFor(trips);
 
     /// <summary>A transaction meets the same queue on each of its trips, and has a longer deadline.</summary>
-    private double AllowanceFor(double trips) => _allowance * Math.Max(1, trips / 2);
+    private double AllowanceFor(double trips) => _allowance * Math.Max(1, trips / 4);
 
     /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
     private double UsualFor(double trips)
     {
-        var (alone, cap) = (trips * (_baseline ?? 0), 2 * _allowance * Math.Max(2, trips));
+        var (alone, cap) = (trips * _baseline.Seconds, 2 * _allowance * Math.Max(2, trips));
         return Math.Min(BusyFactor * alone, Math.Clamp(alone, cap, cap + _allowance));
     }
 

@@ -18,6 +18,8 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>A batch can make do with less, by running fewer operations at once.</summary>
     public bool IsDivisible { get; init; }
 
+    public bool IsTransaction => Trips == TransactionTrips;
+
     public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
 
     /// <param name="size">The bytes that the answer is expected to have.</param>

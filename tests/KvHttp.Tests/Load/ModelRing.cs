@@ -120,7 +120,7 @@ internal sealed class ModelRing(int capacity, int size)
     {
         public static readonly WindowLimits Limits = WindowLimits.OfWrites(new() { NodesInRing = () => 3 });
 
-        public WindowSize Size { get; } = new(Limits.FirstSize, Limits.MaxSize, Limits.OverloadWait!.Value);
+        public WindowSize Size { get; } = new(Limits, Limits.OverloadWait!.Value);
 
         public LinkedList<int> Waiting { get; } = [];
 

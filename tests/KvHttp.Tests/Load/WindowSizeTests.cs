@@ -8,7 +8,7 @@ public sealed class WindowSizeTests
 
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    private readonly WindowSize _size = new(First, 32 * First, Second / 2);
+    private readonly WindowSize _size = new(new WindowLimits(1024, First, 32 * First, Second / 2), Second / 2);
 
     [Theory]
     [InlineData(1000, 100, 0, 2, 800)]
@@ -117,6 +117,32 @@ public sealed class WindowSizeTests
         Assert.Equal(WindowSize.Smallest, _size.Current);
         _size.OnFull(7 * Second, First);
         Assert.Equal(First, _size.Current);
+    }
+
+    [Fact]
+    public void A_missed_deadline_counts_even_where_slow_hardware_would_excuse_so_late_an_answer()
+    {
+        var work = new Work(First / 2, Trips: 8);
+        _size.OnAnswer(new Departure(work, default, work.Cost, IsAlone: true), isServed: true, work.Cost, 2 * Second);
+
+        _size.OnAnswer(new Departure(work, 2 * Second, First, IsAlone: false), isServed: false, First, 5 * Second);
+
+        Assert.True(_size.IsOverloaded(5 * Second));
+        Assert.Equal(First / 2, _size.Current);
+    }
+
+    [Theory]
+    [InlineData(true, 0.3)]
+    [InlineData(false, 0.1)]
+    public void A_measurement_that_other_nodes_may_skip_does_not_raise_the_baseline(bool mayRise, double expected)
+    {
+        var baseline = new Baseline(Second / 2);
+        baseline.Learn(0.1, began: default, isIdle: true);
+
+        baseline.BeginMeasuring(Second, drain: Second, mayRise);
+        baseline.Learn(0.3, began: 2 * Second, isIdle: false);
+
+        Assert.Equal(expected, baseline.Seconds);
     }
 
     private void Answer(TimeSpan latency, bool isServed, TimeSpan departed = default) => _size.OnAnswer(

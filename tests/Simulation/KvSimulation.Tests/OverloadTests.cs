@@ -30,6 +30,10 @@ public sealed class OverloadTests
         new(Seed: 3) { Kind = FloodKind.Transactions, ValueSize = 16_000, UsesAllNodes = false }).Objections);
 
     [SimulatedFact]
+    public void Large_transactions_on_slow_disks_keep_their_deadlines_and_cost_no_lease() =>
+        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 910_120)).Objections);
+
+    [SimulatedFact]
     public void The_checks_object_to_windows_that_do_not_adapt()
     {
         var objections = string.Join(
