@@ -4,7 +4,7 @@ namespace Style.Tests;
 internal static class SourceTree
 {
     private static readonly string[] Skipped =
-        ["bin", "obj", "artifacts", "data", "TestResults", ".git", ".vs", ".idea"];
+        ["bin", "obj", "artifacts", "data", "node_modules", "TestResults", ".git", ".vs", ".idea"];
 
     private static readonly string[] TextFiles = [".cs", ".csproj", ".editorconfig", ".md", ".sh", ".sln"];
 

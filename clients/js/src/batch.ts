@@ -1,0 +1,118 @@
+import { KvError, KvUnavailableError } from './errors.js';
+import {
+  type BatchOperation, decodeResult, encodeOperation, postOperations, type Result, type WireResult, withResults,
+} from './operations.js';
+import type { Call } from './transport/call.js';
+import { errorOf } from './transport/problem.js';
+import { type Effect, RetryRule } from './transport/retry-rule.js';
+import type { Ring } from './transport/ring.js';
+
+export type BatchResult = ({ ok: true } & Result) | { ok: false; key: string; error: KvError };
+
+const MAX_OPERATIONS = 256;
+/** A quarter of the usual limit, since a node with little memory takes less. */
+const MAX_BYTES = 1 << 20;
+/** An operation's 503 has no Retry-After of its own. */
+const BUSY_PAUSE = 1000;
+
+/** One operation, and what its attempts have brought so far. */
+class Item {
+  readonly json: string;
+  readonly #rule: RetryRule;
+  #success?: Result;
+
+  constructor(readonly operation: BatchOperation) {
+    this.json = encodeOperation(operation);
+    this.#rule = new RetryRule(effectOf(operation));
+  }
+
+  get isPending(): boolean {
+    return !this.#success && this.#rule.mayRepeat;
+  }
+
+  get result(): BatchResult {
+    if (this.#success) return { ok: true, ...this.#success };
+    return { ok: false, key: this.operation.key, error: this.#rule.finalError() };
+  }
+
+  failed(error: KvError): void {
+    this.#rule.failed(error);
+  }
+
+  /** Returns the error for which the operation is to be repeated after a pause, if any. */
+  answered(result: WireResult, node: string): KvError | undefined {
+    const { status, problem, version } = result;
+    if (status < 300 || status === 404) {
+      this.#success = decodeResult(this.operation, result);
+      return undefined;
+    }
+    const error = errorOf(node, status, problem, { version, retryAfter: status === 503 ? BUSY_PAUSE : undefined });
+    // Other gets have filled the answer, and the next request is without them.
+    if (error.code === 'results-too-large') return undefined;
+    this.failed(error);
+    return this.isPending ? error : undefined;
+  }
+}
+
+export async function batch(
+  ring: Ring,
+  operations: Iterable<BatchOperation>,
+  signal?: AbortSignal,
+): Promise<BatchResult[]> {
+  const items = Array.from(operations, (operation) => new Item(operation));
+  let outage: KvError | undefined;
+  for (const chunk of chunksOf(items)) {
+    if (outage) {
+      for (const item of chunk) item.failed(outage);
+    } else if (!(await send(ring.begin({ signal }), chunk))) {
+      outage = new KvUnavailableError('The operation was not sent, since earlier ones of its batch ran out of time.');
+    }
+  }
+  return items.map((item) => item.result);
+}
+
+/** Returns false if the time has run out without any operation being settled. */
+async function send(call: Call, chunk: Item[]): Promise<boolean> {
+  let pending = chunk;
+  while (pending.length > 0) {
+    const attempt = await call.attempt({
+      ...postOperations('/v0/batch', pending.map((item) => item.json)),
+      read: async (response) => withResults(pending, await response.json()),
+    });
+    if (!attempt) break;
+
+    const { node, result } = attempt;
+    if (result instanceof KvError) {
+      for (const item of pending) item.failed(result);
+    } else {
+      const error = result.map(([item, answer]) => item.answered(answer, node.url)).find(Boolean);
+      if (error) call.backOff(node, error);
+      if (pending.some((item) => !item.isPending)) call.renewDeadline();
+    }
+    pending = pending.filter((item) => item.isPending);
+  }
+  return pending.length < chunk.length;
+}
+
+/** A request may name a key only once, so a repeated key begins the next chunk. */
+function* chunksOf(items: Item[]): Generator<Item[]> {
+  const chunk = new Map<string, Item>();
+  let bytes = 0;
+  for (const item of items) {
+    const size = Buffer.byteLength(item.json) + 1;
+    const isFull = chunk.size === MAX_OPERATIONS || (chunk.size > 0 && bytes + size > MAX_BYTES);
+    if (isFull || chunk.has(item.operation.key)) {
+      yield [...chunk.values()];
+      chunk.clear();
+      bytes = 0;
+    }
+    chunk.set(item.operation.key, item);
+    bytes += size;
+  }
+  if (chunk.size > 0) yield [...chunk.values()];
+}
+
+function effectOf(operation: BatchOperation): Effect {
+  if (operation.op === 'get') return 'read';
+  return 'ifVersion' in operation ? 'versioned-write' : 'write';
+}

@@ -1,0 +1,119 @@
+import { batch, type BatchResult } from './batch.js';
+import { decodeEntry } from './encoding.js';
+import * as entity from './entity.js';
+import type { Entry, Value } from './entry.js';
+import { deletePrefix, list, type ListOptions } from './listing.js';
+import { Contender } from './locks/contender.js';
+import type { Lock } from './locks/lock.js';
+import type { LockOptions } from './locks/timing.js';
+import type { BatchOperation, Bounds, Condition, Expiry, Result, TransactionOperation } from './operations.js';
+import { type CallOptions, type KvOptions, resolveOptions } from './options.js';
+import { transact } from './transaction.js';
+import { Ring } from './transport/ring.js';
+import { update, type Updater } from './update.js';
+import { watch, type WatchEvent } from './watches/watch.js';
+
+/**
+ * A client of one ring, to be shared by the whole process. It connects when it is first used.
+ * A call that fails rejects with a `KvError`; a false condition is a `KvConflictError`.
+ */
+export class Kv implements Disposable {
+  readonly #ring: Ring;
+
+  constructor(options: KvOptions = {}) {
+    this.#ring = new Ring(resolveOptions(options));
+  }
+
+  /** Returns `undefined` if the key has no value. */
+  async get(key: string, { signal }: CallOptions = {}): Promise<Entry | undefined> {
+    return this.#ring.send(entity.get(key), { signal });
+  }
+
+  /** Replaces the value and its expiry, and returns the new version. */
+  async put(key: string, value: Value, options: Expiry & Condition & CallOptions = {}): Promise<string> {
+    const { version } = await this.#ring.send(entity.put(key, value, options), { signal: options.signal });
+    return version;
+  }
+
+  /** Like `put`, for what `Entry.json` reads. */
+  async putJson(key: string, value: unknown, options?: Expiry & Condition & CallOptions): Promise<string> {
+    return this.put(key, JSON.stringify(value), options);
+  }
+
+  /** Without a condition, it also succeeds if the key has no value. */
+  async delete(key: string, options: Condition & CallOptions = {}): Promise<void> {
+    return this.#ring.send(entity.remove(key, options), { signal: options.signal });
+  }
+
+  /** Sets the time to live, and returns the new version. A key without a value is a `KvConflictError`. */
+  async expire(key: string, ttl: number, options: Pick<Condition, 'ifVersion'> & CallOptions = {}): Promise<string> {
+    return this.#ring.send(entity.expire(key, ttl, options), { signal: options.signal });
+  }
+
+  /**
+   * Changes a value atomically, and returns the key's new state. It keeps the expiry, unless you pass a `ttl`.
+   * `updater` is called again whenever another writer comes first.
+   */
+  async update(key: string, updater: Updater, options: Expiry & CallOptions = {}): Promise<Entry | undefined> {
+    return update(this.#ring, key, updater, options);
+  }
+
+  /** Adds to a counter, which begins at 0, and returns the sum. `ttl` applies only to a new counter. */
+  async add(key: string, by: number | bigint = 1, options: Bounds & Expiry & CallOptions = {}): Promise<bigint> {
+    return this.#ring.send(entity.add(key, by, options), { signal: options.signal });
+  }
+
+  /** Runs any number of operations, each of which succeeds or fails alone: check every result's `ok`. */
+  async batch(operations: Iterable<BatchOperation>, { signal }: CallOptions = {}): Promise<BatchResult[]> {
+    return batch(this.#ring, operations, signal);
+  }
+
+  /** Applies operations on up to 128 different keys, all at one moment or not at all. */
+  async transact(operations: Iterable<TransactionOperation>, { signal }: CallOptions = {}): Promise<Result[]> {
+    return transact(this.#ring, [...operations], signal);
+  }
+
+  /** The entries under a prefix, in the order of their keys' UTF-8 bytes. */
+  async *list(prefix = '', options?: ListOptions): AsyncGenerator<Entry, void> {
+    for await (const entry of list(this.#ring, prefix, { ...options, values: true })) yield decodeEntry(entry);
+  }
+
+  /** Like `list`, without fetching the values. */
+  async *keys(prefix = '', options?: ListOptions): AsyncGenerator<string, void> {
+    for await (const { key } of list(this.#ring, prefix, { ...options, values: false })) yield key;
+  }
+
+  /** Deletes the keys under a prefix that is not empty, and returns their number. It is not atomic. */
+  async deletePrefix(prefix: string, { signal }: CallOptions = {}): Promise<number> {
+    return deletePrefix(this.#ring, prefix, signal);
+  }
+
+  /**
+   * The entries under a prefix, and then their changes. Once it has connected, it outlasts every outage.
+   * It ends, without an error, when the signal is aborted or the client is closed.
+   */
+  watch(prefix = '', { signal }: CallOptions = {}): AsyncGenerator<WatchEvent, void> {
+    return watch(this.#ring, prefix, signal);
+  }
+
+  /** Waits for the lock. Once it has reached the ring, the wait outlasts every outage. */
+  async lock(key: string, options: LockOptions = {}): Promise<Lock> {
+    await using contender = new Contender(this.#ring, key, options);
+    return await contender.acquire();
+  }
+
+  /** Returns `undefined` if another holds the lock, or is next in line. */
+  async tryLock(key: string, options: LockOptions = {}): Promise<Lock | undefined> {
+    await using contender = new Contender(this.#ring, key, options);
+    return await contender.tryAcquire();
+  }
+
+  /** Aborts all calls, watches and locks. A lock's key stays taken until it is released or expires. */
+  close(): void {
+    this.#ring.close();
+  }
+
+  [Symbol.dispose](): void {
+    this.close();
+  }
+}

@@ -1,0 +1,57 @@
+import { checkText, type WireEntry } from './encoding.js';
+import { KvError, KvOutcomeUnknownError } from './errors.js';
+import type { CallOptions } from './options.js';
+import type { SendOptions } from './transport/call.js';
+import type { Request } from './transport/request.js';
+import type { Ring } from './transport/ring.js';
+
+export interface ListOptions extends CallOptions {
+  /** Lists only greater keys. */
+  after?: string;
+  /** The most entries to fetch in one request, up to 1,000. By default 100. */
+  pageSize?: number;
+}
+
+export async function* list(
+  ring: Ring,
+  prefix: string,
+  { after = '', pageSize, values, signal }: ListOptions & { values: boolean },
+): AsyncGenerator<WireEntry> {
+  const query = { prefix: checkText(prefix, 'prefix'), after: checkText(after), limit: pageSize, values: +values };
+  for await (const page of pages<{ entries: WireEntry[] }>(ring, { query, effect: 'read' }, { signal })) {
+    yield* page.entries;
+  }
+}
+
+export async function deletePrefix(ring: Ring, prefix: string, signal?: AbortSignal): Promise<number> {
+  const request = { method: 'DELETE', query: { prefix: checkText(prefix, 'prefix') }, effect: 'write' } as const;
+  // A node first lists the page, and then deletes it.
+  const attemptTimeout = 2 * ring.settings.attemptTimeout;
+  let deleted = 0;
+  try {
+    for await (const page of pages<{ deleted: number }>(ring, request, { signal, attemptTimeout })) {
+      deleted += page.deleted;
+    }
+    return deleted;
+  } catch (error) {
+    if (deleted === 0 || !(error instanceof KvError)) throw error;
+    const message = `The deletion ended early, after ${deleted} keys. Repeat it for the rest. ${error.message}`;
+    throw new KvOutcomeUnknownError(message, error);
+  }
+}
+
+/** A page may be empty. Only a missing `next` marks the last one. */
+async function* pages<Page>(
+  ring: Ring,
+  request: Pick<Request<Page>, 'method' | 'query' | 'effect'>,
+  options: SendOptions,
+): AsyncGenerator<Page> {
+  let { query } = request;
+  for (;;) {
+    const answer = await ring.send({ ...request, path: '/v0/keys', query, read: (body) => body.json() }, options);
+    yield answer as Page;
+    const { next } = answer as { next?: string };
+    if (next === undefined) return;
+    query = { ...query, after: next };
+  }
+}

@@ -1,0 +1,91 @@
+import { hostname } from 'node:os';
+import { checkText } from '../encoding.js';
+import * as entity from '../entity.js';
+import { Entry } from '../entry.js';
+import { KvUnavailableError } from '../errors.js';
+import { logFailure } from '../log.js';
+import { afterFailures } from '../transport/backoff.js';
+import type { Ring } from '../transport/ring.js';
+import { Lock } from './lock.js';
+import { NOTE_INTERVAL, QueuePosition } from './queue-position.js';
+import { LockRecord } from './record.js';
+import { type LockOptions, timingOf } from './timing.js';
+
+/** Enough for a healthy ring. What is not taken back by then expires. */
+const WITHDRAWAL_TIMEOUT = 1000;
+/** Short, since a node that hangs is noticed only when a long poll is overdue. */
+const POLL_WAIT = 5000;
+
+/** One acquisition. Disposing of it takes back what it wrote, except for a lock that it has handed out. */
+export class Contender implements AsyncDisposable {
+  readonly #ring: Ring;
+  readonly #record: LockRecord;
+  readonly #position: QueuePosition;
+  readonly #signal?: AbortSignal;
+  #lock?: Lock;
+
+  constructor(ring: Ring, key: string, options: LockOptions) {
+    const owner = options.owner ?? `${hostname()}:${process.pid}`;
+    this.#ring = ring;
+    this.#record = new LockRecord(ring, checkText(key), owner, timingOf(options));
+    this.#position = new QueuePosition(ring, key, owner);
+    this.#signal = options.signal;
+  }
+
+  async tryAcquire(): Promise<Lock | undefined> {
+    // A late write of this contender may have the key, which is then of no use to the next in line.
+    if (!this.#record.mayExist && (await this.#position.mustGiveWay(this.#signal))) return undefined;
+    const claim = await this.#record.claim(this.#signal);
+    this.#signal?.throwIfAborted();
+    this.#ring.closed.throwIfAborted();
+    if (claim instanceof Entry) this.#position.saw(claim);
+    else this.#lock = new Lock(this.#record, claim, this.#ring.closed);
+    return this.#lock;
+  }
+
+  /** The first try fails as any call does, so that a wrong URL is noticed. */
+  async acquire(): Promise<Lock> {
+    let lock = await this.tryAcquire();
+    while (!lock) {
+      // The key stays free until the next in line takes it, and for good if that one is dead.
+      await this.#ring.pause(afterFailures(1), this.#signal);
+      try {
+        await this.#untilClaimable();
+        lock = await this.tryAcquire();
+      } catch (error) {
+        if (!(error instanceof KvUnavailableError)) throw error;
+        logFailure(error);
+      }
+    }
+    return lock;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#position.leave(WITHDRAWAL_TIMEOUT).catch(logFailure);
+    if (!this.#lock) await this.#record.remove(WITHDRAWAL_TIMEOUT).catch(logFailure);
+  }
+
+  /** Until the key is free, or has a write of this contender that arrived late. */
+  async #untilClaimable(): Promise<void> {
+    let entry = await this.#ring.send(entity.get(this.#record.key), { signal: this.#signal });
+    for (;;) {
+      await this.#position.keep(this.#signal).catch(logFailure);
+      if (!entry || this.#record.isMine(entry)) return;
+      this.#position.saw(entry);
+      entry = await this.#poll(entry);
+    }
+  }
+
+  async #poll(seen: Entry): Promise<Entry | undefined> {
+    const wait = this.#position.deservesNote ? NOTE_INTERVAL : POLL_WAIT;
+    const entry = await this.#ring.send(entity.poll(seen, wait), {
+      signal: this.#signal,
+      deadline: this.#ring.newDeadline() + wait,
+      attemptTimeout: this.#ring.settings.attemptTimeout + wait,
+      skipsQueue: true,
+    });
+    // A stopping node answers at once.
+    if (entry === seen) await this.#ring.pause(afterFailures(1), this.#signal);
+    return entry;
+  }
+}

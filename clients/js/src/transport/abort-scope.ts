@@ -1,0 +1,58 @@
+import { once } from 'node:events';
+
+/** One listener serves all scopes of a signal, since Node.js warns of a leak from the eleventh on. */
+const scopesBySignal = new WeakMap<AbortSignal, Set<AbortScope>>();
+
+/**
+ * A controller that follows other signals until it is disposed of.
+ * In Node.js 20, `AbortSignal.any` keeps memory for as long as its sources live.
+ */
+export class AbortScope extends AbortController implements Disposable {
+  readonly #parents: AbortSignal[];
+  #timer?: NodeJS.Timeout;
+
+  constructor(...parents: (AbortSignal | undefined)[]) {
+    super();
+    this.#parents = parents.filter((parent) => parent !== undefined);
+    for (const parent of this.#parents) {
+      if (parent.aborted) this.abort(parent.reason);
+      else scopesOf(parent).add(this);
+    }
+  }
+
+  abortAfter(timeout: number): this {
+    this.clearTimeout();
+    const abort = () => this.abort(new Error(`no answer within ${Math.round(timeout)} ms`));
+    this.#timer = setTimeout(abort, Math.max(Math.ceil(timeout), 0));
+    return this;
+  }
+
+  clearTimeout(): void {
+    clearTimeout(this.#timer);
+  }
+
+  throwIfParentAborted(): void {
+    for (const parent of this.#parents) parent.throwIfAborted();
+  }
+
+  [Symbol.dispose](): void {
+    this.clearTimeout();
+    for (const parent of this.#parents) scopesBySignal.get(parent)?.delete(this);
+  }
+}
+
+/** Rejects with the reason of a signal that is aborted. */
+export async function sleep(duration: number, ...signals: (AbortSignal | undefined)[]): Promise<void> {
+  using scope = new AbortScope(...signals).abortAfter(duration);
+  if (!scope.signal.aborted) await once(scope.signal, 'abort');
+  scope.throwIfParentAborted();
+}
+
+function scopesOf(signal: AbortSignal): Set<AbortScope> {
+  const known = scopesBySignal.get(signal);
+  if (known) return known;
+  const scopes = new Set<AbortScope>();
+  scopesBySignal.set(signal, scopes);
+  signal.addEventListener('abort', () => scopes.forEach((scope) => scope.abort(signal.reason)), { once: true });
+  return scopes;
+}

@@ -1,0 +1,125 @@
+import type { KvError } from '../errors.js';
+import type { Settings } from '../options.js';
+import { AbortScope, sleep } from './abort-scope.js';
+import { afterFailures } from './backoff.js';
+import type { Http } from './http.js';
+import type { Node } from './node.js';
+import type { HttpRequest } from './request.js';
+import { isTransient } from './retry-rule.js';
+import { Schedule } from './schedule.js';
+
+export interface SendOptions {
+  signal?: AbortSignal;
+  /** By `performance.now()`, as are all moments in this package. */
+  deadline?: number;
+  attemptTimeout?: number;
+  /** Neither waits for a place among the node's requests, nor takes one. */
+  skipsQueue?: boolean;
+  /** Shortens the pauses that nodes ask for, since a lock must not run out during one. */
+  isUrgent?: boolean;
+  /** Runs even if the client is closed. */
+  outlivesClient?: boolean;
+}
+
+/** The attempts of one call. Each waits until a node is due, and then for a place at that node. */
+export class Call {
+  readonly #http: Http;
+  readonly #settings: Settings;
+  readonly #schedule: Schedule;
+  readonly #options: SendOptions;
+  readonly #signals: (AbortSignal | undefined)[];
+  #deadline: number;
+  #lastDuration = 0;
+  /** The time that must be left after a pause for another attempt to be made. */
+  #reserve = 0;
+
+  constructor(http: Http, settings: Settings, nodes: Node[], closed: AbortSignal, options: SendOptions) {
+    this.#http = http;
+    this.#settings = settings;
+    this.#schedule = new Schedule(nodes);
+    this.#options = options;
+    this.#signals = options.outlivesClient ? [options.signal] : [options.signal, closed];
+    this.#deadline = options.deadline ?? performance.now() + settings.timeout;
+  }
+
+  get #left(): number {
+    return this.#deadline - performance.now();
+  }
+
+  /** Returns `undefined` if no node was due and free before the deadline. */
+  async attempt<T>(request: HttpRequest<T>): Promise<{ node: Node; result: T | KvError } | undefined> {
+    for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
+      if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
+      if (!node.permits.tryAcquire() && !(await this.#queueAt(node))) continue;
+      try {
+        if (this.#isStillBest(node)) return { node, result: await this.#send(node, request) };
+      } finally {
+        node.permits.release();
+      }
+    }
+    return undefined;
+  }
+
+  backOff(node: Node, error: KvError): void {
+    const now = performance.now();
+    if (this.#options.isUrgent) {
+      this.#schedule.failed(node, error, now, this.#left / 4 + afterFailures(1));
+    } else if (error.retryAfter !== undefined && error.outcome === 'not-applied' && error.code !== 'not-ready') {
+      this.#schedule.refused(node, error.retryAfter, now);
+      // A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
+      this.#reserve = Math.min(this.#lastDuration * 2, this.#settings.attemptTimeout / 2);
+    } else {
+      this.#schedule.failed(node, error, now);
+    }
+  }
+
+  /** For a call of which a part was served. */
+  renewDeadline(): void {
+    this.#deadline = performance.now() + this.#settings.timeout;
+  }
+
+  async #nextNode(): Promise<Node | undefined> {
+    for (;;) {
+      for (const signal of this.#signals) signal?.throwIfAborted();
+      const { node, wait } = this.#schedule.next(performance.now());
+      if (wait === 0) return this.#left > 0 ? node : undefined;
+      if (wait + this.#reserve >= this.#left) return undefined;
+      await sleep(wait, ...this.#signals);
+    }
+  }
+
+  /** Time in a queue that moves is not counted: a burst is slow, but no call fails for it. */
+  async #queueAt(node: Node): Promise<boolean> {
+    using scope = new AbortScope(...this.#signals);
+    const left = Math.max(this.#left, 1);
+    const watchdog = setInterval(() => {
+      if (performance.now() >= node.servedAt + left) scope.abort();
+    }, left);
+    const isAdmitted = await node.permits.acquire(scope.signal);
+    clearInterval(watchdog);
+    this.#deadline = Math.max(this.#deadline, node.servedAt + left);
+    return isAdmitted;
+  }
+
+  /** The node may have failed while the call was in its queue. */
+  #isStillBest(node: Node): boolean {
+    return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
+  }
+
+  async #send<T>(node: Node, request: HttpRequest<T>): Promise<T | KvError> {
+    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
+    using scope = new AbortScope(...this.#signals).abortAfter(timeout);
+    const sentAt = performance.now();
+    const result = await this.#http.send(node.url, request, scope.signal);
+    this.#lastDuration = performance.now() - sentAt;
+    if (isTransient(result)) {
+      // Also after an abort, or callers who give up early would never find out that the node hangs.
+      node.failed(result);
+      scope.throwIfParentAborted();
+      this.backOff(node, result);
+    } else {
+      node.served();
+    }
+    return result;
+  }
+}

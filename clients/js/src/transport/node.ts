@@ -1,0 +1,50 @@
+import type { KvError } from '../errors.js';
+import { debug } from '../log.js';
+import { afterFailures } from './backoff.js';
+import { Semaphore } from './semaphore.js';
+
+/** Each request takes a connection, so a burst of calls must queue. */
+const MAX_REQUESTS = 64;
+
+/** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
+export class Node {
+  readonly permits = new Semaphore(MAX_REQUESTS);
+  /** The end of the last pause that the node has asked for. */
+  busyUntil = 0;
+  /** When it last served a call. Probes do not count. */
+  servedAt = -Infinity;
+  #failures = 0;
+  #probeAt = 0;
+  #isProbing = false;
+
+  constructor(readonly url: string) {}
+
+  get isAvoided(): boolean {
+    return this.#failures > 0;
+  }
+
+  served(): void {
+    this.servedAt = performance.now();
+    this.#restore();
+  }
+
+  failed(error: KvError): void {
+    debug('%s', error.message);
+    this.#probeAt = performance.now() + (error.retryAfter ?? 0) + afterFailures(++this.#failures);
+  }
+
+  /** @param probe Returns why the node is not ready, and never rejects. */
+  async probeIfDue(probe: () => Promise<KvError | undefined>): Promise<void> {
+    if (!this.isAvoided || this.#isProbing || performance.now() < this.#probeAt) return;
+    this.#isProbing = true;
+    const error = await probe();
+    this.#isProbing = false;
+    if (error) this.failed(error);
+    else this.#restore();
+  }
+
+  #restore(): void {
+    if (this.isAvoided) debug('%s is ready again.', this.url);
+    this.#failures = 0;
+  }
+}

@@ -1,0 +1,42 @@
+import { type KvError, KvOutcomeUnknownError, KvUnavailableError } from '../errors.js';
+
+/** A versioned write has one version as its condition, and so cannot apply twice. */
+export type Effect = 'read' | 'versioned-write' | 'write';
+
+/** Whether another attempt, or another node, might end differently. */
+export function isTransient(error: unknown): error is KvUnavailableError | KvOutcomeUnknownError {
+  return error instanceof KvUnavailableError || error instanceof KvOutcomeUnknownError;
+}
+
+/** The rule for retries of docs/use/guarantees.md, applied to the attempts of one operation. */
+export class RetryRule {
+  readonly #effect: Effect;
+  #last?: KvError;
+  /** The first attempt that may have written. */
+  #doubt?: KvError;
+
+  constructor(effect: Effect) {
+    this.#effect = effect;
+  }
+
+  get mayRepeat(): boolean {
+    if (this.#doubt && this.#effect === 'write') return false;
+    return !this.#last || isTransient(this.#last);
+  }
+
+  failed(error: KvError): void {
+    if (error.outcome === 'unknown' && this.#effect !== 'read') this.#doubt ??= error;
+    // A node's answer explains more than a later attempt that got none.
+    if (error.status || !this.#last?.status) this.#last = error;
+  }
+
+  finalError(): KvError {
+    // Even after a false condition, which may be the doing of the attempt in doubt.
+    if (this.#doubt) {
+      return new KvOutcomeUnknownError(`The write may or may not be applied. ${this.#doubt.message}`, this.#doubt);
+    }
+    if (!this.#last) return new KvUnavailableError('The time ran out before the request could be sent.');
+    if (!isTransient(this.#last)) return this.#last;
+    return new KvUnavailableError(`No node has served the request. ${this.#last.message}`, this.#last);
+  }
+}

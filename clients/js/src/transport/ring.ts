@@ -1,0 +1,78 @@
+import { createHash, randomInt } from 'node:crypto';
+import { KvError } from '../errors.js';
+import type { Settings } from '../options.js';
+import { AbortScope, sleep } from './abort-scope.js';
+import { Call, type SendOptions } from './call.js';
+import { Http } from './http.js';
+import { Node } from './node.js';
+import type { HttpRequest, Request } from './request.js';
+import { RetryRule } from './retry-rule.js';
+
+const PROBE: HttpRequest<string> = { path: '/health/ready', read: (response) => response.text() };
+
+/** The nodes of a client. Only calls start probes, so an idle client sends nothing and has no timer. */
+export class Ring {
+  readonly #closing = new AbortController();
+  readonly #http: Http;
+  readonly #nodes: Node[];
+  #turn: number;
+
+  constructor(readonly settings: Settings) {
+    this.#http = new Http(settings);
+    this.#nodes = settings.urls.toSorted().map((url) => new Node(url));
+    this.#turn = randomInt(this.#nodes.length);
+  }
+
+  get closed(): AbortSignal {
+    return this.#closing.signal;
+  }
+
+  /** Repeats the request, on any node, for as long as that is safe and the deadline allows. */
+  async send<T>(request: Request<T>, options: SendOptions): Promise<T> {
+    const call = this.begin(options, request.contendedKey);
+    const rule = new RetryRule(request.effect);
+    while (rule.mayRepeat) {
+      const attempt = await call.attempt(request);
+      if (!attempt) break;
+      if (!(attempt.result instanceof KvError)) return attempt.result;
+      rule.failed(attempt.result);
+    }
+    throw rule.finalError();
+  }
+
+  /**
+   * Takes the nodes in turn. But conditional writes through different nodes outbid each other, while one node queues
+   * them. So for a contended key, all clients with the same URLs try the nodes in one order.
+   */
+  begin(options: SendOptions, contendedKey?: string): Call {
+    for (const node of this.#nodes) void node.probeIfDue(() => this.#probe(node));
+    const turn = contendedKey ? createHash('sha256').update(contendedKey).digest().readUInt32BE() : this.#turn++;
+    const first = turn % this.#nodes.length;
+    const order = [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];
+    return new Call(this.#http, this.settings, order, this.closed, options);
+  }
+
+  /** For a failure that shows only after a call has returned. */
+  avoid(url: string, error: KvError): void {
+    this.#nodes.find((node) => node.url === url)?.failed(error);
+  }
+
+  newDeadline(): number {
+    return performance.now() + this.settings.timeout;
+  }
+
+  pause(duration: number, signal?: AbortSignal): Promise<void> {
+    return sleep(duration, signal, this.closed);
+  }
+
+  close(): void {
+    this.#closing.abort(new DOMException('The client is closed.', 'AbortError'));
+  }
+
+  async #probe(node: Node): Promise<KvError | undefined> {
+    using scope = new AbortScope(this.closed).abortAfter(this.settings.attemptTimeout);
+    const result = await this.#http.send(node.url, PROBE, scope.signal);
+    // A proxy may not route the probe. Only a real request can tell then.
+    return result instanceof KvError && (result.status ?? 500) >= 500 ? result : undefined;
+  }
+}

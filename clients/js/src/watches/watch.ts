@@ -1,0 +1,64 @@
+import { checkText, decodeEntry, type WireEntry } from '../encoding.js';
+import type { Entry } from '../entry.js';
+import { KvUnavailableError } from '../errors.js';
+import { AbortScope } from '../transport/abort-scope.js';
+import { afterFailures } from '../transport/backoff.js';
+import type { Ring } from '../transport/ring.js';
+import type { ServerEvent } from './event-parser.js';
+import { connect } from './stream.js';
+
+export type WatchEvent =
+  /** Start an empty copy: a `put` for each key follows. */
+  | { type: 'reset' }
+  | { type: 'put'; key: string; entry: Entry }
+  | { type: 'delete'; key: string }
+  /** The copy is complete and current. */
+  | { type: 'synced' }
+  /** The copy may be stale until the next `synced`. The watch reconnects by itself. */
+  | { type: 'disconnected'; error: KvUnavailableError };
+
+export async function* watch(ring: Ring, prefix: string, signal?: AbortSignal): AsyncGenerator<WatchEvent, void> {
+  using scope = new AbortScope(signal, ring.closed);
+  let previous: WatchEvent['type'] | undefined;
+  try {
+    for await (const event of follow(ring, checkText(prefix, 'prefix'), scope.signal)) {
+      if (scope.signal.aborted) return;
+      // Heartbeats and failed reconnections tell nothing new.
+      if (event.type !== previous || 'key' in event) yield event;
+      previous = event.type;
+    }
+  } catch (error) {
+    if (!scope.signal.aborted) throw error;
+  }
+}
+
+/** One stream after another. The first connection fails as any call does, so that a wrong URL is noticed. */
+async function* follow(ring: Ring, prefix: string, signal: AbortSignal): AsyncGenerator<WatchEvent> {
+  let lastId: string | undefined;
+  let failures = 0;
+  let hasConnected = false;
+  for (;;) {
+    try {
+      const messages = await connect(ring, prefix, lastId, signal);
+      hasConnected = true;
+      for await (const message of messages) {
+        const event = decodeEvent(message);
+        lastId = event?.type === 'reset' ? undefined : (message.id ?? lastId);
+        if (event?.type === 'synced') failures = 0;
+        if (event) yield event;
+      }
+    } catch (error) {
+      if (!hasConnected || !(error instanceof KvUnavailableError)) throw error;
+      yield { type: 'disconnected', error };
+    }
+    await ring.pause(afterFailures(++failures), signal);
+  }
+}
+
+/** Returns `undefined` for an event of a later release. */
+function decodeEvent({ event: type, data = '' }: ServerEvent): WatchEvent | undefined {
+  if (type === 'reset' || type === 'synced') return { type };
+  if (type !== 'put' && type !== 'delete') return undefined;
+  const wire = JSON.parse(data) as WireEntry;
+  return type === 'put' ? { type, key: wire.key, entry: decodeEntry(wire) } : { type, key: wire.key };
+}

@@ -1,0 +1,38 @@
+import { expect, test } from 'vitest';
+import { Kv, type KvOptions } from '../../src/index.js';
+import { answer, fakeNode, VERSION } from '../support/fake-node.js';
+
+test.each<[string, (kv: Kv) => Promise<unknown>]>([
+  ['lone surrogate', (kv) => kv.get('\ud800')],
+  ['ifVersion is undefined', (kv) => kv.put('a', 'b', { ifVersion: undefined })],
+  ['16 hexadecimal digits', (kv) => kv.batch([{ op: 'delete', key: 'a', ifVersion: '*' }])],
+  ['ifMatch is not a condition', (kv) => kv.delete('a', { ifMatch: VERSION } as object)],
+  ['one condition', (kv) => kv.delete('a', { ifVersion: VERSION, ifExists: true })],
+  ['The ttl is 0', (kv) => kv.put('a', 'b', { ttl: 0 })],
+  ['The ttl is NaN', (kv) => kv.expire('a', NaN)],
+  ['not a safe integer', (kv) => kv.add('a', 2 ** 53)],
+  ['use putJson', (kv) => kv.put('a', {} as string)],
+  ['ttl is 15 ms', (kv) => kv.lock('a', { ttl: 15 })],
+  ['less than ttl', (kv) => kv.lock('a', { renewInterval: 12_000 })],
+])('a slip is refused before anything is sent: %s', async (message, call) => {
+  const node = await fakeNode(answer(201));
+  await expect(call(new Kv({ urls: node.url }))).rejects.toThrow(message);
+  expect(node.requests).toEqual([]);
+});
+
+test.each<[KvOptions, string]>([
+  [{ urls: [] }, 'No node'],
+  [{ urls: 'localhost:8080' }, 'not the URL of a node'],
+  [{ urls: 'http://user:secret@localhost' }, 'no user name'],
+  [{ apiKey: 'key\n' }, 'printable ASCII'],
+  [{ caFile: 'package.json' }, 'no certificate'],
+  [{ timeout: Infinity }, 'a day'],
+])('the options %j are refused', (options, message) => {
+  expect(() => new Kv(options)).toThrow(message);
+});
+
+test("a request has the URL's path and the API key, and a weak ETag is a version", async () => {
+  const node = await fakeNode(answer(200, '', { etag: `W/"${VERSION}"` }));
+  expect(await new Kv({ urls: ` ${node.url}/kv/,`, apiKey: 'secret' }).get('a')).toMatchObject({ version: VERSION });
+  expect(node.requests).toMatchObject([{ url: '/kv/v0/entity?id=a', headers: { authorization: 'Bearer secret' } }]);
+});

@@ -1,0 +1,120 @@
+import { expect, test, vi } from 'vitest';
+import { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError, KvUnavailableError } from '../../src/index.js';
+import { answer, drop, fakeNode, hang, problem, problemOf, VERSION } from '../support/fake-node.js';
+import { range } from '../support/helpers.js';
+
+const notApplied = Object.entries({
+  '429': problem(429, 'too-many-requests'),
+  '503': problem(503, 'unavailable'),
+  '504 not-applied': problem(504, 'not-enough-replicas', 'not-applied'),
+  "a proxy's 404": answer(404, 'Not Found'),
+});
+
+const unknown = Object.entries({
+  '500': problem(500, 'internal-error'),
+  '504 unknown': problem(504, 'not-enough-replicas', 'unknown'),
+  "a proxy's 302": answer(302, '', { location: '/error' }),
+  "a proxy's 502": answer(502, '<h1>Bad Gateway</h1>'),
+  "a proxy's 503": answer(503, 'null'),
+  'an answer without a version': answer(200, 'Welcome', { etag: '' }),
+  'a lost connection': drop,
+});
+
+test.each(notApplied)('a write is repeated after %s', async (_, failure) => {
+  const node = await fakeNode(failure, answer(201));
+  expect(await new Kv({ urls: node.url }).put('a', 'b')).toBe(VERSION);
+});
+
+test.each(unknown)('after %s, only a read or a write with a version is repeated', async (_, failure) => {
+  const node = await fakeNode(failure, answer(200), failure, answer(201), failure);
+  using kv = new Kv({ urls: node.url });
+  await kv.get('a');
+  await kv.put('a', 'b', { ifVersion: VERSION });
+  await expect(kv.put('a', 'b')).rejects.toThrow(KvOutcomeUnknownError);
+  await expect(kv.put('a', 'b', { ifExists: false })).rejects.toThrow(KvOutcomeUnknownError);
+  await expect(kv.add('a')).rejects.toThrow(KvOutcomeUnknownError);
+  await expect(kv.transact([{ op: 'delete', key: 'a', ifVersion: VERSION }])).rejects.toThrow(KvOutcomeUnknownError);
+  expect(node.requests).toHaveLength(8);
+});
+
+test.each([
+  [403, 'forbidden', KvRefusedError],
+  [501, 'not-implemented', KvRefusedError],
+  [412, 'precondition-failed', KvConflictError],
+])('%i is final', async (status, code, type) => {
+  const node = await fakeNode(problem(status, code), answer(201));
+  await expect(new Kv({ urls: node.url }).put('a', 'b')).rejects.toMatchObject({ name: type.name, status, code });
+});
+
+test('an update whose first write may have applied does not start over', async () => {
+  const node = await fakeNode(answer(200, '1'), drop, problem(412, 'precondition-failed'));
+  await expect(new Kv({ urls: node.url }).update('a', () => '2')).rejects.toThrow(KvOutcomeUnknownError);
+  expect(node.requests).toHaveLength(3);
+});
+
+test('a write whose connection is refused is not applied, and goes to another node', async () => {
+  const [dead, live] = [await fakeNode(), await fakeNode(answer(201))];
+  dead.stop();
+  await expect(new Kv({ urls: dead.url, timeout: 200 }).put('a', 'b')).rejects.toThrow(KvUnavailableError);
+  using kv = new Kv({ urls: [dead.url, live.url] });
+  await Promise.all([kv.put('a', 'b'), kv.put('c', 'd')]);
+  expect(live.requests).toHaveLength(2);
+});
+
+test('a node that hangs gets no request until it is ready again', async () => {
+  const [hanging, live] = [await fakeNode(hang, answer(200, 'back')), await fakeNode(answer(200))];
+  using kv = new Kv({ urls: [hanging.url, live.url], attemptTimeout: 1500 });
+  for (const index of range(10)) await kv.get(`${index}`);
+  expect(hanging.requests).toHaveLength(1);
+  hanging.isReady = true;
+  await expect.poll(async () => (await kv.get('a'))?.text()).toBe('back');
+});
+
+test('a busy node is asked again only after its Retry-After and a jitter', async () => {
+  const node = await fakeNode(problem(503, 'unavailable', 'not-applied', { 'retry-after': 1 }), answer(201));
+  await new Kv({ urls: node.url }).put('a', 'b');
+  const [first = 0, second = 0] = node.requests.map(({ at }) => at);
+  expect(second - first).toBeGreaterThanOrEqual(1250);
+});
+
+test('a burst queues, and an abort ends the calls that run and those that wait', async () => {
+  const node = await fakeNode(hang);
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
+  const controller = new AbortController();
+  const calls = Promise.allSettled(range(100).map(() => kv.get('a', { signal: controller.signal })));
+  await expect.poll(() => node.requests.length).toBe(64);
+  controller.abort('enough');
+  expect(await calls).toEqual(range(100).map(() => ({ status: 'rejected', reason: 'enough' })));
+});
+
+test('a call does not run out of time in a queue that moves', async () => {
+  const start = performance.now();
+  const node = await fakeNode(answer(201));
+  using clock = vi.spyOn(performance, 'now');
+  clock.mockImplementation(() => start + node.requests.length * 6000);
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
+  await Promise.all(range(200).map(() => kv.put('a', 'b')));
+  expect(node.requests).toHaveLength(200);
+});
+
+test('a batch repeats only the operations for which that is safe', async () => {
+  const failed = (outcome: string) => ({ status: 504, problem: problemOf(504, 'not-enough-replicas', outcome) });
+  const results = (...all: object[]) => answer(200, JSON.stringify({ results: all }));
+  const node = await fakeNode(
+    results({ status: 202 }, failed('unknown'), failed('not-applied'), failed('unknown')),
+    results({ status: 202 }, { status: 412, problem: problemOf(412, 'precondition-failed') }),
+  );
+  const outcomes = await new Kv({ urls: node.url }).batch([
+    { op: 'delete', key: 'a' },
+    { op: 'delete', key: 'b' },
+    { op: 'delete', key: 'c' },
+    { op: 'delete', key: 'd', ifVersion: VERSION },
+  ]);
+  expect(outcomes.map((result) => result.ok || result.error.outcome)).toEqual([true, 'unknown', true, 'unknown']);
+  expect(JSON.parse(node.requests[1]?.body ?? '')).toMatchObject({ operations: [{ key: 'c' }, { key: 'd' }] });
+});
+
+test('a deletion of a prefix that fails after its first page has an unknown outcome', async () => {
+  const node = await fakeNode(answer(200, '{"deleted":3,"next":"a3"}'), problem(403, 'forbidden'));
+  await expect(new Kv({ urls: node.url }).deletePrefix('a')).rejects.toThrow(KvOutcomeUnknownError);
+});

@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { Kv, KvRefusedError, KvUnavailableError, type WatchEvent } from '../../src/index.js';
+import { EventParser } from '../../src/watches/event-parser.js';
+import { drop, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
+import { take } from '../support/helpers.js';
+
+const RESET = 'event: reset\nid:\ndata: {}\n\n';
+const SYNCED = 'event: synced\nid: first\ndata: {}\n\n';
+
+function events(text: string, how: 'write' | 'end' = 'write'): Reply {
+  return (response) => response.writeHead(200, { 'content-type': 'text/event-stream' })[how](text);
+}
+
+async function types(watch: AsyncIterator<WatchEvent, void>, count: number): Promise<string> {
+  return (await take(watch, count)).map(({ type }) => type).join(' ');
+}
+
+test('events may be cut at any byte', () => {
+  const parser = new EventParser();
+  const bytes = Buffer.from('retry: 1\n\n: comment\r\nevent: delete\r\ndata: {"key":"é:\u2028"}\r\n\r\nevent: put\n');
+  const parsed = [...bytes].flatMap((byte) => [...parser.push(Uint8Array.of(byte))]);
+  expect(parsed).toEqual([{ event: 'delete', data: '{"key":"é:\u2028"}' }]);
+});
+
+test('a silent watch says so, and resumes through another node', async () => {
+  const reply: Reply = (response, request) =>
+    events(request.headers['last-event-id'] === 'first' ? SYNCED : RESET + SYNCED + SYNCED)(response, request);
+  const nodes = [await fakeNode(reply), await fakeNode(reply)];
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), watchIdleTimeout: 1000 });
+  expect(await types(kv.watch(), 4)).toBe('reset synced disconnected synced');
+  expect(nodes.map(({ requests }) => requests.length)).toEqual([1, 1]);
+});
+
+test('a watch outlasts an outage that is longer than a call may take', async () => {
+  const node = await fakeNode(events(SYNCED, 'end'), drop, drop, drop, drop, drop, events(SYNCED));
+  using kv = new Kv({ urls: node.url, timeout: 1500 });
+  expect(await types(kv.watch(), 3)).toBe('synced disconnected synced');
+});
+
+test('a watch resumes neither from before a reset, nor from an event that was cut off', async () => {
+  const node = await fakeNode(events(SYNCED + RESET + SYNCED.slice(0, -1), 'end'), events(RESET));
+  using kv = new Kv({ urls: node.url });
+  expect(await types(kv.watch(), 4)).toBe('synced reset disconnected reset');
+  expect(node.requests[1]?.headers).not.toHaveProperty('last-event-id');
+});
+
+test('a watch fails if it never connects, or loses access', async () => {
+  const node = await fakeNode(events(`${SYNCED}event: end\ndata: ${JSON.stringify(problemOf(403, 'forbidden'))}\n\n`));
+  await expect(take(new Kv({ urls: node.url }).watch())).rejects.toThrow(KvRefusedError);
+  node.stop();
+  await expect(take(new Kv({ urls: node.url, timeout: 100 }).watch())).rejects.toThrow(KvUnavailableError);
+});
+
+test.each(['return', 'abort', 'close'] as const)('%s ends a watch and its connection', async (how) => {
+  let isOpen = true;
+  const node = await fakeNode((response, request) => {
+    events(SYNCED)(response.on('close', () => (isOpen = false)), request);
+  });
+  using kv = new Kv({ urls: node.url, watchIdleTimeout: 600_000 });
+  const controller = new AbortController();
+  const watch = kv.watch('', { signal: controller.signal });
+  await watch.next();
+  const end = how === 'return' ? watch.return() : watch.next();
+  if (how === 'abort') controller.abort();
+  if (how === 'close') kv.close();
+  expect(await end).toMatchObject({ done: true });
+  await expect.poll(() => isOpen).toBe(false);
+});
