@@ -2,6 +2,7 @@
 #load "build/programs.cake"
 #load "build/phases.cake"
 #load "build/pack.cake"
+#load "build/javascript.cake"
 #load "build/archive.cake"
 #load "build/docs.cake"
 #load "build/chart.cake"
@@ -74,6 +75,8 @@ Task("_pack").IsDependentOn("_publish").Does(() =>
         Pack();
 });
 
+Task("_pack-js").Does(() => PackJavaScript(PackageVersion(), Argument("output", "artifacts/js")));
+
 Task("_docs").Does(() =>
 {
     BuildSite();
@@ -88,6 +91,7 @@ Task("run").IsDependentOn("_node");
 Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
 Task("pack").IsDependentOn("_pack");
+Task("pack-js").IsDependentOn("_pack-js");
 Task("docs").IsDependentOn("_docs");
 Task("release").IsDependentOn("_release");
 Task("upload").IsDependentOn("_upload");

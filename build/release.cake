@@ -36,9 +36,10 @@ List<string> Git(params string[] arguments)
 void PackRelease()
 {
     var version = ReleaseVersion();
-    // First, so that a missing helm or a broken link is reported before the long steps.
+    // First, so that a missing helm or npm, or a broken link, is reported before the long steps.
     CleanDirectory(ReleaseFolder);
     PackChart(version, Variable("KV_IMAGE"), ReleaseFolder);
+    PackJavaScript(version, ReleaseFolder);
     PackSite(version, ReleaseFolder);
 
     Publish("KvNode", PublishedNode);

@@ -45,6 +45,23 @@ sealed class TestResults
         return Counts(tests["Passed"].Count(), failures.Count, tests["NotExecuted"].Count());
     }
 
+    // Returns the counts in the file.
+    public string AddJUnit(string file)
+    {
+        var tests = XDocument.Load(file).Descendants("testcase").ToList();
+        var failed = tests.FindAll(test => test.Element("failure") is not null);
+        var skipped = tests.FindAll(test => test.Element("skipped") is not null);
+        var passed = tests.Count - failed.Count - skipped.Count;
+        lock (_failures)
+        {
+            _passed += passed;
+            _failures.AddRange(failed.Select(test => $"FAILED {(string)test.Attribute("name")}\n{test.Value}\n"));
+            _skipReasons.AddRange(skipped.Select(test => (string)test.Attribute("name")));
+        }
+
+        return Counts(passed, failed.Count, skipped.Count);
+    }
+
     public void PrintSlowest(int count)
     {
         Console.WriteLine("\n  took  slowest tests, but for those in the background");

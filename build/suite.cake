@@ -5,9 +5,11 @@ using System.Collections.Concurrent;
 using Threads = System.Threading.Tasks;
 
 const string ResultsFolder = "artifacts/test-results";
+// Written by the test of KvCluster.Tests that runs those of clients/js.
+const string JavaScriptResults = ResultsFolder + "/javascript.xml";
 
 var defaultLimits = Filter.Name(".Defaults.");
-var manyRings = Filter.Name("KvCluster.Tests.Health.");
+var runAlone = Filter.Name("KvCluster.Tests.Health.") | Filter.Name(".JavaScript.FailoverTests.");
 var needsBuilds = Filter.Needs("Packages", "Releases");
 var onThisSystem =
     !Filter.Trait("NotOn", OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux");
@@ -71,6 +73,8 @@ void RunOtherTests(List<string> candidates, Selection selection)
 {
     var projects = candidates.Where(HasNeeds).ToList();
     var hasProcesses = projects.Contains("KvCluster.Tests");
+    if (FileExists(JavaScriptResults))
+        DeleteFile(JavaScriptResults);
     var installed = Threads.Task.Run(() => phases.Time("install tools", () => InstallTools(selection.Tools)));
     if (withRings.Intersect(projects).Any())
         PublishForTests();
@@ -83,7 +87,7 @@ void RunOtherTests(List<string> candidates, Selection selection)
         installed.Wait();
         foreach (var commit in selection.Releases)
             phases.Time($"build release {commit}", () => BuildReleased(commit));
-        TestPart("KvCluster.Tests", "Builds", selection.Tests & needsBuilds & !manyRings);
+        TestPart("KvCluster.Tests", "Builds", selection.Tests & needsBuilds & !runAlone);
     });
     var computing = new ConcurrentQueue<string>(onlyCompute.Intersect(projects));
     var background = Threads.Task.Run(Compute);
@@ -93,10 +97,14 @@ void RunOtherTests(List<string> candidates, Selection selection)
             .Select(project => (Action)(() => TestPart(project, "More", FilterOf(project)))));
 
     // Beside no other ring: a table of faults runs several at once, and would starve the tests of the other lane.
+    // The JavaScript client's failover has the users' time limits.
     if (hasProcesses)
-        TestPart("KvCluster.Tests", "Health", selection.Tests & manyRings);
+        TestPart("KvCluster.Tests", "Alone", selection.Tests & runAlone);
     Compute();
     background.Wait();
+    // A run that was cut off leaves an empty file.
+    if (FileExists(JavaScriptResults) && FileSize(JavaScriptResults) > 0)
+        Console.WriteLine($"clients/js: {results.AddJUnit(JavaScriptResults)}");
 
     void Compute()
     {
@@ -106,7 +114,7 @@ void RunOtherTests(List<string> candidates, Selection selection)
     }
 
     Filter FilterOf(string project) =>
-        project == "KvCluster.Tests" ? selection.Tests & !needsBuilds & !manyRings : selection.Tests;
+        project == "KvCluster.Tests" ? selection.Tests & !needsBuilds & !runAlone : selection.Tests;
 
     void TestPart(string project, string part, Filter filter, bool inBackground = false) =>
         Test(project, $"{project}.{part}", filter, inBackground, mayBeEmpty: selection != Tiers.All);

@@ -37,7 +37,8 @@ static class Tiers
         Filter.Needs("Helm", "DockerCompose", "Kubernetes", "Sandboxes", "SystemdAnalyze", "Promtool");
 
     private static readonly Filter Packages =
-        Filter.Needs("Packages", "Redis", "TypeScript", "Python") | (NeedsMore & Filter.Name(".Generated."));
+        Filter.Needs("Packages", "Redis", "JavaScript", "TypeScript", "Python")
+        | (NeedsMore & Filter.Name(".Generated."));
 
     private static readonly Filter S3 = Filter.Needs("SeaweedFs");
 
@@ -54,7 +55,7 @@ static class Tiers
         ["long"] = new(
             Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !Packages,
             "e2fsprogs gcc iproute2 libc6-dev nftables postgresql"),
-        ["packages"] = new(Packages, "curl nodejs python3 redis-tools typescript") { Packs = true },
+        ["packages"] = new(Packages, "curl js-client nodejs python3 redis-tools typescript") { Packs = true },
         ["postgres"] = new(Filter.Needs("Postgres"), "e2fsprogs postgresql"),
         ["releases"] = new(Filter.Needs("Releases"), "git") { Releases = Releases },
         ["s3"] = new(S3, "curl seaweedfs"),
@@ -63,7 +64,7 @@ static class Tiers
 
     public static readonly Selection Gate = new(
         NeedsMore & (InGate | !Filter.Any(Areas.Values.Select(area => area.Tests))),
-        "curl e2fsprogs git postgresql strace")
+        "curl e2fsprogs git js-client nodejs postgresql strace")
     {
         Packs = true,
         Releases = [Releases[^1]],

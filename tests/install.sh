@@ -16,6 +16,7 @@ has() { command -v "$1" > /dev/null; }
 has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium-headless-shell; }
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
 has_typescript() { cmp -s tests/typescript/package-lock.json "$tools/typescript/installed.json"; }
+has_js_client() { cmp -s clients/js/package-lock.json clients/js/node_modules/installed.json; }
 runs_on() { grep -qsx "ID=$1" /etc/os-release; }
 
 from_apt() {
@@ -54,11 +55,18 @@ from_conda_forge() {
   timeout 300 micromamba "$verb" -y -q -p "$tools" -c conda-forge "$@"
 }
 
-# Installs what the lock file in a folder of tests/ pins. installed.json tells which lock file has succeeded.
+# npm_ci FOLDER RECEIPT installs what the folder's lock file pins. The receipt tells which lock file has succeeded.
+npm_ci() {
+  (cd "$1" && timeout 300 npm ci --engine-strict --ignore-scripts --include=dev --no-audit --no-fund \
+    && cp package-lock.json "$2")
+}
+
+# In place, since the client's sources import these packages.
+for_js_client() { npm_ci clients/js node_modules/installed.json; }
+
+# For a folder of tests/.
 from_npm() {
-  mkdir -p "$tools/$1" && cp "tests/$1"/package*.json "$tools/$1/" \
-    && (cd "$tools/$1" && timeout 300 npm ci --engine-strict --ignore-scripts --no-audit --no-fund \
-      && cp package-lock.json installed.json)
+  mkdir -p "$tools/$1" && cp "tests/$1"/package*.json "$tools/$1/" && npm_ci "$tools/$1" installed.json
 }
 
 # install SOURCE PACKAGE...
@@ -120,6 +128,7 @@ fi
 # Last, since micromamba begins by emptying artifacts/tools.
 if has npm; then
   has_typescript || install from_npm typescript
+  has_js_client || install for_js_client js-client
 fi
 if runs_on debian || runs_on ubuntu; then
   has promtool || install from_prometheus_package promtool

@@ -50,6 +50,10 @@ jobs:
 
       - uses: azure/setup-helm@v4
 
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 22
+
       - run: ./build.sh release
         env:
           KV_IMAGE: ${{ vars.KV_IMAGE }}

@@ -14,6 +14,7 @@ public sealed class TaggedCheckout : IDisposable
         #load "build/usage.cake"
         #load "build/programs.cake"
         #load "build/pack.cake"
+        #load "build/javascript.cake"
         #load "build/archive.cake"
         #load "build/docs.cake"
         #load "build/chart.cake"

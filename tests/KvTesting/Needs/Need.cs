@@ -18,6 +18,9 @@ public enum Need
     SeaweedFs,
     SystemdAnalyze,
 
+    /// <summary>Node.js, npm, and the packages that clients/js pins.</summary>
+    JavaScript,
+
     /// <summary>Node.js, and the packages that tests/typescript pins.</summary>
     TypeScript,
 

@@ -15,6 +15,8 @@ internal static class Requirements
     private const string HasReleases =
         "for one in f1ccff8 7476095 378cccb 1a02457 ffebee5; do git cat-file -e $one^{commit}; done";
 
+    private const string HasJavaScript = "cmp clients/js/package-lock.json clients/js/node_modules/installed.json";
+
     private const string HasTypeScript =
         "cmp tests/typescript/package-lock.json artifacts/tools/typescript/installed.json";
 
@@ -75,6 +77,9 @@ internal static class Requirements
         [Need.DockerCompose] = CondaForge("docker-compose", "docker-compose"),
         [Need.Helm] = Helm,
         [Need.Jq] = Apt("jq", "jq"),
+        [Need.JavaScript] = new(
+            "the packages of clients/js (tests/install.sh, with Node.js 20.19 or later)", Succeeds(HasJavaScript),
+            CondaForge("npm", "nodejs")),
         [Need.Kubernetes] = Kubernetes,
         [Need.OpenSsl] = Apt("openssl", "openssl"),
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),

@@ -1,0 +1,65 @@
+using System.Diagnostics;
+using System.Text.Json;
+using Xunit.Abstractions;
+
+namespace KvCluster.Tests.JavaScript;
+
+/// <summary>A service loses the node that serves both its watch and its lock. All time limits are the users'.</summary>
+[Collection(nameof(UserProject))]
+[Needs(Need.JavaScript)]
+public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
+{
+    /// <summary>Either outage is longer than the lock's ttl of 15 s, and than the watch may lag.</summary>
+    [Theory]
+    [InlineData("killed", 22)]
+    [InlineData("hanging", 35)]
+    public async Task A_service_keeps_its_lock_its_watch_and_its_money(string fault, int seconds)
+    {
+        await project.Installed;
+        using var cluster = await Cluster.Start(new RingOptions { UsesDefaults = true, JoinsCluster = false });
+        using var service = project.Start(Npm.VariablesFor(cluster), "service.mjs");
+        var url = new Uri(await service.Says("relies on"));
+        var victim = cluster.Nodes.Single(node => node.Url == url);
+
+        if (fault == "killed")
+            await victim.Kill();
+        else
+            victim.Pause();
+        var outage = Stopwatch.StartNew();
+        await Eventually.Holds(() => outage.Elapsed.TotalSeconds >= seconds, "the end of the outage");
+        if (fault == "killed")
+            await cluster.Restart(victim);
+        else
+            victim.Resume();
+
+        output.WriteLine(await service.Finish());
+        var json = await File.ReadAllTextAsync(Path.Combine(project.Folder, "history.json"));
+        var calls = JsonSerializer.Deserialize<RecordedCall[]>(json, JsonSerializerOptions.Web)!;
+        var history = calls.Select(call => call.ToOperation()).ToList();
+        Assert.Contains(history, operation => operation is { Condition: not null, IsAcknowledged: true });
+        Assert.Empty(HistoryChecker.Objections(history));
+    }
+
+    /// <summary>As programs/history.mjs writes it.</summary>
+    private sealed record RecordedCall(
+        int Client, string Kind, string Key, string? Value, string? IfVersion, string Outcome, int? Status,
+        string? Version, long Start, long End)
+    {
+        public Operation ToOperation() => new()
+        {
+            Client = Client,
+            Node = 0,
+            Kind = Enum.Parse<OperationKind>(Kind),
+            Key = Key,
+            Value = Value,
+            Condition = IfVersion is null ? null : Precondition.Match(Convert.ToUInt64(IfVersion, 16)),
+            Ack = 2,
+            From = 3,
+            Outcome = Enum.Parse<Outcome>(Outcome),
+            Status = Status,
+            Version = Version is null ? null : Convert.ToUInt64(Version, 16),
+            Start = Start,
+            End = End,
+        };
+    }
+}
