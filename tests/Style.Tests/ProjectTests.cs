@@ -29,11 +29,12 @@ public sealed class ProjectTests
     [Fact]
     public void Documents_name_targets_that_the_build_script_has()
     {
-        var targets = Regex.Matches(File.ReadAllText(Repository.PathOf("build.cake")), @"(?m)^Task\(""([a-z]+)""\)")
+        var targets = Regex.Matches(File.ReadAllText(Repository.PathOf("build.cake")), @"(?m)^Task\(""([a-z-]+)""\)")
             .Select(task => task.Groups[1].Value)
             .ToList();
 
-        Assert.Equal(["bench", "build", "docs", "pack", "release", "run", "test", "upload"], targets.Order());
+        Assert.Equal(
+            ["bench", "build", "docs", "pack", "pack-js", "release", "run", "test", "upload"], targets.Order());
         AssertNone(
             from document in SourceTree.All
             where document.Path.EndsWith(".md", StringComparison.Ordinal)
