@@ -38,9 +38,9 @@ internal static class ConsoleLoggers
     private sealed class Provider(LineQueue queue, ConsoleFormatter format, ConsoleFormatter auditFormat)
         : ILoggerProvider
     {
-        public ILogger CreateLogger(string categoryName) => new LineLogger(
-            categoryName, categoryName == AuditRecord.Category ? auditFormat : format,
-            line => queue.Add(categoryName, line));
+        public ILogger CreateLogger(string categoryName) => categoryName == AuditRecord.Category
+            ? new LineLogger(categoryName, auditFormat, line => queue.Add(categoryName, line, isFrequent: true))
+            : new LineLogger(categoryName, format, line => queue.Add(categoryName, line));
 
         public void Dispose()
         {

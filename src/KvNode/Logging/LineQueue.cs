@@ -16,6 +16,9 @@ internal sealed class LineQueue : IDisposable
     /// <summary>The bytes of an array's header and of its place in the queue.</summary>
     private const int LineOverhead = 64;
 
+    /// <summary>Waking the thread and writing for each line costs more than making the line.</summary>
+    private static readonly TimeSpan BatchDelay = TimeSpan.FromMilliseconds(5);
+
     private readonly Queue<Line> _lines = new();
     private readonly Dictionary<string, long> _dropped = [];
     private readonly Dictionary<string, long> _unreported = [];
@@ -51,9 +54,10 @@ internal sealed class LineQueue : IDisposable
     }
 
     /// <param name="text">With its line break. It is kept or dropped as a whole, and counts as one line.</param>
-    public void Add(string category, string text)
+    /// <param name="isFrequent">The line may wait for <see cref="BatchDelay"/>, to share a write with others.</param>
+    public void Add(string category, string text, bool isFrequent = false)
     {
-        var line = new Line(category, Encoding.UTF8.GetBytes(text));
+        var line = new Line(category, Encoding.UTF8.GetBytes(text)) { IsFrequent = isFrequent };
         lock (_lines)
         {
             if (_bytes < _capacity)
@@ -118,6 +122,8 @@ internal sealed class LineQueue : IDisposable
         {
             while (_lines.Count == 0 && !_isDisposed)
                 Monitor.Wait(_lines);
+            if (_bytes < BatchBytes && _lines.TryPeek(out var first) && first.IsFrequent)
+                Monitor.Wait(_lines, BatchDelay);
             var size = 0;
             while (_lines.TryPeek(out var line) && (size == 0 || size + line.Bytes.Length <= BatchBytes))
             {
@@ -188,6 +194,8 @@ internal sealed class LineQueue : IDisposable
     /// <param name="Reports">For a notice, the number of dropped lines that it tells of.</param>
     private readonly record struct Line(string Category, byte[] Bytes, long Reports = 0)
     {
+        public bool IsFrequent { get; init; }
+
         public bool IsNotice => Reports > 0;
 
         public int Cost => Bytes.Length + LineOverhead;
