@@ -10,8 +10,8 @@ namespace KvSimulation.Commands;
 /// <param name="arguments">Of a process that serves.</param>
 internal sealed class SeedProcesses(IReadOnlyList<string> arguments, int count) : IDisposable
 {
-    /// <summary>Then another process takes its place: its memory has grown by some 8 MB a seed.</summary>
-    private const int SeedsOfProcess = 200;
+    /// <summary>Then another process takes its place. Akka.Remote's thread-local caches keep old worlds.</summary>
+    private const long MaxMemory = 2L << 30;
 
     private readonly List<Process> _processes = [];
 
@@ -28,13 +28,13 @@ internal sealed class SeedProcesses(IReadOnlyList<string> arguments, int count) 
         void Serve()
         {
             var process = Start();
-            var served = 0;
             for (var i = Interlocked.Increment(ref next); i < reports.Length; i = Interlocked.Increment(ref next))
             {
-                if (served++ == SeedsOfProcess)
+                process.Refresh();
+                if (!process.HasExited && process.WorkingSet64 > MaxMemory)
                 {
                     process.StandardInput.Close();
-                    (process, served) = (Start(), 1);
+                    process = Start();
                 }
 
                 process.StandardInput.WriteLine(seeds[i]);
