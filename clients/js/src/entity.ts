@@ -43,7 +43,6 @@ export function add(key: string, by: number | bigint, options: Bounds & Expiry &
   const { min, max, ttl } = options;
   const amount = min === undefined && max === undefined ? 'add' : 'by';
   const query = { [amount]: encodeInteger(by), min: encodeInteger(min), max: encodeInteger(max), ttl: encodeTtl(ttl) };
-  // A condition is passed on for the node to refuse.
   return { ...write('PATCH', key, options, query), read: async (response) => BigInt(await response.text()) };
 }
 

@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { checkOptions } from './arguments.js';
 import type { BatchResult } from './batch.js';
 import { KvConflictError } from './errors.js';
 import { Kv } from './kv.js';
@@ -20,11 +21,12 @@ export class KeyvAkkaKv extends EventEmitter {
   readonly #prefix: string;
 
   /** @param client A client to share, or the options for one that `disconnect` closes. */
-  constructor(client: Kv | KvOptions = {}, { prefix = 'keyv/' }: KeyvAkkaKvOptions = {}) {
+  constructor(client: Kv | KvOptions = {}, options: KeyvAkkaKvOptions = {}) {
     super();
+    checkOptions('KeyvAkkaKv', options);
     this.#kv = client instanceof Kv ? client : new Kv(client);
     this.#ownsClient = this.#kv !== client;
-    this.#prefix = prefix;
+    this.#prefix = options.prefix ?? 'keyv/';
   }
 
   /** The namespace is escaped, so that no folder lies within another. */

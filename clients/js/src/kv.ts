@@ -1,3 +1,4 @@
+import { checkOperations, checkOptions, checkType } from './arguments.js';
 import { batch, type BatchResult } from './batch.js';
 import { decodeEntry } from './encoding.js';
 import * as entity from './entity.js';
@@ -21,32 +22,40 @@ export class Kv implements Disposable {
   readonly #ring: Ring;
 
   constructor(options: KvOptions = {}) {
+    checkOptions('Kv', options);
     this.#ring = new Ring(resolveOptions(options));
   }
 
   /** Returns `undefined` if the key has no value. */
-  async get(key: string, { signal }: CallOptions = {}): Promise<Entry | undefined> {
-    return this.#ring.send(entity.get(key), { signal });
+  async get(key: string, options: CallOptions = {}): Promise<Entry | undefined> {
+    checkOptions('get', options);
+    return this.#ring.send(entity.get(key), { signal: options.signal });
   }
 
   /** Replaces the value and its expiry, and returns the new version. */
   async put(key: string, value: Value, options: Expiry & Condition & CallOptions = {}): Promise<string> {
+    checkOptions('put', options);
     const { version } = await this.#ring.send(entity.put(key, value, options), { signal: options.signal });
     return version;
   }
 
   /** Like `put`, for what `Entry.json` reads. */
   async putJson(key: string, value: unknown, options?: Expiry & Condition & CallOptions): Promise<string> {
-    return this.put(key, JSON.stringify(value), options);
+    const json = JSON.stringify(value) as string | undefined;
+    if (json === undefined) throw new TypeError(`JSON cannot represent this value, which is of type ${typeof value}.`);
+    return this.put(key, json, options);
   }
 
   /** Without a condition, it also succeeds if the key has no value. */
   async delete(key: string, options: Condition & CallOptions = {}): Promise<void> {
+    checkOptions('delete', options);
     return this.#ring.send(entity.remove(key, options), { signal: options.signal });
   }
 
   /** Sets the time to live, and returns the new version. A key without a value is a `KvConflictError`. */
   async expire(key: string, ttl: number, options: Pick<Condition, 'ifVersion'> & CallOptions = {}): Promise<string> {
+    checkOptions('expire', options);
+    checkType('The ttl', ttl, 'a number');
     return this.#ring.send(entity.expire(key, ttl, options), { signal: options.signal });
   }
 
@@ -55,55 +64,67 @@ export class Kv implements Disposable {
    * `updater` is called again whenever another writer comes first.
    */
   async update(key: string, updater: Updater, options: Expiry & CallOptions = {}): Promise<Entry | undefined> {
+    checkOptions('update', options);
+    checkType('The updater', updater, 'a function');
     return update(this.#ring, key, updater, options);
   }
 
   /** Adds to a counter, which begins at 0, and returns the sum. `ttl` applies only to a new counter. */
   async add(key: string, by: number | bigint = 1, options: Bounds & Expiry & CallOptions = {}): Promise<bigint> {
+    checkOptions('add', options);
+    checkType('The amount', by, 'a number or a bigint');
     return this.#ring.send(entity.add(key, by, options), { signal: options.signal });
   }
 
   /** Runs any number of operations, each of which succeeds or fails alone: check every result's `ok`. */
-  async batch(operations: Iterable<BatchOperation>, { signal }: CallOptions = {}): Promise<BatchResult[]> {
-    return batch(this.#ring, operations, signal);
+  async batch(operations: Iterable<BatchOperation>, options: CallOptions = {}): Promise<BatchResult[]> {
+    checkOptions('batch', options);
+    return batch(this.#ring, checkOperations('batch', operations), options.signal);
   }
 
   /** Applies operations on up to 128 different keys, all at one moment or not at all. */
-  async transact(operations: Iterable<TransactionOperation>, { signal }: CallOptions = {}): Promise<Result[]> {
-    return transact(this.#ring, [...operations], signal);
+  async transact(operations: Iterable<TransactionOperation>, options: CallOptions = {}): Promise<Result[]> {
+    checkOptions('transact', options);
+    return transact(this.#ring, checkOperations('transact', operations), options.signal);
   }
 
   /** The entries under a prefix, in the order of their keys' UTF-8 bytes. */
-  async *list(prefix = '', options?: ListOptions): AsyncGenerator<Entry, void> {
+  async *list(prefix = '', options: ListOptions = {}): AsyncGenerator<Entry, void> {
+    checkOptions('list', options);
     for await (const entry of list(this.#ring, prefix, { ...options, values: true })) yield decodeEntry(entry);
   }
 
   /** Like `list`, without fetching the values. */
-  async *keys(prefix = '', options?: ListOptions): AsyncGenerator<string, void> {
+  async *keys(prefix = '', options: ListOptions = {}): AsyncGenerator<string, void> {
+    checkOptions('keys', options);
     for await (const { key } of list(this.#ring, prefix, { ...options, values: false })) yield key;
   }
 
   /** Deletes the keys under a prefix that is not empty, and returns their number. It is not atomic. */
-  async deletePrefix(prefix: string, { signal }: CallOptions = {}): Promise<number> {
-    return deletePrefix(this.#ring, prefix, signal);
+  async deletePrefix(prefix: string, options: CallOptions = {}): Promise<number> {
+    checkOptions('deletePrefix', options);
+    return deletePrefix(this.#ring, prefix, options.signal);
   }
 
   /**
    * The entries under a prefix, and then their changes. Once it has connected, it outlasts every outage.
    * It ends, without an error, when the signal is aborted or the client is closed.
    */
-  watch(prefix = '', { signal }: CallOptions = {}): AsyncGenerator<WatchEvent, void> {
-    return watch(this.#ring, prefix, signal);
+  watch(prefix = '', options: CallOptions = {}): AsyncGenerator<WatchEvent, void> {
+    checkOptions('watch', options);
+    return watch(this.#ring, prefix, options.signal);
   }
 
   /** Waits for the lock. Once it has reached the ring, the wait outlasts every outage. */
   async lock(key: string, options: LockOptions = {}): Promise<Lock> {
+    checkOptions('lock', options);
     await using contender = new Contender(this.#ring, key, options);
     return await contender.acquire();
   }
 
   /** Returns `undefined` if another holds the lock, or is next in line. */
   async tryLock(key: string, options: LockOptions = {}): Promise<Lock | undefined> {
+    checkOptions('tryLock', options);
     await using contender = new Contender(this.#ring, key, options);
     return await contender.tryAcquire();
   }

@@ -5,6 +5,9 @@ import type { Settings } from '../options.js';
 import { errorOf, parseProblem } from './problem.js';
 import type { HttpRequest, Query } from './request.js';
 
+/** The codes with which Node.js refuses a certificate from an authority that it does not trust. */
+const UNTRUSTED = /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/;
+
 /**
  * Sends single requests. The global `fetch` is built from undici too, but without its `Agent` it can neither trust a
  * ring's own authority nor tell whether a request was sent. Idle connections do not keep the process alive.
@@ -39,9 +42,10 @@ export class Http {
       const details = { cause, code: cause.code };
       // If all addresses of a name refuse the connection, the error has only a code.
       const reason = cause.message || String(cause.code);
+      const advice = UNTRUSTED.test(cause.code ?? '') ? " Set caFile or KV_CA to the path of the ring's ca.pem." : '';
       return progress.isSent
         ? new KvOutcomeUnknownError(`The request to ${node} failed: ${reason}.`, details)
-        : new KvUnavailableError(`${node} cannot be reached: ${reason}.`, details);
+        : new KvUnavailableError(`${node} cannot be reached: ${reason}.${advice}`, details);
     }
   }
 }
