@@ -117,9 +117,11 @@ public sealed record ListenerSettings
         AuditedReads = ReadPrefixes(reader, "kv.audit.read-prefixes"),
     };
 
-    /// <summary>Refuses what looks like a wildcard, since it would silently audit nothing.</summary>
+    /// <summary>Refuses a wildcard and an empty text, since they would silently audit nothing.</summary>
     private static string[] ReadPrefixes(SettingsReader reader, string path)
     {
+        if (reader.IsWord("", path))
+            reader.Fault(path, $"{path}: use [\"\"] for all keys, or [] for none");
         var prefixes = reader.List(path).ToArray();
         foreach (var prefix in prefixes)
         {

@@ -91,11 +91,11 @@ internal sealed class SettingsReader(Config config)
         return list;
     }
 
-    private string RawText(string path) => Read(path, "a string", value => value.GetString(), "") ?? "";
-
-    private bool IsWord(string word, string path) =>
+    public bool IsWord(string word, string path) =>
         config.GetValue(path) is { } value && value.IsString()
         && word.Equals(value.GetString(), StringComparison.OrdinalIgnoreCase);
+
+    private string RawText(string path) => Read(path, "a string", value => value.GetString(), "") ?? "";
 
     private T Within<T>(string path, T value, T min, T max)
         where T : IComparable<T>

@@ -61,6 +61,7 @@ public sealed class NodeSettingsTests
     [InlineData(
         "kv.audit.read-prefixes=[\"a/*\"]",
         "kv.audit.read-prefixes: a prefix has no wildcard, so omit the *. For all keys, use [\"\"]")]
+    [InlineData("kv.audit.write-prefixes=\"\"", "kv.audit.write-prefixes: use [\"\"] for all keys, or [] for none")]
     [InlineData("kv.log.level=chatty", "kv.log.level = chatty: must be debug or info or warning or error")]
     [InlineData("kv.storage.provider=postgres", "kv.storage.postgres.connection-string is missing")]
     [InlineData("kv.storage.provider=oracle", "kv.storage.provider = oracle: must be sqlite or postgres")]
