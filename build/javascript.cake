@@ -11,7 +11,6 @@ void PackJavaScript(string version, string folder)
 
     Npm("ci", "--ignore-scripts", "--prefer-offline", "--include=dev", "--no-audit", "--no-fund");
     Npm("pkg", "set", $"version={version}");
-    Npm("run", "build");
     Npm("pack", copy, "--pack-destination", copy);
 
     EnsureDirectoryExists(folder);
