@@ -1,7 +1,6 @@
 using KvHttp.Audit;
 using KvHttp.Traffic;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging.Abstractions;
 using static KvHttp.Tests.Audit.AuditedListener;
 
 namespace KvHttp.Tests.Audit;
@@ -97,7 +96,7 @@ public sealed class AuditCoverageTests
     [Fact]
     public void Without_prefixes_a_request_allocates_nothing()
     {
-        var auditor = new Auditor(Listener.Settings, NullLoggerFactory.Instance);
+        var auditor = new Auditor(Listener.Settings, NodeErrors.Loggers);
         var request = new DefaultHttpContext { Request = { Method = "PUT", QueryString = new("?id=a") } }.Request;
         RequestAudit? Begin() => auditor.Begin(request, "/v0/entity", Operation.Put, default);
         Assert.Null(Begin());
