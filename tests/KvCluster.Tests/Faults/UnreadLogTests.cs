@@ -36,11 +36,13 @@ public sealed class UnreadLogTests : IDisposable
     [Fact]
     public async Task Dropped_lines_are_counted_in_a_metric_and_in_a_line_of_JSON()
     {
-        using var node = Start("run --set kv.log.level=debug --set kv.log.format=json");
+        using var node = Start("run --set kv.log.level=debug --set kv.log.format=json --set kv.audit.read-prefixes=a");
         await Serves();
 
-        await Eventually.Holds(LogAndCountDropped, count => count > 0, "lines are dropped", Eventually.Patience);
+        await OverfillLog();
+        var before = await LogAndCountDropped();
         var dropped = await LogAndCountDropped();
+        Assert.InRange(dropped - before, 100, long.MaxValue);
         await Serves();
         using var reader = new ChildProcess(["pipe"], program: "cat", folder: _folder.Path);
         await Shell.Says(reader, "\"EventId\":13,");
@@ -59,11 +61,8 @@ public sealed class UnreadLogTests : IDisposable
     {
         using var node = Start("run --set kv.audit.read-prefixes=a");
         await Serves();
-        var reads = Enumerable.Range(0, 100).Select(i => new { op = "get", key = $"a{i}{new string('+', 1000)}" });
 
-        // Each record takes 6 KB, since a + is escaped.
-        for (var i = 0; i < 20; i++)
-            await _client.Transact(reads);
+        await OverfillLog();
         var metrics = (await _client.Call(HttpMethod.Get, "/metrics")).Body;
         using var reader = new ChildProcess(["pipe"], program: "cat", folder: _folder.Path);
         await Shell.Says(reader, "log line(s) of Akka.Kv.Audit");
@@ -106,6 +105,14 @@ public sealed class UnreadLogTests : IDisposable
 
     private Task<Answer> Serves() => Eventually.Holds(
         () => _client.Put("k", "v"), put => put.IsSuccess, "a write is taken", Eventually.Patience, everyMs: 100);
+
+    /// <summary>Causes 2,000 audit records. Each takes 6 KB, since a + is escaped.</summary>
+    private async Task OverfillLog()
+    {
+        var reads = Enumerable.Range(0, 100).Select(i => new { op = "get", key = $"a{i}{new string('+', 1000)}" });
+        for (var i = 0; i < 20; i++)
+            await _client.Transact(reads);
+    }
 
     /// <summary>A malformed body is logged before it is answered.</summary>
     private async Task<long> LogAndCountDropped()
