@@ -80,5 +80,8 @@ internal sealed class Peer : IDisposable
         public TimeSpan Shift { get; set; }
 
         public override DateTimeOffset GetUtcNow() => base.GetUtcNow() + Shift;
+
+        /// <summary>Otherwise the packages of ffebee5 take the shift for a wrong clock, and undo it.</summary>
+        public override long GetTimestamp() => base.GetTimestamp() + (long)(Shift.TotalSeconds * TimestampFrequency);
     }
 }
