@@ -194,9 +194,8 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         (_size?.IsOverloaded(now) == true && now - queued.Arrived > queued.MaxWait / 2)
         || WouldBeLate(queued.Work, queued.Arrived + queued.Timeout - now, now);
 
-    /// <summary>A burst on a calm node takes its chance, but a late transaction leaves its keys locked.</summary>
     private bool WouldBeLate(in Work work, TimeSpan left, TimeSpan now) =>
-        _size is not null && (work.IsTransaction || _size.IsOverloaded(now)) && !_size.CanFinish(work, left);
+        _size is not null && !_size.MayTakeItsChance(work, now) && !_size.CanFinish(work, left);
 
     /// <returns>False if the request must go on waiting.</returns>
     private bool TryDecide(LinkedListNode<QueuedWork> place, TimeSpan now, bool isItsTurn)

@@ -44,6 +44,13 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <summary>Whether no answer has been late, and no request refused, since the window last had room.</summary>
     public bool IsCalm(TimeSpan now) => _safeSize == _max && !IsOverloaded(now);
 
+    /// <summary>
+    /// Whether work may start with little time left, as the end of a burst does. A late ballot holds up its key, and a
+    /// late transaction leaves its keys locked.
+    /// </summary>
+    public bool MayTakeItsChance(in Work work, TimeSpan now) =>
+        work.HasBallots ? !work.IsTransaction && IsCalm(now) : !IsOverloaded(now);
+
     /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
     public bool CanFinish(in Work work, TimeSpan left)
     {
@@ -148,8 +155,6 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
         var added = Math.Max(recent.Latency - recent.Trips * _baseline.Seconds, allowance / MaxGrowth);
         var hoped = Math.Min((recent.Load - recent.Cost) * allowance / added, _safeSize);
-        if (recent.Cost > MemoryBudget.SmallValue)
-            hoped = Math.Min(hoped, limits.RoomOfDisks());
         _size = Math.Clamp((long)Math.Max(FittingFor(recent), hoped), _size, _max);
     }
 
@@ -161,7 +166,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     private bool IsLate(double latency, double trips) => latency > UsualFor(trips) + 2 * AllowanceFor(trips);
 
     /// <summary>A transaction meets the same queue on each of its trips, and has a longer deadline.</summary>
-    private double AllowanceFor(double trips) => _allowance * Math.Max(1, trips / 4);
+    private double AllowanceFor(double trips) => _allowance * Math.Max(1, trips / 2);
 
     /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
     private double UsualFor(double trips)

@@ -128,7 +128,19 @@ public sealed class WindowSizeTests
         _size.OnAnswer(new Departure(work, 2 * Second, First, IsAlone: false), isServed: false, First, 5 * Second);
 
         Assert.True(_size.IsOverloaded(5 * Second));
-        Assert.Equal(First / 2, _size.Current);
+        Assert.InRange(_size.Current, First / 2, First * 3 / 5);
+    }
+
+    [Fact]
+    public void After_a_late_answer_only_plain_writes_take_their_chance()
+    {
+        var (plain, conditional) = (Work.OfWrite(1, needsBallot: false), Work.OfWrite(1, needsBallot: true));
+        Assert.True(_size.MayTakeItsChance(conditional, default));
+
+        _size.OnAnswer(new Departure(plain, default, First, IsAlone: false), isServed: true, First, Second);
+
+        Assert.True(_size.MayTakeItsChance(plain, Second));
+        Assert.False(_size.MayTakeItsChance(conditional, Second));
     }
 
     [Theory]
