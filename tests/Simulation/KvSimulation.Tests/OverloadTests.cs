@@ -34,6 +34,10 @@ public sealed class OverloadTests
         Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 910_120)).Objections);
 
     [SimulatedFact]
+    public void A_short_lease_outlasts_large_values_on_slow_disks_behind_slow_links() =>
+        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 930_294)).Objections);
+
+    [SimulatedFact]
     public void The_checks_object_to_windows_that_do_not_adapt()
     {
         var objections = string.Join(

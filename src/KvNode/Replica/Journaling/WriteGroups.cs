@@ -19,6 +19,9 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// <summary>A disk that syncs three times a second would otherwise take only three large values a second.</summary>
     private const int SlowDiskFactor = 8;
 
+    /// <summary>The extra commits for small writes thus take at most a fifth of the disk's time.</summary>
+    private const int SyncsPerLargeCommit = 4;
+
     private static readonly TimeSpan SlowCommit = TimeSpan.FromMilliseconds(100);
 
     /// <summary>During a stall, deadlines pass all the time, and each search goes through the whole queue.</summary>
@@ -29,6 +32,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     private EntryGroup? _event;
     private long _bytes;
     private TimeSpan _nextSearch;
+    private TimeSpan _smallCommitTime;
+    private bool _wasSmall;
 
     /// <summary>The number of writes in the group just committed; <see cref="Next"/> resets it to 0.</summary>
     private int _former;
@@ -47,6 +52,12 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 
     /// <summary>The entries that are being committed or waiting.</summary>
     public IEnumerable<Entry> Pending => _committing.Concat(_waiting).Select(write => write.Entry);
+
+    /// <summary>
+    /// Whether the last commit was slow because of its large values, and not of its sync. A commit of only the small
+    /// writes then costs little, and spares a lease's renewal the wait for the next large ones.
+    /// </summary>
+    private bool AreLargeValuesSlow => CommitTime >= SlowCommit && CommitTime > SyncsPerLargeCommit * _smallCommitTime;
 
     public void Add(JournalWrite write)
     {
@@ -86,23 +97,10 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         _former = 0;
         if (_waiting.Count == 0 && !evenIfEmpty)
             return null;
-        var (entries, size) = (new List<Entry>(), 0L);
-        var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;
-        while (_waiting.TryPeek(out var next))
-        {
-            var entry = next.Entry;
-            var overwritten = Overwritten(entries, entry);
-            var others = size - (overwritten < 0 ? 0 : SizeOf(entries[overwritten]));
-            if (others > 0 && others + SizeOf(entry) > limit)
-                break;
-            if (overwritten >= 0)
-                entries.RemoveAt(overwritten);
-            entries.Add(entry);
-            size = others + SizeOf(entry);
-            _bytes -= SizeOf(entry);
-            _committing.Add(_waiting.Dequeue());
-        }
-
+        if (_wasSmall)
+            _smallCommitTime = CommitTime;
+        var entries = AreLargeValuesSlow && TakeSmall() is { Count: > 0 } small ? small : TakeOldest();
+        _wasSmall = entries.TrueForAll(IsSmall);
         return _event = new EntryGroup([.. entries]);
     }
 
@@ -132,6 +130,53 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
         return waiting;
     }
 
+    private List<Entry> TakeOldest()
+    {
+        var (entries, size) = (new List<Entry>(), 0L);
+        var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;
+        while (_waiting.TryPeek(out var next))
+        {
+            var entry = next.Entry;
+            var overwritten = Overwritten(entries, entry);
+            var others = size - (overwritten < 0 ? 0 : SizeOf(entries[overwritten]));
+            if (others > 0 && others + SizeOf(entry) > limit)
+                break;
+            if (overwritten >= 0)
+                entries.RemoveAt(overwritten);
+            entries.Add(entry);
+            size = others + SizeOf(entry);
+            _bytes -= SizeOf(entry);
+            _committing.Add(_waiting.Dequeue());
+        }
+
+        return entries;
+    }
+
+    /// <summary>Takes the small writes out of turn. The writes of each partition keep their order.</summary>
+    private List<Entry> TakeSmall()
+    {
+        var (entries, size) = (new List<Entry>(), 0L);
+        var heldBack = new HashSet<int>();
+        for (var left = _waiting.Count; left > 0; left--)
+        {
+            var write = _waiting.Dequeue();
+            var entry = write.Entry;
+            if (!IsSmall(entry) || size + SizeOf(entry) > maxGroup || heldBack.Contains(entry.Key.Partition))
+            {
+                heldBack.Add(entry.Key.Partition);
+                _waiting.Enqueue(write);
+                continue;
+            }
+
+            entries.Add(entry);
+            size += SizeOf(entry);
+            _committing.Add(write);
+        }
+
+        _bytes -= size;
+        return entries;
+    }
+
     /// <summary>
     /// A group is applied at once, so nobody could read a value that it overwrites itself. Leaving such values out lets
     /// a replica catch up that has fallen behind the writers of one key.
@@ -147,6 +192,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
 
         return -1;
     }
+
+    private static bool IsSmall(Entry entry) => entry.Value.Length <= MemoryBudget.SmallValue;
 
     private static int SizeOf(Entry entry) => entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
 }

@@ -42,6 +42,27 @@ public sealed class WriteGroupsTests
         Assert.Equal(values, groups.Next()!.Entries.Count);
     }
 
+    [Theory]
+    [InlineData(1, 500, "a b")]
+    [InlineData(1, 99, "large a b")]
+    [InlineData(300, 500, "large a b")]
+    public void Small_writes_go_first_only_if_large_values_make_commits_slow(int smallMs, int largeMs, string expected)
+    {
+        var groups = AfterCommits(smallMs, largeMs);
+
+        Assert.Equal(expected, Commit(groups, smallMs, ("large", 100_000), ("a", 1), ("b", 1)));
+    }
+
+    [Fact]
+    public void Small_writes_neither_pass_a_value_of_their_key_nor_go_first_twice_in_a_row()
+    {
+        var groups = AfterCommits(smallMs: 1, largeMs: 500);
+
+        Assert.Equal("a", Commit(groups, 500, ("large", 100_000), ("large", 1), ("a", 1)));
+        Assert.Equal("large large b", Commit(groups, 500, ("b", 1)));
+        Assert.Empty(groups.Pending);
+    }
+
     [Fact]
     public void After_a_group_of_many_the_next_one_may_grow_until_it_is_as_large()
     {
@@ -149,6 +170,24 @@ public sealed class WriteGroupsTests
 
         Assert.Null(_groups.Refusal);
         Assert.Equal(["a", "b"], Next());
+    }
+
+    private static WriteGroups AfterCommits(int smallMs, int largeMs)
+    {
+        var groups = new WriteGroups(512 << 10, long.MaxValue);
+        Commit(groups, smallMs, ("small", 1));
+        Commit(groups, largeMs, ("large", 100_000));
+        return groups;
+    }
+
+    /// <returns>The keys of the group that is committed after these writes have arrived.</returns>
+    private static string Commit(WriteGroups groups, int milliseconds, params (string Key, int Size)[] writes)
+    {
+        foreach (var (key, size) in writes)
+            groups.Add(TestStore.Write(Samples.Put(key, 1, size: size), ActorRefs.Nobody));
+        groups.Next();
+        groups.CommitTime = TimeSpan.FromMilliseconds(milliseconds);
+        return string.Join(' ', groups.Committed().Event.Entries.Select(NameOf));
     }
 
     private void Add(string key, int size = 1) =>
