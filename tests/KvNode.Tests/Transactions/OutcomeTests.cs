@@ -142,6 +142,30 @@ public sealed class OutcomeTests : StoryTest
     }
 
     [Fact]
+    public void A_recovery_does_not_write_a_settled_key_again()
+    {
+        PutBoth("1").Before("settle b");
+        Other.Recover().Finish();
+
+        var recovery = Other.Recover();
+        recovery.Finish();
+
+        Assert.DoesNotContain("settle a", recovery.Taken);
+        Assert.Equal("a=1 b=1", LocalRows);
+    }
+
+    [Fact]
+    public void A_cleanup_does_not_write_a_key_again_that_was_settled_late()
+    {
+        var both = PutBoth("1").LeaveUnknown("settle b", isApplied: true);
+
+        both.Finish();
+
+        Assert.Single(both.Taken, "settle b");
+        Assert.Equal("a=1 b=1", LocalRows);
+    }
+
+    [Fact]
     public void The_owners_of_its_slot_leave_a_running_transaction_alone()
     {
         var both = PutBoth("1").Before("commit");

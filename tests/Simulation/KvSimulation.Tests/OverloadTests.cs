@@ -38,6 +38,10 @@ public sealed class OverloadTests
         Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 930_294)).Objections);
 
     [SimulatedFact]
+    public void The_cleanup_of_late_transactions_does_not_make_the_next_ones_late() =>
+        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 950_069)).Objections);
+
+    [SimulatedFact]
     public void The_checks_object_to_windows_that_do_not_adapt()
     {
         var objections = string.Join(

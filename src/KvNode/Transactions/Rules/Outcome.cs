@@ -28,8 +28,4 @@ internal sealed record Outcome(ushort Slot, Version Id, Commit? Commit)
             return entry.WithoutIntent();
         return entry.Version > written.Version ? written.Lift(entry.Version) : written;
     }
-
-    /// <summary>Afterwards no quorum finds the intent on these keys.</summary>
-    public Task SettleAsync(Registers registers, IEnumerable<Key> keys) =>
-        Fork.WhenAll(keys.Select(key => registers.SettleAsync(key, this)));
 }

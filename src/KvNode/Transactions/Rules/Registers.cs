@@ -53,6 +53,19 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
     public Task TrySettleAsync(Key key, Outcome outcome) =>
         RunAsync(new AmendEntity(key, outcome.Settle) { IsOptional = true });
 
+    /// <summary>
+    /// For an intent that a majority has held, and that may be gone by now. A quorum read proves that without a ballot,
+    /// which would write the whole value again.
+    /// </summary>
+    /// <returns>The key's entry if the read has sufficed.</returns>
+    public async Task<Entry?> SettleUnlessGoneAsync(Key key, Outcome outcome)
+    {
+        if (await RunAsync(new GetEntity(key, default, default)) is Stored read && !outcome.Decides(read.Entry))
+            return read.Entry;
+        await SettleAsync(key, outcome);
+        return null;
+    }
+
     /// <returns><see cref="Written"/>, <see cref="ConditionFailed"/>, or a failure with an unknown outcome.</returns>
     public async Task<ClientReply> WriteAsync(Key key, Condition condition, ReadOnlyMemory<byte> value)
     {

@@ -37,8 +37,10 @@ internal sealed class Slot(ushort number, Registers registers)
     private async Task<Entry?> SettleAsync()
     {
         var record = await registers.ReadAsync(_key);
-        if (Commit.In(record) is { } commit)
-            await new Outcome(number, commit.Id, commit).SettleAsync(registers, commit.Entries.Keys);
+        if (Commit.In(record) is not { } commit)
+            return record;
+        var outcome = new Outcome(number, commit.Id, commit);
+        await Fork.WhenAll(commit.Entries.Keys.Select(Task (key) => registers.SettleUnlessGoneAsync(key, outcome)));
         return record;
     }
 

@@ -77,8 +77,10 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         // reopening has failed, that is safe only if the attempt has certainly not committed.
         if (_intent is { } intent && (id is not null || !MayBeCommitted))
         {
-            var locked = roster.AllKeys.Where(key => key.MayHaveIntent).Select(key => key.Key);
-            await TryAsync(() => Outcome.Aborted(intent).SettleAsync(cleanup, locked));
+            var (locked, aborted) = (roster.AllKeys.Where(key => key.MayHaveIntent), Outcome.Aborted(intent));
+            await TryAsync(() => Fork.WhenAll(locked.Select(key => MayBeCommitted && key.IsVerified
+                ? cleanup.SettleUnlessGoneAsync(key.Key, aborted)
+                : cleanup.SettleAsync(key.Key, aborted))));
         }
     }
 
@@ -221,14 +223,13 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     /// <summary>
     /// A ballot for the pivot would lose to its plain writer again and again. That writer has probably removed the
-    /// intent already, which a quorum read proves as well.
+    /// intent already.
     /// </summary>
     private async Task SettleAsync(TransactionKey key, Outcome outcome)
     {
-        var read = key == _pivot ? await registers.RunAsync(new GetEntity(key.Key, default, default)) : null;
-        if (read is not Stored { Entry: var entry } || outcome.Decides(entry))
+        if (key != _pivot)
             await registers.SettleAsync(key.Key, outcome);
-        else if (entry?.Tag > key.FutureTag)
+        else if ((await registers.SettleUnlessGoneAsync(key.Key, outcome))?.Tag > key.FutureTag)
             BusyKey = key.Key;
         key.MayHaveIntent = false;
     }
