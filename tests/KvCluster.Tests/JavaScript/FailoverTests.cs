@@ -15,6 +15,9 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
     [InlineData("hanging", 35)]
     public async Task A_service_keeps_its_lock_its_watch_and_its_money(string fault, int seconds)
     {
+        // A node that hangs amid a commit outlasts the journal's call-timeout, and reopens the journal when it resumes.
+        if (fault == "hanging")
+            NodeErrors.Expect("reopening it in 200 ms: The operation has timed out.");
         await project.Installed;
         using var cluster = await Cluster.Start(new RingOptions { UsesDefaults = true, JoinsCluster = false });
         using var service = project.Start(Npm.VariablesFor(cluster), "service.mjs");
