@@ -77,10 +77,16 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     public void Return(Flow flow, long cost, int requests)
     {
         _flows.Return(flow, cost, requests);
-        if (_waiting == 0)
-            return;
-        lock (_lock)
-            Admit(flow);
+        if (_waiting > 0)
+        {
+            lock (_lock)
+                Admit(flow);
+        }
+        else if (Load == 0 && _size?.IsUntried(Now) == false)
+        {
+            lock (_lock)
+                _size.OnEmpty(Now);
+        }
     }
 
     /// <summary>For an operation that starts within the turn of its batch.</summary>
@@ -117,7 +123,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         ITimer timer;
         lock (_lock)
         {
-            _size?.OnFull(queued.Arrived, limits.CalmSizeFor(queued.Work));
+            _size?.OnFull(queued.Arrived, queued.Work);
             if (_queue.Count == 0)
                 BeginQueue(queued);
             _burst?.OnQueued(queued);
@@ -137,7 +143,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     private void BeginQueue(QueuedWork first)
     {
         _burstEnd?.Dispose();
-        _burst = _size?.IsCalm(first.Arrived) == true ? new Burst(Load, limits.RoomOfDisks) : null;
+        _burst = _size?.IsCalm(first.Arrived) == true ? new Burst(Load, limits) : null;
         if (_burst is not null)
             _burstEnd = time.CreateTimer(EndBurst, _burst, first.MaxWait / 2, Timeout.InfiniteTimeSpan);
 

@@ -20,6 +20,9 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
     /// <summary>With three copies, each disk takes as much as three coordinators send.</summary>
     private const int WindowsPerDisk = 3;
 
+    /// <summary>Two cores serve so many first windows of small requests in about a second.</summary>
+    private const int SmallWindows = 3;
+
     public Func<Hardware> Hardware { get; init; } = static () => Settings.Hardware.Unknown;
 
     /// <summary>Reads begin with much room, since one that misses its deadline leaves nothing behind.</summary>
@@ -40,16 +43,17 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
         new(Math.Max(1, settings.MaxInFlight / 2), MaxWrites, MaxWrites, OverloadWait: null);
 
     /// <summary>
-    /// What a burst finds on a calm node. Few large values fit the first window, and above a latency of 100 ms it grows
-    /// too late for the others. So it covers the wait for both trips, but at most 400 ms, since a stall looks like slow
-    /// hardware.
+    /// What a burst finds on a calm node. Above a latency of 100 ms, the first window grows too late for what does not
+    /// fit. So it covers the wait for both trips, but at most 400 ms, since a stall looks like slow hardware.
     /// </summary>
     public long CalmSizeFor(in Work work)
     {
-        if (!work.IsLarge)
+        // With their longer deadline, small transactions can wait for the window to grow.
+        if (work is { IsTransaction: true, IsLarge: false })
             return FirstSize;
         var hoped = FirstSize + AssumedRate * Math.Clamp(2 * (Hardware().Latency.TotalSeconds - 0.1), 0, 0.4);
-        return Math.Min(RoomOfDisks(), (long)hoped);
+        var size = Math.Min(RoomOfDisks(), (long)hoped);
+        return work.IsLarge ? size : Math.Clamp(size, FirstSize, SmallWindows * FirstSize);
     }
 
     /// <summary>This node's share of what the disks write in a second.</summary>

@@ -45,11 +45,11 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     public bool IsCalm(TimeSpan now) => _safeSize == _max && !IsOverloaded(now);
 
     /// <summary>
-    /// Whether work may start with little time left, as the end of a burst does. A late ballot holds up its key, and a
-    /// late transaction leaves its keys locked.
+    /// Whether work may start with little time left, as the end of a burst does. A late transaction leaves its keys
+    /// locked, and a late ballot leaves a large value to be written again.
     /// </summary>
     public bool MayTakeItsChance(in Work work, TimeSpan now) =>
-        work.HasBallots ? !work.IsTransaction && IsCalm(now) : !IsOverloaded(now);
+        !work.IsTransaction && (work is { HasBallots: true, IsLarge: true } ? IsCalm(now) : !IsOverloaded(now));
 
     /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
     public bool CanFinish(in Work work, TimeSpan left)
@@ -67,8 +67,10 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     public void LimitTo(long size) => _size = Math.Min(_size, size);
 
     /// <summary>A request has found no room. After a calm time, an old shortage must not refuse a burst.</summary>
-    public void OnFull(TimeSpan now, long calmSize)
+    public void OnFull(TimeSpan now, in Work work)
     {
+        // A flood of small requests lengthens the commits itself, so only the latency before it counts.
+        var calmSize = work.IsLarge || IsUntried(now) ? limits.CalmSizeFor(work) : limits.FirstSize;
         if (IsUntried(now))
         {
             _safeSize = _max;
@@ -78,6 +80,13 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         if (_safeSize == _max)
             _size = Math.Max(_size, calmSize);
         PostponeCalm(now);
+    }
+
+    /// <summary>All requests are answered. If none was refused, they were a burst, which may come again.</summary>
+    public void OnEmpty(TimeSpan now)
+    {
+        if (!IsOverloaded(now) && now + FairWindow.LongWait < _calmAt)
+            _calmAt = now + FairWindow.LongWait;
     }
 
     /// <summary>A request has waited long and in vain, for its turn or for its answer.</summary>

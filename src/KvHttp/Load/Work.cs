@@ -22,6 +22,9 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
 
     public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
 
+    /// <summary>Most of its cost is processor time, so the throughput of the disks does not limit it.</summary>
+    public bool IsTiny => Cost < (HasBallots ? 4 : 2) * Unit;
+
     /// <param name="size">The bytes that the answer is expected to have.</param>
     public static Work OfRead(long size) => new(Unit + size);
 

@@ -140,6 +140,81 @@ public sealed class FairWindowTests
         Assert.Equal(waiting, window.Waiting);
     }
 
+    [Theory]
+    [InlineData(100, 500, 0)]
+    [InlineData(4096, 256, 128)]
+    public void Slow_disks_do_not_hold_back_the_end_of_a_burst_of_tiny_values(int bytes, int burst, int waiting)
+    {
+        var limits = new WindowLimits(1024, 1 << 20, 32 << 20, Second / 2) { Hardware = () => new(default, 2e6) };
+        var window = new FairWindow(limits, _time, (_, _) => { });
+        var work = Work.OfWrite(bytes, needsBallot: true);
+        for (var i = 0; i < burst; i++)
+            _ = window.EnterAsync(window.FlowOf("a", work), work, 2 * Second).AsTask();
+        Assert.Equal(burst / 2, window.Waiting);
+
+        _time.Advance(Second / 2);
+
+        Assert.Equal(waiting, window.Waiting);
+    }
+
+    [Theory]
+    [InlineData(50, 1e9, 1)]
+    [InlineData(150, 1e9, 3)]
+    [InlineData(5000, 1e9, 3)]
+    [InlineData(150, 1e6, 1)]
+    public void A_burst_of_small_values_finds_one_to_three_first_windows(int milliseconds, double rate, int mebibytes)
+    {
+        var settings = Listener.Settings with { Hardware = () => new(TimeSpan.FromMilliseconds(milliseconds), rate) };
+
+        var size = WindowLimits.OfWrites(settings).CalmSizeFor(Work.OfWrite(100, needsBallot: true));
+
+        Assert.Equal(mebibytes << 20, size);
+    }
+
+    [Fact]
+    public void The_long_commits_of_a_flood_of_tiny_values_do_not_widen_its_window()
+    {
+        var latency = TimeSpan.Zero;
+        var limits = WindowLimits.OfWrites(Listener.Settings with { Hardware = () => new(latency, 1e9) });
+        var (size, work) = (new WindowSize(limits, Second / 2), Work.OfWrite(100, needsBallot: false));
+        size.OnFull(Second, work);
+
+        latency = Second;
+        size.OnFull(2 * Second, work);
+
+        Assert.Equal(limits.FirstSize, size.Current);
+    }
+
+    [Theory]
+    [InlineData(10, 0)]
+    [InlineData(1, 32)]
+    public async Task A_late_burst_leaves_less_room_to_the_next_only_if_a_part_was_refused(int seconds, int waiting)
+    {
+        var window = new FairWindow(new WindowLimits(1024, 256 << 10, 32 << 20, Second / 2), _time, (_, _) => { });
+        var work = Work.OfWrite(0, needsBallot: true);
+        using (var quick = await Send(1)[0])
+            quick.Report(new Written(default, 2, 3));
+        var first = Send(200);
+        _time.Advance(Second);
+        foreach (var entering in first)
+        {
+            using var turn = await entering;
+            if (!turn.IsRefused && turn.Waited == default)
+                turn.Report(new Written(default, 2, 3));
+        }
+
+        _time.Advance(Second / 2);
+        _ = Send(64);
+
+        Assert.Equal(waiting, window.Waiting);
+
+        List<Task<Turn>> Send(int count) =>
+        [
+            .. Enumerable.Range(0, count)
+                .Select(_ => window.EnterAsync(window.FlowOf("a", work), work, seconds * Second).AsTask()),
+        ];
+    }
+
     [Fact]
     public async Task A_small_request_does_not_keep_out_one_that_is_larger_than_the_window()
     {

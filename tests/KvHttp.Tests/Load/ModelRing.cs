@@ -67,7 +67,7 @@ internal sealed class ModelRing(int capacity, int size)
         }
 
         if (node.Waiting.Count > 0)
-            node.Size.OnFull(Now, Node.Limits.FirstSize);
+            node.Size.OnFull(Now, new Work(Work.Unit));
     }
 
     private void Commit()

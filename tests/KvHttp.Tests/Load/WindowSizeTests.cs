@@ -113,9 +113,9 @@ public sealed class WindowSizeTests
         Assert.Equal(First / 2, _size.Current);
         Answer(2 * Second, isServed: false, departed: 2 * Second);
 
-        _size.OnFull(5 * Second, First);
+        _size.OnFull(5 * Second, new Work(Work.Unit));
         Assert.Equal(WindowSize.Smallest, _size.Current);
-        _size.OnFull(7 * Second, First);
+        _size.OnFull(7 * Second, new Work(Work.Unit));
         Assert.Equal(First, _size.Current);
     }
 
@@ -131,16 +131,19 @@ public sealed class WindowSizeTests
         Assert.InRange(_size.Current, First / 2, First * 3 / 5);
     }
 
-    [Fact]
-    public void After_a_late_answer_only_plain_writes_take_their_chance()
+    [Theory]
+    [InlineData(1, false, true)]
+    [InlineData(1, true, true)]
+    [InlineData(100_000, false, true)]
+    [InlineData(100_000, true, false)]
+    public void A_late_answer_costs_only_large_conditional_writes_their_chance(int size, bool needsBallot, bool mayGo)
     {
-        var (plain, conditional) = (Work.OfWrite(1, needsBallot: false), Work.OfWrite(1, needsBallot: true));
-        Assert.True(_size.MayTakeItsChance(conditional, default));
+        var (late, work) = (Work.OfWrite(1, needsBallot: false), Work.OfWrite(size, needsBallot));
+        Assert.True(_size.MayTakeItsChance(work, default));
 
-        _size.OnAnswer(new Departure(plain, default, First, IsAlone: false), isServed: true, First, Second);
+        _size.OnAnswer(new Departure(late, default, First, IsAlone: false), isServed: true, First, Second);
 
-        Assert.True(_size.MayTakeItsChance(plain, Second));
-        Assert.False(_size.MayTakeItsChance(conditional, Second));
+        Assert.Equal(mayGo, _size.MayTakeItsChance(work, Second));
     }
 
     [Theory]
