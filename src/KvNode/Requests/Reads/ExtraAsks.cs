@@ -64,6 +64,14 @@ public sealed class ExtraAsks
         return true;
     }
 
+    /// <summary>A write-back needs no budget, and neither does its hedge. False only if hedges are off.</summary>
+    internal bool TryHedgeWriteBack()
+    {
+        if (_share > 0)
+            Interlocked.Increment(ref _hedges);
+        return _share > 0;
+    }
+
     /// <summary>Pays for comparing the replicas that an answered read did not ask; false = skip that.</summary>
     /// <param name="replicas">How many there are.</param>
     /// <param name="ownMedian">The median latency of reads from this node's own replicas.</param>

@@ -63,7 +63,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     public void OnHedgeDue()
     {
-        if (MayHedge && !(plan.Insists && _quorum.IsOutstanding(0)) && plan.Extra.TryHedge())
+        if (MayHedge && !(plan.Insists && _quorum.IsOutstanding(0)) && TryAffordHedge())
             TryAskOneMore();
         Schedule();
     }
@@ -73,6 +73,14 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
         _quorum = _quorum.GiveUp(Deadline.Explain(plan.Request.Timeout));
         Proceed();
     }
+
+    /// <summary>
+    /// A replica with a long queue at its disk answers reads quickly, but is stale, and takes no write-back in time.
+    /// </summary>
+    private bool TryAffordHedge() =>
+        _quorum.Acks >= plan.Quorum.Ack && _read.Deadline - host.Now < plan.Request.Timeout * 0.9
+            ? plan.Extra.TryHedgeWriteBack()
+            : plan.Extra.TryHedge();
 
     /// <summary>A value's size is known only once a replica has sent it. The response holds a second copy.</summary>
     private bool TryCharge(Entry entry) =>

@@ -1,0 +1,65 @@
+using KvMessages;
+using KvNode.Requests;
+
+namespace KvNode.Tests.Requests;
+
+public sealed class PlainReadTests : ActorTest
+{
+    private static readonly Entry Value = Entry.Put(Stage.Key, Version.Of(5, 0, 0), new byte[1]);
+
+    private readonly Host _host = new();
+
+    [Theory]
+    [InlineData(0.1, 2, 300, true)]
+    [InlineData(0.1, 2, 100, false)]
+    [InlineData(0.1, 1, 300, false)]
+    [InlineData(0, 2, 300, false)]
+    public void Only_a_slow_write_back_is_hedged_when_the_budget_is_used_up(
+        double budget, int answers, int milliseconds, bool isHedged)
+    {
+        var read = StartWithSpent(budget);
+        for (var replica = 0; replica < answers; replica++)
+            read.OnAnswer(new ReplicaAnswer(1, replica, new Held(replica == 0 ? null : Value)));
+
+        _host.Now = TimeSpan.FromMilliseconds(milliseconds);
+        read.OnHedgeDue();
+        read.OnAnswer(new ReplicaAnswer(1, 2, new Held(Value)));
+
+        Assert.Equal((isHedged, isHedged), (_host.Asked.Contains(2), _host.Reply is Found));
+    }
+
+    private PlainRead StartWithSpent(double budget)
+    {
+        var usual = new Stage(this).Replication;
+        var settings = usual.Settings with { Reads = Stage.Reads with { Budget = budget } };
+        var replication = new Replication(usual.Peers, usual.Clock, settings, new ManualTime()) { Hints = usual.Hints };
+        for (var i = 0; i < ExtraAsks.Most; i++)
+            replication.Extra.TryHedge();
+        var request = new GetEntity(Stage.Key, new Quorum(2, 3), TimeSpan.FromSeconds(2));
+        var plan = new ReadPlan(request, TestActor, replication, replication.Ring);
+        var read = new PlainRead(plan, _host, until: request.Timeout);
+        read.Start();
+        return read;
+    }
+
+    private sealed class Host : IReadHost
+    {
+        public TimeSpan Now { get; set; }
+
+        public List<int> Asked { get; } = [];
+
+        public ClientReply? Reply { get; private set; }
+
+        public void Ask(int round, int replica, ReplicaRequest request) => Asked.Add(replica);
+
+        public void Answer(ClientReply reply) => Reply = reply;
+
+        public void ScheduleHedge(TimeSpan due)
+        {
+        }
+
+        public void ScheduleDeadline()
+        {
+        }
+    }
+}
