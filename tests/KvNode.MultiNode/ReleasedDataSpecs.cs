@@ -26,7 +26,11 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     };
 
     /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
-    private static readonly (string Commit, string Key)[] Unhinted = [("7476095", "ccas19"), ("378cccb", "ccounter")];
+    private static readonly (string Commit, string Key)[] Unhinted =
+    [
+        ("7476095", "ccas19"), ("378cccb", "ccounter"),
+        ("1a02457", "ctxn1"), ("1a02457", "ctxn2"), ("ffebee5", "ctxn1"), ("ffebee5", "ctxn2"),
+    ];
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
     private readonly (int Named, int Free)[] _ports =
@@ -81,9 +85,11 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         {
             using var ranges = new RangeClient(node.HttpPort);
             await Eventually.Holds(
-                async () => (await ranges.Status("start=%00&cluster=1")) == System.Net.HttpStatusCode.OK
-                    && expected.Where(IsDue).SequenceEqual((await ranges.Read("start=%00")).Where(IsDue)),
-                isWhole => isWhole, "the node itself holds all", Repairs.Patience);
+                () => ranges.Status("start=%00&cluster=1"), status => status == System.Net.HttpStatusCode.OK,
+                "the ring lists", Repairs.Patience);
+            await Eventually.Holds(
+                async () => Difference([.. expected.Where(IsDue)], [.. (await ranges.Read("start=%00")).Where(IsDue)]),
+                difference => difference is null, "the node itself holds all", Repairs.Patience);
             Assert.Equal(expected, await ranges.Read("start=%00&cluster=1"));
         }
 
@@ -95,6 +101,12 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
 
         bool IsDue((string Key, string Value) entry) => !Unhinted.Contains((commit, entry.Key));
     }
+
+    private static string? Difference((string Key, string Value)[] expected, (string Key, string Value)[] held) =>
+        expected.SequenceEqual(held)
+            ? null
+            : $"it lacks [{string.Join(", ", expected.Except(held).Select(entry => entry.Key))}], "
+                + $"and wrongly has [{string.Join(", ", held.Except(expected).Select(entry => entry.Key))}]";
 
     private static string FileOf(string commit, string name) =>
         Path.Combine(Repository.Root, "tests/Released", commit, name);
