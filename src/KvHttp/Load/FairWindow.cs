@@ -2,8 +2,8 @@ namespace KvHttp.Load;
 
 /// <summary>
 /// Keeps the work in flight within a <see cref="WindowSize"/>. Further requests wait in a <see cref="FlowQueue{T}"/>
-/// before anything is written, and are refused if their turn does not come in time. Thread-safe. While no request
-/// waits for room, none waits for the lock either.
+/// before anything is written, and are refused if their turn does not come in time. Thread-safe. Unless a request
+/// has lately waited for room, none waits for the lock.
 /// </summary>
 /// <param name="onRefused">Gets the client and the cost of each request that has waited long and in vain.</param>
 internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<string, long> onRefused)
