@@ -3,6 +3,7 @@ using KvNode.Access;
 using KvNode.Ballots;
 using KvNode.Clock;
 using KvNode.Hosting;
+using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Remoting;
 using KvNode.Repair;
@@ -88,6 +89,9 @@ public sealed record NodeSettings
     internal BallotSettings Ballots { get; init; } = BallotSettings.Default;
 
     internal WatchSettings Watch { get; init; } = WatchSettings.Default;
+
+    /// <inheritdoc cref="NodeContext.Shortages"/>
+    internal IShortages? Shortages { get; init; }
 
     /// <summary>The largest frame that a node of commit f1ccff8 takes with this configuration, in bytes.</summary>
     internal int LegacyFrameSize => Config.HasPath(FrameSize.Key)

@@ -154,6 +154,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             ClientMemory = new(settings.Memory.InFlight),
             PeerMemory = new(settings.Memory.InFlight),
             Load = traffic.Load,
+            Shortages = settings.Shortages,
         };
         return (node, traffic);
     }

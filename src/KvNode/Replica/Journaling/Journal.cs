@@ -22,7 +22,7 @@ internal sealed class Journal(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Backoff _backoff = settings.NewBackoff();
     private readonly WriteGroups _groups =
-        new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes));
+        new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes), node.Shortages);
     private readonly CommitProbes _probes = new();
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
     private readonly ChangeRecorder _changes = new(node, settings);
@@ -137,7 +137,8 @@ internal sealed class Journal(
 
     private void Take(JournalWrite write)
     {
-        if ((_rules.Refusal ?? _groups.Refusal ?? _admission.Refusal(write.Entry, _rules.HasEverFailed)) is { } reason)
+        var refusal = _rules.Refusal ?? _groups.Refusal(write.Entry.Key);
+        if ((refusal ?? _admission.Refusal(write.Entry, _rules.HasEverFailed)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             DropLate();

@@ -1,4 +1,5 @@
 using KvMessages.Wire;
+using KvNode.Lifecycle;
 
 namespace KvNode.Replica.Journaling;
 
@@ -8,7 +9,7 @@ namespace KvNode.Replica.Journaling;
 /// </summary>
 /// <param name="maxGroup">The size limit of a group on a quick disk, in bytes; a single entry may exceed it.</param>
 /// <param name="maxWaiting">The size limit of the queue, in bytes.</param>
-internal sealed class WriteGroups(long maxGroup, long maxWaiting)
+internal sealed class WriteGroups(long maxGroup, long maxWaiting, IShortages? shortages = null)
 {
     /// <summary>Smaller groups get no delay: so few writers would idle the CPU waiting for each other.</summary>
     private const int Many = 8;
@@ -41,9 +42,6 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// <summary>How long the last commit took.</summary>
     public TimeSpan CommitTime { get; set; }
 
-    /// <summary>Why no write can be added; null while there is room.</summary>
-    public string? Refusal => _bytes < maxWaiting ? null : $"{_bytes} bytes are already queued for the journal";
-
     /// <summary>
     /// Whether to delay the next group briefly, because the writers of the previous group have just been answered and
     /// are about to write again.
@@ -58,6 +56,15 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting)
     /// writes then costs little, and spares a lease's renewal the wait for the next large ones.
     /// </summary>
     private bool AreLargeValuesSlow => CommitTime >= SlowCommit && CommitTime > SyncsPerLargeCommit * _smallCommitTime;
+
+    /// <summary>Why no write of the key can be added; null while there is room.</summary>
+    public string? Refusal(Key key)
+    {
+        var isFull = _bytes >= maxWaiting;
+        return shortages?.JournalRefuses(key, Pending, isFull) ?? isFull
+            ? $"{_bytes} bytes are already queued for the journal"
+            : null;
+    }
 
     public void Add(JournalWrite write)
     {

@@ -113,13 +113,13 @@ public sealed class WriteGroupsTests
     public void A_full_queue_refuses_writes_until_it_has_room()
     {
         Add("a", 150);
-        Assert.Null(_groups.Refusal);
+        Assert.Null(_groups.Refusal(Key.Of("k")));
         Add("b", 150);
-        Assert.Contains("bytes are already queued for the journal", _groups.Refusal);
+        Assert.Contains("bytes are already queued for the journal", _groups.Refusal(Key.Of("k")));
 
         Next();
 
-        Assert.Null(_groups.Refusal);
+        Assert.Null(_groups.Refusal(Key.Of("k")));
     }
 
     [Fact]
@@ -164,11 +164,11 @@ public sealed class WriteGroupsTests
         _groups.Add(late);
         Add("b");
         Assert.Null(_groups.TakeLate(deadline / 2));
-        Assert.NotNull(_groups.Refusal);
+        Assert.NotNull(_groups.Refusal(Key.Of("k")));
 
         Assert.Equal([late], _groups.TakeLate(deadline));
 
-        Assert.Null(_groups.Refusal);
+        Assert.Null(_groups.Refusal(Key.Of("k")));
         Assert.Equal(["a", "b"], Next());
     }
 

@@ -33,6 +33,13 @@ internal static class CommandLine
         DefaultValueFactory = _ => "all",
     };
 
+    private static readonly Option<string?> Refusals = new("--refusals")
+    {
+        Description = "what refuses at random: some of "
+            + string.Join(", ", Enum.GetNames<RefusalKinds>().Select(name => name.ToLowerInvariant()))
+            + " [default: drawn, or none if --faults is given]",
+    };
+
     private static readonly Option<int?> Nodes =
         new("--nodes") { Description = "nodes in the ring [default: drawn]" };
 
@@ -134,7 +141,7 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Crowds, Lasting, Overload, Health, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Crowds, Lasting, Refusals, Overload, Health, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -183,6 +190,10 @@ internal static class CommandLine
     private static FaultKinds FaultsOf(ParseResult parsed) =>
         Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true);
 
+    private static RefusalKinds RefusalsOf(ParseResult parsed, ulong seed) => parsed.GetValue(Refusals) is { } kinds
+        ? Enum.Parse<RefusalKinds>(kinds, ignoreCase: true)
+        : FaultsOf(parsed) == FaultKinds.All ? RefusalProfile.KindsOf(seed) : RefusalKinds.None;
+
     /// <summary>What was not asked for is drawn.</summary>
     private static RunOptions OptionsOf(ParseResult parsed, ulong seed)
     {
@@ -202,6 +213,7 @@ internal static class CommandLine
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = FaultsOf(parsed),
+            Refusals = RefusalsOf(parsed, seed),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
             Spares = parsed.GetValue(Spares) ?? drawn.Spares,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,

@@ -83,6 +83,8 @@ internal sealed record RunOptions
 
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
+    public RefusalKinds Refusals { get; init; }
+
     public bool Lasting { get; init; }
 
     /// <summary>Whether the <see cref="LastingPlanner"/> adds its faults. A move would wait for them to end.</summary>
@@ -170,6 +172,7 @@ internal sealed record RunOptions
         ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),
         ["rate"] = Text(Rate),
+        ["refusals"] = Refusals.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["seconds"] = Text(Length.TotalSeconds),
         ["set"] = string.Join(" ", Set),
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),

@@ -1,6 +1,7 @@
 using KvHistory;
 using KvHistory.Transactions;
 using KvSimulation.Clients;
+using KvSimulation.Faults;
 using KvSimulation.Health;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
@@ -28,7 +29,8 @@ internal sealed class Cluster : IService
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
         Founded = HashRing.Of(ring);
-        var config = new NodeConfig(ring, [.. options.Drawn, .. options.Set]);
+        Refusals = new Refusals(world, this, options);
+        var config = new NodeConfig(ring, [.. options.Drawn, .. options.Set]) { ShortagesOf = Refusals.Of };
         HasBufferedTables = config.IsBuffered;
         Machines =
         [
@@ -77,6 +79,8 @@ internal sealed class Cluster : IService
     public ExpiryOracle Expiry { get; }
 
     public NodeHealth Health { get; }
+
+    public Refusals Refusals { get; }
 
     public HealthWatch HealthWatch { get; }
 

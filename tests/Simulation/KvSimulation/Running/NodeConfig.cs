@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using KvNode.Lifecycle;
 using KvNode.Settings;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
@@ -27,6 +28,9 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
 
     /// <summary>Each start takes it from <see cref="Machine.Zone"/>.</summary>
     public string? Zone { get; init; }
+
+    /// <summary>Gives each process what makes it refuse at random, if anything does.</summary>
+    public Func<SimulatedNode, IShortages?>? ShortagesOf { get; init; }
 
     /// <summary>Without a stored ring, the node begins one of its own.</summary>
     public bool IsAlone => Ring.Count + Join.Count == 0;
@@ -73,6 +77,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
         {
             Admin = settings.Admin with { ResidentMemory = () => 0 },
             Repair = settings.Repair with { NarrowFrom = narrowFrom },
+            Shortages = ShortagesOf?.Invoke(hardware),
         };
     }
 

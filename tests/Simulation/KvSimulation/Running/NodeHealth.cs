@@ -13,6 +13,12 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
 
     private readonly TimeSpan[] _faultyUntil = new TimeSpan[options.Machines];
 
+    /// <summary>When each node has last refused anything.</summary>
+    private readonly Dictionary<int, TimeSpan> _refusedAt = [];
+
+    /// <summary>When each node has last refused each key. A null key stands for any.</summary>
+    private readonly Dictionary<(int Node, string? Key), TimeSpan> _refusedKeyAt = [];
+
     /// <summary>Whether a clock has been wrong in this run.</summary>
     public bool HasWrongClocks => _faultyUntil.Contains(TimeSpan.MaxValue);
 
@@ -31,15 +37,23 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
             _faultyUntil[node] = until;
     }
 
+    /// <summary>The node refuses a request now, for lack of some capacity.</summary>
+    public void NoteRefusal(int node, Key? key)
+    {
+        _refusedAt[node] = world.Now;
+        _refusedKeyAt[(node, key?.ToString())] = world.Now;
+    }
+
     /// <summary>The nodes that have not been healthy ever since then. Where members change, that is all.</summary>
-    public IReadOnlyList<int> FaultySince(TimeSpan time)
+    /// <param name="key">The only key that a request depends on; refusals of other keys are then no excuse.</param>
+    public IReadOnlyList<int> FaultySince(TimeSpan time, string? key = null)
     {
         var calm = time - options.Latencies.Recovery;
         return
         [
             .. cluster.Machines
                 .Where(machine => options.Members is not null || machine.IsEnding || machine.ServesSince > calm
-                    || _faultyUntil[machine.Number] > calm)
+                    || _faultyUntil[machine.Number] > calm || HasRefused(machine.Number, key, calm))
                 .Select(machine => machine.Number),
         ];
     }
@@ -55,6 +69,10 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
     public bool AreOneZone(IReadOnlyList<int> faulty) => options is { Zones: not null, Members: null }
         && faulty.Count > 1 && 2 * faulty.Count(node => _faultyUntil[node] == TimeSpan.MaxValue) < options.Nodes
         && cluster.Zones.MayFail(options.Copies).Any(zone => faulty.All(node => zone.Contains(cluster.Machines[node])));
+
+    private bool HasRefused(int node, string? key, TimeSpan since) => key is null
+        ? _refusedAt.TryGetValue(node, out var at) && at > since
+        : new[] { key, null }.Any(refused => _refusedKeyAt.TryGetValue((node, refused), out var at) && at > since);
 
     /// <summary>One end of a bad link takes the blame. A process that ends shows by itself.</summary>
     private IEnumerable<int> Victims(Fault fault) => fault switch

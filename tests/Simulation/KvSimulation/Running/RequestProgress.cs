@@ -39,7 +39,8 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
         _contention.Add(operation, planned.Timeout);
         Transactions.Observe(operation, planned.Timeout);
         var start = new TimeSpan(operation.Start);
-        var faulty = cluster.Health.FaultySince(start);
+        // Settling an intent takes the transaction's other keys.
+        var faulty = cluster.Health.FaultySince(start, TransactionKeys.Contains(operation.Key) ? null : operation.Key);
         var rounds = operation.NeedsBallot ? Latencies.BallotRounds : Latencies.PlainRounds;
         var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0)
             + (TransactionKeys.Contains(operation.Key) ? options.IntentDelay : TimeSpan.Zero);

@@ -94,6 +94,7 @@ internal sealed class SimulationRun
         Start();
         _operator?.Poll();
         injector.Plan(_plan.Faults);
+        _cluster.Refusals.Begin();
         PlanRequests();
         _disks.Begin(_plan.Options.Length);
         _cluster.HealthWatch.Begin();
