@@ -88,9 +88,10 @@ internal sealed class BufferedState(
     {
         lock (_filling)
         {
+            Cache?.BeginCommit(entries);
             _buffers.Filling.Put(entries);
+            Cache?.EndCommit(entries);
             Digests.Enqueue(entries);
-            Cache?.PutCommit(entries);
             foreach (var entry in entries)
             {
                 _gathered += EntryBuffer.SizeOf(entry);

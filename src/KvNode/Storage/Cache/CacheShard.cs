@@ -39,6 +39,9 @@ internal sealed class CacheShard(int size, VersionTable? versions)
 
     private long _writes;
 
+    /// <summary>True from <see cref="BeginWrite"/> to the next <see cref="Put"/>: the table may be changing.</summary>
+    private bool _isWriting;
+
     /// <summary>The bytes that may have been touched: see <see cref="CacheGrowth"/>.</summary>
     public long BytesInUse => (long)_logSize + _sets * SetSize + (versions?.BytesInUse ?? 0);
 
@@ -67,11 +70,18 @@ internal sealed class CacheShard(int size, VersionTable? versions)
     {
         lock (_lock)
         {
-            if (seen == _writes)
+            if (seen == _writes && !_isWriting)
                 Append(read);
-            else
-                // The table has a write before the cache does. Once a read has seen it, the former version is wrong.
-                versions?.Forget(read.Key);
+        }
+    }
+
+    public void BeginWrite(Key key)
+    {
+        lock (_lock)
+        {
+            _isWriting = true;
+            versions?.Forget(key);
+            Remove(key);
         }
     }
 
@@ -80,6 +90,7 @@ internal sealed class CacheShard(int size, VersionTable? versions)
         lock (_lock)
         {
             _writes++;
+            _isWriting = false;
             Append(written);
         }
     }
@@ -94,19 +105,13 @@ internal sealed class CacheShard(int size, VersionTable? versions)
 
         var key = entry.Key.Utf8.Span;
         var (tag, length) = ((uint)entry.Key.Hash, key.Length + EntryCodec.SizeOf(entry));
-        ref var slot = ref SlotOf(entry.Key);
         if (entry.IsPurge || length > Math.Min(EntryCache.Largest, _log.Length))
         {
-            // The key's former entry must go.
-            if (slot.Tag == tag && !slot.IsEmpty)
-            {
-                slot = slot.Emptied();
-                _filledSlots--;
-            }
-
+            Remove(entry.Key);
             return;
         }
 
+        ref var slot = ref SlotOf(entry.Key);
         if (slot.IsEmpty)
             _filledSlots++;
         GrowLogIfDue(length);
@@ -119,6 +124,15 @@ internal sealed class CacheShard(int size, VersionTable? versions)
         key.CopyTo(row);
         EntryCodec.Write(entry, row[key.Length..]);
         GrowIndexIfDue();
+    }
+
+    private void Remove(Key key)
+    {
+        ref var slot = ref SlotOf(key);
+        if (slot.Tag != (uint)key.Hash || slot.IsEmpty)
+            return;
+        slot = slot.Emptied();
+        _filledSlots--;
     }
 
     /// <summary>Decides at the end of each lap. Overwrites of the same few keys are no reason to grow.</summary>

@@ -7,6 +7,10 @@ namespace KvNode.Storage.Cache;
 /// objects and give the garbage collector nothing to do. Of many more values, of any size, it keeps the version. Safe
 /// to use from all threads.
 /// </summary>
+/// <remarks>
+/// The cache never holds an entry or a version that the table has replaced, so no lookup can go back. A commit removes
+/// its keys before it changes the table, and until it has put its entries, their shards keep nothing that was read.
+/// </remarks>
 internal sealed class EntryCache
 {
     /// <summary>In bytes. Larger entries cost more to send than to look up.</summary>
@@ -48,10 +52,23 @@ internal sealed class EntryCache
     public void Put(Entry written) => ShardOf(written.Key).Put(written);
 
     /// <summary>
-    /// Puts the last entry of each key. Reads may already have found it in the table, so an earlier one must not be
-    /// cached even for a moment. Called by one thread at a time.
+    /// Must precede the change of the table. If that change fails, no <see cref="EndCommit"/> follows, and the keys'
+    /// shards keep nothing that was read until a later commit.
     /// </summary>
-    public void PutCommit(IReadOnlyList<Entry> entries)
+    public void BeginCommit(IReadOnlyList<Entry> entries)
+    {
+        for (var i = 0; i < entries.Count; i++)
+        {
+            var key = entries[i].Key;
+            ShardOf(key).BeginWrite(key);
+        }
+    }
+
+    /// <summary>
+    /// Puts the last entry of each key, once the table has the whole commit. Reads may already have found that entry
+    /// there, so an earlier one must not be cached even for a moment. Called by one thread at a time.
+    /// </summary>
+    public void EndCommit(IReadOnlyList<Entry> entries)
     {
         for (var i = entries.Count - 1; i >= 0; i--)
         {

@@ -66,9 +66,10 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
+        Cache?.BeginCommit(entries);
         table.Apply(entries, sequenceNr);
+        Cache?.EndCommit(entries);
         _index.Enqueue(entries);
-        Cache?.PutCommit(entries);
         foreach (var entry in entries)
             Interlocked.Add(ref _applied, entry.Value.Length + entry.Key.Utf8.Length);
     }

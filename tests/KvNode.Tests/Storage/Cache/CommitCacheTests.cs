@@ -7,7 +7,7 @@ using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Storage.Cache;
 
-/// <summary>One commit has several entries of a key, and reads run beside it.</summary>
+/// <summary>One commit has several entries of a key, and scans and lookups run beside it.</summary>
 public sealed class CommitCacheTests
 {
     [Fact]
@@ -27,34 +27,35 @@ public sealed class CommitCacheTests
     private static void ReadsNeverGoBack(IEntryState state)
     {
         var seen = new List<long>();
-        Entry[] commit = [Samples.Put("k", 1), Samples.Put("other", 1), Samples.Put("k", 2), Samples.Put("last", 1)];
+        Entry[] commit = [Samples.Put("k", 2), Samples.Put("other", 1), Samples.Put("k", 3), Samples.Put("last", 1)];
+        state.Apply([Samples.Put("k", 1)], sequenceNr: 1);
 
-        state.Apply(new WatchedCommit(commit, Read), sequenceNr: 1);
+        state.Apply(new WatchedCommit(commit, Read), sequenceNr: 2);
         Read();
 
         Assert.Equal(seen.Order(), seen);
-        Assert.Equal(2, seen[^1]);
+        Assert.Equal(3, seen[^1]);
 
         void Read()
         {
+            using var reader = state.Table.OpenReader();
+            using var scan = reader.Scan(Key.Of("k"), null);
+            seen.Add(scan.Next()!.Version.Milliseconds);
             Assert.True(state.TryFind(Key.Of("k"), Version.None, out var entry));
             seen.Add(entry?.Version.Milliseconds ?? 0);
         }
     }
 
-    /// <summary>Runs a read whenever the state takes an entry, once its first pass has stored them all.</summary>
+    /// <summary>Runs a read whenever the state takes an entry.</summary>
     private sealed class WatchedCommit(Entry[] entries, Action read) : IReadOnlyList<Entry>
     {
-        private int _taken;
-
         public int Count => entries.Length;
 
         public Entry this[int index]
         {
             get
             {
-                if (++_taken > Count)
-                    read();
+                read();
                 return entries[index];
             }
         }

@@ -17,16 +17,18 @@ public sealed class VersionCacheTests
     }
 
     [Fact]
-    public void A_read_that_overtakes_its_write_evicts_the_former_version()
+    public void No_version_of_a_key_is_known_during_its_commit()
     {
         var (former, newer) = (Samples.Put("k", 1, size: 5_000), Samples.Put("k", 2, size: 5_000));
         _cache.Put(former);
-        _cache.Find(newer.Key, out var seen);
-        _cache.Put(Samples.Put("other", 3));
 
-        _cache.Keep(newer, seen);
-
+        _cache.BeginCommit([newer]);
+        _cache.Find(former.Key, out var seen);
+        _cache.Keep(former, seen);
         Assert.Equal(Version.None, _cache.VersionOf(newer.Key));
+
+        _cache.EndCommit([newer]);
+        Assert.Equal(newer.Version, _cache.VersionOf(newer.Key));
     }
 
     [Theory]

@@ -74,6 +74,20 @@ internal static class StorageMutants
             Limit = 10,
         },
         new(
+            "cache-open-during-a-commit",
+            "A lookup may cache the entry that a commit is replacing",
+            new Edit("src/KvNode/Storage/Cache/CacheShard.cs", "seen == _writes && !_isWriting", "seen == _writes"))
+        {
+            Test = "CacheRaceTests.A_slow_lookup_does_not_bring_back_the_entry_that_a_faster_one_saw_replaced",
+        },
+        new(
+            "cache-keeps-what-a-commit-replaces",
+            "A commit changes the table while the cache still has the former entries of its keys",
+            new Edit("src/KvNode/Storage/State/DirectState.cs", "Cache?.BeginCommit(entries);", ""))
+        {
+            Test = "CacheRaceTests.A_cached_entry_is_not_served_once_the_table_has_replaced_it",
+        },
+        new(
             "takeover-forgets-what-was-in-memory",
             "A migration skips the entries that the earlier release had not flushed",
             new Edit(
