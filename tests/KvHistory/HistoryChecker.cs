@@ -15,6 +15,7 @@ public static class HistoryChecker
         .. UniqueVersions.Objections(operations, []),
         .. VersionOrder.Objections(operations),
         .. StableTags.Objections(operations),
+        .. WriteWindows.Objections(operations, []),
         .. Expiry.Objections(operations),
         .. ConditionChecker.Objections(operations),
         .. LinearizabilityChecker.Check(operations).Select(verdict => verdict.Message),

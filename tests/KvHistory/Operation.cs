@@ -21,6 +21,9 @@ public sealed record Operation : HistoryEntry
     /// <summary>What had to hold for a write to apply; null = nothing.</summary>
     public Precondition? Condition { get; init; }
 
+    /// <summary>Of a plain write; null = it may have any version.</summary>
+    public WriteWindow? Window { get; init; }
+
     /// <summary>Of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
     public Increment? Increment { get; init; }
 
@@ -109,9 +112,9 @@ public sealed record Operation : HistoryEntry
         CultureInfo.InvariantCulture,
         $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{Terms} {Ack}/{From}: {Answer()}");
 
-    /// <summary>The condition, the increment and the new expiry, each with a space before it.</summary>
+    /// <summary>The condition, the increment, the new expiry and the window, each with a space before it.</summary>
     internal string Terms => (Condition is null ? "" : $" if {Condition}") + (Increment is null ? "" : $" {Increment}")
-        + (NewExpiry is null ? "" : $" {NewExpiry}");
+        + (NewExpiry is null ? "" : $" {NewExpiry}") + (Window is null ? "" : $" {Window}");
 
     private static string Milliseconds(long ticks) =>
         TimeSpan.FromTicks(ticks).TotalMilliseconds.ToString("F3", CultureInfo.InvariantCulture);
