@@ -1,3 +1,4 @@
+using KvNode.Logging;
 using KvNode.Requests;
 
 namespace KvNode.Ballots;
@@ -162,7 +163,11 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         if (!_isFirm && !IsAccepted)
             return WithoutMajority();
         if (_fate == Fate.Leading)
+        {
+            RarePaths.Note(RarePath.LeadingAttemptApplied);
             return BallotStep.Applied;
+        }
+
         if (_fate == Fate.Undecided)
             return _mayLearnMore ? BallotStep.Conflict : BallotStep.Undecided;
         Attempt = Attempt.None;

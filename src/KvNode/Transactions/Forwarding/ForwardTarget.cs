@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Requests;
 
 namespace KvNode.Transactions.Forwarding;
@@ -40,10 +41,20 @@ internal sealed class ForwardTarget(TransactionContext transactions) : ReplyRef
         Arrival arrival;
         lock (_lock)
             arrival = _arrivals.Note(forward, now);
-        if (arrival == Arrival.ForOtherRun)
-            origin.Tell(Restarted, this);
-        else if (arrival == Arrival.Late || (arrival == Arrival.InTime && !TryRun(forward, origin, now)))
-            origin.Tell(ForwardAnswered.Declined, this);
+        switch (arrival)
+        {
+            case Arrival.ForOtherRun:
+                origin.Tell(Restarted, this);
+                break;
+            case Arrival.MayBeCopy:
+                RarePaths.Note(RarePath.ForwardRepeated);
+                break;
+            case Arrival.Late:
+            case Arrival.InTime when !TryRun(forward, origin, now):
+                RarePaths.Note(arrival == Arrival.Late ? RarePath.ForwardLate : RarePath.ForwardDeclined);
+                origin.Tell(ForwardAnswered.Declined, this);
+                break;
+        }
     }
 
     /// <summary>What this node lacks, the origin may have: memory, or room for the results.</summary>

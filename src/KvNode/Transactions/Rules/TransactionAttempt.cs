@@ -1,3 +1,5 @@
+using KvNode.Logging;
+
 namespace KvNode.Transactions.Rules;
 
 /// <summary>
@@ -172,12 +174,17 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     /// <returns>The time, for expiries, by which the pivot was taken.</returns>
     private async Task<long> TakePivotAsync(ViewList views)
     {
+        RarePaths.Note(RarePath.PivotBegun);
         await roster.ForEachAsync(key => key == _pivot, _pivot!.NeedsIntent ? WriteIntentAsync : ReadAsync);
         var takenAt = _host.Clock.ExpiryTime;
         _pivot.IsVerified = true;
         var opened = (await ReadViewsAsync()).Open.Where(view => views.Find(view.Id) is null);
         if (opened.Any(view => roster.Keys.Any(key => view.Prefix.Matches(key.Key))))
+        {
+            RarePaths.Note(RarePath.ViewOpenedDuringPivot);
             roster.StartAllOver();
+        }
+
         return takenAt;
     }
 
