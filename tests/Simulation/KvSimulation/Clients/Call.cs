@@ -5,4 +5,4 @@ namespace KvSimulation.Clients;
 
 /// <summary>One try of an operation.</summary>
 /// <param name="Value">What it puts.</param>
-internal sealed record Call(PlannedOperation Planned, string Value, Precondition? Condition);
+internal sealed record Call(PlannedOperation Planned, string Value, Precondition? Condition, WriteWindow? Window);

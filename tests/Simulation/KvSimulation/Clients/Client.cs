@@ -95,7 +95,7 @@ internal sealed class Client
     private void Try(IReadOnlyList<PlannedOperation> operations, int attempt)
     {
         var (start, open, again) = (_world.Ticks, operations.Count, new List<PlannedOperation>());
-        Call[] calls = [.. operations.Select(one => new Call(one, one.ValueOf(attempt), _tags.ConditionOf(one)))];
+        Call[] calls = [.. operations.Select(one => CallOf(one, attempt))];
         _service.Ask(calls, (call, answer) =>
         {
             Learn(call, start, answer);
@@ -109,6 +109,10 @@ internal sealed class Client
                 Next();
         });
     }
+
+    private Call CallOf(PlannedOperation planned, int attempt) => new(
+        planned, planned.ValueOf(attempt), _tags.ConditionOf(planned),
+        planned.Window?.At(_world.Options.Epoch + _world.Now));
 
     private void Learn(Call call, long start, Answer answer)
     {
@@ -136,6 +140,7 @@ internal sealed class Client
             _ => null,
         },
         Condition = call.Condition,
+        Window = call.Window,
         Increment = call.Planned.Kind == OperationKind.Add ? IncrementOf(call.Planned, answer) : null,
         NewExpiry = answer.NewExpiry,
         Ack = call.Planned.Quorum.Ack,

@@ -30,7 +30,11 @@ internal static class ClientCalls
             OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
             _ => new GetEntity(key, planned.Quorum, planned.Timeout),
         };
-        request = request with { Condition = ConditionOf(call.Condition) };
+        request = request with
+        {
+            Condition = ConditionOf(call.Condition),
+            Window = call.Window is { } window ? new StampWindow(window.After, window.Until) : null,
+        };
         var ack = planned.Quorum.IsMajority ? 0 : planned.Quorum.Ack;
         return planned.UsesDefaults ? request with { Given = new Quorum(ack, 0) } : request;
     }

@@ -67,6 +67,15 @@ internal static class CommandLine
     private static readonly Option<bool?> Batches =
         new("--batches") { Description = "whether clients send batches too [default: drawn]" };
 
+    private static readonly Option<bool?> Windows =
+        new("--windows") { Description = "whether some plain writes have a window [default: drawn]" };
+
+    private static readonly Option<bool?> Async =
+        new("--async") { Description = "whether fixed members have async durability [default: drawn]" };
+
+    private static readonly Option<bool?> Ambushes =
+        new("--ambushes") { Description = "whether faults wait for forwards, ballots and flushes [default: drawn]" };
+
     private static readonly Option<bool?> Transactions =
         new("--transactions") { Description = "whether clients run transactions and save snapshots [default: drawn]" };
 
@@ -140,6 +149,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
+            Windows, Async, Ambushes,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
             SlowNodes, Transactions, Crowds, Lasting, Refusals, Overload, Health, Shrink, UntilObjection, Serve,
         };
@@ -220,6 +230,9 @@ internal static class CommandLine
             Watches = watches ?? drawn.Watches,
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
+            HasWindows = parsed.GetValue(Windows) ?? WindowPlanner.IsDrawn(seed),
+            AsyncDurability = parsed.GetValue(Async) ?? Profile.IsAsync(seed),
+            Ambushes = parsed.GetValue(Ambushes) ?? AmbushPlanner.IsDrawn(seed),
             Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
             Crowds = parsed.GetValue(Crowds) ?? CrowdPlanner.IsDrawn(seed),
             Lasting = parsed.GetValue(Lasting) ?? LastingPlanner.IsDrawn(seed),

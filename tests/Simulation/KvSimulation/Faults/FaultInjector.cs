@@ -13,6 +13,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly ClockFaults _clocks = new(world, cluster.Clocks);
     private readonly ActorFailures _actors = new(world, cluster);
     private readonly ZoneOutages _outages = new(world, cluster);
+    private readonly Ambushes _ambushes = new(world, cluster);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedFault> faults)
@@ -41,6 +42,12 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         if (planned.Fault is ZoneOutage outage)
         {
             _outages.Begin(outage, fault => Begin(planned with { Fault = fault }));
+            return;
+        }
+
+        if (planned.Fault is Ambush ambush)
+        {
+            _ambushes.Begin(ambush, planned.For, fault => Begin(planned with { Fault = fault }));
             return;
         }
 

@@ -14,7 +14,7 @@ internal sealed class ConditionPlanner(RunOptions options)
     public const int Clients = 6;
 
     /// <summary>Has plain writes and every condition.</summary>
-    private const string Mixed = "mixed";
+    public const string Mixed = "mixed";
 
     /// <summary>Likewise, and its values expire.</summary>
     private const string Brief = BriefPlanner.KeyPrefix + "-mixed";

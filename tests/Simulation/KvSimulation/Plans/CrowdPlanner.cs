@@ -86,7 +86,12 @@ internal sealed class CrowdPlanner(RunOptions options)
 
         // A view has to open while a retry is taking its pivot, and be listed before that ends.
         if (Chance.Chance(hasWriter ? 0.6 : 0.2))
-            crowd.Add(QuickSave(at + Chance.Between(Length, spread + Length)));
+        {
+            crowd.Add(hasWriter && Chance.Chance(0.7)
+                ? QuickSave(at) with { At = at, AwaitsPivotFor = spread + (2 * Length) }
+                : QuickSave(at + Chance.Between(Length, spread + Length)));
+        }
+
         var awaitsSwitch = Options.Members is not null && Chance.Chance(0.2);
         return crowd.ConvertAll(request => request with { AwaitsSwitch = awaitsSwitch });
     }

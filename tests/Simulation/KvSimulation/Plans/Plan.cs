@@ -48,6 +48,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
                     options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
                     .Select(atTransactions.Aim)
                 : OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim),
+            .. options.HasAmbushes ? new AmbushPlanner(options).Plan() : [],
+            .. options.HasDuels ? new DuelPlanner(options).Elements() : [],
             .. options.HasLastingFaults ? new LastingPlanner(options).Plan() : [],
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
             .. new MemberPlanner(options).Plan(),
@@ -56,6 +58,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
         ];
         if (options.HasBatches)
             elements = new BatchPlanner(options).Extend(elements);
+        if (options.HasWindows)
+            elements = new WindowPlanner(options).Extend(elements);
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
 
@@ -63,9 +67,12 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
     {
         // Each version of the ring starts the stage of a move anew.
         var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
+        // Ambushes take the place of some, so that a run costs the same.
+        var isAmbushed = options.HasDuels || (options.HasAmbushes && (options.HasCrowds || options.HasAsyncDurability));
+        var interval = (isAmbushed ? 1 + (1.0 / AmbushPlanner.Rarer) : 1) * options.FaultInterval;
         return
         [
-            .. new FaultPlanner(options, "faults", FaultKinds.Sudden, options.FaultInterval, -1).Plan()
+            .. new FaultPlanner(options, "faults", FaultKinds.Sudden, interval, -1).Plan()
                 .Select(aim),
             .. new FaultPlanner(
                 options, "gradual faults", FaultKinds.Gradual, Rarer * options.FaultInterval, -1_000_000).Plan(),

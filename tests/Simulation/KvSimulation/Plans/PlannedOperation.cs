@@ -26,6 +26,9 @@ internal sealed record PlannedOperation(
 
     public PlannedCondition Condition { get; init; }
 
+    /// <summary>Of a plain write; null = none.</summary>
+    public PlannedWindow? Window { get; init; }
+
     /// <summary>Of an increment.</summary>
     public long By { get; init; }
 

@@ -10,6 +10,9 @@ internal sealed record PlannedSave(
     /// <summary>Before each page.</summary>
     public TimeSpan Pause { get; init; }
 
+    /// <summary>It waits up to so long for a transaction to begin its pivot; null = it does not wait.</summary>
+    public TimeSpan? AwaitsPivotFor { get; init; }
+
     /// <summary>So long after the view has opened, somebody takes it for abandoned; null = nobody does.</summary>
     public TimeSpan? ClosedAfter { get; init; }
 

@@ -55,6 +55,21 @@ internal sealed record RunOptions
 
     public bool HasBatches { get; init; }
 
+    public bool HasWindows { get; init; }
+
+    public bool AsyncDurability { get; init; }
+
+    /// <summary>Whether <see cref="KvSimulation.Faults.JournalTails"/> applies, which knows nothing of moves.</summary>
+    public bool HasAsyncDurability => AsyncDurability && Members is null;
+
+    public bool Ambushes { get; init; }
+
+    /// <summary>Whether the <see cref="AmbushPlanner"/> adds its faults, which may overlap with others.</summary>
+    public bool HasAmbushes => Ambushes && !IsCalm;
+
+    /// <summary>Whether the <see cref="DuelPlanner"/> adds its writes and faults.</summary>
+    public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes;
+
     public bool Transactions { get; init; }
 
     /// <inheritdoc cref="HasConditions"/>
@@ -128,6 +143,7 @@ internal sealed record RunOptions
         .. DrawnSettings.Of(Seed),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
+        .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),
         .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
         .. HasTransactions ? DrawnSettings.OfTransactions(Latencies) : [],
@@ -154,6 +170,7 @@ internal sealed record RunOptions
     /// <summary>By name, for the history's head.</summary>
     public IReadOnlyDictionary<string, string> Describe() => new Dictionary<string, string>
     {
+        ["ambushes"] = HasAmbushes ? "true" : "false",
         ["batches"] = HasBatches ? "true" : "false",
         ["beat"] = Text(Beat.TotalSeconds),
         ["calm"] = IsCalm ? "true" : "false",
@@ -179,6 +196,7 @@ internal sealed record RunOptions
         ["timeout"] = Text(Timeout.TotalSeconds),
         ["transactions"] = HasTransactions ? "true" : "false",
         ["watches"] = HasWatches ? "true" : "false",
+        ["windows"] = HasWindows ? "true" : "false",
         ["zones"] = Zones?.ToString() ?? "none",
     };
 

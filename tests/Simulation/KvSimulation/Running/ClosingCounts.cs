@@ -1,5 +1,7 @@
 using KvHistory;
 using KvNode.Hints;
+using KvSimulation.Faults;
+using KvSimulation.Plans;
 using KvSimulation.Transactions;
 
 namespace KvSimulation.Running;
@@ -7,7 +9,7 @@ namespace KvSimulation.Running;
 /// <summary>Adds the nodes' own counters to the situations that a run has reached, once it is over.</summary>
 internal static class ClosingCounts
 {
-    public static void Add(Cluster cluster, History history)
+    public static void Add(Cluster cluster, RunOptions options, History history)
     {
         var reached = cluster.Reached;
         TransactionCounts.AddTo(reached);
@@ -16,6 +18,12 @@ internal static class ClosingCounts
         reached.Add("comparison", (int)extra.Sum(asks => asks.Comparisons));
         foreach (var hints in cluster.Machines.SelectMany(machine => machine.Hints))
             AddHints(reached, hints);
+        if (options.HasAsyncDurability)
+        {
+            reached.Add("async: run");
+            reached.Add("async: journal replaced", cluster.Machines.Sum(JournalTails.Replacements));
+        }
+
         var events = history.Entries.OfType<Event>();
         reached.Add("start", events.Count(happened => happened.What.EndsWith("serves", StringComparison.Ordinal)));
     }

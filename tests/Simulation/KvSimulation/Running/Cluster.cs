@@ -25,6 +25,7 @@ internal sealed class Cluster : IService
         _options = options;
         _replies = new ReplyTally(this, options);
         _ways = world.Random("clients' ways");
+        Cues = new Cues(world);
         Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
@@ -91,6 +92,8 @@ internal sealed class Cluster : IService
     public Latencies Latencies => _options.Latencies;
 
     public Tally Reached { get; } = new();
+
+    public Cues Cues { get; }
 
     public ExpectedErrors Errors { get; } = new();
 

@@ -50,6 +50,9 @@ internal sealed class Machine
     /// <summary>Happens before each start: the disk is as the end of the process before has left it.</summary>
     public event Action? Starting;
 
+    /// <summary>Happens before <see cref="LosePower"/> takes anything from the disk.</summary>
+    public event Action? LosingPower;
+
     /// <summary>For its next start.</summary>
     public NodeConfig Config { get; set; }
 
@@ -134,6 +137,7 @@ internal sealed class Machine
     /// <summary>As <see cref="Kill"/>, and what was written to the disk and not synced is lost in part.</summary>
     public void LosePower(TimeSpan downFor)
     {
+        LosingPower?.Invoke();
         // First: a process that ends before tells its peers.
         Hardware.PowerOff(UnsyncedLoss.Suffix);
         Kill(downFor);

@@ -11,6 +11,8 @@ internal sealed class ReplyTally(Cluster cluster, RunOptions options)
             cluster.Reached.Add(ring.Former is null ? "served while copying" : "served while catching up");
         if (request is AddEntity or { Condition: not null })
             CountBallot(machine, $"{KindOf(request)}: {OutcomeOf(reply)}");
+        if (request.Window is not null)
+            cluster.Reached.Add($"window: {OutcomeOf(reply)}");
         if (request is AddEntity { Bounds: not null } && reply is Added)
             cluster.Reached.Add("increment: within its bounds");
         if (request is ExpireEntity && reply is ConditionFailed { Tag: null })

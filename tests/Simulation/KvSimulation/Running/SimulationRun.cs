@@ -52,7 +52,8 @@ internal sealed class SimulationRun
         };
         _idle = new IdleTraffic(world, _cluster, plan.Options);
         _drill = new ZoneDrill(world, _cluster, _history);
-        var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent);
+        var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent, _cluster.Cues.Announce);
+        RarePathTally.Begin(_cluster);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
         _watchers = new Watchers(world, _cluster, _history);
@@ -83,6 +84,7 @@ internal sealed class SimulationRun
         }
         finally
         {
+            RarePathTally.End();
             DeadMeters.Dispose();
         }
     }
@@ -91,6 +93,8 @@ internal sealed class SimulationRun
     {
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
         injector.Refresh();
+        if (_plan.Options.HasAsyncDurability)
+            JournalTails.Guard(_cluster);
         Start();
         _operator?.Poll();
         injector.Plan(_plan.Faults);
@@ -143,7 +147,7 @@ internal sealed class SimulationRun
         _world.RunFor((_healing is null ? Settling : Settling / 2) + _cluster.Clocks.MostAhead);
         _healing?.AwaitMoves();
         if (_plan.Options.HasTransactions)
-            new TransactionRemains(_world, _cluster, OwnersOf) { AwaitsSweep = _healing is not null }.Await();
+            new TransactionRemains(_world, _cluster, _plan.Options, OwnersOf).Await();
         _healing?.AwaitCopies();
     }
 
@@ -243,7 +247,7 @@ internal sealed class SimulationRun
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
     {
         _disks.Count(_reached);
-        ClosingCounts.Add(_cluster, _history);
+        ClosingCounts.Add(_cluster, _plan.Options, _history);
         objections =
         [
             .. _operator?.Fleet.Objections ?? [], .. objections, .. _idle.Objections, .. _cluster.Progress.Judge(),

@@ -9,6 +9,8 @@ namespace KvSimulation.Storage;
 /// </summary>
 internal sealed class SimulatedState : IDirectTable
 {
+    public const string Name = "simulated";
+
     /// <summary>Now and then it flushes by itself, whatever the node has asked for.</summary>
     private const double OwnFlushes = 0.01;
 
@@ -32,7 +34,7 @@ internal sealed class SimulatedState : IDirectTable
     }
 
     /// <summary>A disk is never exchanged.</summary>
-    public string Id => "simulated";
+    public string Id => Name;
 
     public string Place => TableDisk.Place;
 

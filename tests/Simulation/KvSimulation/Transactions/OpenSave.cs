@@ -1,5 +1,6 @@
 using KvHistory;
 using KvHistory.Transactions;
+using KvNode.Logging;
 using KvSimulation.Clients;
 using KvSimulation.Plans;
 
@@ -21,7 +22,22 @@ internal sealed class OpenSave(
     private long _openedAt;
     private Version? _view;
 
-    public void Begin() => Open(listed: null);
+    public void Begin()
+    {
+        if (planned.AwaitsPivotFor is { } patience)
+            cluster.Cues.Await<RarePath>(patience, OpenAtPivot, missed: () => Open(listed: null));
+        else
+            Open(listed: null);
+    }
+
+    private bool OpenAtPivot(RarePath path)
+    {
+        if (path != RarePath.PivotBegun)
+            return false;
+        // Not within the turn of the transaction's node.
+        world.After(TimeSpan.Zero, () => Open(listed: null));
+        return true;
+    }
 
     /// <param name="listed">What it has listed without a view; null = nothing yet.</param>
     private void Open(RangeRead? listed)

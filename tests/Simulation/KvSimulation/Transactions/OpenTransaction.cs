@@ -110,10 +110,14 @@ internal sealed class OpenTransaction(
         };
     }
 
-    /// <summary>Where members change, it is not known which disks count at this moment.</summary>
+    /// <summary>
+    /// Where members change, it is not known which disks count at this moment. With <c>async</c> durability, the disks
+    /// need not have an acknowledged write yet.
+    /// </summary>
     private void RequireSettled(ClientReply reply)
     {
-        if (reply is not Committed committed || options.Members is not null || !planned.Writes)
+        if (reply is not Committed committed || options.Members is not null || options.HasAsyncDurability
+            || !planned.Writes)
             return;
         var rows = new DurableRows(cluster, key => cluster.ReplicasOf(key, options.Copies));
         cluster.Reached.Add("transaction: settled before its answer");

@@ -1,4 +1,5 @@
 using KvNode.Transactions.Rules;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Transactions;
 
@@ -8,7 +9,7 @@ namespace KvSimulation.Transactions;
 /// </summary>
 /// <param name="ownersOf">The nodes that a key belongs to, by its <see cref="KeyNames">name</see>.</param>
 internal sealed class TransactionRemains(
-    SimulationWorld world, Cluster cluster, Func<string, IReadOnlyList<int>> ownersOf)
+    SimulationWorld world, Cluster cluster, RunOptions options, Func<string, IReadOnlyList<int>> ownersOf)
 {
     /// <summary>Remoting may not redial for as long as a clock was set back.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
@@ -20,7 +21,7 @@ internal sealed class TransactionRemains(
     private readonly List<Entry> _committed = [];
 
     /// <summary>Whether to wait for the intents that the sweep removes: that would disturb a later repair.</summary>
-    public required bool AwaitsSweep { get; init; }
+    private bool AwaitsSweep => options.Members is not null;
 
     /// <exception cref="SimulationException">Something stays; the message says what.</exception>
     public void Await()
@@ -31,6 +32,9 @@ internal sealed class TransactionRemains(
                 throw new SimulationException($"after {Patience} of calm, {string.Join("; ", left.Take(5))}");
         }
 
+        // Each node syncs by its own timer, so a slot may be reopened on disk before its keys are settled there.
+        if (options.HasAsyncDurability)
+            world.RunFor(LookInterval + options.Latencies.Sync);
         var rows = new DurableRows(cluster, ownersOf);
         foreach (var written in _committed.Distinct().Where(rows.IsUnsettled))
             cluster.Answers.Object($"{written.Key}: the intent of {HeldEntry.Of(written)} has outlived its commit");

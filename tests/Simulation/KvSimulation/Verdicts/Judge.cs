@@ -65,6 +65,7 @@ internal sealed class Judge(
         [
             .. ReplicaOrder.Objections(RowsGo ? [] : disks),
             .. lives.Objections(),
+            .. WriteWindows.Objections([.. operations, .. reads], [.. snapshots, .. disks]),
             .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
             .. UniqueVersions.Objections(
                 [.. resolved, .. reads, .. LastWrites], snapshots.Concat(disks).Select(WithoutLostCommits), Emptied),

@@ -1,0 +1,68 @@
+using Akka.Remote;
+using KvMessages.Replica;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Faults;
+
+/// <summary>Turns an <see cref="Ambush"/> into an ordinary fault when its moment has come.</summary>
+internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
+{
+    /// <summary>By then a ballot's requests have left their node, and no promise has come back.</summary>
+    private static readonly TimeSpan Sending = TimeSpan.FromMicroseconds(150);
+
+    /// <summary>A flush covers the whole journal only until the node's next commit.</summary>
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
+
+    /// <param name="length">Of the fault, once it has begun.</param>
+    public void Begin(Ambush ambush, TimeSpan length, Action<Fault> inject)
+    {
+        switch (ambush)
+        {
+            case FaultAtForward:
+                cluster.Cues.Await<ForwardTransaction>(
+                    ambush.Patience, forward => TryStrike(forward, ambush.Kind, length, inject));
+                break;
+            case CrashInBallot crash:
+                cluster.Cues.Await<PrepareReplica>(ambush.Patience, _ => TryCrash(crash.Node, inject));
+                break;
+            case PowerLossAfterFlush when !cluster.HasBufferedTables:
+                AwaitFlush(world.Now + ambush.Patience, inject);
+                break;
+        }
+    }
+
+    private Machine Sender => cluster.MachineAt(SimulatedProcess.Running!.Node!.Name);
+
+    private bool TryStrike(ForwardTransaction forward, FaultKinds kind, TimeSpan length, Action<Fault> inject)
+    {
+        var target = cluster.Machines.FirstOrDefault(
+            machine => machine.Node is { } node && (uint)AddressUidExtension.Uid(node.System) == forward.TargetRun);
+        if (target is null
+            || (kind == FaultKinds.Pause && forward.Until > target.Node!.System.Scheduler.MonotonicClock + length))
+            return false;
+        inject(kind switch
+        {
+            FaultKinds.Pause => new Pause(target.Number),
+            FaultKinds.Stop => new Stop(target.Number),
+            FaultKinds.Ring => new RingChange(target.Number),
+            _ => new BadLink(Sender.Number, target.Number, Loss: 0, Duplication: 1, Reordering: 0, TimeSpan.Zero),
+        });
+        return true;
+    }
+
+    private bool TryCrash(int node, Action<Fault> inject)
+    {
+        if (Sender.Number != node)
+            return false;
+        world.After(Sending, () => inject(new Crash(node)));
+        return true;
+    }
+
+    private void AwaitFlush(TimeSpan until, Action<Fault> inject)
+    {
+        if (cluster.Machines.FirstOrDefault(machine => machine.IsUp && JournalTails.IsBehindState(machine)) is { } one)
+            inject(new PowerLoss([one.Number]));
+        else if (world.Now + LookInterval < until)
+            world.After(LookInterval, () => AwaitFlush(until, inject));
+    }
+}

@@ -1,0 +1,27 @@
+using KvNode.Logging;
+
+namespace KvSimulation.Running;
+
+/// <summary>Counts the <see cref="RarePaths"/> that the nodes of a run take, and passes them on as cues.</summary>
+internal static class RarePathTally
+{
+    private static readonly Dictionary<RarePath, string> Kinds = new()
+    {
+        [RarePath.VersionReplaced] = "replaced",
+        [RarePath.LeadingAttemptApplied] = "leading attempt applied",
+        [RarePath.PivotBegun] = "transaction: pivot",
+        [RarePath.ViewOpenedDuringPivot] = "transaction: view opened during a pivot",
+        [RarePath.ForwardDeclined] = "transaction: forward declined",
+        [RarePath.ForwardLate] = "transaction: forward late",
+        [RarePath.ForwardRepeated] = "transaction: forward repeated",
+    };
+
+    /// <summary>The observer belongs to the process, so call <see cref="End"/> when the run is over.</summary>
+    public static void Begin(Cluster cluster) => RarePaths.Observer = path =>
+    {
+        cluster.Reached.Add(Kinds[path]);
+        cluster.Cues.Announce(path);
+    };
+
+    public static void End() => RarePaths.Observer = null;
+}
