@@ -11,7 +11,7 @@ sealed record Selection(Filter Tests, string Tools)
 
 static class Tiers
 {
-    private static readonly string[] Releases = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5"];
+    private static readonly string[] Releases = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725"];
 
     private static readonly Filter InGate = Filter.Trait("Tier", "Gate");
     private static readonly Filter Web = Filter.Name("KvWeb.Tests.");

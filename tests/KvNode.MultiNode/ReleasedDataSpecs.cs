@@ -23,6 +23,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ["378cccb"] = new(2026, 12, 30, 13, 30, 0, TimeSpan.Zero),
         ["1a02457"] = new(2027, 1, 1, 5, 30, 0, TimeSpan.Zero),
         ["ffebee5"] = new(2027, 1, 2, 6, 30, 0, TimeSpan.Zero),
+        ["9cb0725"] = new(2027, 1, 3, 8, 30, 0, TimeSpan.Zero),
     };
 
     /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
@@ -30,6 +31,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [
         ("7476095", "ccas19"), ("378cccb", "ccounter"),
         ("1a02457", "ctxn1"), ("1a02457", "ctxn2"), ("ffebee5", "ctxn1"), ("ffebee5", "ctxn2"),
+        ("9cb0725", "ctxn1"), ("9cb0725", "ctxn2"),
     ];
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
@@ -44,7 +46,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("killed", "abc", 0)]
     [InlineData("backup", "a", 30)]
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
-        AssertWhole("ffebee5", archive, letters, days);
+        AssertWhole("9cb0725", archive, letters, days);
 
     [Theory, Needs(Need.Time), InGate]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -59,6 +61,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("1a02457", "stopped", "a", 30)]
     [InlineData("1a02457", "killed", "abc", 0)]
     [InlineData("1a02457", "backup", "a", 30)]
+    [InlineData("ffebee5", "stopped", "a", 30)]
+    [InlineData("ffebee5", "killed", "abc", 0)]
+    [InlineData("ffebee5", "backup", "a", 30)]
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 

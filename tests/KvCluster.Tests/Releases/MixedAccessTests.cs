@@ -3,13 +3,15 @@ using KvTesting.Secure;
 
 namespace KvCluster.Tests.Releases;
 
-/// <summary>A released node and today's share one access.conf, and talk without TLS.</summary>
+/// <summary>
+/// A node from before API keys could expire and one of today share one access.conf, and talk without TLS.
+/// </summary>
 [Needs(Need.Releases)]
 public sealed class MixedAccessTests : IDisposable
 {
     private const string OpenPorts = "kv.access.peer-tls is off";
 
-    private readonly ReleasedBuild _released = new(ReleasedBuild.Latest);
+    private readonly ReleasedBuild _released = new(ReleasedBuild.BeforeAdmission);
 
     private readonly Cluster _cluster = new(new()
     {

@@ -15,8 +15,11 @@ internal sealed class ReleasedBuild(string commit)
     /// <summary>1.1.0-alpha.0.1421: it has no adds in transactions, values as text or checks of health.</summary>
     public const string BeforeHealth = "1a02457";
 
-    /// <summary>1.1.0-alpha.0.1664.</summary>
-    public const string Latest = "ffebee5";
+    /// <summary>1.1.0-alpha.0.1664: it has no fair admission, audit log or API keys that expire.</summary>
+    public const string BeforeAdmission = "ffebee5";
+
+    /// <summary>1.1.0-alpha.0.1776.</summary>
+    public const string Latest = "9cb0725";
 
     private string Folder => Path.Combine(Repository.Root, "artifacts", "released", commit);
 

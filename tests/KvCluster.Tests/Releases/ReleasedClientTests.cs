@@ -10,7 +10,10 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
 
     private readonly ReleasedBuild _released = new(ReleasedBuild.BeforeZones);
     private readonly ReleasedBuild[] _later =
-        [new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.BeforeHealth), new(ReleasedBuild.Latest)];
+    [
+        new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.BeforeHealth), new(ReleasedBuild.BeforeAdmission),
+        new(ReleasedBuild.Latest),
+    ];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;
 

@@ -6,7 +6,7 @@ namespace KvNode.Tests.Releases;
 /// <summary>The configuration of each released commit.</summary>
 public sealed class ReleasedKeysTests
 {
-    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5"];
+    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725"];
 
     [Theory]
     [MemberData(nameof(Commits))]
