@@ -1,4 +1,4 @@
-# CONTRIBUTING.md, "Releases", has the variables and secrets. Without them, only the GitHub release is made.
+# MAINTAINING.md, "Releases", has the variables and secrets. Without them, only the GitHub release is made.
 name: Release
 
 on:
