@@ -127,7 +127,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
 
     private Confirmed Confirm(Version known)
     {
-        // A lifted entry arrives as a write-back, so its tag is on record already.
+        // If the entry is lifted, its tag has been on record since its write began.
         state.Show(known);
         return new Confirmed(known);
     }
@@ -183,7 +183,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     private ReplicaStep Journal(Entry entry, StoredKey stored, bool isShown)
     {
         AssertRises(entry, stored);
-        state.Begin(entry);
+        state.Begin(entry, isShown);
         return new ReplicaStep { Journals = entry, IsShown = isShown };
     }
 

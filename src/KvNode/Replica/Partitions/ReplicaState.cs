@@ -77,10 +77,18 @@ internal sealed class ReplicaState(Version highest)
     /// <param name="held">The stored entry that supersedes it.</param>
     public bool MayHaveShown(Version version, Entry held) => held.Version == version || _shown.MayHave(version);
 
-    /// <summary>Records that the entry or promise is being journaled.</summary>
-    public void Begin(Entry entry)
+    /// <summary>
+    /// Records that the entry or promise is being journaled. No entry reaches the state another way, and the state may
+    /// have it long before this partition hears of the commit, or after a refusal. So this records all that a later
+    /// answer must not deny.
+    /// </summary>
+    /// <param name="isShown">Whether storing the entry counts as showing it, as with a write-back.</param>
+    public void Begin(Entry entry, bool isShown)
     {
         _journaling.Add(entry);
+        // A read may confirm a lifted entry by its version alone, which does not tell its tag.
+        if (isShown || entry.IsLifted)
+            _shown.AddPending(entry);
         if (entry.IsPromise)
             _ballots.Add(entry.Key, entry.Version);
         if (entry.Version > Highest)
@@ -90,7 +98,7 @@ internal sealed class ReplicaState(Version highest)
     /// <summary>Like <see cref="Begin"/>, and also blocks reads of the key until the write ends.</summary>
     public void BeginReplace(Entry entry)
     {
-        Begin(entry);
+        Begin(entry, isShown: false);
         _replacing.Add(entry.Key);
     }
 
@@ -98,13 +106,7 @@ internal sealed class ReplicaState(Version highest)
     public void End(Entry entry) => End(entry, isCommitted: true);
 
     /// <summary>Records that the journal has refused the entry, which may reach the state all the same.</summary>
-    public void EndUnsure(Entry entry)
-    {
-        // A read could then confirm its version, and leave no record of its tag.
-        if (entry.IsLifted)
-            _shown.Forget(entry.Version);
-        End(entry, isCommitted: false);
-    }
+    public void EndUnsure(Entry entry) => End(entry, isCommitted: false);
 
     private void End(Entry entry, bool isCommitted)
     {

@@ -113,7 +113,7 @@ public sealed class PartitionPromiseTests : PartitionTest
     public void An_entry_below_a_promise_is_not_replaced_even_if_nobody_has_read_it()
     {
         var (state, promise) = (new ReplicaState(Version.None), Entry.Promise(Key, V(10)));
-        state.Begin(promise);
+        state.Begin(promise, isShown: false);
         state.End(promise);
 
         var step = new ReplicaRules(state, "memory").Replace(

@@ -76,7 +76,7 @@ internal sealed class ReplicaModel
             DeclareClean(entry.Key, entry.Version);
         if (decision != WriteDecision.Journal)
             return;
-        _state.Begin(entry);
+        _state.Begin(entry, isShown: false);
         _journaling.Enqueue(entry);
     }
 

@@ -120,7 +120,7 @@ public sealed class ReplicaRulesTests
     {
         var state = new ReplicaState(Version.None);
         if (isJournaling)
-            state.Begin(Value(7));
+            state.Begin(Value(7), isShown: false);
         return new ReplicaRules(state, "memory");
     }
 

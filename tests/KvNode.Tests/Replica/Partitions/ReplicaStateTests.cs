@@ -30,7 +30,7 @@ public sealed class ReplicaStateTests
     public void An_entry_newer_than_the_held_one_is_compared_with_the_one_being_journaled(
         int version, WriteDecision expected)
     {
-        _state.Begin(Value(7));
+        _state.Begin(Value(7), isShown: false);
 
         Assert.Equal(expected, _state.Decide(Value(version), held: Value(5)));
     }
@@ -39,8 +39,8 @@ public sealed class ReplicaStateTests
     public void The_commit_of_an_older_entry_leaves_the_newer_one_in_flight()
     {
         var (older, newer) = (Value(6), Value(7));
-        _state.Begin(older);
-        _state.Begin(newer);
+        _state.Begin(older, isShown: false);
+        _state.Begin(newer, isShown: false);
         _state.End(older);
 
         Assert.Equal(WriteDecision.Wait, _state.Decide(Value(7), held: older));
@@ -50,7 +50,7 @@ public sealed class ReplicaStateTests
     public void An_entry_newer_than_all_others_needs_no_lookup()
     {
         var state = new ReplicaState(Value(5).Version);
-        state.Begin(Value(7));
+        state.Begin(Value(7), isShown: false);
 
         Assert.False(state.IsNewest(Value(5)));
         Assert.False(state.IsNewest(Value(7)));

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Replica;
 
 namespace KvNode.Tests.Replica.Partitions;
@@ -48,6 +49,54 @@ public sealed class ShownVersionsTests
 
         Assert.True(_shown.Has(At(20)));
     }
+
+    [Fact]
+    public void A_pending_lift_may_have_been_shown_but_proves_nothing()
+    {
+        _shown.AddPending(Lift(20, to: 30));
+
+        Assert.True(_shown.MayHave(At(20)));
+        Assert.True(_shown.MayHave(At(30)));
+        Assert.True(_shown.MayHaveForgotten(At(20)));
+        Assert.False(_shown.Has(At(30)));
+        Assert.Empty(_shown.VersionsOf(At(20)));
+        Assert.False(_shown.MayHaveForgotten(At(21)));
+    }
+
+    [Fact]
+    public void A_pending_lift_that_is_seen_by_its_version_keeps_its_tag()
+    {
+        _shown.AddPending(Lift(20, to: 30));
+
+        _shown.Add(At(30));
+
+        Assert.Equal([At(30)], _shown.VersionsOf(At(20)));
+        Assert.False(_shown.MayHaveForgotten(At(20)));
+    }
+
+    [Fact]
+    public void A_held_version_does_not_become_pending_again()
+    {
+        _shown.Add(Lift(20, to: 30));
+
+        _shown.AddPending(Lift(20, to: 30).Expire());
+
+        Assert.True(_shown.Has(At(30)));
+    }
+
+    [Fact]
+    public void A_pending_lift_that_is_forgotten_may_have_been_shown()
+    {
+        _shown.AddPending(Lift(20, to: 30));
+        for (var i = 0; i < ShownVersions.Capacity; i++)
+            _shown.Add(At(1_000 + i));
+
+        Assert.True(_shown.MayHave(At(30)));
+        Assert.True(_shown.MayHaveForgotten(At(20)));
+        Assert.Empty(_shown.VersionsOf(At(20)));
+    }
+
+    private static Entry Lift(int tag, int to) => Entry.Put(Key.Of("k"), At(tag), new byte[1]).Lift(At(to));
 
     private static Version At(int milliseconds) => Version.Of(milliseconds, 0, 0);
 }
