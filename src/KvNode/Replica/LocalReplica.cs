@@ -18,6 +18,8 @@ internal sealed record LocalReplica
     /// <summary>The <see cref="Journaling.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
 
+    public required JournalProgress Progress { get; init; }
+
     public required OpenPromises Promises { get; init; }
 
     public required Claims Claims { get; init; }

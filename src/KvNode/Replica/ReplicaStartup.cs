@@ -57,6 +57,7 @@ internal static class ReplicaStartup
             State = state,
             Table = table,
             Journal = journal,
+            Progress = progress,
             Promises = promises,
             Claims = new Claims(system.Scheduler),
             Syncer = syncer,

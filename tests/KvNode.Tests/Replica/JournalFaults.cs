@@ -10,12 +10,16 @@ internal sealed class JournalFaults
     private volatile TaskCompletionSource _turn = new();
     private int _waitingReads;
     private int _failedReads;
+    private Landing? _landing;
 
     public JournalFaults() => _turn.SetResult();
 
     public volatile bool WritesFail;
 
     public volatile bool ReadsFail;
+
+    /// <summary>Stores the events of a commit that was reported as failed; null if there is none.</summary>
+    public Func<Task>? Late { get; set; }
 
     /// <summary>Recoveries that wait for their turn.</summary>
     public int WaitingReads => Volatile.Read(ref _waitingReads);
@@ -29,6 +33,26 @@ internal sealed class JournalFaults
     public void Stall() => _turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Release() => _turn.TrySetResult();
+
+    /// <summary>The next commit is reported as failed, and lands all the same.</summary>
+    public void TimeOutNextCommit(Landing landing) => _landing = landing;
+
+    public Landing? TakeLanding()
+    {
+        var landing = _landing;
+        _landing = null;
+        return landing;
+    }
+
+    /// <returns>False if no commit was late.</returns>
+    public async Task<bool> LandLateCommit()
+    {
+        if (Late is not { } late)
+            return false;
+        Late = null;
+        await late();
+        return true;
+    }
 
     public async Task Write()
     {
@@ -47,4 +71,13 @@ internal sealed class JournalFaults
         Interlocked.Increment(ref _failedReads);
         throw new IOException("disk gone");
     }
+}
+
+/// <summary>When a commit that has timed out reaches the log.</summary>
+internal enum Landing
+{
+    BeforeTheReplay,
+
+    /// <summary>The reopened log finds it only by a collision with its own first event.</summary>
+    AfterTheReplay,
 }

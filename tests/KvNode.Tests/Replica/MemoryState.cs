@@ -48,6 +48,9 @@ internal sealed class MemoryState : IEntryState
     /// <summary>Lets a test hold a flush back.</summary>
     public Action? BeforeFlush { get; set; }
 
+    /// <summary>Lets a test hold a lookup back, after it has read its entry.</summary>
+    public Action? AfterLookup { get; set; }
+
     public bool TryFind(Key key, Version above, out Entry? entry)
     {
         entry = null;
@@ -57,6 +60,7 @@ internal sealed class MemoryState : IEntryState
             return IsSlow = false;
         lock (_gate)
             entry = _entries.GetValueOrDefault(key);
+        AfterLookup?.Invoke();
         return true;
     }
 

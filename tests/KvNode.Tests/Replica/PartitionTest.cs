@@ -1,3 +1,4 @@
+using Akka.Configuration;
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Clock;
@@ -11,14 +12,21 @@ namespace KvNode.Tests.Replica;
 /// <summary>A partition's replica with its journal, whose events and state outlive both of them.</summary>
 public abstract class PartitionTest : ActorTest
 {
+    private readonly JournalProgress _progress = KvNode.Tests.Storage.Samples.Progress();
+
     protected PartitionTest()
-        : base(TestConfig.LocalInMemory)
+        : this(TestConfig.LocalInMemory)
+    {
+    }
+
+    protected PartitionTest(Config config)
+        : base(config)
     {
         Late = new LateRequests(Time);
         var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
-        var (progress, recovered) = (KvNode.Tests.Storage.Samples.Progress(), new TaskCompletionSource());
+        var recovered = new TaskCompletionSource();
         Journal = Sys.ActorOf(Props.Create(() =>
-            new Journal(node, State, Promises, settings, progress, recovered, Time)));
+            new Journal(node, State, Promises, settings, _progress, recovered, Time)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
     }
 
@@ -50,7 +58,12 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late) with { Promises = Promises, Claims = Claims };
+        var store = TestStore.Of(State, journal ?? Journal, Late) with
+        {
+            Progress = _progress,
+            Promises = Promises,
+            Claims = Claims,
+        };
         return Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => Mark, new ReplicaState(State.Highest)));
     }
 

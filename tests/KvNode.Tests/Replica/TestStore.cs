@@ -15,6 +15,7 @@ internal static class TestStore
         State = state,
         Table = state.Table,
         Journal = journal ?? ActorRefs.Nobody,
+        Progress = KvNode.Tests.Storage.Samples.Progress(),
         Promises = new OpenPromises(),
         Claims = new Claims(new HandClock()),
         Damage = new KnownDamage(),
@@ -23,5 +24,5 @@ internal static class TestStore
 
     /// <summary>An ordinary write, for whose answer no client waits.</summary>
     public static JournalWrite Write(Entry entry, IActorRef replica) =>
-        new(entry, replica, ActorRefs.Nobody, IsShown: false, IsReplacement: false);
+        new(entry, replica, ActorRefs.Nobody, IsShown: false, IsReplacement: false) { Recoveries = null };
 }

@@ -24,7 +24,7 @@ internal sealed class Journal(
     private readonly WriteGroups _groups =
         new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes), node.Shortages);
     private readonly CommitProbes _probes = new();
-    private readonly JournalAdmission _admission = new(state, settings.MemtableSize);
+    private readonly JournalAdmission _admission = new(state, settings.MemtableSize, progress);
     private readonly ChangeRecorder _changes = new(node, settings);
     private readonly JournalRules _rules = new(settings.FlushAfterEvents, settings.FlushHeadStart);
     private readonly Alarm _groupDelay = new(node.Time, Context.Self);
@@ -137,8 +137,7 @@ internal sealed class Journal(
 
     private void Take(JournalWrite write)
     {
-        var refusal = _rules.Refusal ?? _groups.Refusal(write.Entry.Key);
-        if ((refusal ?? _admission.Refusal(write.Entry, _rules.HasEverFailed)) is { } reason)
+        if ((_rules.Refusal ?? _groups.Refusal(write.Entry.Key) ?? _admission.Refusal(write)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             DropLate();
@@ -176,7 +175,7 @@ internal sealed class Journal(
 
         _events.Forward(new TrimLog(plan.UpTo));
         foreach (var entry in plan.Promises)
-            Take(new JournalWrite(entry, ActorRefs.Nobody, ActorRefs.Nobody, IsShown: false, IsReplacement: false));
+            Take(JournalWrite.Repeating(entry));
     }
 
     private void Commit()

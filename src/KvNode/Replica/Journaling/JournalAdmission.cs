@@ -1,11 +1,10 @@
-using KvNode.Storage;
 using KvNode.Storage.State;
 
 namespace KvNode.Replica.Journaling;
 
 /// <summary>The reasons in the state for which the <see cref="Journal"/> refuses an entry.</summary>
 /// <param name="maxUnflushed">The bytes at which the state is full.</param>
-internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
+internal sealed class JournalAdmission(IEntryState state, long maxUnflushed, JournalProgress progress)
 {
     public bool IsFlushFailing { get; set; }
 
@@ -14,23 +13,10 @@ internal sealed class JournalAdmission(IEntryState state, long maxUnflushed)
         ? $"the state is full: {maxUnflushed} bytes are waiting to be flushed to {state.Table.Place}"
         : null;
 
-    /// <param name="hasReplayed">Whether a reopened log may have replayed refused writes in this run.</param>
     /// <returns>Null if the entry may be journaled.</returns>
-    public string? Refusal(Entry entry, bool hasReplayed) =>
-        Blockage ?? (entry.IsPurge && hasReplayed ? PurgeIsStale(entry) : null);
+    public string? Refusal(JournalWrite write) =>
+        Blockage ?? (IsOutdated(write) ? "the journal was reopened while the replica looked the key up" : null);
 
-    /// <summary>A replay may have applied a refused write just after the replica decided to purge its key.</summary>
-    private string? PurgeIsStale(Entry entry)
-    {
-        try
-        {
-            return state.TryFind(entry.Key, entry.Version, out var held) && held?.Version > entry.Version
-                ? $"'{entry.Key}' was written while the journal was being reopened"
-                : null;
-        }
-        catch (EntryTableException e)
-        {
-            return e.Message;
-        }
-    }
+    /// <summary>The replay may have stored a refused entry that is newer, and that the lookup has missed.</summary>
+    private bool IsOutdated(JournalWrite write) => write.Recoveries < progress.Recoveries;
 }

@@ -14,6 +14,7 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
     private (string Journal, long SequenceNr) _committed = ("", 0);
     private (string Journal, long SequenceNr) _synced = ("", 0);
     private int _openings;
+    private int _recoveries;
     private bool _isFound;
     private volatile bool _isSealed;
 
@@ -29,6 +30,12 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
                 return PositionOf(_synced.Journal, _synced.SequenceNr);
         }
     }
+
+    /// <summary>
+    /// How many replays of the log have ended. A replay is the only way in which the state changes without the
+    /// partitions' knowledge, so a lookup holds for as long as this number does.
+    /// </summary>
+    public int Recoveries => Volatile.Read(ref _recoveries);
 
     /// <summary>Whether commits must no longer be acknowledged. Ask after <see cref="Committed"/>.</summary>
     public bool IsSealed => _isSealed;
@@ -50,10 +57,12 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
             (_committed, _openings) = (_synced, _openings + 1);
     }
 
+    /// <summary>The state has all events of the log.</summary>
     /// <param name="sequenceNr">The last event that the journal or the state has.</param>
     /// <exception cref="EntryTableException">The node must not start with this journal.</exception>
     public void Recovered(string journal, long sequenceNr)
     {
+        Interlocked.Increment(ref _recoveries);
         if (_isFound)
             return;
         found(PositionOf(journal, sequenceNr));

@@ -31,14 +31,11 @@ internal sealed class JournalRules(long flushAfter, double headStart)
         _ => _failure,
     };
 
-    /// <summary>Whether a log has failed in this run, so that its successor may have replayed refused writes.</summary>
-    public bool HasEverFailed => _failure is not null;
-
     /// <summary>The log has replayed its events into the state.</summary>
     /// <returns>The refusals that were held back: each of their entries is now in the state or lost for good.</returns>
     public List<JournalRefusal> OnRecovered()
     {
-        Stage = HasEverFailed ? JournalStage.Reopened : JournalStage.Open;
+        Stage = _failure is null ? JournalStage.Open : JournalStage.Reopened;
         var settled = _unsure;
         _unsure = [];
         return settled;

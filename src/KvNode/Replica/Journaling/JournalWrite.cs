@@ -13,6 +13,12 @@ namespace KvNode.Replica.Journaling;
 /// <param name="IsReplacement">Whether reads of the key must wait until the write's outcome is certain.</param>
 internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef Asker, bool IsShown, bool IsReplacement)
 {
+    /// <summary>
+    /// <see cref="JournalProgress.Recoveries"/> before the replica looked the key up; null if the write rests on no
+    /// lookup.
+    /// </summary>
+    public required int? Recoveries { get; init; }
+
     /// <summary>For a promise, the request that is answered after the commit.</summary>
     public PrepareReplica? Prepare { get; init; }
 
@@ -21,6 +27,10 @@ internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef As
 
     /// <summary>From then on the write may come back as a <see cref="DroppedWrite"/>.</summary>
     public TimeSpan Deadline { get; init; } = TimeSpan.MaxValue;
+
+    /// <summary>The journal's own write of an open promise whose event it is about to trim.</summary>
+    public static JournalWrite Repeating(Entry promise) =>
+        new(promise, ActorRefs.Nobody, ActorRefs.Nobody, IsShown: false, IsReplacement: false) { Recoveries = null };
 }
 
 /// <summary>The write's deadline has passed in the journal's queue. It has not reached the log.</summary>

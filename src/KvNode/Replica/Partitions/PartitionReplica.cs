@@ -89,6 +89,7 @@ internal sealed class PartitionReplica : UntypedActor
         }
 
         var version = ReplicaRules.VersionOf(request);
+        var recoveries = _store.Progress.Recoveries;
         try
         {
             if (_state.IsBeingReplaced(request.Key))
@@ -98,7 +99,7 @@ internal sealed class PartitionReplica : UntypedActor
             else if (request is PrepareReplica prepare && TryQueue(prepare, asker))
                 return;
             else if (Decide(request, isDamaged) is { } step)
-                Take(step, request, asker);
+                Take(step, request, asker, recoveries);
             else
                 _store.State.Load(request, asker, Self);
         }
@@ -164,7 +165,8 @@ internal sealed class PartitionReplica : UntypedActor
     private Entry? Timed(Entry? held) =>
         held is not null && _clock.Provisional.TimeOf(held.Version) is not null ? _clock.Provisional.Timed(held) : null;
 
-    private void Take(ReplicaStep step, ReplicaRequest request, IActorRef asker)
+    /// <param name="recoveries">The journal's, as read before the lookup.</param>
+    private void Take(ReplicaStep step, ReplicaRequest request, IActorRef asker, int recoveries)
     {
         if (step.Reply is { } reply)
         {
@@ -174,6 +176,7 @@ internal sealed class PartitionReplica : UntypedActor
         {
             var write = new JournalWrite(entry, Self, asker, step.IsShown, step.IsReplacement)
             {
+                Recoveries = recoveries,
                 Prepare = request as PrepareReplica,
                 StaysAbsent = step.StaysAbsent,
                 Deadline = MayBeDropped(request) ? request.Deadline : TimeSpan.MaxValue,

@@ -1,4 +1,3 @@
-using Akka.Configuration;
 using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
@@ -14,24 +13,13 @@ public sealed class JournalFaultTests : ActorTest
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
-    private static readonly Config Faulty = ConfigurationFactory.ParseString(
-        """
-        akka.persistence.journal {
-          plugin = "akka.persistence.journal.faulty"
-          faulty {
-            class = "KvNode.Tests.Replica.FaultyJournal, KvNode.Tests"
-            circuit-breaker.reset-timeout = 100ms
-          }
-        }
-        """).WithFallback(TestConfig.LocalInMemory);
-
     private readonly MemoryState _state = new();
     private readonly JournalFaults _faults;
     private readonly TaskCompletionSource _recovered = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _version;
 
     public JournalFaultTests()
-        : base(Faulty) => _faults = JournalFaults.Of(Sys);
+        : base(FaultyJournal.Config) => _faults = JournalFaults.Of(Sys);
 
     [Fact]
     public void What_is_committed_is_in_the_state_before_the_writer_knows()
@@ -224,21 +212,6 @@ public sealed class JournalFaultTests : ActorTest
         UntilItWrites(second);
 
         AwaitCondition(() => state.Flushed > 0);
-    }
-
-    [Fact]
-    public void After_a_failure_a_purge_that_would_remove_a_newer_entry_is_refused()
-    {
-        var journal = Start();
-        _faults.WritesFail = true;
-        Write(journal, "a");
-        _faults.WritesFail = false;
-        UntilItWrites(journal);
-
-        journal.Tell(TestStore.Write(Samples.Purge("again", 1), TestActor), ActorRefs.NoSender);
-
-        ExpectMsg<JournalRefusal>(Limit);
-        Assert.NotNull(Held("again"));
     }
 
     /// <summary>Waits for the event of the start too, which a test's fault would otherwise hit first.</summary>
