@@ -109,10 +109,11 @@ internal sealed class Journal(
             case LogRecovered log:
                 recovered.TrySetResult();
                 _changes.Resume();
-                Refuse(_rules.OnRecovered());
+                _rules.OnRecovered();
                 FlushIfDue(log.Entries);
                 break;
             case LogWritten first:
+                Refuse(_rules.TakeSettled());
                 if (TryApply([], [], first.SequenceNr) && _rules.OnWritten())
                     _log.Info(ReplicaEvents.JournalBack);
                 break;

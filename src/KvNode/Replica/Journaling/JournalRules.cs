@@ -11,7 +11,7 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     /// <summary>A replay's duration depends more on its commits than on their entries.</summary>
     private readonly long _maxCommits = MaxCommitsOf(flushAfter);
 
-    /// <summary>Refused replacements that may be in the log. Their keys must not be read before recovery.</summary>
+    /// <summary>Refused replacements that may yet reach the log. Their keys must not be read meanwhile.</summary>
     private List<JournalRefusal> _unsure = [];
 
     /// <summary>True while a flush may be under way whose event number is that of a replaced log.</summary>
@@ -32,10 +32,15 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     };
 
     /// <summary>The log has replayed its events into the state.</summary>
+    public void OnRecovered() => Stage = _failure is null ? JournalStage.Open : JournalStage.Reopened;
+
+    /// <summary>
+    /// Call it when the log has written its first event. A replay is not enough: it misses a commit that still waits
+    /// in the database. Only an event with that commit's number rules it out.
+    /// </summary>
     /// <returns>The refusals that were held back: each of their entries is now in the state or lost for good.</returns>
-    public List<JournalRefusal> OnRecovered()
+    public List<JournalRefusal> TakeSettled()
     {
-        Stage = _failure is null ? JournalStage.Open : JournalStage.Reopened;
         var settled = _unsure;
         _unsure = [];
         return settled;
@@ -65,7 +70,7 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     }
 
     /// <summary>Gives up on accepted writes, which may have reached the log.</summary>
-    /// <returns>The refusals to send now. Those of replacements wait for <see cref="OnRecovered"/>.</returns>
+    /// <returns>The refusals to send now. Those of replacements wait for <see cref="TakeSettled"/>.</returns>
     public List<JournalRefusal> Abandon(List<JournalWrite> writes, string reason)
     {
         var refusals = writes.ConvertAll(write => new JournalRefusal(write, reason));

@@ -19,7 +19,7 @@ internal sealed class PartitionReplica : UntypedActor
     private readonly ReplicaRules _rules;
     private readonly LocalReplica _store;
     private readonly Func<int, RepairMark> _watermarks;
-    private readonly WaitingRequests _waiting = new();
+    private readonly WaitingRequests _waiting;
 
     /// <param name="watermarks">Returns a partition's current GC watermark. Called for every write.</param>
     /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
@@ -31,6 +31,7 @@ internal sealed class PartitionReplica : UntypedActor
         _watermarks = watermarks;
         _state = state;
         _rules = new ReplicaRules(state, store.Table.Place);
+        _waiting = new WaitingRequests(store.Late);
     }
 
     public static Props Props(

@@ -1,7 +1,7 @@
 namespace KvNode.Replica.Partitions;
 
 /// <summary>Requests that wait for a journal write of their key to end, or for its promise to be closed.</summary>
-internal sealed class WaitingRequests
+internal sealed class WaitingRequests(LateRequests late)
 {
     private readonly Dictionary<Key, List<(ReplicaRequest Request, IActorRef Asker)>> _byKey = [];
 
@@ -9,6 +9,13 @@ internal sealed class WaitingRequests
     {
         if (!_byKey.TryGetValue(request.Key, out var waiting))
             _byKey[request.Key] = waiting = [];
+        // A key may stay blocked for as long as the disk is full.
+        while (waiting.Count > 0 && late.IsLate(waiting[0].Request))
+        {
+            waiting.RemoveAt(0);
+            late.CountDropped();
+        }
+
         waiting.Add((request, asker));
     }
 

@@ -36,15 +36,15 @@ public sealed class JournalRulesTests
         Assert.Equal(endsOutage, After(events).OnWritten());
 
     [Fact]
-    public void An_abandoned_replacement_is_refused_once_and_only_after_recovery()
+    public void An_abandoned_replacement_is_refused_once_and_only_when_it_is_settled()
     {
         var rules = After("recovered failed");
         var plain = TestStore.Write(Samples.Put("a", 1), ActorRefs.Nobody);
         var replacement = plain with { IsReplacement = true };
 
         Assert.Equal([new JournalRefusal(plain, Failed)], rules.Abandon([replacement, plain], Failed));
-        Assert.Equal([new JournalRefusal(replacement, Failed)], rules.OnRecovered());
-        Assert.Empty(rules.OnRecovered());
+        Assert.Equal([new JournalRefusal(replacement, Failed)], rules.TakeSettled());
+        Assert.Empty(rules.TakeSettled());
     }
 
     [Theory]
@@ -117,7 +117,7 @@ public sealed class JournalRulesTests
         var rules = new JournalRules(flushAfter: 8, headStart: 0);
         var steps = new Dictionary<string, Action>
         {
-            ["recovered"] = () => rules.OnRecovered(),
+            ["recovered"] = rules.OnRecovered,
             ["written"] = () => rules.OnWritten(),
             ["replaced"] = rules.OnReplaced,
             ["flushed"] = () => rules.OnFlushed(1, [], []),

@@ -45,4 +45,42 @@ public sealed class LateCommitTests : PartitionTest
         Assert.Contains("reopened", ExpectMsg<ReplicaFailed>(Limit).Reason);
         Assert.Equal(Value(6), Read(_replica));
     }
+
+    [Fact]
+    public void A_version_is_not_read_while_its_replacement_may_still_land()
+    {
+        var replacement = Value(3).Restamp(Value(7).Version);
+        _faults.TimeOutNextCommit(Landing.AfterTheReplay);
+
+        _replica.Tell(new ReplaceReplica(replacement, Value(3).Version), CreateTestProbe().Ref);
+        _replica.Tell(new ReadReplica(Key), TestActor);
+
+        Assert.Equal(replacement, ExpectMsg<Held>(Limit).Entry);
+    }
+
+    [Fact]
+    public void A_row_is_not_read_while_its_purge_may_still_land()
+    {
+        _faults.TimeOutNextCommit(Landing.AfterTheReplay);
+
+        _replica.Tell(new PurgeReplica(Key, Value(3).Version), CreateTestProbe().Ref);
+        _replica.Tell(new ReadReplica(Key), TestActor);
+
+        Assert.Null(ExpectMsg<Held>(Limit).Entry);
+    }
+
+    [Fact]
+    public void Late_requests_do_not_pile_up_behind_a_replacement_that_is_not_settled()
+    {
+        _faults.WritesFail = true;
+        _replica.Tell(new ReplaceReplica(Value(3).Restamp(Value(7).Version), Value(3).Version), TestActor);
+        _replica.Tell(new ReadReplica(Key) { Deadline = TimeSpan.FromSeconds(1) }, TestActor);
+        _replica.Tell(new ReadReplica(Key.Of("other")), TestActor);
+        ExpectMsg<Held>(Limit);
+        Time.MonotonicClock = TimeSpan.FromSeconds(1);
+
+        _replica.Tell(new ReadReplica(Key), TestActor);
+
+        AwaitCondition(() => Late.Dropped == 1, Limit);
+    }
 }
