@@ -31,6 +31,11 @@ internal static class ReplicaEvents
     [LogEvent(2303)]
     public const string JournalBack = "the journal recovered; accepting writes";
 
+    [LogEvent(2304)]
+    public const string WriteOutOfOrder =
+        "refused to journal version {version} of a key in partition {partition}, because it would have replaced the "
+        + "newer version {newer}. Nothing is lost. This is a bug; please report it";
+
     [LogEvent(2311)]
     public const string JournalNotSynced =
         "cannot sync the journal, so a crash may lose all writes since the last sync; retrying every {interval} ms: "

@@ -24,7 +24,7 @@ internal sealed class Journal(
     private readonly WriteGroups _groups =
         new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes), node.Shortages);
     private readonly CommitProbes _probes = new();
-    private readonly JournalAdmission _admission = new(state, settings.MemtableSize, progress);
+    private readonly JournalAdmission _admission = new(state, settings.MemtableSize, progress, Context.GetLogger());
     private readonly ChangeRecorder _changes = new(node, settings);
     private readonly JournalRules _rules = new(settings.FlushAfterEvents, settings.FlushHeadStart);
     private readonly Alarm _groupDelay = new(node.Time, Context.Self);
@@ -138,7 +138,7 @@ internal sealed class Journal(
 
     private void Take(JournalWrite write)
     {
-        if ((_rules.Refusal ?? _groups.Refusal(write.Entry.Key) ?? _admission.Refusal(write)) is { } reason)
+        if ((_rules.Refusal ?? _groups.Refusal(write.Entry.Key) ?? _admission.Admit(write)) is { } reason)
         {
             write.Replica.Tell(new JournalRefusal(write, reason), Self);
             DropLate();
@@ -200,8 +200,8 @@ internal sealed class Journal(
     }
 
     /// <summary>After a stall, writes that nobody waits for would make the new ones late too.</summary>
-    private void DropLate() => _groups.TakeLate(clock.MonotonicClock)
-        ?.ForEach(write => write.Replica.Tell(new DroppedWrite(write), Self));
+    private void DropLate() =>
+        _groups.TakeLate(clock.MonotonicClock)?.ForEach(write => HandBack(write, new DroppedWrite(write)));
 
     private void OnCommitted(long sequenceNr)
     {
@@ -277,8 +277,13 @@ internal sealed class Journal(
         }
     }
 
-    private void Refuse(List<JournalRefusal> refusals) =>
-        refusals.ForEach(refusal => refusal.Write.Replica.Tell(refusal, Self));
+    private void Refuse(List<JournalRefusal> refusals) => refusals.ForEach(refusal => HandBack(refusal.Write, refusal));
+
+    private void HandBack(JournalWrite admitted, object answer)
+    {
+        _admission.Withdraw(admitted);
+        admitted.Replica.Tell(answer, Self);
+    }
 
     private sealed record OpenAgain;
 }

@@ -22,6 +22,9 @@ internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef As
     /// <summary>For a promise, the request that is answered after the commit.</summary>
     public PrepareReplica? Prepare { get; init; }
 
+    /// <summary>Whether the key's row may be damaged, so that an older entry may replace it.</summary>
+    public bool MayReplaceDamage { get; init; }
+
     /// <inheritdoc cref="Change.StaysAbsent"/>
     public bool StaysAbsent { get; init; }
 

@@ -179,6 +179,7 @@ internal sealed class PartitionReplica : UntypedActor
             {
                 Recoveries = recoveries,
                 Prepare = request as PrepareReplica,
+                MayReplaceDamage = request is RepairReplica,
                 StaysAbsent = step.StaysAbsent,
                 Deadline = MayBeDropped(request) ? request.Deadline : TimeSpan.MaxValue,
             };

@@ -196,8 +196,8 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
 
     /// <summary>
     /// A key's journaled versions must rise, or an acknowledged write would be undone. An expiry and a purge keep the
-    /// version, but still supersede the entry. The journal could not check this: a purged or damaged row may be
-    /// followed by any version, and a trim repeats old promises.
+    /// version, but still supersede the entry. <see cref="Journaling.WriteOrder"/> checks a part of this again,
+    /// in case the replica's own records are wrong.
     /// </summary>
     /// <exception cref="InvalidOperationException">A bug. Nothing is journaled, and the replica restarts.</exception>
     private void AssertRises(Entry entry, StoredKey stored)
