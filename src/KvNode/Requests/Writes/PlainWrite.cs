@@ -1,3 +1,4 @@
+using KvNode.Logging;
 using KvNode.Peers;
 
 namespace KvNode.Requests;
@@ -203,6 +204,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
                 Restamp();
                 break;
             case WriteVerdict.Replaced:
+                RarePaths.Note(RarePath.VersionReplaced);
                 BeginRound(_replacement!);
                 break;
         }

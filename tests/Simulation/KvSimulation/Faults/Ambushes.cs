@@ -7,9 +7,6 @@ namespace KvSimulation.Faults;
 /// <summary>Turns an <see cref="Ambush"/> into an ordinary fault when its moment has come.</summary>
 internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
 {
-    /// <summary>By then a ballot's requests have left their node, and no promise has come back.</summary>
-    private static readonly TimeSpan Sending = TimeSpan.FromMicroseconds(150);
-
     /// <summary>A flush covers the whole journal only until the node's next commit.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
@@ -22,8 +19,8 @@ internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
                 cluster.Cues.Await<ForwardTransaction>(
                     ambush.Patience, forward => TryStrike(forward, ambush.Kind, length, inject));
                 break;
-            case CrashInBallot crash:
-                cluster.Cues.Await<PrepareReplica>(ambush.Patience, _ => TryCrash(crash.Node, inject));
+            case LostWrite loss:
+                cluster.Cues.Await<WriteReplica>(ambush.Patience, write => TryLose(write, loss, inject));
                 break;
             case PowerLossAfterFlush when !cluster.HasBufferedTables:
                 AwaitFlush(world.Now + ambush.Patience, inject);
@@ -50,11 +47,11 @@ internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
         return true;
     }
 
-    private bool TryCrash(int node, Action<Fault> inject)
+    private bool TryLose(WriteReplica write, LostWrite loss, Action<Fault> inject)
     {
-        if (Sender.Number != node)
+        if (Sender.Number != loss.Sender || !write.Key.Equals(Key.Of(loss.Key)))
             return false;
-        world.After(Sending, () => inject(new Crash(node)));
+        inject(new BadLink(loss.Receiver, loss.Sender, Loss: 1, Duplication: 0, Reordering: 0, TimeSpan.Zero));
         return true;
     }
 

@@ -16,10 +16,11 @@ internal sealed record FaultAtForward(FaultKinds Kind, TimeSpan Patience) : Ambu
     public override string ToString() => $"{Kind.ToString().ToLowerInvariant()} at the target of the next forward";
 }
 
-/// <summary>The node dies as soon as it has asked for promises, and so leaves them open.</summary>
-internal sealed record CrashInBallot(int Node, TimeSpan Patience) : Ambush(FaultKinds.Crash, Patience)
+/// <summary>The link between two nodes loses everything as soon as the sender writes the key to its replicas.</summary>
+internal sealed record LostWrite(int Sender, int Receiver, string Key, TimeSpan Patience)
+    : Ambush(FaultKinds.Network, Patience)
 {
-    public override string ToString() => $"crash n{Node} in its next ballot";
+    public override string ToString() => $"the next write of {Key} from n{Sender} to n{Receiver} is lost";
 }
 
 /// <summary>Strikes the next node whose flushed state has events that its journal has not synced.</summary>

@@ -15,7 +15,6 @@ namespace KvSimulation.Running;
 internal sealed class MessageTally(Tally reached, params Action<object>[] observers)
 {
     private readonly Dictionary<(Key Key, string Value), Version> _versions = [];
-    private readonly HashSet<Version> _replacements = [];
     private readonly HashSet<Version> _ballots = [];
 
     /// <summary>Any message of one node to another.</summary>
@@ -76,9 +75,6 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
             case Changes { IsGap: true }:
                 reached.Add("watch: gap or first poll");
                 break;
-            case ReplaceReplica replace:
-                _replacements.Add(replace.Entry.Version);
-                break;
         }
 
         CountPaging(message);
@@ -114,7 +110,7 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
     {
         var value = (entry.Key, HeldEntry.Of(entry).Value!);
         if (_versions.TryGetValue(value, out var known) && entry.Version.CompareTo(known) > 0)
-            reached.Add(_replacements.Contains(entry.Version) ? "replaced" : "stamped anew");
+            reached.Add("stamped anew");
         _versions[value] = entry.Version;
     }
 }
