@@ -27,6 +27,12 @@ public sealed class MemoryBudget(long limit)
     /// <summary>How often a request was refused for lack of memory.</summary>
     public long Refusals => Volatile.Read(ref _refusals);
 
+    /// <summary>Values up to this size are not charged.</summary>
+    internal int MaxUncharged { get; init; } = SmallValue;
+
+    /// <summary>Null except in a simulation, which then decides in <see cref="IsUsedUp"/>.</summary>
+    internal Func<bool, bool>? Shortage { get; init; }
+
     /// <summary>No lease is charged more, so a value of any size fits when it is nearly alone.</summary>
     internal long MaxLease => limit / 8 * 5;
 
@@ -53,6 +59,8 @@ public sealed class MemoryBudget(long limit)
     internal bool TryGrow(long from, long to, bool isSmall, bool leavesRoom)
     {
         var (more, ceiling) = (to - from, isSmall ? limit : limit / 4 * 3 - (leavesRoom ? limit / 16 : 0));
+        if (Shortage is not null)
+            ceiling = IsUsedUp(Used + more > ceiling) ? 0 : long.MaxValue;
         for (var used = Used; used + more <= ceiling; used = Used)
         {
             if (Interlocked.CompareExchange(ref _used, used + more, used) != used)
@@ -63,6 +71,9 @@ public sealed class MemoryBudget(long limit)
 
         return false;
     }
+
+    /// <param name="isAtLimit">Whether the bytes in use call for a refusal.</param>
+    internal bool IsUsedUp(bool isAtLimit) => Shortage?.Invoke(isAtLimit) ?? isAtLimit;
 
     internal void Resize(long from, long to)
     {

@@ -27,6 +27,9 @@ public sealed class MemoryLease : IDisposable
     /// <summary>The size to which the lease last failed to grow; 0 = it never has.</summary>
     internal long Lacked { get; set; }
 
+    /// <inheritdoc cref="MemoryBudget.MaxUncharged"/>
+    internal int MaxUncharged => _budget.MaxUncharged;
+
     /// <summary>Grows to at least this size. On false it is unchanged, and the request should be refused.</summary>
     public bool TryGrowTo(long bytes)
     {

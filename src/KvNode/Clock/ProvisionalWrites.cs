@@ -4,11 +4,9 @@ namespace KvNode.Clock;
 /// The keys that this node wrote before it heard from a peer. Their entries are later restamped with the real time of
 /// the write. Safe to use from all threads.
 /// </summary>
-internal sealed class ProvisionalWrites(HybridClock clock)
+/// <param name="maxKeys">See <see cref="NodeLimits.ProvisionalKeys"/>.</param>
+internal sealed class ProvisionalWrites(HybridClock clock, int maxKeys)
 {
-    /// <summary>With more keys, all entries are scanned instead, which takes no longer than those writes did.</summary>
-    private const int MaxKeys = 16 * 1024;
-
     private readonly Lock _lock = new();
     private readonly HashSet<Key> _keys = [];
     private int _open;
@@ -24,7 +22,7 @@ internal sealed class ProvisionalWrites(HybridClock clock)
     }
 
     /// <summary>Valid once <see cref="AreOver"/> is true. Null = not all keys are known.</summary>
-    public IReadOnlyCollection<Key>? Keys => clock.Provisional.HasFormer || _keys.Count == MaxKeys ? null : _keys;
+    public IReadOnlyCollection<Key>? Keys => clock.Provisional.HasFormer || _keys.Count == maxKeys ? null : _keys;
 
     /// <summary>Call this before stamping a write. True = it is a provisional write, and <see cref="End"/> must
     /// follow.</summary>
@@ -38,7 +36,7 @@ internal sealed class ProvisionalWrites(HybridClock clock)
             if (clock.Comparison.IsMade)
                 return false;
             _open++;
-            if (_keys.Count < MaxKeys)
+            if (_keys.Count < maxKeys)
                 _keys.Add(key);
             return true;
         }

@@ -272,4 +272,8 @@ internal sealed class HintLog : IDisposable
 
 /// <param name="MaxSize">The most bytes in the log of one peer.</param>
 /// <param name="SegmentSize">The most bytes in a segment, unless it holds a single larger hint.</param>
-internal sealed record HintLogLimits(long MaxSize, long SegmentSize);
+internal sealed record HintLogLimits(long MaxSize, long SegmentSize)
+{
+    /// <inheritdoc cref="NodeLimits.HintedKeys"/>
+    public int MaxKeys { get; init; } = NodeLimits.Default.HintedKeys;
+}

@@ -12,7 +12,7 @@ internal sealed class HintQueue : IDisposable
     private readonly HintCounters _counters;
     private readonly Action<string> _warn;
     private readonly string _peer;
-    private readonly NewestHints _newest = new();
+    private readonly NewestHints _newest;
     private readonly HintLog _log;
     private int _lost;
 
@@ -25,6 +25,7 @@ internal sealed class HintQueue : IDisposable
         _retention = retention;
         _counters = counters;
         _warn = warn;
+        _newest = new NewestHints(limits.MaxKeys);
         _log = HintLog.Open(folder, peer, limits, warn, hint => _newest.Add(hint.Entry));
         Publish();
     }

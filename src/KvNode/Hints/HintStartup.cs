@@ -41,7 +41,10 @@ internal sealed class HintStartup
     /// <summary>Call this before the first write, and before greeting the peers, which ask for their hints.</summary>
     public void Start(Replication replication, IHintFolder folder)
     {
-        var limits = new HintLogLimits(_settings.MaxSize, Math.Min(MaxSegmentSize, _settings.MaxSize / 4));
+        var limits = new HintLogLimits(_settings.MaxSize, Math.Min(MaxSegmentSize, _settings.MaxSize / 4))
+        {
+            MaxKeys = _node.Limits.HintedKeys,
+        };
         var retention = new HintRetention(
             _settings.Window, _time, (peer, hint) => IsReplica(_peers.Ring, replication.Settings, peer, hint),
             peer => peer != _peers.Self.Member.Address && _peers.FindOther(peer) is null);

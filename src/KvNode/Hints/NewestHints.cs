@@ -2,19 +2,16 @@ namespace KvNode.Hints;
 
 /// <summary>
 /// The newest version of each key in a log, so that only the last hint for an overwritten key is delivered. It tracks
-/// the first <see cref="MaxKeys"/> keys; for later keys, every hint is delivered.
+/// the first <paramref name="maxKeys"/> keys; for later keys, every hint is delivered.
 /// </summary>
-internal sealed class NewestHints
+internal sealed class NewestHints(int maxKeys)
 {
-    /// <summary>This many keys take about 4 MB.</summary>
-    private const int MaxKeys = 128 * 1024;
-
     /// <summary>By the hash of the key.</summary>
     private Dictionary<ulong, Version> _versions = [];
 
     public void Add(Entry entry)
     {
-        if (_versions.TryGetValue(entry.Key.Hash, out var known) ? entry.Version > known : _versions.Count < MaxKeys)
+        if (_versions.TryGetValue(entry.Key.Hash, out var known) ? entry.Version > known : _versions.Count < maxKeys)
             _versions[entry.Key.Hash] = entry.Version;
     }
 

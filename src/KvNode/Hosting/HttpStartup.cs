@@ -57,6 +57,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         {
             Grace = () => grace.Shortest,
             IsDurable = settings.Storage.Fsync,
+            SmallValue = settings.Limits.SmallValue,
         };
         // The listener admits requests and ranges in turn, and the limit per peer bounds those that outlive their
         // replies. A limit here would refuse a modest client for the requests of a flood.

@@ -25,6 +25,7 @@ public sealed class NodeHost : IAsyncDisposable
         _http = http;
         Replication = replication;
         Commits = node.Commits;
+        ClientMemory = node.ClientMemory;
     }
 
     /// <summary>Where it listens; empty without a listener.</summary>
@@ -49,6 +50,9 @@ public sealed class NodeHost : IAsyncDisposable
     internal Replication Replication { get; }
 
     internal CommitTimer Commits { get; }
+
+    /// <summary>Whoever asks the <see cref="Front"/> takes the request's lease from it.</summary>
+    internal MemoryBudget ClientMemory { get; }
 
     /// <summary>Done when the node has ended, for whatever reason.</summary>
     /// <remarks>If its files were deleted or replaced, only a new process can start a node in that folder.</remarks>

@@ -90,6 +90,8 @@ public sealed record NodeSettings
 
     internal WatchSettings Watch { get; init; } = WatchSettings.Default;
 
+    internal NodeLimits Limits { get; init; } = NodeLimits.Default;
+
     /// <inheritdoc cref="NodeContext.Shortages"/>
     internal IShortages? Shortages { get; init; }
 

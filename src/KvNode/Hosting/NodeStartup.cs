@@ -75,6 +75,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var replication = new Replication(peers.Table, clock, settings.Replication, node.Time)
         {
             Hints = handoff.Buffer,
+            WriteClock = new WriteClock(clock, node.Limits),
             CachedVersion = store.State.CachedVersion,
         };
 
@@ -151,13 +152,22 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
         var node = new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
         {
-            ClientMemory = new(settings.Memory.InFlight),
-            PeerMemory = new(settings.Memory.InFlight),
+            ClientMemory = BudgetOf(settings, Shortage.ClientMemory),
+            PeerMemory = BudgetOf(settings, Shortage.PeerMemory),
+            Limits = settings.Limits,
             Load = traffic.Load,
             Shortages = settings.Shortages,
         };
         return (node, traffic);
     }
+
+    private static MemoryBudget BudgetOf(NodeSettings settings, Shortage shortage) => new(settings.Memory.InFlight)
+    {
+        MaxUncharged = settings.Limits.SmallValue,
+        Shortage = settings.Shortages is { } shortages
+            ? isAtLimit => shortages.Refuses(shortage, key: null, isAtLimit)
+            : null,
+    };
 
     private sealed record Identity(
         CheckedFolder Folder, RingStartup Ring, HybridClock Clock, PeerStartup Peers, IActorRef Gossiper);

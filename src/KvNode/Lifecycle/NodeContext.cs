@@ -28,6 +28,8 @@ internal sealed record NodeContext(
     /// <summary>Bounds the values of peers' requests. Were it shared, a node's clients could fail quorums.</summary>
     public MemoryBudget PeerMemory { get; init; } = new(long.MaxValue);
 
+    public NodeLimits Limits { get; init; } = NodeLimits.Default;
+
     /// <summary>Null except in a simulation.</summary>
     public IShortages? Shortages { get; init; }
 }

@@ -29,4 +29,22 @@ internal enum RarePath
 
     ForwardLate,
     ForwardRepeated,
+
+    /// <summary>A procedure's step waits for the node's other steps.</summary>
+    StepQueued,
+
+    /// <summary>The journal refuses a write, since the state is full and cannot be flushed.</summary>
+    StateFull,
+
+    /// <summary>A large value is left out of the group commit that overwrites it.</summary>
+    OverwrittenInGroup,
+
+    /// <summary>A large write waits on its link until the peer has memory for it.</summary>
+    WriteDeferred,
+
+    /// <summary>A replica's answer is replaced by a refusal, since there is no memory for its value.</summary>
+    AnswerWithoutMemory,
+
+    BallotEvicted,
+    ShownVersionEvicted,
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using KvMessages.Peer;
 using KvNode.Coordination;
+using KvNode.Lifecycle;
 using KvNode.Peers.Health;
 
 namespace KvNode.Peers;
@@ -57,6 +58,11 @@ public sealed class Peer
 
     /// <summary>Records the seconds from each request to its answer; null = not measured.</summary>
     internal Histogram<double>? Answers { get; init; }
+
+    internal IShortages? Shortages
+    {
+        init => _health.Shortages = value;
+    }
 
     /// <summary>Why the peer must not be asked, whatever its health; null = it may be.</summary>
     internal Func<string?> Refusal { get; }

@@ -31,6 +31,7 @@ internal sealed class PeerStartup
             member, settings, node.Time, _links.ReplicasAt, refusal: member == self ? static () => null : WhyApart)
         {
             Answers = answers,
+            Shortages = node.Shortages,
         });
     }
 

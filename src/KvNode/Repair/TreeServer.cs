@@ -10,9 +10,6 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
 {
     public const string Name = "trees";
 
-    /// <summary>Bytes of a page of digests, so that it fits the smallest frame of remoting.</summary>
-    private const int PageSize = 48 * 1024;
-
     /// <summary>About the time that a ballot takes to close its promises.</summary>
     private static readonly TimeSpan PromiseInterval = TimeSpan.FromMilliseconds(10);
 
@@ -20,10 +17,11 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
         ? new Leaves(new ulong[EntryStamp.Buckets]) { Sixteenths = index.Sixteenths(request.Partition, parts) }
         : new Leaves(index.Leaves(request.Partition));
 
-    public static Stamps Page(IEntryIndex index, ReadStamps request)
+    /// <param name="pageSize">In bytes. A page has at least one digest, or its reader would never get further.</param>
+    public static Stamps Page(IEntryIndex index, ReadStamps request, int pageSize)
     {
         var (numbers, depth) = (request.Parts?.Numbers ?? request.Buckets, request.Parts?.Depth ?? 0);
-        var (page, step, size) = (new List<EntryStamp>(), PageSize / Key.MaxBytes, 0L);
+        var (page, step, size) = (new List<EntryStamp>(), Math.Max(1, pageSize / Key.MaxBytes), 0L);
         while (true)
         {
             var after = page.Count > 0 ? page[^1].Key : request.After;
@@ -31,7 +29,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             foreach (var digest in listed)
             {
                 size += Throttle.SizeOf(digest);
-                if (size > PageSize)
+                if (size > pageSize && page.Count > 0)
                     return new Stamps(page, IsLast: false);
                 page.Add(digest);
             }
@@ -39,7 +37,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             if (listed.Count < step)
                 return new Stamps(page, IsLast: true);
             // As many as fill the page, if their keys are as long as those so far.
-            step = (int)((PageSize - size) * page.Count / size) + 1;
+            step = (int)((pageSize - size) * page.Count / size) + 1;
         }
     }
 
@@ -93,7 +91,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             Restore = roots.WantsRestore ? repair.Restore.Record?.ToString() : null,
         },
         ReadLeaves leaves => Hashes(repair.State.Index, leaves),
-        ReadStamps digests => Page(repair.State.Index, digests),
+        ReadStamps digests => Page(repair.State.Index, digests, repair.Node.Limits.StampPage),
         _ => Raise((RaiseMarks)request),
     };
 

@@ -34,7 +34,7 @@ internal sealed record LocalReplica
 
     public required LateRequests Late { get; init; }
 
-    public SpaceGate Space { get; } = new();
+    public SpaceGate Space { get; init; } = new();
 
     public FailedLookup FailedLookup { get; } = new();
 

@@ -10,6 +10,7 @@ using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Space;
 using KvNode.Storage.State;
 using KvNode.Storage.Stores;
 using KvNode.Storage.Trees;
@@ -61,6 +62,7 @@ internal static class ReplicaStartup
             Promises = promises,
             Claims = new Claims(system.Scheduler),
             Syncer = syncer,
+            Space = new SpaceGate(node.Shortages),
             Damage = damage,
             Late = new LateRequests(system.Scheduler),
         };
@@ -84,7 +86,8 @@ internal static class ReplicaStartup
         clock.Provisional.DropEnded(TableScan.Of(table).Select(entry => entry.Version));
         var partitions = new IActorRef?[Key.Partitions];
         Action<int, IActorRef> publish = (partition, replica) => Volatile.Write(ref partitions[partition], replica);
-        var parent = system.ActorOf(Props.Create(() => new Replicas(clock, store, watermarks, publish)), Replicas.Name);
+        var parent = system.ActorOf(
+            Props.Create(() => new Replicas(clock, store, watermarks, node.Limits, publish)), Replicas.Name);
         StartBlocking(Props.Create(() => new Sweeper(table, parent, settings, clock)), Sweeper.Name);
         StartBlocking(
             Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional)), ProvisionalRestamper.Name);

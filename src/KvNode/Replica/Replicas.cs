@@ -16,12 +16,13 @@ internal sealed class Replicas : UntypedActor
 
     /// <param name="publish">Called with the reference of each replica.</param>
     public Replicas(
-        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, Action<int, IActorRef> publish)
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, NodeLimits limits,
+        Action<int, IActorRef> publish)
     {
         var highest = store.Highest;
         for (var partition = 0; partition < _replicas.Length; partition++)
         {
-            var props = PartitionReplica.Props(clock, store, watermarks, new ReplicaState(highest));
+            var props = PartitionReplica.Props(clock, store, watermarks, new ReplicaState(highest, limits));
             _replicas[partition] = Context.ActorOf(props.WithDispatcher(Dispatcher), NameOf(partition));
             publish(partition, _replicas[partition]);
         }

@@ -22,7 +22,7 @@ public sealed record Replication(
     /// <summary>Tracks the writes made before this node has heard from a peer.</summary>
     internal ProvisionalWrites Provisional => WriteClock.Provisional;
 
-    internal WriteClock WriteClock { get; } = new(Clock);
+    internal WriteClock WriteClock { get; init; } = new(Clock, NodeLimits.Default);
 
     internal ClientOutcomes Outcomes { get; } = new();
 

@@ -12,7 +12,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     private readonly ActorSystem _system = transactions.Node.System;
     private readonly Replication _replication = transactions.Ballots.Replication;
     private readonly MemoryLease _memory = transactions.Node.ClientMemory.Lease();
-    private readonly StepBatch _batch = new(transactions.Ballots, transactions.Actors);
+    private readonly StepBatch _batch =
+        new(transactions.Ballots, transactions.Actors, transactions.Node.Limits.BatchSteps);
     private readonly List<ITimer> _pauses = [];
 
     public TimeSpan Now => _system.Scheduler.MonotonicClock;
@@ -24,6 +25,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
     public bool AllowsIntents => _replication.Ring.Allows(RingLevel.Transactions);
 
     public TimeSpan? Grace => transactions.Grace.Shortest;
+
+    public int SmallValue => _memory.MaxUncharged;
 
     public TimeSpan RoundTrip => transactions.Ballots.WriteTime;
 

@@ -8,11 +8,9 @@ namespace KvNode.Transactions;
 /// few actors however many keys and steps it has. Only the procedure's actor may call it. Dispose it when the procedure
 /// has ended; the coordinator lives on until the last replicas have answered.
 /// </summary>
-internal sealed class StepBatch(BallotContext ballots, ActorGroup actors) : IDisposable
+/// <param name="maxSteps">See <see cref="NodeLimits.BatchSteps"/>.</param>
+internal sealed class StepBatch(BallotContext ballots, ActorGroup actors, int maxSteps) : IDisposable
 {
-    /// <summary>A coordinator keeps a few bytes for each ended step, so a long procedure takes a new one.</summary>
-    private const int MaxSteps = 1024;
-
     private IActorRef? _coordinator;
     private int _steps;
     private bool _isDisposed;
@@ -21,7 +19,7 @@ internal sealed class StepBatch(BallotContext ballots, ActorGroup actors) : IDis
     public void Start(ClientRequest step, IActorRef replyTo)
     {
         (_coordinator ??= Open()).Tell(new BatchedRequest(step, replyTo), ActorRefs.NoSender);
-        if (++_steps == MaxSteps || _isDisposed)
+        if (++_steps == maxSteps || _isDisposed)
             Close();
     }
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using KvNode.Ballots;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Ranges;
 using KvNode.Requests;
 
@@ -104,6 +105,7 @@ internal sealed class Steps(NodeContext node, BallotContext ballots, RangeSource
             return;
         }
 
+        RarePaths.Note(RarePath.StepQueued);
         var until = Now + step.Timeout;
         _limiter.Await(new TimedReply(node.System, step.Timeout, message =>
         {

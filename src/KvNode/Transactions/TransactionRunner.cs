@@ -10,7 +10,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();
-    private readonly GroupQueue _queue = new();
+    private readonly GroupQueue _queue = new(transactions.Node.Limits);
     private bool _isTicking;
 
     private TimeSpan Now => transactions.Node.System.Scheduler.MonotonicClock;
@@ -19,7 +19,7 @@ internal sealed class TransactionRunner(TransactionContext transactions)
     public void Start(TransactionRequest request, IActorRef replyTo, bool mayForward)
     {
         var memory = request.Memory?.Share();
-        var transaction = new QueuedTransaction(request, Now, reply =>
+        var transaction = new QueuedTransaction(request, transactions.Node.Limits, Now, reply =>
         {
             memory?.Dispose();
             replyTo.Tell(reply, ActorRefs.NoSender);

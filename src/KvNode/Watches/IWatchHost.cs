@@ -47,5 +47,8 @@ internal sealed record WatchLimits(WatchSettings Watch, RangeSettings Range, Rep
     /// <summary>Whether a commit survives a crash of its machine.</summary>
     public required bool IsDurable { get; init; }
 
+    /// <summary>A watch is not charged for up to so many bytes.</summary>
+    public int SmallValue { get; init; } = MemoryBudget.SmallValue;
+
     public Unavailable Refusal(string reason) => new(reason, Replication.RetryAfter);
 }

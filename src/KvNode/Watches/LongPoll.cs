@@ -67,7 +67,7 @@ internal sealed class LongPoll : Watch
         var value = (outcome.Reply as Found)?.Entry;
         if (value?.Tag == _request.Seen)
             (_hasRead, _newest, _expiresAt) = (true, outcome.Newest, value?.ExpiresAt);
-        else if (value is not { Value.Length: > MemoryBudget.SmallValue } || Host.TryCharge(2L * value.Value.Length))
+        else if (value is null || value.Value.Length <= Limits.SmallValue || Host.TryCharge(2L * value.Value.Length))
             End(outcome.Reply);
         else
             End(Limits.Refusal(MemoryLease.Refusal));

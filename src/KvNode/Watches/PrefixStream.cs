@@ -141,7 +141,7 @@ internal sealed class PrefixStream : Watch
                 return Delivery.ClientBusy;
             // A few small events always have room, so that the stream goes on however short memory is.
             var more = Outbox.ChargeOf(item);
-            if (_outbox.Bytes + more > MemoryBudget.SmallValue && !Host.TryCharge(Bytes + more))
+            if (_outbox.Bytes + more > Limits.SmallValue && !Host.TryCharge(Bytes + more))
                 return _outbox.Bytes > 0 ? Delivery.ClientBusy : Delivery.NoMemory;
             _outbox.Add(item);
             if (value is not null)

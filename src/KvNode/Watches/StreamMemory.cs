@@ -25,7 +25,7 @@ internal sealed class StreamMemory(MemoryBudget budget)
     public bool AskForRoom(long own, long more, long proven)
     {
         var others = _held - own;
-        if (others < budget.Limit / 3)
+        if (!budget.IsUsedUp(others >= budget.Limit / 3))
             return true;
         budget.ReportShortage();
         return more <= proven + budget.Limit / 256 && others < budget.Limit / 12 * 5;

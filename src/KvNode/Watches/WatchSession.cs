@@ -8,6 +8,7 @@ internal sealed class WatchSession : IWatchHost
     private readonly WatchRequest _request;
     private readonly WatchHub _hub;
     private readonly MemoryLease? _lease;
+    private readonly int _smallValue;
     private IActorRef _client;
     private IActorRef? _port;
     private bool _isOpen = true;
@@ -22,6 +23,7 @@ internal sealed class WatchSession : IWatchHost
         _client = client;
         _hub = hub;
         _lease = request.Memory?.Share();
+        _smallValue = limits.SmallValue;
         Watch = request is WatchKey key
             ? new LongPoll(key, this, limits)
             : new PrefixStream((WatchPrefix)request, this, limits);
@@ -66,7 +68,7 @@ internal sealed class WatchSession : IWatchHost
     public void Charge(long bytes)
     {
         // The limit on open watches bounds small amounts.
-        bytes = bytes <= MemoryBudget.SmallValue ? 0 : bytes;
+        bytes = bytes <= _smallValue ? 0 : bytes;
         _hub.Memory.Add(bytes - _charged);
         _charged = bytes;
         _lease?.Resize(bytes);

@@ -94,7 +94,7 @@ internal sealed class IndexedCopy
         if (request is ReadLeaves leaves)
             return TreeServer.Hashes(_index, isOld ? leaves with { Parts = null } : leaves);
         var digests = (ReadStamps)request;
-        return TreeServer.Page(_index, isOld ? digests with { Parts = null } : digests);
+        return TreeServer.Page(_index, isOld ? digests with { Parts = null } : digests, NodeLimits.Default.StampPage);
     }
 
     private T OverTheWire<T>(T message)

@@ -12,7 +12,7 @@ public sealed class GroupQueueTests
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
     private static readonly Committed Done = new([], 2, 3);
 
-    private readonly GroupQueue _queue = new();
+    private readonly GroupQueue _queue = new(NodeLimits.Default);
 
     /// <param name="rounds">The groups that start together, with their transactions counted from 0.</param>
     [Theory]
@@ -107,7 +107,7 @@ public sealed class GroupQueueTests
 
     private QueuedTransaction Arrive(TransactionRequest request)
     {
-        var transaction = new QueuedTransaction(request, TimeSpan.Zero, _ => { });
+        var transaction = new QueuedTransaction(request, NodeLimits.Default, TimeSpan.Zero, _ => { });
         _queue.Add(transaction);
         return transaction;
     }

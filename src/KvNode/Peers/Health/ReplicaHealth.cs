@@ -1,4 +1,5 @@
 using KvNode.Coordination;
+using KvNode.Lifecycle;
 
 namespace KvNode.Peers.Health;
 
@@ -26,6 +27,8 @@ public sealed class ReplicaHealth(HealthSettings settings)
     public string? Reason { get; private set; }
 
     public LatencyEstimate Reads => _reads;
+
+    internal IShortages? Shortages { get; set; }
 
     /// <summary>The peer is alive, and only late requests have opened the breaker.</summary>
     internal bool IsSlow { get; private set; }
@@ -134,11 +137,14 @@ public sealed class ReplicaHealth(HealthSettings settings)
 
     private string? Excess(RequestKind kind, int bytes)
     {
-        if ((kind.ServesRead() ? _readsInFlight : WritesInFlight) >= settings.MaxInFlight)
-            return $"too many requests in flight (limit {settings.MaxInFlight})";
-        return bytes > 0 && BytesInFlight > 0 && BytesInFlight + bytes > settings.MaxBytesInFlight
+        var hasTooMany = (kind.ServesRead() ? _readsInFlight : WritesInFlight) >= settings.MaxInFlight;
+        var hasTooMuch = bytes > 0 && BytesInFlight > 0 && BytesInFlight + bytes > settings.MaxBytesInFlight;
+        var isAtLimit = hasTooMany || hasTooMuch;
+        if (!(Shortages?.Refuses(Shortage.RequestsInFlight, key: null, isAtLimit) ?? isAtLimit))
+            return null;
+        return hasTooMuch && !hasTooMany
             ? $"too much data in flight ({BytesInFlight} bytes, limit {settings.MaxBytesInFlight})"
-            : null;
+            : $"too many requests in flight (limit {settings.MaxInFlight})";
     }
 
     private void Open(string reason, bool wasSlow)

@@ -1,3 +1,5 @@
+using KvNode.Lifecycle;
+
 namespace KvNode.Peers.Links;
 
 /// <summary>
@@ -5,7 +7,7 @@ namespace KvNode.Peers.Links;
 /// received, so the next parcel makes up for a lost one.
 /// </summary>
 /// <param name="limit">Above this many unacknowledged bytes, answers with values are refused.</param>
-internal sealed class LinkFlow(long limit)
+internal sealed class LinkFlow(long limit, IShortages? shortages = null)
 {
     private ulong _sent;
     private ulong _takenThere;
@@ -18,12 +20,16 @@ internal sealed class LinkFlow(long limit)
     public long Unacknowledged => (long)(_sent - _takenThere);
 
     /// <summary>Why no value may be sent now; null when one may.</summary>
-    public string? Refusal => _sent - _takenThere <= (ulong)limit
-        ? null
-        : $"too many replies in flight ({_sent - _takenThere} bytes, limit {limit})";
+    public string? Refusal => Lacks(Shortage.RepliesInFlight, _sent - _takenThere > (ulong)limit)
+        ? $"too many replies in flight ({_sent - _takenThere} bytes, limit {limit})"
+        : null;
 
     /// <summary>The peer may be waiting for an acknowledgement.</summary>
     public bool IsDue => Taken - _told > (ulong)limit / 4;
+
+    /// <summary>Whether the link must refuse. Only a simulation makes that differ from its limits.</summary>
+    public bool Lacks(Shortage shortage, bool isAtLimit) =>
+        shortages?.Refuses(shortage, key: null, isAtLimit) ?? isAtLimit;
 
     /// <returns>The total bytes sent, this parcel included.</returns>
     public ulong Send(int size)

@@ -8,7 +8,7 @@ internal sealed class LinkMemory(MemoryBudget budget)
     private readonly Dictionary<(uint Run, uint Number), (MemoryLease Lease, TimeSpan Until)> _held = [];
 
     /// <summary>The size of a message's value; 0 if it is small. Repairs and ranges bound their own batches.</summary>
-    public static int ChargeOf(object message)
+    public static int ChargeOf(object message, MemoryBudget budget)
     {
         var entry = message switch
         {
@@ -18,12 +18,12 @@ internal sealed class LinkMemory(MemoryBudget budget)
             Promised promised => promised.Entry,
             _ => null,
         };
-        return entry is { Value.Length: > MemoryBudget.SmallValue and var size } ? size : 0;
+        return entry is { Value.Length: var size } && size > budget.MaxUncharged ? size : 0;
     }
 
     public bool TryHold(uint run, uint number, ReplicaRequest request)
     {
-        var bytes = ChargeOf(request);
+        var bytes = ChargeOf(request, budget);
         if (bytes == 0)
             return true;
         Release(run, number);

@@ -1,3 +1,5 @@
+using KvNode.Lifecycle;
+
 namespace KvNode.Peers.Links;
 
 /// <summary>
@@ -5,11 +7,11 @@ namespace KvNode.Peers.Links;
 /// an earlier one's number would get that one's answer.
 /// </summary>
 /// <param name="maxOnTheWay">The most bytes of values that may be in flight to the peer as answers.</param>
-internal sealed class LinkSession(long maxOnTheWay)
+internal sealed class LinkSession(long maxOnTheWay, IShortages? shortages = null)
 {
     private uint _last;
 
-    public LinkFlow Flow { get; } = new(maxOnTheWay);
+    public LinkFlow Flow { get; } = new(maxOnTheWay, shortages);
 
     /// <summary>The peer's run id, from its last parcel; 0 before the first one.</summary>
     public uint PeerRun { get; set; }

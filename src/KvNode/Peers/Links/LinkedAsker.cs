@@ -1,3 +1,5 @@
+using KvNode.Logging;
+
 namespace KvNode.Peers.Links;
 
 /// <summary>Stands in for a remote asker, and passes the replica's reply to the <see cref="PeerLink"/>.</summary>
@@ -11,10 +13,15 @@ internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, 
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        var bytes = LinkMemory.ChargeOf(message);
+        var bytes = LinkMemory.ChargeOf(message, memory);
         var lease = bytes > 0 ? memory.Lease() : null;
-        var reply = lease?.TryGrowTo(bytes) == false ? LinkMemory.Refused : message;
-        link.Tell(new LinkAnswer(number, run, reply, lease), ActorRefs.NoSender);
+        if (lease?.TryGrowTo(bytes) == false)
+        {
+            RarePaths.Note(RarePath.AnswerWithoutMemory);
+            message = LinkMemory.Refused;
+        }
+
+        link.Tell(new LinkAnswer(number, run, message, lease), ActorRefs.NoSender);
     }
 }
 

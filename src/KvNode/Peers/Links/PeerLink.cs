@@ -3,6 +3,7 @@ using Akka.Event;
 using KvMessages.Peer;
 using KvMessages.Wire;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Remoting;
 
 namespace KvNode.Peers.Links;
@@ -53,7 +54,7 @@ internal sealed class PeerLink(
     {
         switch (message)
         {
-            case WriteReplica write when !_deferred.IsEmpty && LinkMemory.ChargeOf(write) > 0:
+            case WriteReplica write when !_deferred.IsEmpty && IsLarge(write):
                 Defer(write, Sender);
                 break;
             case RetryDue:
@@ -102,7 +103,7 @@ internal sealed class PeerLink(
         if (request.Deadline <= _clock.MonotonicClock)
             return;
         var number = session.NextNumber();
-        if (IsBackedUp(request, memory.Limit / 2))
+        if (IsBackedUp(request, memory.Limit / 2, Shortage.RoomForRequest))
         {
             asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
             // The parcels may have been lost. Only the answer to a later one can tell.
@@ -110,7 +111,7 @@ internal sealed class PeerLink(
             return;
         }
 
-        var largeWrite = LinkMemory.ChargeOf(request) > 0 ? request as WriteReplica : null;
+        var largeWrite = IsLarge(request) ? request as WriteReplica : null;
         if (largeWrite is not null)
             ScheduleExpiry();
         if (Pack(number, request) is { } refusal)
@@ -121,8 +122,10 @@ internal sealed class PeerLink(
 
     private void Defer(WriteReplica write, IActorRef asker)
     {
-        if (!_deferred.TryAdd(write, asker))
+        if (_flow.Lacks(Shortage.DeferredWrites, isAtLimit: false) || !_deferred.TryAdd(write, asker))
             asker.Tell(LinkMemory.Refused, ActorRefs.NoSender);
+        else
+            RarePaths.Note(RarePath.WriteDeferred);
         ScheduleRetry();
     }
 
@@ -138,15 +141,17 @@ internal sealed class PeerLink(
     {
         var crowd = reply is Held { Entry: not null } or Promised { Entry: not null } ? _flow.Refusal : null;
         // Answers leave room for writes, which cannot be refused without an unknown outcome.
-        if (IsBackedUp(reply, memory.Limit / 4))
+        if (IsBackedUp(reply, memory.Limit / 4, Shortage.RoomForAnswer))
             Pack(number, LinkMemory.Refused);
         else if ((crowd ?? Pack(number, reply)) is { } refusal)
             Pack(number, new ReplicaFailed(refusal));
     }
 
     /// <summary>Remoting buffers without a limit, and even after a request's deadline.</summary>
-    private bool IsBackedUp(object message, long limit) =>
-        _flow.Unacknowledged > limit && LinkMemory.ChargeOf(message) > 0;
+    private bool IsBackedUp(object message, long limit, Shortage shortage) =>
+        IsLarge(message) && _flow.Lacks(shortage, _flow.Unacknowledged > limit);
+
+    private bool IsLarge(object message) => LinkMemory.ChargeOf(message, memory) > 0;
 
     /// <returns>Why the message cannot be sent; null when it will be.</returns>
     private string? Pack(uint number, object message)
@@ -257,7 +262,7 @@ internal sealed class PeerLink(
 
     private void Serve(uint number, ReplicaRequest request)
     {
-        if (LinkMemory.ChargeOf(request) > 0)
+        if (IsLarge(request))
             ScheduleExpiry();
         if (_received.TryHold(session.PeerRun, number, request))
             replicas.Tell(request, new LinkedAsker(Self, _other, number, session.PeerRun, memory));

@@ -32,7 +32,7 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
 
     private IActorRef Start(string peer)
     {
-        var session = new LinkSession(maxOnTheWay);
+        var session = new LinkSession(maxOnTheWay, node.Shortages);
         var link = Props.Create(() => new PeerLink(node.Remoting, peer, session, maxFrame, Own, node.PeerMemory));
         // Actor names cannot contain the brackets of an IPv6 address.
         var name = peer.Replace("[", "", StringComparison.Ordinal).Replace("]", "", StringComparison.Ordinal);

@@ -22,7 +22,7 @@ internal sealed class Journal(
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Backoff _backoff = settings.NewBackoff();
     private readonly WriteGroups _groups =
-        new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes), node.Shortages);
+        new(settings.GroupSize, Math.Max(settings.MemtableSize, settings.AdmittedBytes), node.Limits, node.Shortages);
     private readonly CommitProbes _probes = new();
     private readonly JournalAdmission _admission = new(state, settings.MemtableSize, progress, Context.GetLogger());
     private readonly ChangeRecorder _changes = new(node, settings);

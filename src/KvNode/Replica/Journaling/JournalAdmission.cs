@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvNode.Logging;
 using KvNode.Storage.State;
 
 namespace KvNode.Replica.Journaling;
@@ -22,7 +23,11 @@ internal sealed class JournalAdmission(
     public string? Admit(JournalWrite write)
     {
         if (Blockage is { } reason)
+        {
+            RarePaths.Note(RarePath.StateFull);
             return reason;
+        }
+
         // The replay may have stored a refused entry that is newer, and that the lookup has missed.
         if (write.Recoveries < progress.Recoveries)
             return "the journal was reopened while the replica looked the key up";

@@ -1,5 +1,6 @@
 using KvMessages.Wire;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 
 namespace KvNode.Replica.Journaling;
 
@@ -9,13 +10,10 @@ namespace KvNode.Replica.Journaling;
 /// </summary>
 /// <param name="maxGroup">The size limit of a group on a quick disk, in bytes; a single entry may exceed it.</param>
 /// <param name="maxWaiting">The size limit of the queue, in bytes.</param>
-internal sealed class WriteGroups(long maxGroup, long maxWaiting, IShortages? shortages = null)
+internal sealed class WriteGroups(long maxGroup, long maxWaiting, NodeLimits limits, IShortages? shortages = null)
 {
     /// <summary>Smaller groups get no delay: so few writers would idle the CPU waiting for each other.</summary>
     private const int Many = 8;
-
-    /// <summary>In bytes. Smaller values cost less to journal than to search for.</summary>
-    private const int Large = 32 << 10;
 
     /// <summary>A disk that syncs three times a second would otherwise take only three large values a second.</summary>
     private const int SlowDiskFactor = 8;
@@ -107,7 +105,7 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, IShortages? sh
         if (_wasSmall)
             _smallCommitTime = CommitTime;
         var entries = AreLargeValuesSlow && TakeSmall() is { Count: > 0 } small ? small : TakeOldest();
-        _wasSmall = entries.TrueForAll(IsSmall);
+        _wasSmall = AreSmall(entries);
         return _event = new EntryGroup([.. entries]);
     }
 
@@ -149,7 +147,11 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, IShortages? sh
             if (others > 0 && others + SizeOf(entry) > limit)
                 break;
             if (overwritten >= 0)
+            {
+                RarePaths.Note(RarePath.OverwrittenInGroup);
                 entries.RemoveAt(overwritten);
+            }
+
             entries.Add(entry);
             size = others + SizeOf(entry);
             _bytes -= SizeOf(entry);
@@ -189,18 +191,30 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, IShortages? sh
     /// a replica catch up that has fallen behind the writers of one key.
     /// </summary>
     /// <returns>The index of the large value that this large value overwrites, or -1.</returns>
-    private static int Overwritten(List<Entry> entries, Entry next)
+    private int Overwritten(List<Entry> entries, Entry next)
     {
-        for (var i = next.Value.Length < Large ? -1 : entries.Count - 1; i >= 0; i--)
+        for (var i = next.Value.Length < limits.SearchedValue ? -1 : entries.Count - 1; i >= 0; i--)
         {
-            if (entries[i].Value.Length >= Large && entries[i].Key.Equals(next.Key))
+            if (entries[i].Value.Length >= limits.SearchedValue && entries[i].Key.Equals(next.Key))
                 return i;
         }
 
         return -1;
     }
 
-    private static bool IsSmall(Entry entry) => entry.Value.Length <= MemoryBudget.SmallValue;
+    /// <summary>A loop, since a delegate of <see cref="IsSmall"/> would be allocated for each commit.</summary>
+    private bool AreSmall(List<Entry> entries)
+    {
+        foreach (var entry in entries)
+        {
+            if (!IsSmall(entry))
+                return false;
+        }
+
+        return true;
+    }
+
+    private bool IsSmall(Entry entry) => entry.Value.Length <= limits.SmallValue;
 
     private static int SizeOf(Entry entry) => entry.Key.Utf8.Length + EntryCodec.SizeOf(entry);
 }

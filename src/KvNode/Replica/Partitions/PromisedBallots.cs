@@ -1,3 +1,5 @@
+using KvNode.Logging;
+
 namespace KvNode.Replica.Partitions;
 
 /// <summary>
@@ -5,11 +7,9 @@ namespace KvNode.Replica.Partitions;
 /// exactly, the others by an upper bound. Keys with the same hash count as one.
 /// </summary>
 /// <param name="bound">Any ballot up to this one may have been promised.</param>
-internal sealed class PromisedBallots(Version bound)
+/// <param name="capacity">See <see cref="NodeLimits.PromisedBallots"/>.</param>
+internal sealed class PromisedBallots(Version bound, int capacity)
 {
-    /// <summary>Sized like <see cref="ShownVersions"/>, for the writes that may still be in flight.</summary>
-    public const int Capacity = 128;
-
     /// <summary>A ring buffer, allocated on first use.</summary>
     private ulong[]? _keys;
 
@@ -23,13 +23,17 @@ internal sealed class PromisedBallots(Version bound)
     public void Add(Key key, Version ballot)
     {
         if (_keys is null)
-            (_keys, _ballots) = (new ulong[Capacity], new Version[Capacity]);
+            (_keys, _ballots) = (new ulong[capacity], new Version[capacity]);
         var index = IndexOf(key);
         if (index < 0)
         {
-            (index, _next) = (_next, (_next + 1) % Capacity);
+            (index, _next) = (_next, (_next + 1) % capacity);
             if (_ballots[index] > bound)
+            {
+                RarePaths.Note(RarePath.BallotEvicted);
                 bound = _ballots[index];
+            }
+
             (_keys[index], _ballots[index]) = (key.Hash, ballot);
         }
         else if (ballot > _ballots[index])

@@ -6,15 +6,15 @@ namespace KvNode.Replica.Partitions;
 /// an entry only if enough replicas know that no read has seen it (<c>WriteQuorum</c>).
 /// </summary>
 /// <param name="highest">Any version up to this one may be stored, and may have been read or promised.</param>
-internal sealed class ReplicaState(Version highest)
+internal sealed class ReplicaState(Version highest, NodeLimits? limits = null)
 {
     private readonly JournalingEntries _journaling = new();
 
     /// <summary>Keys whose entry is being rewritten under a newer version. Reads of them must wait.</summary>
     private readonly HashSet<Key> _replacing = [];
 
-    private readonly ShownVersions _shown = new(highest);
-    private readonly PromisedBallots _ballots = new(highest);
+    private readonly ShownVersions _shown = new(highest) { Slots = (limits ?? NodeLimits.Default).ShownVersions };
+    private readonly PromisedBallots _ballots = new(highest, (limits ?? NodeLimits.Default).PromisedBallots);
 
     /// <summary>An upper bound on the versions that are stored or being journaled.</summary>
     public Version Highest { get; private set; } = highest;

@@ -1,3 +1,5 @@
+using KvNode.Logging;
+
 namespace KvNode.Replica;
 
 /// <summary>
@@ -10,11 +12,8 @@ namespace KvNode.Replica;
 /// <param name="bound">Any version up to this one may have been seen.</param>
 public sealed class ShownVersions(Version bound)
 {
-    /// <summary>
-    /// Sized for the writes that may still be in flight, since only they ask. Forgetting a version only makes the
-    /// answers more conservative.
-    /// </summary>
-    public const int Capacity = 256;
+    /// <summary>How many versions are remembered exactly.</summary>
+    public const int Capacity = NodeLimits.DefaultShownVersions;
 
     /// <summary>A ring buffer, allocated on first use.</summary>
     private Version[] _versions = [];
@@ -25,6 +24,9 @@ public sealed class ShownVersions(Version bound)
     private Version[]? _tags;
 
     private int _next;
+
+    /// <inheritdoc cref="NodeLimits.ShownVersions"/>
+    internal int Slots { get; init; } = Capacity;
 
     /// <summary>Whether the version is among those remembered as stored and read here.</summary>
     public bool Has(Version version) => SlotOf(version) is var slot and >= 0 && !_isPending[slot];
@@ -67,7 +69,7 @@ public sealed class ShownVersions(Version bound)
         if (isHeld)
             _isPending[slot] = false;
         if (tag != Version.None)
-            (_tags ??= new Version[Capacity])[slot] = tag;
+            (_tags ??= new Version[Slots])[slot] = tag;
     }
 
     /// <returns>The slot, in which the version is now pending.</returns>
@@ -75,14 +77,18 @@ public sealed class ShownVersions(Version bound)
     {
         if (_versions.Length == 0)
         {
-            _versions = new Version[Capacity];
-            _isPending = new bool[Capacity];
+            _versions = new Version[Slots];
+            _isPending = new bool[Slots];
         }
 
         var slot = _next;
-        _next = (_next + 1) % Capacity;
+        _next = (_next + 1) % Slots;
         if (_versions[slot] > bound)
+        {
+            RarePaths.Note(RarePath.ShownVersionEvicted);
             bound = _versions[slot];
+        }
+
         _versions[slot] = version;
         _isPending[slot] = true;
         _tags?[slot] = Version.None;

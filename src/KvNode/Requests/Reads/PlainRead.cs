@@ -84,8 +84,8 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     /// <summary>A value's size is known only once a replica has sent it. The response holds a second copy.</summary>
     private bool TryCharge(Entry entry) =>
-        entry.Value.Length <= MemoryBudget.SmallValue
-        || plan.Request.Memory?.TryGrowTo(2L * entry.Value.Length) != false;
+        plan.Request.Memory is not { } lease
+        || entry.Value.Length <= lease.MaxUncharged || lease.TryGrowTo(2L * entry.Value.Length);
 
     private void EndWithoutMemory()
     {

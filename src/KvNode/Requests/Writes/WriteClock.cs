@@ -2,9 +2,9 @@ using KvNode.Clock;
 
 namespace KvNode.Requests;
 
-internal sealed class WriteClock(HybridClock clock) : IWriteClock
+internal sealed class WriteClock(HybridClock clock, NodeLimits limits) : IWriteClock
 {
-    public ProvisionalWrites Provisional { get; } = new(clock);
+    public ProvisionalWrites Provisional { get; } = new(clock, limits.ProvisionalKeys);
 
     public bool IsCompared => clock.Comparison.IsMade;
 

@@ -1,15 +1,18 @@
+using KvNode.Lifecycle;
+
 namespace KvNode.Storage.Space;
 
 /// <summary>
 /// Stands between the partitions, which must not wait for the disk, and the <see cref="SpaceMonitor"/>, which measures
 /// it. Without a monitor it admits everything. Thread-safe.
 /// </summary>
-internal sealed class SpaceGate
+internal sealed class SpaceGate(IShortages? shortages = null)
 {
     /// <summary>The disk is measured after so many bytes, since fast writers would outrun a timer.</summary>
     private const long MeasureEvery = 1 << 20;
 
     private static readonly SpaceReading Unmeasured = new(SpaceLevel.Enough, 0, new SpaceThreshold(0));
+    private static readonly SpaceReading NothingFree = new(SpaceLevel.Critical, 0, new SpaceThreshold(0));
 
     private volatile SpaceReading _reading = Unmeasured;
     private volatile bool _isDeleteWanted;
@@ -44,6 +47,9 @@ internal sealed class SpaceGate
         var (reading, size) = (_reading, entry.Value.Length);
         if (!SpaceThreshold.Admits(reading.Level, request))
             return reading.Refusal;
+        if (shortages is not null && !SpaceThreshold.Admits(NothingFree.Level, request)
+            && shortages.Refuses(Shortage.DiskSpace, entry.Key, isAtLimit: false))
+            return NothingFree.Refusal;
         var isFirstDelete = reading.Level != SpaceLevel.Enough && entry.IsTombstone && !_isDeleteWanted;
         if (isFirstDelete)
             _isDeleteWanted = true;

@@ -5,11 +5,9 @@ namespace KvNode.Transactions.Forwarding;
 /// the decline for the first copy's, and run the transaction again. Not thread-safe.
 /// </summary>
 /// <param name="run">This run of the node. It cannot know what an earlier one has done.</param>
-internal sealed class Arrivals(ulong run)
+/// <param name="window">See <see cref="NodeLimits.ArrivalWindow"/>.</param>
+internal sealed class Arrivals(ulong run, int window)
 {
-    /// <summary>A forward that is overtaken by so many of its origin may be taken for a copy.</summary>
-    public const int Window = 1024;
-
     /// <summary>An origin is remembered for so long after its last deadline.</summary>
     public static readonly TimeSpan Memory = TimeSpan.FromMinutes(1);
 
@@ -25,7 +23,7 @@ internal sealed class Arrivals(ulong run)
         if (forward.Until + Memory <= now)
             return Arrival.MayBeCopy;
         var origin = Find(forward.Origin, now);
-        ref var highest = ref origin.Highest[forward.Number % Window];
+        ref var highest = ref origin.Highest[forward.Number % (ulong)window];
         if (forward.Number <= highest)
             return Arrival.MayBeCopy;
         highest = forward.Number;
@@ -44,13 +42,13 @@ internal sealed class Arrivals(ulong run)
                 _origins.Remove(other);
         }
 
-        return _origins[id] = new Origin { Until = now };
+        return _origins[id] = new Origin(window) { Until = now };
     }
 
-    private sealed class Origin
+    private sealed class Origin(int window)
     {
         /// <summary>The highest number that has come, for each remainder.</summary>
-        public ulong[] Highest { get; } = new ulong[Window];
+        public ulong[] Highest { get; } = new ulong[window];
 
         public TimeSpan Until { get; set; }
     }

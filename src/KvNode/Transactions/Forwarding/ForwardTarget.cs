@@ -19,7 +19,7 @@ internal sealed class ForwardTarget(TransactionContext transactions) : ReplyRef
     private readonly NodeContext _node = transactions.Node;
     private readonly Replication _replication = transactions.Ballots.Replication;
     private readonly Lock _lock = new();
-    private readonly Arrivals _arrivals = new(transactions.Node.Remoting.Run);
+    private readonly Arrivals _arrivals = new(transactions.Node.Remoting.Run, transactions.Node.Limits.ArrivalWindow);
     private TaskCompletionSource? _drained;
     private int _running;
 

@@ -9,23 +9,20 @@ internal sealed class Group
     /// <summary>How long one transaction may hold up an unrelated one, on fast links.</summary>
     public static readonly TimeSpan MaxDelay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>
-    /// Of keys and new values. The keys of a single transaction may total more, so a group's commit fits wherever a
-    /// transaction's does, whatever the limit of values is.
-    /// </summary>
-    private const int MaxBytes = 64 * 1024;
-
     private readonly KeyUses _keys = new();
 
     /// <summary>The keys that a transaction puts or deletes.</summary>
     private readonly HashSet<Key> _replaced = [];
 
     private readonly TimeSpan _formedAt;
+    private readonly int _maxBytes;
     private int _bytes;
 
-    public Group(QueuedTransaction first, TimeSpan now)
+    /// <param name="maxBytes">See <see cref="NodeLimits.GroupBytes"/>.</param>
+    public Group(QueuedTransaction first, TimeSpan now, int maxBytes)
     {
         _formedAt = now;
+        _maxBytes = maxBytes;
         Add(first);
     }
 
@@ -35,9 +32,9 @@ internal sealed class Group
     /// <inheritdoc cref="TransactionAttempt.BusyKey"/>
     public Key? BusyKey { get; private set; }
 
-    public static bool IsLarge(TransactionRequest request) =>
+    public static bool IsLarge(TransactionRequest request, int maxBytes) =>
         request.Operations.Count > TransactionRequest.MaxOperations / 2
-        || request.Operations.Sum(operation => (long)operation.Key.Utf8.Length + operation.Value.Length) > MaxBytes / 2;
+        || request.Operations.Sum(operation => (long)operation.Key.Utf8.Length + operation.Value.Length) > maxBytes / 2;
 
     public bool CountsAsWriting(TimeSpan now) => Transactions[0].IsOrdinaryWriter && now - _formedAt < MaxDelay;
 
@@ -101,7 +98,7 @@ internal sealed class Group
     private bool WouldBeSealedOut(QueuedTransaction transaction) => transaction.Operations.Any(operation =>
         operation.Writes && _replaced.Contains(operation.Key) && (!operation.HasCondition || transaction.WasSealedOut));
 
-    private bool HasRoomFor(QueuedTransaction transaction) => _bytes + BytesAddedBy(transaction) <= MaxBytes
+    private bool HasRoomFor(QueuedTransaction transaction) => _bytes + BytesAddedBy(transaction) <= _maxBytes
         && _keys.Count + transaction.Operations.Count(one => !_keys.Contains(one.Key))
             <= TransactionRequest.MaxOperations;
 

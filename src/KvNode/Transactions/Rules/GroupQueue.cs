@@ -4,15 +4,13 @@ namespace KvNode.Transactions.Rules;
 /// Forms groups of this node's waiting transactions. Rivals, which share a key that one of them writes, run in one
 /// group or in the order of arrival; side by side they would abort each other. A waiting transaction holds no intents.
 /// </summary>
-internal sealed class GroupQueue
+internal sealed class GroupQueue(NodeLimits limits)
 {
     /// <summary>
     /// While so many groups write, further writers wait, and then share their ballots. A group counts only for its
     /// first <see cref="Group.MaxDelay"/>, so a blocked key or a slow link holds up no others for longer.
     /// </summary>
     private const int MaxWritingGroups = 2;
-
-    private const int MaxBusyKeys = 1024;
 
     private readonly List<QueuedTransaction> _waiting = [];
     private readonly List<Group> _running = [];
@@ -94,7 +92,7 @@ internal sealed class GroupQueue
         _busy.ExceptWith(group.Transactions.Select(transaction => transaction.Pivot).OfType<Key>());
         if (group.BusyKey is not { } key)
             return;
-        if (_busy.Count == MaxBusyKeys)
+        if (_busy.Count == limits.BusyKeys)
             _busy.Clear();
         _busy.Add(key);
     }
@@ -108,7 +106,7 @@ internal sealed class GroupQueue
         {
             var isFree = !_held.HasRivalOf(transaction) && !passedOver.HasRivalOf(transaction);
             if (isFree && group is null && (isBelowLimit || !transaction.IsOrdinaryWriter))
-                group = new Group(transaction, now);
+                group = new Group(transaction, now, limits.GroupBytes);
             else if (!isFree || group?.TryAdd(transaction) != true)
                 passedOver.Add(transaction);
         }

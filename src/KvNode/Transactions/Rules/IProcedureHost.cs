@@ -27,6 +27,9 @@ internal interface IProcedureHost
     /// <summary>How long a majority has lately taken to store an entry. It only sizes waits.</summary>
     TimeSpan RoundTrip { get; }
 
+    /// <summary>Values up to this size need no <see cref="Charge"/>.</summary>
+    int SmallValue { get; }
+
     /// <summary>Runs a step. For a page of a listing, the reply is one chunk with all its entries.</summary>
     Task<ClientReply> RunAsync(ClientRequest step);
 

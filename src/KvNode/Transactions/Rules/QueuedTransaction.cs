@@ -8,7 +8,8 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 /// <param name="arrival">By the host's clock.</param>
 /// <param name="answer">Is called once.</param>
-internal sealed class QueuedTransaction(TransactionRequest request, TimeSpan arrival, Action<ClientReply> answer)
+internal sealed class QueuedTransaction(
+    TransactionRequest request, NodeLimits limits, TimeSpan arrival, Action<ClientReply> answer)
 {
     private int _retries;
 
@@ -38,7 +39,9 @@ internal sealed class QueuedTransaction(TransactionRequest request, TimeSpan arr
     public bool IsAnswered { get; private set; }
 
     public Grouping Grouping { get; set; } =
-        Group.IsLarge(request) || request.Timeout < 4 * Group.MaxDelay ? Grouping.Alone : Grouping.Ordinary;
+        Group.IsLarge(request, limits.GroupBytes) || request.Timeout < 4 * Group.MaxDelay
+            ? Grouping.Alone
+            : Grouping.Ordinary;
 
     /// <summary>Its conditions have held in a group in which it could not write.</summary>
     public bool WasSealedOut { get; set; }

@@ -95,7 +95,7 @@ internal sealed class Registers(IProcedureHost host, TimeSpan until)
 
     private void Charge(Key key, int bytes)
     {
-        if (bytes <= MemoryBudget.SmallValue)
+        if (bytes <= host.SmallValue)
             return;
         (_held ??= [])[key] = bytes;
         if (host.Charge(_held.Values.Sum(held => (long)held)) is not { } refusal)

@@ -66,8 +66,8 @@ public sealed class JournalPromiseTests() : ActorTest(TestConfig.LocalInMemory)
     [Fact]
     public void Ballots_that_are_forgotten_count_for_every_key()
     {
-        var ballots = new PromisedBallots(Version.None);
-        for (var key = 1; key <= PromisedBallots.Capacity; key++)
+        var ballots = new PromisedBallots(Version.None, capacity: 4);
+        for (var key = 1; key <= 4; key++)
             ballots.Add(Key.Of($"k{key}"), new Version((ulong)(10 + key)));
         Assert.False(ballots.MayBeAbove(Key.Of("other"), new Version(1)));
 

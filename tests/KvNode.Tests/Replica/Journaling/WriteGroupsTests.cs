@@ -6,7 +6,7 @@ namespace KvNode.Tests.Replica.Journaling;
 
 public sealed class WriteGroupsTests
 {
-    private readonly WriteGroups _groups = new(maxGroup: 100, maxWaiting: 250);
+    private readonly WriteGroups _groups = new(maxGroup: 100, maxWaiting: 250, NodeLimits.Default);
 
     [Fact]
     public void A_single_write_is_committed_at_once()
@@ -35,7 +35,10 @@ public sealed class WriteGroupsTests
     [InlineData(100, 4)]
     public void Large_values_share_a_commit_on_a_slow_disk(int milliseconds, int values)
     {
-        var groups = new WriteGroups(512 << 10, long.MaxValue) { CommitTime = TimeSpan.FromMilliseconds(milliseconds) };
+        var groups = new WriteGroups(512 << 10, long.MaxValue, NodeLimits.Default)
+        {
+            CommitTime = TimeSpan.FromMilliseconds(milliseconds),
+        };
         for (var i = 0; i < 8; i++)
             groups.Add(TestStore.Write(Samples.Put($"k{i}", 1, size: 1_000_000), ActorRefs.Nobody));
 
@@ -139,7 +142,7 @@ public sealed class WriteGroupsTests
     [Fact]
     public void Of_large_values_that_overwrite_each_other_only_the_last_is_journaled_and_all_are_answered()
     {
-        var groups = new WriteGroups(maxGroup: 50_000, maxWaiting: 1_000_000);
+        var groups = new WriteGroups(maxGroup: 50_000, maxWaiting: 1_000_000, NodeLimits.Default);
         Entry[] entries =
         [
             Samples.Put("a", 1, size: 40_000), Entry.Promise(Samples.Put("a", 1).Key, new Version(2)),
@@ -174,7 +177,7 @@ public sealed class WriteGroupsTests
 
     private static WriteGroups AfterCommits(int smallMs, int largeMs)
     {
-        var groups = new WriteGroups(512 << 10, long.MaxValue);
+        var groups = new WriteGroups(512 << 10, long.MaxValue, NodeLimits.Default);
         Commit(groups, smallMs, ("small", 1));
         Commit(groups, largeMs, ("large", 100_000));
         return groups;

@@ -84,7 +84,7 @@ public sealed class ProvisionalRestamperTests : ActorTest
     {
         var clock = new HybridClock(
             _time, _ceiling, 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)), _provisional);
-        return (clock, new ProvisionalWrites(clock));
+        return (clock, new ProvisionalWrites(clock, maxKeys: 1_000));
     }
 
     private void Store(string key)

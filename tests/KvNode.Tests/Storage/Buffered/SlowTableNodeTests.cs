@@ -39,7 +39,7 @@ public sealed class SlowTableNodeTests : ActorTest
             new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
         _store = ReplicaStartup.RecoverAsync(TestNode.In(Sys), settings, _table, () => { }, Samples.Progress()).Result;
         Action<int, IActorRef> publish = (partition, replica) => _replicas[partition] = replica;
-        Sys.ActorOf(Props.Create(() => new Replicas(clock, _store, _ => default, publish)));
+        Sys.ActorOf(Props.Create(() => new Replicas(clock, _store, _ => default, NodeLimits.Default, publish)));
         AwaitCondition(() => _replicas.Count == Key.Partitions);
     }
 

@@ -5,16 +5,17 @@ namespace KvNode.Tests.Transactions.Forwarding;
 
 public sealed class ArrivalsTests
 {
+    private const int Window = 1024;
     private const ulong Run = 7;
 
     private static readonly TimeSpan Until = TimeSpan.FromSeconds(10);
 
-    private readonly Arrivals _arrivals = new(Run);
+    private readonly Arrivals _arrivals = new(Run, Window);
 
     [Fact]
     public void Only_the_first_copy_of_a_forward_counts_in_any_order()
     {
-        (ulong Origin, ulong Number)[] forwards = [(1, 2), (1, 1), (2, 1), (1, 2 + Arrivals.Window)];
+        (ulong Origin, ulong Number)[] forwards = [(1, 2), (1, 1), (2, 1), (1, 2 + Window)];
 
         Assert.All(forwards, one => Assert.Equal(Arrival.InTime, Note(one.Origin, one.Number, TimeSpan.Zero)));
         Assert.All(forwards, one => Assert.Equal(Arrival.MayBeCopy, Note(one.Origin, one.Number, TimeSpan.Zero)));

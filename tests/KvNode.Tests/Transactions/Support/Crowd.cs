@@ -5,7 +5,7 @@ namespace KvNode.Tests.Transactions;
 /// <summary>Transactions that share a <see cref="GroupQueue"/>. All their groups run in one procedure.</summary>
 internal sealed class Crowd(RegisterNode node)
 {
-    private readonly GroupQueue _queue = new();
+    private readonly GroupQueue _queue = new(NodeLimits.Default);
     private Action<ClientReply>? _answerFirst;
 
     /// <summary>In the order of arrival; null until a transaction is answered.</summary>
@@ -24,7 +24,7 @@ internal sealed class Crowd(RegisterNode node)
     {
         var index = Replies.Count;
         Replies.Add(null);
-        _queue.Add(new QueuedTransaction(request, node.Ring.Now, reply =>
+        _queue.Add(new QueuedTransaction(request, NodeLimits.Default, node.Ring.Now, reply =>
         {
             Assert.Null(Replies[index]);
             Replies[index] = reply;

@@ -27,6 +27,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public TimeSpan? Grace => _ring.Grace;
 
+    public int SmallValue => MemoryBudget.SmallValue;
+
     public TimeSpan RoundTrip => TimeSpan.Zero;
 
     public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range

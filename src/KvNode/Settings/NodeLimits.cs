@@ -1,0 +1,60 @@
+namespace KvNode.Settings;
+
+/// <summary>
+/// The capacities and thresholds that no operator would change, and that have no key. A simulation shrinks them, so
+/// that a few small values take the paths of many large ones. No guarantee may depend on their size.
+/// </summary>
+internal sealed record NodeLimits
+{
+    public const int DefaultShownVersions = 256;
+
+    public static NodeLimits Default { get; } = new();
+
+    /// <inheritdoc cref="MemoryBudget.SmallValue"/>
+    public int SmallValue { get; init; } = MemoryBudget.SmallValue;
+
+    /// <summary>
+    /// The size in bytes from which a value is left out of a group commit that overwrites it. Smaller values cost less
+    /// to journal than to search for.
+    /// </summary>
+    public int SearchedValue { get; init; } = 32 << 10;
+
+    /// <summary>
+    /// The shown versions that a partition remembers. Sized for the writes that may still be in flight, since only they
+    /// ask. Forgetting a version only makes the answers more conservative.
+    /// </summary>
+    public int ShownVersions { get; init; } = DefaultShownVersions;
+
+    /// <summary>The keys whose last ballot a partition remembers. Sized like <see cref="ShownVersions"/>.</summary>
+    public int PromisedBallots { get; init; } = 128;
+
+    /// <summary>A forward that is overtaken by so many of its origin may be taken for a copy.</summary>
+    public int ArrivalWindow { get; init; } = 1024;
+
+    /// <summary>
+    /// The bytes of keys and new values in a group of transactions. The keys of a single transaction may total more, so
+    /// a group's commit fits wherever a transaction's does, whatever the limit of values is.
+    /// </summary>
+    public int GroupBytes { get; init; } = 64 * 1024;
+
+    /// <summary>
+    /// The steps of a procedure that share a coordinator. That keeps a few bytes for each ended step, so a long
+    /// procedure takes a new one.
+    /// </summary>
+    public int BatchSteps { get; init; } = 1024;
+
+    /// <summary>The keys that are remembered as pivots. Forgetting one costs a transaction an attempt.</summary>
+    public int BusyKeys { get; init; } = 1024;
+
+    /// <summary>The bytes of a repair's page of digests, so that it fits the smallest frame of remoting.</summary>
+    public int StampPage { get; init; } = 48 * 1024;
+
+    /// <summary>
+    /// The keys of provisional writes that are remembered. With more, all entries are scanned instead, which takes no
+    /// longer than those writes did.
+    /// </summary>
+    public int ProvisionalKeys { get; init; } = 16 * 1024;
+
+    /// <summary>The keys of a hint log whose newest version is remembered. This many take about 4 MB.</summary>
+    public int HintedKeys { get; init; } = 128 * 1024;
+}
