@@ -40,6 +40,11 @@ internal static class CommandLine
             + " [default: drawn, or none if --faults is given]",
     };
 
+    private static readonly Option<bool?> SmallLimits = new("--small-limits")
+    {
+        Description = "whether the nodes' limits and capacities shrink [default: drawn, or false if --faults is given]",
+    };
+
     private static readonly Option<int?> Nodes =
         new("--nodes") { Description = "nodes in the ring [default: drawn]" };
 
@@ -151,7 +156,8 @@ internal static class CommandLine
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Windows, Async, Ambushes,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Crowds, Lasting, Refusals, Overload, Health, Shrink, UntilObjection, Serve,
+            SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
+            Overload, Health, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -224,6 +230,8 @@ internal static class CommandLine
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
             Faults = FaultsOf(parsed),
             Refusals = RefusalsOf(parsed, seed),
+            HasSmallLimits = parsed.GetValue(SmallLimits)
+                ?? (FaultsOf(parsed) == FaultKinds.All && RefusalProfile.HasSmallLimits(seed)),
             Nodes = parsed.GetValue(Nodes) ?? drawn.Nodes,
             Spares = parsed.GetValue(Spares) ?? drawn.Spares,
             Conditions = parsed.GetValue(Conditions) ?? drawn.Conditions,

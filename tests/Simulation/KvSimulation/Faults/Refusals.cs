@@ -1,42 +1,86 @@
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Faults;
 
-/// <summary>Makes the nodes refuse at random while the clients run, and tells the checks of progress.</summary>
+/// <summary>
+/// Decides when the nodes refuse for lack of a capacity, and tells the checks of progress. While the clients run, they
+/// do so at their limits and at random. Before and afterwards shrunk limits refuse nothing, so that the ring must heal.
+/// </summary>
 internal sealed class Refusals(SimulationWorld world, Cluster cluster, RunOptions options)
 {
     /// <summary>Writes of one key seldom overlap, and only a refusal among them can reorder them.</summary>
     private const double ShareBehindSameKey = 0.35;
 
+    /// <summary>Few writes are deferred.</summary>
+    private const double ShareOfDeferrals = 0.1;
+
+    /// <summary>A request to a replica passes about so many of the links' limits.</summary>
+    private const int LimitsOfLinks = 3;
+
     private readonly SimulationRandom _chance = world.Random("refusals");
     private readonly double _share = RefusalProfile.ShareOf(options.Seed);
     private TimeSpan _until;
+
+    /// <summary>Whether the run has random refusals or small limits.</summary>
+    public bool ArePossible => options.Refusals != RefusalKinds.None || options.HasSmallLimits;
 
     /// <summary>The load begins now.</summary>
     public void Begin() => _until = world.Now + options.Length;
 
     /// <returns>Null if the node is to run as in production.</returns>
-    public IShortages? Of(SimulatedNode hardware) => options.Refusals == RefusalKinds.None
-        ? null
-        : new NodeShortages(this, cluster.MachineAt(hardware.Name).Number);
+    public IShortages? Of(SimulatedNode hardware) =>
+        ArePossible ? new NodeShortages(this, cluster.MachineAt(hardware.Name).Number) : null;
 
-    private bool Draw(RefusalKinds kind, double share) =>
-        world.Now < _until && options.Refusals.HasFlag(kind) && _chance.Chance(share);
+    /// <summary>The running node takes the path.</summary>
+    public void Observe(RarePath path)
+    {
+        if (path is RarePath.StateFull or RarePath.StepQueued)
+            cluster.Health.NoteRefusal(cluster.MachineAt(SimulatedProcess.Running!.Node!.Name).Number, key: null);
+    }
 
     private bool JournalRefuses(int node, Key key, IEnumerable<Entry> pending, bool isFull)
     {
-        var isBehind = pending.Any(entry => entry.Key.Equals(key));
-        if (!isFull && !Draw(RefusalKinds.Journal, isBehind ? ShareBehindSameKey : _share))
+        var cause = pending.Any(entry => entry.Key.Equals(key))
+            ? new Cause("journal queue, behind a write of its key", RefusalKinds.Journal, ShareBehindSameKey)
+            : new Cause("journal queue", RefusalKinds.Journal, _share);
+        return Refuses(node, cause, key, isFull);
+    }
+
+    private Cause CauseOf(Shortage shortage) => shortage switch
+    {
+        Shortage.DiskSpace => new("disk space", RefusalKinds.Space, _share),
+        Shortage.ClientMemory => new("clients' memory", RefusalKinds.Memory, _share),
+        Shortage.PeerMemory => new("peers' memory", RefusalKinds.Memory, _share),
+        Shortage.DeferredWrites => new("deferred writes", RefusalKinds.Memory, ShareOfDeferrals),
+        Shortage.RequestsInFlight => new("requests in flight", RefusalKinds.Links, _share / LimitsOfLinks),
+        Shortage.RoomForRequest => new("link backed up, request", RefusalKinds.Links, _share / LimitsOfLinks),
+        Shortage.RoomForAnswer => new("link backed up, answer", RefusalKinds.Links, _share / LimitsOfLinks),
+        Shortage.RepliesInFlight => new("replies in flight", RefusalKinds.Links, _share / LimitsOfLinks),
+        _ => throw new ArgumentOutOfRangeException(nameof(shortage)),
+    };
+
+    private bool Refuses(int node, Cause cause, Key? key, bool isAtLimit)
+    {
+        if (world.Now >= _until)
+            return isAtLimit && !options.HasSmallLimits;
+        if (!isAtLimit && !(options.Refusals.HasFlag(cause.Kind) && _chance.Chance(cause.Share)))
             return false;
         cluster.Health.NoteRefusal(node, key);
-        cluster.Reached.Add(isBehind ? "refusal: journal queue, behind a write of its key" : "refusal: journal queue");
+        cluster.Reached.Add($"refusal: {cause.Name}");
+        cluster.Reached.Add("refusal at a shrunk limit", isAtLimit ? 1 : 0);
         return true;
     }
+
+    private readonly record struct Cause(string Name, RefusalKinds Kind, double Share);
 
     private sealed class NodeShortages(Refusals refusals, int node) : IShortages
     {
         public bool JournalRefuses(Key key, IEnumerable<Entry> pending, bool isFull) =>
             refusals.JournalRefuses(node, key, pending, isFull);
+
+        public bool Refuses(Shortage shortage, Key? key, bool isAtLimit) =>
+            refusals.Refuses(node, refusals.CauseOf(shortage), key, isAtLimit);
     }
 }

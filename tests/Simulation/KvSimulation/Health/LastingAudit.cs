@@ -23,7 +23,9 @@ internal sealed class LastingAudit(SimulationWorld world, Cluster cluster, Plan 
     /// <exception cref="SimulationException">A node without a lasting fault does not come back, or answer.</exception>
     public void Run(TimeSpan loadBegan)
     {
-        AwaitNotice(loadBegan + plan.Faults.Max(one => _lasting.Contains(one) ? one.At : one.At + one.For));
+        var lastChange = plan.Faults.Select(one => _lasting.Contains(one) ? one.At : one.At + one.For)
+            .Append(cluster.Refusals.ArePossible ? plan.Options.Length : TimeSpan.Zero).Max();
+        AwaitNotice(loadBegan + lastChange);
         AwaitEndOfSymptoms();
         CountSituation();
         var abilities = new Abilities(world, cluster, plan.Options.Copies);

@@ -100,6 +100,9 @@ internal sealed record RunOptions
 
     public RefusalKinds Refusals { get; init; }
 
+    /// <summary>Whether it shrinks some of the <see cref="DrawnLimits"/>.</summary>
+    public bool HasSmallLimits { get; init; }
+
     public bool Lasting { get; init; }
 
     /// <summary>Whether the <see cref="LastingPlanner"/> adds its faults. A move would wait for them to end.</summary>
@@ -141,6 +144,7 @@ internal sealed record RunOptions
     [
         .. Settings,
         .. DrawnSettings.Of(Seed),
+        .. DrawnLimits.Of(this),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),
@@ -193,6 +197,7 @@ internal sealed record RunOptions
         ["seconds"] = Text(Length.TotalSeconds),
         ["set"] = string.Join(" ", Set),
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
+        ["small-limits"] = HasSmallLimits ? "true" : "false",
         ["timeout"] = Text(Timeout.TotalSeconds),
         ["transactions"] = HasTransactions ? "true" : "false",
         ["watches"] = HasWatches ? "true" : "false",

@@ -30,6 +30,7 @@ internal sealed class Cluster : IService
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
         Founded = HashRing.Of(ring);
+        Memory = new ClientMemory(this);
         Refusals = new Refusals(world, this, options);
         var config = new NodeConfig(ring, [.. options.Drawn, .. options.Set]) { ShortagesOf = Refusals.Of };
         HasBufferedTables = config.IsBuffered;
@@ -82,6 +83,8 @@ internal sealed class Cluster : IService
     public NodeHealth Health { get; }
 
     public Refusals Refusals { get; }
+
+    public ClientMemory Memory { get; }
 
     public HealthWatch HealthWatch { get; }
 
@@ -190,6 +193,7 @@ internal sealed class Cluster : IService
 
         Progress.NoteLevel(_world.Now);
         Reached.Add("batch", calls[0].IsBatched ? 1 : 0);
+        calls = calls.ConvertAll(call => call with { Request = Memory.Lend(machine, call.Request) });
         var replies = calls[0].IsBatched
             ? machine.AskBatch(calls.Select(call => call.Request))
             : [machine.Ask(calls.Single().Request)];
@@ -207,6 +211,7 @@ internal sealed class Cluster : IService
     /// <summary>A batch's replies travel singly, which leaves the checkers less leeway than one response.</summary>
     private void Return(Machine machine, SentCall call, Task<ClientReply> reply, HashRing askedIn)
     {
+        Memory.End(call.Request, reply.IsCompletedSuccessfully ? reply.Result : null);
         if (!reply.IsCompletedSuccessfully)
         {
             call.Open.Break();

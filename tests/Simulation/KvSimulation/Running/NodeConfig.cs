@@ -73,7 +73,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             .WithFallback(ConfigurationFactory.ParseString($"akka.simulation.fsync = {fsync}"))
             .WithFallback(config));
         var narrowFrom = config.GetInt(DrawnSettings.NarrowFromKey, settings.Repair.NarrowFrom);
-        return settings with
+        return ShrunkLimits.Apply(settings, config) with
         {
             Admin = settings.Admin with { ResidentMemory = () => 0 },
             Repair = settings.Repair with { NarrowFrom = narrowFrom },

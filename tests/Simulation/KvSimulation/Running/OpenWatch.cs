@@ -35,6 +35,7 @@ internal sealed class OpenWatch(
     public void Close()
     {
         _isClosed = true;
+        cluster.Memory.End(request, reply: null);
         world.Cancel(_patience!);
         if (_isDelivered)
             world.After(cluster.Way(), () => _front.Tell(new CancelWatch(request), ActorRefs.NoSender), _process);
@@ -89,6 +90,7 @@ internal sealed class OpenWatch(
                 Note("poll 304", NoticeKind.Unchanged, DueAt(world.Now));
                 break;
             case NotEnoughReplicas or Unavailable:
+                cluster.Memory.Count(request, reply);
                 cluster.WatchProgress.Ended(_planned, machine, reply);
                 End(reply is Unavailable ? "unavailable" : "no majority");
                 break;

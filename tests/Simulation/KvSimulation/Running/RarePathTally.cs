@@ -14,12 +14,20 @@ internal static class RarePathTally
         [RarePath.ForwardDeclined] = "transaction: forward declined",
         [RarePath.ForwardLate] = "transaction: forward late",
         [RarePath.ForwardRepeated] = "transaction: forward repeated",
+        [RarePath.StepQueued] = "transaction: step queued",
+        [RarePath.StateFull] = "refusal: state full",
+        [RarePath.OverwrittenInGroup] = "overwritten in its group",
+        [RarePath.WriteDeferred] = "no memory: write deferred",
+        [RarePath.AnswerWithoutMemory] = "no memory: replica's answer",
+        [RarePath.BallotEvicted] = "evicted: promised ballot",
+        [RarePath.ShownVersionEvicted] = "evicted: shown version",
     };
 
     /// <summary>The observer belongs to the process, so call <see cref="End"/> when the run is over.</summary>
     public static void Begin(Cluster cluster) => RarePaths.Observer = path =>
     {
         cluster.Reached.Add(Kinds[path]);
+        cluster.Refusals.Observe(path);
         cluster.Cues.Announce(path);
     };
 

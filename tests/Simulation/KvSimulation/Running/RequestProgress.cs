@@ -14,6 +14,7 @@ namespace KvSimulation.Running;
 internal sealed class RequestProgress(Cluster cluster, RunOptions options)
 {
     private readonly Contention _contention = new(options.Latencies);
+    private readonly bool _isForgetful = DrawnLimits.AreForgetful(options);
     private readonly List<Due> _due = [];
     private readonly Dictionary<Version, (string Key, SimulatedNode? Node, long At)> _ballots = [];
     private readonly List<string> _objections = [];
@@ -38,6 +39,8 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     {
         _contention.Add(operation, planned.Timeout);
         Transactions.Observe(operation, planned.Timeout);
+        if (MayBeForgotten(operation, planned.Timeout))
+            return;
         var start = new TimeSpan(operation.Start);
         // Settling an intent takes the transaction's other keys.
         var faulty = cluster.Health.FaultySince(start, TransactionKeys.Contains(operation.Key) ? null : operation.Key);
@@ -77,6 +80,14 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
             JudgeWaiter(due.Operation);
         return [.. _objections, .. Transactions.Judge()];
     }
+
+    /// <summary>
+    /// A plain write from a clock that is behind is restamped only if replicas remember that they never showed it.
+    /// Otherwise it ends at once, with an unknown outcome.
+    /// </summary>
+    private bool MayBeForgotten(Operation operation, TimeSpan timeout) => _isForgetful
+        && operation is { IsWrite: true, NeedsBallot: false, Outcome: Outcome.Unknown }
+        && operation.End - operation.Start < timeout.Ticks;
 
     /// <summary>A transaction is no excuse for a read, not even one whose coordinator has died.</summary>
     private bool HasRival(Operation operation) =>

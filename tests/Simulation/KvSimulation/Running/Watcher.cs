@@ -70,7 +70,7 @@ internal sealed class Watcher(SimulationWorld world, Cluster cluster, History hi
             return;
         }
 
-        _open = new OpenWatch(world, cluster, machine, this, Request());
+        _open = new OpenWatch(world, cluster, machine, this, cluster.Memory.Lend(machine, Request()));
         _open.Begin();
     }
 

@@ -25,15 +25,17 @@ internal sealed class OpenRequest(SimulationWorld world, Cluster cluster, Machin
             return;
         }
 
+        request = cluster.Memory.Lend(machine, request);
         var asked = machine.Ask(request);
         cluster.Answers.Observe(machine, request, asked);
         asked.ContinueWith(
-            reply => Return(reply.IsCompletedSuccessfully ? reply.Result : null),
+            reply => Return(request, reply.IsCompletedSuccessfully ? reply.Result : null),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
-    private void Return(ClientReply? reply)
+    private void Return(ClientRequest request, ClientReply? reply)
     {
+        cluster.Memory.End(request, reply);
         if (reply is not null)
         {
             cluster.Answered?.Invoke(reply);
