@@ -1,5 +1,3 @@
-using KvHistory.Promises;
-
 namespace KvHistory.Tests.Promises;
 
 public sealed class WindowTests
