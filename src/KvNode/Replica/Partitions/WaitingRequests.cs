@@ -9,13 +9,9 @@ internal sealed class WaitingRequests(LateRequests late)
     {
         if (!_byKey.TryGetValue(request.Key, out var waiting))
             _byKey[request.Key] = waiting = [];
-        // A key may stay blocked for as long as the disk is full.
-        while (waiting.Count > 0 && late.IsLate(waiting[0].Request))
-        {
-            waiting.RemoveAt(0);
-            late.CountDropped();
-        }
-
+        // A key may stay blocked for as long as the disk is full, so the list grows only for requests that still count.
+        if (waiting.Count == waiting.Capacity)
+            DropLate(waiting);
         waiting.Add((request, asker));
     }
 
@@ -33,5 +29,13 @@ internal sealed class WaitingRequests(LateRequests late)
         var all = _byKey.Values.SelectMany(waiting => waiting).ToList();
         _byKey.Clear();
         return all;
+    }
+
+    private void DropLate(List<(ReplicaRequest Request, IActorRef Asker)> waiting)
+    {
+        for (var dropped = waiting.RemoveAll(one => late.IsLate(one.Request)); dropped > 0; dropped--)
+            late.CountDropped();
+        // With as much room again, the cost of a search is spread over as many requests as it has looked at.
+        waiting.EnsureCapacity(2 * waiting.Count);
     }
 }

@@ -74,12 +74,14 @@ public sealed class LateCommitTests : PartitionTest
     {
         _faults.WritesFail = true;
         _replica.Tell(new ReplaceReplica(Value(3).Restamp(Value(7).Version), Value(3).Version), TestActor);
+        _replica.Tell(new ReadReplica(Key), TestActor);
         _replica.Tell(new ReadReplica(Key) { Deadline = TimeSpan.FromSeconds(1) }, TestActor);
         _replica.Tell(new ReadReplica(Key.Of("other")), TestActor);
         ExpectMsg<Held>(Limit);
         Time.MonotonicClock = TimeSpan.FromSeconds(1);
 
-        _replica.Tell(new ReadReplica(Key), TestActor);
+        for (var i = 0; i < 10; i++)
+            _replica.Tell(new ReadReplica(Key), TestActor);
 
         AwaitCondition(() => Late.Dropped == 1, Limit);
     }
