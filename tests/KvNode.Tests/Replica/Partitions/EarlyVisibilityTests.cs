@@ -1,5 +1,4 @@
 using Akka.TestKit;
-using KvMessages;
 using KvNode.Replica.Journaling;
 
 namespace KvNode.Tests.Replica.Partitions;
