@@ -34,6 +34,8 @@ public sealed class PlanTests
     [InlineData(nameof(FaultKinds.Congestion))]
     [InlineData(nameof(FaultKinds.Ring))]
     [InlineData(nameof(FaultKinds.FarClock))]
+    [InlineData(nameof(FaultKinds.Lag))]
+    [InlineData(nameof(FaultKinds.Doubt))]
     public void Only_what_was_asked_for_goes_wrong(string name)
     {
         var kind = Enum.Parse<FaultKinds>(name);

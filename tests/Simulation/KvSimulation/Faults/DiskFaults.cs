@@ -22,6 +22,7 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
         disk.SyncDelay = cluster.Latencies.Slows(machine.Number) ? cluster.Latencies.Sync : TimeSpan.Zero;
         disk.IsFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.Full);
         disk.IsNearlyFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.NearlyFull);
+        disk.Journal.IsInDoubt = troubles.Any(trouble => trouble.What == DiskTroubleKind.InDoubt);
         disk.FailsReads = disk.FailsWrites = disk.FailsSyncs =
             troubles.Any(trouble => trouble.What == DiskTroubleKind.Fails);
         var stalls = troubles.Any(trouble => trouble.What == DiskTroubleKind.Stalls);

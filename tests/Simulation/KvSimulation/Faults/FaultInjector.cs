@@ -136,11 +136,14 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         history.Add(new Event(world.Ticks, $"over: {planned.Fault}"));
     }
 
-    /// <summary>Links and disks are as bad as the hardware and all that goes on make them.</summary>
+    /// <summary>Links, disks and partitions are as bad as the hardware and all that goes on make them.</summary>
     public void Refresh()
     {
         _network.Set([.. _active.Select(planned => planned.Fault)]);
         _disks.Set([.. _active.Select(planned => planned.Fault)]);
+        var lags = _active.Select(planned => planned.Fault).OfType<Lag>().ToLookup(lag => lag.Node, lag => lag.Longest);
+        foreach (var machine in cluster.Machines)
+            machine.Hardware.Attached<ReplicaDelays>()!.LongestLag = lags[machine.Number].DefaultIfEmpty().Max();
     }
 
     private bool IsActive<TFault>(Func<TFault, bool> condition) =>

@@ -28,7 +28,7 @@ internal sealed class DiskRecord(SimulationWorld world, SimulatedDisk disk)
     public void Note()
     {
         _brokenSince = IsBroken ? _brokenSince ?? world.Now : null;
-        _wellSince = IsBroken || disk.IsNearlyFull ? null : _wellSince ?? world.Now;
+        _wellSince = IsBroken || disk.IsNearlyFull || disk.Journal.IsInDoubt ? null : _wellSince ?? world.Now;
     }
 
     /// <summary>Its node is paused for so long, and cannot watch the disk.</summary>

@@ -13,4 +13,7 @@ internal enum DiskTroubleKind
 
     /// <summary>Some writes still fit.</summary>
     NearlyFull,
+
+    /// <summary>Some commits are reported as failed although they land, and some lookups hang.</summary>
+    InDoubt,
 }

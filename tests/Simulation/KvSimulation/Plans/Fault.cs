@@ -61,6 +61,12 @@ internal sealed record Pause(int Node) : Fault(FaultKinds.Pause)
     public override string ToString() => $"pause n{Node}";
 }
 
+/// <summary>The node's partitions fall behind its other actors, by up to so much for each message or lookup.</summary>
+internal sealed record Lag(int Node, TimeSpan Longest) : Fault(FaultKinds.Lag)
+{
+    public override string ToString() => $"partitions of n{Node} lag by up to {Number(Longest.TotalMilliseconds)} ms";
+}
+
 /// <summary>Nothing that these send reaches the others.</summary>
 internal sealed record Cut(IReadOnlyList<int> Senders, IReadOnlyList<int> Receivers, bool BothWays)
     : Fault(FaultKinds.Partition)
@@ -102,7 +108,8 @@ internal sealed record ClockDrift(int Node, int PartsPerMillion) : Fault(FaultKi
     public override string ToString() => $"clock of n{Node} drifts {PartsPerMillion} ppm";
 }
 
-internal sealed record DiskTrouble(int Node, DiskTroubleKind What) : Fault(FaultKinds.Disk)
+internal sealed record DiskTrouble(int Node, DiskTroubleKind What)
+    : Fault(What == DiskTroubleKind.InDoubt ? FaultKinds.Doubt : FaultKinds.Disk)
 {
     public override string ToString() => $"disk of n{Node} {What.ToString().ToLowerInvariant()}";
 }

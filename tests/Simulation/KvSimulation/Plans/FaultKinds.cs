@@ -77,6 +77,12 @@ internal enum FaultKinds
     /// <summary>A long-lived actor throws in place of handling a message.</summary>
     Exception = 2097152,
 
+    /// <summary>A node's partitions lag behind its journal, and other actors run during their lookups.</summary>
+    Lag = 4194304,
+
+    /// <summary>Commits are reported as failed although they land, and lookups outlast the replay.</summary>
+    Doubt = 8388608,
+
     /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
     Routines = NewDisks | Folder | Copies | Disaster | Relocation,
 
@@ -89,5 +95,5 @@ internal enum FaultKinds
     /// <summary>What befalls one node at a time in a calm run.</summary>
     OfOneNode = Crash | Power | Pause | Partition | Disk | Stop | Exception,
 
-    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones | Exception,
+    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones | Exception | Lag | Doubt,
 }

@@ -13,6 +13,10 @@ internal sealed class FaultPlanner(
 
     private static readonly TimeSpan MostDelay = TimeSpan.FromMilliseconds(300);
 
+    /// <summary>From about one commit to many round trips.</summary>
+    private static readonly TimeSpan[] Lags =
+        [TimeSpan.FromMilliseconds(3), TimeSpan.FromMilliseconds(10), TimeSpan.FromMilliseconds(50)];
+
     /// <summary>Nodes accept versions up to a minute ahead.</summary>
     private static readonly TimeSpan FarAhead = TimeSpan.FromSeconds(62);
 
@@ -93,6 +97,8 @@ internal sealed class FaultPlanner(
         FaultKinds.Ring => new RingChange(AnyNode()),
         FaultKinds.FarClock => new FarClock(AnyNode(), DrawFarError()),
         FaultKinds.Exception => new ActorFailure(AnyNode(), _chance.Next(1_000_000)),
+        FaultKinds.Lag => new Lag(AnyNode(), Lags[_chance.Next(Lags.Length)]),
+        FaultKinds.Doubt => new DiskTrouble(AnyNode(), DiskTroubleKind.InDoubt),
         FaultKinds.Outage => ZoneOutage.Draw(_chance),
         _ => new DiskTrouble(AnyNode(), (DiskTroubleKind)_chance.Next(4)),
     };

@@ -82,6 +82,8 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new FaultPlanner(options, "outages", FaultKinds.Outage, Rarer * options.FaultInterval, -7_000_000).Plan()
                 .Select(aim),
             .. new FaultPlanner(options, "exceptions", FaultKinds.Exception, options.FaultInterval, -9_000_000).Plan(),
+            .. new FaultPlanner(options, "lags", FaultKinds.Lag, Rarer * options.FaultInterval, -21_000_000).Plan(),
+            .. new FaultPlanner(options, "doubts", FaultKinds.Doubt, Rarer * options.FaultInterval, -22_000_000).Plan(),
         ];
     }
 }

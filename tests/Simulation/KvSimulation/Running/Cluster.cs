@@ -3,6 +3,7 @@ using KvHistory.Transactions;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
 
@@ -40,6 +41,8 @@ internal sealed class Cluster : IService
                 world, number, address, config, what => history.Add(new Event(world.Ticks, what)),
                 hardware => new NodeLoggers(hardware, Errors, log))),
         ];
+        foreach (var machine in Machines)
+            Instrument(machine);
         foreach (var spare in Machines.Skip(options.Nodes))
             spare.IsInUse = false;
         foreach (var machine in Machines.Skip(options.Zones?.Unzoned ?? 0))
@@ -173,6 +176,13 @@ internal sealed class Cluster : IService
 
     public void Save(PlannedSave planned, Action<IReadOnlyList<HistoryEntry>> done) =>
         new OpenSave(_world, this, _options, planned, done).Begin();
+
+    private void Instrument(Machine machine)
+    {
+        var keepsOwners = _options is { Members: null, Zones: null };
+        machine.Hardware.Attach(new ReplicaChecker(machine, Reached) { KeepsPromises = keepsOwners });
+        machine.Hardware.Attach(new ReplicaDelays(machine.Hardware, Reached));
+    }
 
     private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)
     {

@@ -35,6 +35,8 @@ internal sealed class ExpectedErrors
     private static int[] EventsOf(Fault fault) => fault switch
     {
         FarClock or ClockJump => [2121],
+        // A commit that lands late takes the sequence number of the reopened log's first event.
+        DiskTrouble { What: DiskTroubleKind.InDoubt } => [2302, 2481],
         // A commit that hangs names no injected fault. The HealthWatch judges whether the node is right.
         DiskTrouble => [2481],
         MemberChange { Step: MemberStep.RollBack } => [2801, 2803],

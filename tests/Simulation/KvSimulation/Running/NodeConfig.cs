@@ -1,6 +1,8 @@
 using Akka.Configuration;
 using KvNode.Lifecycle;
 using KvNode.Settings;
+using KvSimulation.Faults;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
 
@@ -48,6 +50,8 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             $$"""
             # The operating system's own write-back; anything sooner is the node's work.
             akka.simulation.sync-interval = 30s
+            akka.actor.replica-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<PartitionMailbox>()}}"
+            akka.actor.lookup-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<LoaderMailbox>()}}"
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", Ring)}}"

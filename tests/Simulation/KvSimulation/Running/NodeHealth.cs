@@ -80,6 +80,7 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
         Pause pause => [pause.Node],
         ActorFailure failure => [failure.Node],
         DiskTrouble disk => [disk.Node],
+        Lag lag => [lag.Node],
         ClockJump jump => [jump.Node],
         ClockDrift drift => [drift.Node],
         FarClock far => [far.Node],

@@ -1,5 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Journals;
+using KvSimulation.Faults;
+using KvSimulation.Invariants;
 
 namespace KvSimulation.Storage;
 
@@ -18,6 +20,8 @@ internal sealed class SimulatedState : IDirectTable
     private readonly TableDisk _access;
     private readonly SimulatedFile<FlushedState> _file;
     private readonly Random _chance;
+    private readonly ReplicaChecker? _checker;
+    private readonly ReplicaDelays? _delays;
     private StateContent _content;
     private bool _hasFailedToFlush;
 
@@ -27,6 +31,8 @@ internal sealed class SimulatedState : IDirectTable
         _access = new TableDisk(_disk);
         _file = FileOf(_disk);
         _chance = node.Process.Random;
+        _checker = node.Attached<ReplicaChecker>();
+        _delays = node.Attached<ReplicaDelays>();
         _access.Perform(DiskOperation.Read);
         _content = _file.State.Content;
         if (_content.Mark.Journal.Length == 0)
@@ -60,6 +66,7 @@ internal sealed class SimulatedState : IDirectTable
         // What is not flushed is in memory.
         if (ReferenceEquals(entry, _file.State.Content.Rows.GetValueOrDefault(key)))
             _access.Perform(DiskOperation.Read);
+        _delays?.OnLookup(() => !ReferenceEquals(entry, _content.Rows.GetValueOrDefault(key)));
         return entry;
     }
 
@@ -67,7 +74,7 @@ internal sealed class SimulatedState : IDirectTable
     {
         if (_hasFailedToFlush && (_disk.IsFull || _disk.IsNearlyFull))
             throw new EntryTableException($"{Place}: no space left on device (simulated)");
-        _content = _content.With(entries, sequenceNr);
+        _content = _content.With(entries, sequenceNr, (entry, row) => _checker?.OnApplied(entry, row));
         if (_chance.NextDouble() < OwnFlushes)
         {
             _disk.Perform(DiskOperation.Sync, fault =>

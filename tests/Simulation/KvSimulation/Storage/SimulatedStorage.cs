@@ -3,6 +3,7 @@ using KvNode.Hints;
 using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Stores;
+using KvSimulation.Faults;
 
 namespace KvSimulation.Storage;
 
@@ -52,7 +53,9 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public IMarkStore OpenMarks() => new SimulatedMarks(_disk);
 
-    public IEntryTable OpenTable() => _isBuffered ? new SimulatedTable(_disk, _keepsTags) : new SimulatedState(_node);
+    public IEntryTable OpenTable() => _isBuffered
+        ? new SimulatedTable(_disk, _keepsTags) { Delays = _node.Attached<ReplicaDelays>() }
+        : new SimulatedState(_node);
 
     public void SyncJournal()
     {

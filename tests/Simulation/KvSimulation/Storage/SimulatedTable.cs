@@ -1,4 +1,5 @@
 using KvNode.Storage;
+using KvSimulation.Faults;
 
 namespace KvSimulation.Storage;
 
@@ -22,6 +23,8 @@ internal sealed class SimulatedTable : IEntryTable
         _disk.Perform(DiskOperation.Read);
         Marks = [.. _file.State.Marks.Values];
     }
+
+    public ReplicaDelays? Delays { get; init; }
 
     public string Id => Name;
 
@@ -64,6 +67,7 @@ internal sealed class SimulatedTable : IEntryTable
             var rows = Rows;
             for (var i = 0; i < keys.Count; i++)
                 found[i] = rows.GetValueOrDefault(keys[i]);
+            table.Delays?.OnLookup(() => keys.Where((key, i) => found[i] != rows.GetValueOrDefault(key)).Any());
         }
 
         public IEntryCursor Scan(Key from, Key? to) => new RowCursor(

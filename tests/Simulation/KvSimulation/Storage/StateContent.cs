@@ -19,14 +19,17 @@ internal sealed record StateContent(JournalMark Mark)
     public Version Highest { get; private init; }
 
     /// <summary>With the entries of one event, in place of what was there.</summary>
-    public StateContent With(IReadOnlyList<Entry> entries, long sequenceNr)
+    /// <param name="replacing">Gets each entry, with the row that it replaces.</param>
+    public StateContent With(IReadOnlyList<Entry> entries, long sequenceNr, Action<Entry, Entry?>? replacing = null)
     {
         var (rows, expiring, highest) = (Rows.ToBuilder(), Expiring.ToBuilder(), Highest);
         foreach (var entry in entries)
         {
             if (entry.IsPromise)
                 throw new InvalidOperationException($"a promise has reached the state: {entry}");
-            if (rows.GetValueOrDefault(entry.Key)?.ExpiresAt is { } former)
+            var row = rows.GetValueOrDefault(entry.Key);
+            replacing?.Invoke(entry, row);
+            if (row?.ExpiresAt is { } former)
                 expiring.Remove((former, entry.Key));
             if (entry.ExpiresAt is { } expiresAt)
                 expiring.Add((expiresAt, entry.Key));

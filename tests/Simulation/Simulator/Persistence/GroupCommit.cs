@@ -8,6 +8,11 @@ internal sealed class GroupCommit(
     SimulatedNode node, SimulatedFile<PersistedState> file, bool syncs, TimeSpan syncInterval)
 {
     private readonly Queue<CommitJob> _waiting = new();
+    private readonly JournalConditions _conditions = node.Disk.Journal;
+
+    /// <summary>The group whose fate is <see cref="CommitFate.LandsLate"/>; empty if there is none.</summary>
+    private CommitJob[] _late = [];
+
     private bool _isBusy;
     private bool _willSync;
 
@@ -29,8 +34,23 @@ internal sealed class GroupCommit(
             return;
         if (Array.TrueForAll(group, job => job.Change is null))
             End(group, null);
+        else if (_late.Length > 0)
+            node.World.After(_conditions.DrawWait(), () => LandLateBefore(group), node.Process);
         else
-            node.Disk.Perform(DiskOperation.Write, fault => OnWritten(group, fault));
+            BeginWrite(group);
+    }
+
+    private void BeginWrite(CommitJob[] group) =>
+        node.Disk.Perform(DiskOperation.Write, fault => OnWritten(group, fault));
+
+    private void LandLateBefore(CommitJob[] group)
+    {
+        foreach (var job in _late.Where(job => job.Change is not null && job.Check(file.State) is null))
+            file.Write(job.Change!);
+        _late = [];
+        file.Sync();
+        _conditions.OnLandedInDoubt(isLate: true);
+        BeginWrite(group);
     }
 
     private void OnWritten(CommitJob[] group, Exception? fault)
@@ -41,15 +61,23 @@ internal sealed class GroupCommit(
             return;
         }
 
+        var fate = _conditions.DrawFate();
+        if (fate == CommitFate.LandsLate)
+        {
+            _late = group;
+            End(group, TimedOut());
+            return;
+        }
+
         var written = Array.FindAll(group, Write);
         if (syncs)
         {
-            node.Disk.Perform(DiskOperation.Sync, failed => OnSynced(written, failed));
+            node.Disk.Perform(DiskOperation.Sync, failed => OnSynced(written, failed, fate));
             return;
         }
 
         SyncLater();
-        End(written, null);
+        OnLanded(written, fate);
     }
 
     /// <summary>One that must not be done harms none of the others.</summary>
@@ -66,17 +94,32 @@ internal sealed class GroupCommit(
         return true;
     }
 
-    private void OnSynced(CommitJob[] written, Exception? fault)
+    private void OnSynced(CommitJob[] written, Exception? fault, CommitFate fate)
     {
         if (fault is null)
+        {
             file.Sync();
+            OnLanded(written, fate);
+        }
         else
+        {
             file.Discard();
-        End(written, fault);
+            End(written, fault);
+        }
     }
+
+    private void OnLanded(CommitJob[] written, CommitFate fate)
+    {
+        if (fate == CommitFate.LandsUnreported)
+            _conditions.OnLandedInDoubt(isLate: false);
+        End(written, fate == CommitFate.Reported ? null : TimedOut());
+    }
+
+    private TimeoutException TimedOut() => new($"the disk of {node.Name}: the commit has timed out (simulated)");
 
     private void End(CommitJob[] group, Exception? fault)
     {
+        _conditions.OnGroupEnded();
         foreach (var job in group)
             job.Done(job.Change is null ? null : fault);
         Begin();

@@ -24,8 +24,10 @@ internal sealed class PersistedState
     /// <summary>The highest number that an event of that actor ever had, deleted ones included; 0 if none.</summary>
     public long Highest(string persistenceId) => _histories.GetValueOrDefault(persistenceId)?.Highest ?? 0;
 
-    public bool HasEvent(string persistenceId, long number) =>
-        _histories.TryGetValue(persistenceId, out var history) && history.Events.ContainsKey(number);
+    public bool HasEvent(string persistenceId, long number) => Event(persistenceId, number) is not null;
+
+    public StoredEvent? Event(string persistenceId, long number) =>
+        _histories.GetValueOrDefault(persistenceId)?.Events.GetValueOrDefault(number);
 
     public StoredEvent[] Events(string persistenceId, long from, long to, long max) =>
         !_histories.TryGetValue(persistenceId, out var history)

@@ -15,6 +15,8 @@ internal sealed class SimulatedDisk(SimulatedNode node)
 
     public DiskTimes Times { get; set; } = new();
 
+    public JournalConditions Journal { get; } = new(node.World.Random($"commits of {node.Name}"));
+
     /// <summary>Limits the journal's writes; null = their size does not matter.</summary>
     public DiskThroughput? Throughput { get; set; }
 

@@ -7,6 +7,8 @@ namespace Simulator;
 /// </summary>
 internal sealed class SimulatedNode
 {
+    private readonly Dictionary<Type, object> _attached = [];
+
     public SimulatedNode(SimulationWorld world, string name)
     {
         World = world;
@@ -35,6 +37,14 @@ internal sealed class SimulatedNode
 
     /// <summary>A turn takes so many times what it takes elsewhere.</summary>
     public double Slowness { get; set; } = 1;
+
+    /// <summary>Leaves something for code that a configuration names, and that can find only the node.</summary>
+    public void Attach<T>(T attachment)
+        where T : class => _attached[typeof(T)] = attachment;
+
+    /// <returns>Null if nothing of that type is attached.</returns>
+    public T? Attached<T>()
+        where T : class => (T?)_attached.GetValueOrDefault(typeof(T));
 
     /// <summary>Begins the next run of the program, after the last one has died.</summary>
     public SimulatedProcess Start()

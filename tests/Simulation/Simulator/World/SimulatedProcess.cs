@@ -113,7 +113,10 @@ internal sealed class SimulatedProcess
         BusyUntil = World.Ticks + cost;
         _running = work;
         _rest = TimeSpan.Zero;
-        Enter(work.Run);
+        if (work is Mailbox { MessageQueue: IBlockable queue } && queue.MayBlockInNextTurn())
+            BeginBlocking(work);
+        else
+            Enter(work.Run);
         _running = null;
         _rest = TimeSpan.Zero;
     }
@@ -184,6 +187,8 @@ internal sealed class SimulatedProcess
     public string Describe(int index) => $"{Name} {_ready[index]}";
 
     private string Name => Node?.Name ?? "world";
+
+    private void BeginBlocking(IRunnable work) => BlockingTurn.Begin(this, () => Enter(work.Run));
 
     private void Enter(Action code) => ExecutionContext.Run(_flow, static code => ((Action)code!)(), code);
 

@@ -130,10 +130,10 @@ internal sealed class SimulationWorld : IDisposable
         }
     }
 
-    /// <summary>Everything that touches the world has to be in its thread, or in the pool while that waits.</summary>
+    /// <summary>Everything that touches the world has to be in its thread, or in one that it waits for.</summary>
     public void VerifyThread()
     {
-        if (Environment.CurrentManagedThreadId != _thread && !PoolGate.IsOpen)
+        if (Environment.CurrentManagedThreadId != _thread && !PoolGate.IsOpen && BlockingTurn.Current is null)
             FailOnThread();
     }
 

@@ -3,8 +3,8 @@ using System.Collections.Concurrent;
 namespace Simulator;
 
 /// <summary>
-/// What has gone wrong inside this process's worlds without ending a run: errors that nodes have logged, and exceptions
-/// of their tasks that nobody awaited. Whoever ran a world takes them once it is disposed.
+/// What has gone wrong inside this process's worlds without ending a run: errors that nodes have logged, broken
+/// invariants, and exceptions of tasks that nobody awaited. Whoever ran a world takes them once it is disposed.
 /// </summary>
 internal static class UnexpectedErrors
 {

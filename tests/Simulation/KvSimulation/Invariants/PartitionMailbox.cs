@@ -1,0 +1,97 @@
+using Akka.Actor;
+using Akka.Configuration;
+using Akka.Dispatch;
+using Akka.Dispatch.MessageQueues;
+using KvMessages.Replica;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Partitions;
+using KvSimulation.Faults;
+
+namespace KvSimulation.Invariants;
+
+/// <summary>
+/// The mailbox of every simulated partition. All requests pass it, also those of the node's own coordinators, so here
+/// the <see cref="ReplicaChecker"/> gets to see their answers, and the <see cref="ReplicaDelays"/> take effect.
+/// </summary>
+internal sealed class PartitionMailbox : MailboxType
+{
+    private readonly SimulatedProcess _process;
+    private readonly ReplicaChecker _checker;
+    private readonly ReplicaDelays _delays;
+
+    /// <summary>Akka.NET calls it once in a process, for the first partition.</summary>
+    public PartitionMailbox(Settings settings, Config config)
+        : base(settings, config)
+    {
+        var node = SimulatedNode.Of(settings.Config);
+        _process = node.Process;
+        _checker = node.Attached<ReplicaChecker>()!;
+        _delays = node.Attached<ReplicaDelays>()!;
+        _checker.OnRecovered(settings.Config);
+    }
+
+    public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new Messages(this, owner);
+
+    private sealed class Messages(PartitionMailbox mailbox, IActorRef partition) : BlockableQueue(mailbox._delays)
+    {
+        private Stragglers? _stragglers;
+        private bool _isLagging;
+
+        public override void Enqueue(IActorRef receiver, Envelope envelope)
+        {
+            if (_isLagging && envelope.Message is JournalWrite)
+                mailbox._delays.CountLateCommit();
+            if (envelope is { Message: ReplicaRequest request, Sender: not CheckedAsker })
+                Admit(new Envelope(request, new CheckedAsker(this, request, envelope.Sender)));
+            else
+                base.Enqueue(receiver, envelope);
+        }
+
+        public override bool TryDequeue(out Envelope envelope)
+        {
+            envelope = default;
+            // A message lags once at most.
+            _isLagging = !_isLagging && HasMessages && mailbox._delays.TryLag();
+            if (_isLagging || !base.TryDequeue(out envelope))
+                return false;
+            if (envelope.Message is JournalWrite written)
+                mailbox._checker.OnWritten(written.Entry);
+            return true;
+        }
+
+        public void Answer(ReplicaRequest request, object answer, IActorRef asker, IActorRef? sender)
+        {
+            // A turn that was blocked runs to its end when the process dies.
+            if (mailbox._process.IsDead)
+                return;
+            if (answer is ReplicaReply reply)
+                mailbox._checker.OnAnswer(request, reply);
+            if (request is WriteReplica { Entry: { IsLifted: true } lift } && answer is Journaled)
+                mailbox._checker.OnLifted(lift, StateOf(partition));
+            asker.Tell(answer, sender);
+        }
+
+        private static ReplicaState StateOf(IActorRef partition) =>
+            ((ActorRefWithCell)partition).Underlying.Props.Arguments.OfType<ReplicaState>().Single();
+
+        private void Admit(Envelope request)
+        {
+            if (mailbox._delays.LongestLag == TimeSpan.Zero)
+            {
+                base.Enqueue(partition, request);
+                return;
+            }
+
+            foreach (var arrival in (_stragglers ??= mailbox._delays.NewStragglers()).Pass(request, partition))
+                base.Enqueue(partition, arrival);
+        }
+    }
+
+    private sealed class CheckedAsker(Messages messages, ReplicaRequest request, IActorRef asker) : ReplyRef
+    {
+        protected override IActorRef Owner => asker;
+
+        protected override void OnMessage(object message, IActorRef? sender) =>
+            messages.Answer(request, message, asker, sender);
+    }
+}

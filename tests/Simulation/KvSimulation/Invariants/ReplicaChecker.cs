@@ -1,0 +1,100 @@
+using Akka.Configuration;
+using KvMessages.Replica;
+using KvNode.Replica.Partitions;
+using KvSimulation.Storage;
+
+namespace KvSimulation.Invariants;
+
+/// <summary>
+/// Checks each step of one machine's replicas, since the other replicas hide most mistakes of one from the clients. Its
+/// <see cref="KeyLedger"/>s span the node's restarts, unless the disk is exchanged or commits are not synced.
+/// </summary>
+internal sealed class ReplicaChecker
+{
+    /// <summary>A key's later objections mostly follow from its first ones.</summary>
+    private const int ObjectionsPerKey = 4;
+
+    private readonly SimulatedNode _node;
+    private readonly int _number;
+    private readonly Tally _reached;
+    private readonly Action<Entry> _onCommitted;
+    private readonly Dictionary<Key, KeyLedger> _ledgers = [];
+    private readonly Dictionary<Key, int> _objections = [];
+    private JournalFollower? _journal;
+
+    public ReplicaChecker(Machine machine, Tally reached)
+    {
+        _node = machine.Hardware;
+        _number = machine.Number;
+        _reached = reached;
+        _onCommitted = entry => LedgerOf(entry.Key).OnCommitted(entry);
+        _node.Disk.Journal.GroupEnded += CatchUp;
+    }
+
+    /// <inheritdoc cref="KeyLedger.KeepsPromises"/>
+    public required bool KeepsPromises { get; init; }
+
+    /// <summary>A process has recovered its data, and starts its partitions.</summary>
+    public void OnRecovered(Config config)
+    {
+        var syncs = config.GetBoolean("akka.simulation.fsync");
+        if (_journal?.GoesOn(_node.Disk, syncs) == true)
+        {
+            _reached.Add("replica: checked across a restart");
+            return;
+        }
+
+        _ledgers.Clear();
+        _journal = new JournalFollower(_node.Disk, config.GetBoolean(SimulatedStorage.BufferedKey, false), syncs);
+    }
+
+    /// <summary>The entry has replaced this row of a table that compares no versions.</summary>
+    public void OnApplied(Entry entry, Entry? row)
+    {
+        if (!entry.Supersedes(row))
+            Object(entry.Key, $"applies {Row.Of(entry)} over {Row.Of(row)}");
+    }
+
+    /// <inheritdoc cref="KeyLedger.OnWritten"/>
+    public void OnWritten(Entry entry)
+    {
+        CatchUp();
+        LedgerOf(entry.Key).OnWritten(entry);
+    }
+
+    public void OnAnswer(ReplicaRequest request, ReplicaReply reply)
+    {
+        CatchUp();
+        LedgerOf(request.Key).OnAnswer(request, reply);
+        _reached.Add(reply switch
+        {
+            Superseded { MayHaveBeenShown: false } => "replica: never shown",
+            Promised { ShownAs.Count: > 0 } => "replica: attempt reported",
+            _ => "replica: other answer",
+        });
+    }
+
+    /// <summary>
+    /// The replica has acknowledged a lift. Few promises ask for its tag, so this checks what one would report now.
+    /// </summary>
+    public void OnLifted(Entry lift, ReplicaState state) =>
+        LedgerOf(lift.Key).CheckReport(lift.Tag, state.ShownAs(lift.Tag), state.MayHaveForgotten(lift.Tag));
+
+    private void CatchUp() => _journal?.CatchUp(_onCommitted);
+
+    private KeyLedger LedgerOf(Key key) => _ledgers.GetValueOrDefault(key) ?? Open(key);
+
+    private KeyLedger Open(Key key)
+    {
+        _journal!.First.Remove(key, out var first);
+        return _ledgers[key] = new KeyLedger(first, what => Object(key, what)) { KeepsPromises = KeepsPromises };
+    }
+
+    private void Object(Key key, string what)
+    {
+        var at = _node.World.Now.TotalMilliseconds;
+        _objections[key] = _objections.GetValueOrDefault(key) + 1;
+        if (_objections[key] <= ObjectionsPerKey)
+            UnexpectedErrors.Add($"the replica of '{key}' on n{_number} {what}, at {at:F3} ms");
+    }
+}
