@@ -4,6 +4,9 @@ namespace KvMutants.Table;
 internal static class ReplicaMutants
 {
     private const string Partition = "src/KvNode/Replica/Partitions/PartitionReplica.cs";
+    private const string State = "src/KvNode/Replica/Partitions/ReplicaState.cs";
+    private const string Admission = "src/KvNode/Replica/Journaling/JournalAdmission.cs";
+    private const string OneHotKey = "--nodes 3 --hot-keys 1 --clients 6 --rate 8";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -24,6 +27,49 @@ internal static class ReplicaMutants
             new Edit("src/KvNode/Replica/Partitions/ReplicaRules.cs", "state.IsNewest(entry) ?", "true ?"))
         {
             Limit = 40,
+        },
+        new(
+            "write-back-recorded-late",
+            "A write-back counts as shown only once the partition has heard of its commit",
+            new Edit(State, "if (isShown || entry.IsLifted)", "if (entry.IsLifted)"))
+        {
+            Options = $"{OneHotKey} --faults lag --fault-interval 0.3",
+            Says = "never shown",
+            Limit = 20,
+        },
+        new(
+            "confirmed-lift-loses-its-tag",
+            "A lift that the cache confirms before the partition has heard of its commit is recorded without its tag",
+            new Edit(State, "if (isShown || entry.IsLifted)", "if (isShown && !entry.IsLifted)"),
+            new Edit(
+                "src/KvNode/Replica/Partitions/ShownVersions.cs",
+                "if (version <= bound)",
+                "if (version <= bound || Has(version))"))
+        {
+            Options = "--nodes 3 --faults lag --fault-interval 0.2 --set kv.storage.entry-cache=64KiB",
+            Says = "does not report",
+            HasConditions = true,
+            HasIncrements = true,
+            Limit = 20,
+        },
+        new(
+            "lookup-outlasts-a-replay",
+            "The journal takes a write although a replay has stored a newer entry during its lookup",
+            new Edit(Admission, "write.Recoveries < progress.Recoveries", "false"))
+        {
+            Options = $"{OneHotKey} --faults doubt --fault-interval 0.5 --set kv.storage.entry-cache=0",
+            Says = "over the newer",
+            Limit = 20,
+        },
+        new(
+            "refusal-forgets-earlier-writes",
+            "A refused write makes its partition forget the key's earlier ones, and the journal checks no order",
+            new Edit(State, "End(entry, isCommitted: false)", "End(entry, isCommitted: true)"),
+            new Edit(Admission, "out var newer))", "out var newer) || true)"))
+        {
+            Options = $"{OneHotKey} --faults lag --fault-interval 0.3 --refusals journal",
+            Says = "over the newer",
+            Limit = 20,
         },
     ];
 }
