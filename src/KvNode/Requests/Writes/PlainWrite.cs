@@ -35,9 +35,6 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         /// <summary>It is above that of every write that ended before this one began.</summary>
         AboveEarlier,
 
-        /// <summary>The key has other replicas than at first, and none of the former ones took the entry.</summary>
-        Moved,
-
         /// <summary>Replicas of a former ring may hold it, so nobody can say that it is dead.</summary>
         Pinned,
     }
@@ -142,7 +139,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         var request = new WriteReplica(_entry!)
         {
             // That a new owner once showed the entry does not place it before what was written meanwhile.
-            MustHold = _status is VersionStatus.Moved or VersionStatus.Pinned,
+            MustHold = _status == VersionStatus.Pinned,
             Ring = plan.RingVersion,
             Deadline = _until,
         };
@@ -158,7 +155,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     {
         plan.Renew();
         _quorum = _quorum.Moved(plan.Quorum);
-        _status = _quorum.WasSentBefore ? VersionStatus.Pinned : VersionStatus.Moved;
+        _status = VersionStatus.Pinned;
         AskAll();
     }
 

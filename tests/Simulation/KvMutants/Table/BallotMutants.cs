@@ -95,7 +95,7 @@ internal static class BallotMutants
         new(
             "resent-must-hold",
             "New owners acknowledge a moved write that they no longer hold",
-            new Edit(Plain, "MustHold = _status is VersionStatus.Moved or VersionStatus.Pinned", "MustHold = false"))
+            new Edit(Plain, "MustHold = _status == VersionStatus.Pinned", "MustHold = false"))
         {
             Test = "OtherRingTests.A_write_that_is_sent_again_to_other_members_must_be_held_by_them",
         },
