@@ -57,8 +57,8 @@ internal static class ReplicaMutants
             "The journal takes a write although a replay has stored a newer entry during its lookup",
             new Edit(Admission, "write.Recoveries < progress.Recoveries", "false"))
         {
-            Options = $"{OneHotKey} --faults doubt --fault-interval 0.5 --set kv.storage.entry-cache=0",
-            Says = "over the newer",
+            Options = $"{OneHotKey} --faults doubt,lag --fault-interval 0.5 --set kv.storage.entry-cache=0",
+            Says = " commits ",
             Limit = 20,
         },
         new(
