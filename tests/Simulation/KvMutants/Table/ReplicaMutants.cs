@@ -6,6 +6,7 @@ internal static class ReplicaMutants
     private const string Partition = "src/KvNode/Replica/Partitions/PartitionReplica.cs";
     private const string State = "src/KvNode/Replica/Partitions/ReplicaState.cs";
     private const string Admission = "src/KvNode/Replica/Journaling/JournalAdmission.cs";
+    private const string Journal = "src/KvNode/Replica/Journaling/Journal.cs";
     private const string OneHotKey = "--nodes 3 --hot-keys 1 --clients 6 --rate 8";
 
     public static IReadOnlyList<Mutant> All { get; } =
@@ -53,13 +54,20 @@ internal static class ReplicaMutants
             Limit = 20,
         },
         new(
-            "lookup-outlasts-a-replay",
+            "replay-overtakes-a-lookup",
             "The journal takes a write although a replay has stored a newer entry during its lookup",
             new Edit(Admission, "write.Recoveries < progress.Recoveries", "false"))
         {
             Options = $"{OneHotKey} --faults doubt,lag --fault-interval 0.5 --set kv.storage.entry-cache=0",
             Says = " commits ",
             Limit = 20,
+        },
+        new(
+            "replacement-released-by-the-replay",
+            "A key is read again after the replay, although its failed replacement may still land",
+            new Edit(Journal, "_rules.OnRecovered();", "_rules.OnRecovered(); Refuse(_rules.TakeSettled());"))
+        {
+            Test = "LateCommitTests.A_version_is_not_read_while_its_replacement_may_still_land",
         },
         new(
             "refusal-forgets-earlier-writes",
