@@ -44,7 +44,7 @@ public sealed class FloorTests
         (0, "Files", []),
 
         (Basement, "Runtime", ["Lifecycle"]),
-        (Basement, "Lifecycle", ["Logging"]),
+        (Basement, "Lifecycle", ["Logging", "Settings"]),
         (Basement, "Logging", ["Settings"]),
         (Basement, "Settings", []),
     ];
