@@ -111,6 +111,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     /// <summary>Reports that the node is ready, until it begins to stop.</summary>
     public void Announce(KvHttpServer? server)
     {
+        node.Stop.Failed += node.Status.Stop;
         node.Stop.Add(StopPhase.Announce, "status", TimeSpan.Zero, () =>
         {
             node.Status.Stop();

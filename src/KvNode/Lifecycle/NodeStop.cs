@@ -43,6 +43,9 @@ internal sealed class NodeStop : IExtension
         Ended = Task.WhenAny(_ended, _gaveUp.Task);
     }
 
+    /// <summary>Raised by <see cref="Fail"/>. An actor that waits for the disk may delay the end for long.</summary>
+    public event Action? Failed;
+
     /// <summary>
     /// Completes when the actors have ended, for any reason, and files and ports are released; or when that times out.
     /// </summary>
@@ -73,6 +76,7 @@ internal sealed class NodeStop : IExtension
     {
         lock (_lock)
             _failure ??= cause;
+        Failed?.Invoke();
         _ = _system.Terminate();
     }
 

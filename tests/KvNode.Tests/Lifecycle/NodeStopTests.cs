@@ -32,6 +32,20 @@ public sealed class NodeStopTests
     }
 
     [Fact]
+    public async Task A_failure_is_announced_before_the_actors_end_and_takes_no_step()
+    {
+        var stop = NodeStop.Of(_system);
+        _system.RegisterOnTermination(() => _taken.Enqueue("ended"));
+        stop.Failed += () => _taken.Enqueue("failed");
+        Add(StopPhase.Flush, "flush");
+
+        stop.Fail(new IOException("the disk is gone"));
+
+        await stop.Ended.WaitAsync(Stage.Deadline);
+        Assert.Equal(["failed", "ended"], _taken);
+    }
+
+    [Fact]
     public async Task A_step_that_fails_or_does_not_end_is_left_behind()
     {
         var stop = NodeStop.Of(_system);
