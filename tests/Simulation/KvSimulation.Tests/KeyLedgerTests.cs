@@ -62,6 +62,8 @@ public sealed class KeyLedgerTests
         ["promise closed before its answer"] = [Commit(Ballot(3), Put(3), Purge(3)), Answer(3, null), Commit(Put(1))],
         ["lift reported"] = [.. LiftOverwritten(), Answer(5, Put(4), 1, shownAs: [3])],
         ["intent reported"] = [Commit(Lift(1, 3), Ballot(5)), Answer(5, Lift(1, 3), 3, shownAs: [3])],
+        ["intent left out of its commit"] =
+            [Commit(Put(4), Ballot(5)), Written(Lift(1, 3)), Answer(5, Put(4), 3, shownAs: [3])],
         ["lift forgotten"] = [.. LiftOverwritten(), Answer(5, Put(4), 1, mayHaveForgotten: true)],
     };
 

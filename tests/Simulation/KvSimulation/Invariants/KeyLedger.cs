@@ -187,9 +187,12 @@ internal sealed class KeyLedger
     }
 
     /// <summary>The attempt to write an intent is known by its version, since the entry keeps its former tag.</summary>
-    private bool HasCommitted(Version version, Version tag) =>
-        _rows.HasHad(row => row.Version == version && (row.Tag == tag || version == tag))
-        || _leftOut.Contains(new Row(version, tag, IsTombstone: false));
+    private bool HasCommitted(Version version, Version tag)
+    {
+        return _rows.HasHad(Fits) || _leftOut.Any(Fits);
+
+        bool Fits(Row row) => row.Version == version && (row.Tag == tag || version == tag);
+    }
 
     private string WhyNot(Predicate<Row> fits) =>
         _rows.HasHad(fits) ? $"but has had {_rows.Current} since" : "which its journal lacks";
