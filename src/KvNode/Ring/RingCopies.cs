@@ -21,6 +21,9 @@ internal sealed record RingCopies(int Current, int Former, int Step, int Wanted,
 
     public int Switches => (Step + 1) / 2;
 
+    /// <summary>Whether a wish has led to no known switch, as after a cancel. Each switch needs its own turn.</summary>
+    public bool HasUnusedTurn => Turn > Switches;
+
     public static RingCopies Of(int configured) => new(configured, configured, 0, configured, configured, 0);
 
     /// <summary>A number as it is written in the configuration.</summary>
