@@ -23,5 +23,9 @@ internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing adm
     protected override IActorRef Owner => peers.Self.Replicas;
 
     protected override void OnMessage(object message, IActorRef? sender) =>
-        Interlocked.Exchange(ref _asker, null)?.Tell(peers.Ring.HasPlacesOf(admitted) ? message : Overtaken, sender);
+        Interlocked.Exchange(ref _asker, null)?.Tell(StillCounts(message, peers.Ring) ? message : Overtaken, sender);
+
+    /// <summary>A page read during the cleanup may lack keys that its scan expects of a former owner.</summary>
+    private bool StillCounts(object answer, HashRing ring) =>
+        ring.HasPlacesOf(admitted) && !(answer is ScannedPage && ring.HasCaughtUpSince(admitted));
 }

@@ -61,7 +61,7 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         switch (message)
         {
-            case ReplicaAnswer { IsMoved: true } moved when IsAwaited(moved.Round):
+            case ReplicaAnswer answer when IsAwaited(answer.Round) && (answer.IsMoved || _plan.IsOutdated):
                 Move();
                 break;
             case ReplicaAnswer answer when IsAwaited(answer.Round):
@@ -113,7 +113,7 @@ internal sealed class RangeCoordinator : UntypedActor
         AskForPages();
     }
 
-    /// <summary>The keys' owners have changed: goes on with the new ones, behind what was handed out.</summary>
+    /// <summary>The keys have moved: asks the current ring's nodes anew, behind what was handed out.</summary>
     private void Move()
     {
         _pages.Cancel();

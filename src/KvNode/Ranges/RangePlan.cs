@@ -31,6 +31,12 @@ internal sealed class RangePlan(
 
     public Quorum Quorum => replication.Settings.QuorumOf(request, ring);
 
+    /// <summary>
+    /// Whether further pages must not be merged with those so far. A moving key may have reached its new owners after
+    /// they sent their pages, and have left the former owners before they send theirs.
+    /// </summary>
+    public bool IsOutdated => request.IsCluster && replication.Ring.HasCaughtUpSince(ring);
+
     /// <summary>See <see cref="PageWait"/>. Less than a majority could miss writes, so such a range waits.</summary>
     public TimeSpan? Grace => request.IsCluster && Quorum.IsMajority
         ? new[] { replication.Settings.SlowAfter / GraceDivisor, replication.Settings.Reads.HedgeAfterMax }.Max()

@@ -123,6 +123,12 @@ public sealed class HashRing
     public bool HasPlacesOf(HashRing other) =>
         Era == other.Era && (Lists == other.Lists || Layout.IsSameAs(other.Layout));
 
+    /// <summary>
+    /// Whether the earlier ring's catch-up is over, so that its former owners may have purged the keys that moved. The
+    /// end of a catch-up changes no key's replicas, so <see cref="HasPlacesOf"/> does not show it.
+    /// </summary>
+    internal bool HasCaughtUpSince(HashRing earlier) => earlier.Former is not null && Former is null;
+
     /// <summary>The zone by which this placement places the member; null without zones, and for other nodes.</summary>
     internal string? ZoneOf(RingMember member) => Layout.PlaceOf(member)?.Zone;
 

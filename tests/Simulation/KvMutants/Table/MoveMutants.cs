@@ -37,8 +37,8 @@ internal static class MoveMutants
             "A replica acknowledges a write under the old ring after it has been read under the new one",
             new Edit(
                 "src/KvNode/Peers/FencedAsker.cs",
-                "peers.Ring.HasPlacesOf(admitted)",
-                "peers.Ring.Id == admitted.Id"))
+                "ring.HasPlacesOf(admitted)",
+                "ring.Id == admitted.Id"))
         {
             ChangesMembers = true,
             Options = Growing + " --clients 30 --rate 3 --hours 0.0017 --set kv.cluster.look-interval=6s "
