@@ -104,6 +104,35 @@ public sealed class RestoreSpecs : IAsyncLifetime
         Assert.Single((await Peer.Ring()).Nodes);
     }
 
+    [Fact]
+    public async Task A_backup_that_has_missed_a_collected_deletion_is_not_merged_however_recent_it_is()
+    {
+        NodeErrors.Expect(2724);
+        await Found(Node, Peer);
+        await Eventually.Holds(async () => (await Peer.Client.Delete("key0")).IsSuccess, "the key is deleted");
+        await StopAll();
+        foreach (var node in _cluster.Nodes)
+            node.ClockOffset = TimeSpan.FromSeconds(15);
+        await Found(Node, Peer);
+        await RepairTwice();
+        await _cluster.Nodes.Hold(2 * (Keys - 1));
+        await StopAll();
+        Directory.Delete(BackupOf(Peer), recursive: true);
+        // With the other backup's time, as if that node had been away until then.
+        new BackupRun(Peer.DataFolder, BackupOf(Peer), Defaults.Storage, Progress)
+            .Take(BackupManifest.Read(BackupOf(Node)).Time);
+
+        Restore(Node, Peer);
+        await Task.WhenAll(_cluster.Nodes.Select(node => _cluster.Start(node, Settings)));
+
+        var reason = $"the backup of {Node.Address} is out of date";
+        foreach (var node in _cluster.Nodes)
+        {
+            await Eventually.Holds(() => node.Host.Status.Reason?.Contains(reason) == true, $"it says: {reason}");
+            Assert.Equal(503, (int?)(await node.Client.Get("key0", "ack=1")).Status);
+        }
+    }
+
     private static string BackupOf(TestNode node) => $"{node.DataFolder}.backup";
 
     private static void Restore(params TestNode[] nodes)

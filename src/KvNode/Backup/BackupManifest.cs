@@ -58,6 +58,10 @@ internal sealed record BackupManifest(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<int>? Partitions { get; init; }
 
+    /// <inheritdoc cref="RestoredBackup.Watermarks"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BackupWatermarks? Watermarks { get; init; }
+
     /// <summary>What a restored node has to remember of its backup.</summary>
     [JsonIgnore]
     public RestoredBackup Source => new(
@@ -66,6 +70,7 @@ internal sealed record BackupManifest(
     {
         Time = Time.ToUnixTimeMilliseconds(),
         HasTransactions = HasTransactions,
+        Watermarks = Watermarks,
     };
 
     /// <summary>The ring that the entries belong to, and until when they have followed it.</summary>
@@ -143,6 +148,8 @@ internal sealed record BackupManifest(
             throw new IOException($"{path} is damaged: its node, members, copies or partitions are missing or invalid");
         if (Places is not null && (Places.Count != Members?.Count || !Places.All(IsPlace)))
             throw new IOException($"{path} is damaged: its places do not give each member a zone and a name");
+        if (Watermarks is { IsComplete: false })
+            throw new IOException($"{path} is damaged: its watermarks do not cover all {Key.Partitions} partitions");
     }
 
     private bool HasValidShare() => (Members, Copies, Partitions) is (null, null, null)

@@ -25,6 +25,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
 
     private readonly FolderFiles _source = new(dataFolder);
     private readonly FolderFiles _target = new(target);
+    private long _entries;
 
     /// <summary>The open state, if the node runs in this process. When null, the node's files are read.</summary>
     public RocksTable? Running { get; init; }
@@ -42,13 +43,14 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
         {
             var lineage = HistoryText.Read(new HistoryFile(_source.History).Load()).Lineage;
             var share = FolderShare.Read(NodeAddress(), _source);
+            var marks = FolderWatermarks.Read(NodeAddress(), _source);
             CopyState();
             share = share?.KeptUntil(FolderShare.Read(NodeAddress(), _source));
-            var entries = Count();
+            marks = marks.Until(FolderWatermarks.Read(NodeAddress(), _source)).For(ReadBack());
             CeilingFile.Copy(_source.Clock, _target.Clock);
             Checksum.OfCopied(dataFolder, target, FolderFiles.FormatName, progress);
             var manifest = new BackupManifest(
-                BackupManifest.KnownFormat, now, NodeAddress(), entries,
+                BackupManifest.KnownFormat, now, NodeAddress(), _entries,
                 [.. Names().Select(name => Checksum.Of(target, name, progress))])
             {
                 Ring = lineage is { Ring: not 0 } ? $"{lineage.Ring:x16}" : null,
@@ -59,6 +61,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
                 Places = share?.Places,
                 Copies = share?.Copies,
                 Partitions = share?.Partitions,
+                Watermarks = marks,
             };
             manifest.Write(target);
             Restrict(target);
@@ -110,21 +113,22 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             _ = OwnerOnly.TryRestrict(file);
     }
 
-    /// <summary>Counts the entries by reading the copy back, which verifies its checksums.</summary>
-    private long Count()
+    /// <summary>Reads and counts the entries of the copy, which verifies its checksums.</summary>
+    private IEnumerable<Entry> ReadBack()
     {
-        var entries = 0L;
         using (var copy = RocksTable.OpenToRead(StateCopy.SettingsOf(_target.State, settings)))
         using (var reader = copy.OpenReader())
         using (var rows = reader.Scan(RocksTable.FirstKey, to: null))
         {
-            while (rows.Next() is not null)
-                progress.Report(FolderFiles.StateName, ++entries, "entries checked");
+            while (rows.Next() is { } entry)
+            {
+                progress.Report(FolderFiles.StateName, ++_entries, "entries checked");
+                yield return entry;
+            }
         }
 
         foreach (var file in NotCopied.SelectMany(pattern => Directory.GetFiles(_target.State, pattern)))
             BusyFiles.Delete(file);
-        return entries;
     }
 
     private IEnumerable<string> Names() => Directory.EnumerateFiles(_target.State)

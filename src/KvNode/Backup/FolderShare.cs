@@ -21,10 +21,13 @@ internal static class FolderShare
         if (state is null)
             return null;
         var ring = HashRing.Of(state);
-        // A node that has left is in no preference list.
-        var self = state.Find(address)?.Member ?? new RingMember(address, Ordinal: -1);
+        var self = MemberAt(address, state);
         var marks = WatermarkSheet.Read(repairs, ring.Id);
         var isMerging = RestoreRecord.Read(restore) is { IsMerged: false } && RestoreRules.IsFounding(state, address);
         return BackupShare.Of(ring, self, partition => !isMerging && marks.IsWhole(ring.LossOf(self), partition));
     }
+
+    /// <summary>A node that has left gets an ordinal that is in no preference list.</summary>
+    public static RingMember MemberAt(string address, RingState state) =>
+        state.Find(address)?.Member ?? new RingMember(address, Ordinal: -1);
 }

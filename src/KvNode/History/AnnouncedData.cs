@@ -32,11 +32,7 @@ internal sealed class AnnouncedData
         if (data.Facts is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
             && ring.State.Identity == 0)
         {
-            ring.Restore.Begin(new RestoredBackup(past.Address, past.Lineage?.Ring ?? 0, Share: null)
-            {
-                Time = past.Lineage?.Time ?? 0,
-                HasTransactions = past.Lineage?.HasTransactions ?? false,
-            });
+            ring.Restore.Begin(past.ToDump());
         }
 
         var state = data.Store.State;

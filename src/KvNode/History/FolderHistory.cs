@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using KvMessages.Peer;
 using KvNode.Replica.Journaling;
+using KvNode.Restore;
 
 namespace KvNode.History;
 
@@ -34,6 +35,12 @@ internal sealed record FolderHistory
     /// <summary>The highest cutoff among the node's GC watermarks.</summary>
     public Version Cutoff { get; init; }
 
+    /// <summary>
+    /// The entries hold no value that was deleted before this time, in Unix milliseconds. Null if the release that
+    /// saved the history did not record that.
+    /// </summary>
+    public long? CurrentUntil { get; init; }
+
     public Lineage? Lineage { get; init; }
 
     /// <summary>
@@ -54,6 +61,15 @@ internal sealed record FolderHistory
 
     /// <summary>The history of a folder that a backup has just filled.</summary>
     public static FolderHistory Restored(Lineage backup) => new() { Origin = backup };
+
+    /// <summary>Describes the database dump that holds this history.</summary>
+    public RestoredBackup ToDump() => new(Address, Lineage?.Ring ?? 0, Share: null)
+    {
+        Time = Lineage?.Time ?? 0,
+        HasTransactions = Lineage?.HasTransactions ?? false,
+        // The history is saved only now and then, but the cutoff rises a whole repair before its tombstones can go.
+        Watermarks = CurrentUntil is { } current ? BackupWatermarks.Uniform(current, Cutoff.Milliseconds) : null,
+    };
 
     /// <summary>Ends the last run where the journal was found to end, and adds a run.</summary>
     /// <param name="now">Milliseconds since the Unix epoch.</param>

@@ -25,6 +25,8 @@ internal static class HistoryText
                 .Append(Invariant, $"floor {history.Cutoff.Value}\n");
         }
 
+        if (history.CurrentUntil is { } current)
+            text.Append(Invariant, $"current {current}\n");
         if (history.Lineage is { } lineage)
             text.Append(Invariant, $"ring {WordsOf(lineage)}\n");
         if (history.Origin is { } origin)
@@ -59,6 +61,7 @@ internal static class HistoryText
             history with { Address = address, Incarnation = Number(incarnation) },
         ["table", var id, var serial, ..] => history with { Table = id, Serial = Number(serial) },
         ["floor", var cutoff, ..] => history with { Cutoff = new Version(ulong.Parse(cutoff, Invariant)) },
+        ["current", var time, ..] => history with { CurrentUntil = Number(time) },
         ["ring", var ring, var time, var dead, .. var flags] =>
             history with { Lineage = LineageIn(ring, time, dead, flags) },
         ["origin", var ring, var time, var dead, .. var flags] =>

@@ -86,6 +86,7 @@ internal sealed class LiveHistory(
         {
             Incarnation = self.Incarnation,
             Cutoff = CutoffOf(marks),
+            CurrentUntil = KnownDeletions.Overall(marks.Sheet, peers.Ring, self.Member),
             Origin = origin,
             // Data keeps its old lineage until it is checked, except in a ring of one, which has all the data. Such a
             // node still keeps Origin, in case it rejoins the ring that the data came from.

@@ -24,7 +24,9 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     public string? Objection => (Foreign, TooFarApart) switch
     {
         ({ } foreign, _) => $"{foreign}. Restore the ring again, from the backups of one ring",
-        (_, { } apart) => $"{apart}. Restore the ring again from backups of one time, or run 'pbm kv accept-loss'",
+        (_, { } apart) =>
+            $"{apart}. Restore the ring again, and replace or leave out the outdated backup. "
+            + "To merge it anyway, run 'pbm kv accept-loss'",
         _ => null,
     };
 }

@@ -46,14 +46,8 @@ internal static class RestoreRules
     /// tombstones. Null if it cannot.
     /// </summary>
     /// <param name="grace">Null = tombstones stay.</param>
-    public static string? WhyTooFarApart(IEnumerable<RestoredBackup> backups, TimeSpan? grace)
-    {
-        RestoredBackup[] dated = [.. backups.Where(backup => backup.Time > 0).OrderBy(backup => backup.Time)];
-        return dated is [var oldest, .., var newest] && newest.Time - oldest.Time > grace?.TotalMilliseconds
-            ? $"the backups of {oldest.Node} ({DateOf(oldest)}) and {newest.Node} ({DateOf(newest)}) are further "
-                + "apart than kv.tombstones.gc-grace, so keys that were deleted between them may return"
-            : null;
-    }
+    public static string? WhyTooFarApart(RestoredBackup[] backups, TimeSpan? grace) =>
+        CompareTimes(backups, grace) ?? CompareWatermarks(backups);
 
     /// <param name="backups">Those of all nodes of the new ring, all of one ring. Several of a node count once.</param>
     /// <returns>Null if no acknowledged write can be missing, or if no backup describes its ring.</returns>
@@ -70,7 +64,32 @@ internal static class RestoreRules
         return lost.Length > 0 ? new RestoreLoss(lost.Length, absent) { Closed = lost.ToHashSet() } : null;
     }
 
-    private static string DateOf(RestoredBackup backup) => $"{DateTimeOffset.FromUnixTimeMilliseconds(backup.Time):u}";
+    /// <summary>The only check for backups without watermarks.</summary>
+    private static string? CompareTimes(RestoredBackup[] backups, TimeSpan? grace)
+    {
+        RestoredBackup[] dated = [.. backups.Where(backup => backup.Time > 0).OrderBy(backup => backup.Time)];
+        return dated is [var oldest, .., var newest] && newest.Time - oldest.Time > grace?.TotalMilliseconds
+            ? $"the backups of {oldest.Node} ({Date(oldest.Time)}) and {newest.Node} ({Date(newest.Time)}) are "
+                + "further apart than kv.tombstones.gc-grace, so keys that were deleted between them may return"
+            : null;
+    }
+
+    private static string? CompareWatermarks(RestoredBackup[] backups)
+    {
+        var marked = Array.FindAll(backups, backup => backup.Watermarks is not null);
+        var reasons =
+            from stale in marked
+            from other in marked
+            where (stale.Node, stale.Time) != (other.Node, other.Time)
+            let partitions = stale.Watermarks!.Behind(other.Watermarks!)
+            where partitions.Length > 0
+            select $"the backup of {stale.Node} is out of date in {partitions.Length} of {Key.Partitions} partitions, "
+                + "as when a node is backed up during a refill or just after a long absence. It may hold deleted keys "
+                + $"whose tombstones are gone from the backup of {other.Node}, so those keys may return";
+        return reasons.FirstOrDefault();
+    }
+
+    private static string Date(long time) => $"{DateTimeOffset.FromUnixTimeMilliseconds(time):u}";
 
     private static IEnumerable<string> NodesOf(BackupShare share) => share.Members.Concat(share.NewMembers ?? []);
 

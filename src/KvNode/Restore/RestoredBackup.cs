@@ -15,6 +15,9 @@ internal sealed record RestoredBackup(string Node, ulong Ring, BackupShare? Shar
     /// <summary>When it was taken, in Unix milliseconds; 0 = not known.</summary>
     public long Time { get; init; }
 
+    /// <summary>What the backup knows of deletions; null if its release did not record that.</summary>
+    public BackupWatermarks? Watermarks { get; init; }
+
     /// <summary>Whether it may hold intents and hidden keys.</summary>
     public bool HasTransactions { get; init; }
 }

@@ -140,7 +140,10 @@ public sealed class BackupRunTests : BackupTest
             Assert.Equal(new FileInfo(Path.Combine(Target, file.Name)).Length, file.Size));
         var read = BackupManifest.Read(Target);
         Assert.Equal(manifest.Files, read.Files);
-        Assert.Equal(manifest with { Files = [] }, read with { Files = [] });
+        Assert.Contains(read.Watermarks!.CurrentUntil, time => time is not null);
+        Assert.Equal(manifest.Watermarks!.CurrentUntil, read.Watermarks.CurrentUntil);
+        Assert.Equal(manifest.Watermarks.CollectedUntil, read.Watermarks.CollectedUntil);
+        Assert.Equal(manifest with { Files = [], Watermarks = null }, read with { Files = [], Watermarks = null });
     }
 
     [Fact]

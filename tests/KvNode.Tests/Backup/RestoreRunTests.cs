@@ -139,6 +139,17 @@ public sealed class RestoreRunTests : BackupTest
     }
 
     [Theory]
+    [InlineData("currentUntil")]
+    [InlineData("collectedUntil")]
+    public void A_manifest_without_a_watermark_for_each_partition_is_refused(string list)
+    {
+        var path = Path.Combine(Target, "backup.json");
+        File.WriteAllText(path, File.ReadAllText(path).Replace($"\"{list}\": [", $"\"{list}\": [0,"));
+
+        Refused("watermarks do not cover all 256 partitions");
+    }
+
+    [Theory]
     [InlineData("{", "backup.json is damaged")]
     [InlineData("null", "the manifest is empty")]
     [InlineData("""{"format": 3}""", "has format 3, but this release supports only formats 1 and 2")]

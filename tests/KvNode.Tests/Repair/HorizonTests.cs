@@ -33,6 +33,13 @@ public sealed class HorizonTests
         Assert.Equal(Version.None, Horizon.Settled(all, all[1]));
     }
 
+    [Theory]
+    [InlineData(true, 5, 70)]
+    [InlineData(false, 0, 70)]
+    [InlineData(false, 5, 0)]
+    public void Rows_that_await_their_cleanup_do_not_count_as_repaired(bool isCleanedUp, int hash, long time) =>
+        Assert.Equal(time, Horizon.RepairedAt(70, Copy(isCleanedUp ? Role.Stray : Role.Source, hash, cutoff: 0)));
+
     private static Participant Copy(Role role, int hash, ulong cutoff) => new(
         new RingMember($"{role}", (int)role), role, IsOwner: role == Role.Target,
         new PartitionSummary(

@@ -45,6 +45,12 @@ internal static class Horizon
         return all.Min(one => one.Summary.Mark.Cutoff);
     }
 
+    /// <summary>
+    /// The time that a repair with all nodes records for this participant; 0 = its old one stays. A restore relies on
+    /// it, so it must not vouch for rows that only wait for their cleanup.
+    /// </summary>
+    public static long RepairedAt(long began, Participant participant) => MayBeStale(participant) ? 0 : began;
+
     /// <summary>The repair has only read this copy, and has not refreshed its rows.</summary>
     private static bool MayBeStale(Participant participant) =>
         participant is { Role: Role.Source, Summary.Root.Hash: not 0 };

@@ -73,8 +73,8 @@ internal sealed class RepairRound(RepairContext repair)
             answer.Node,
             new RaiseMarks(
                 [.. repaired.Keys],
-                [.. repaired.Values.Select(
-                    all => new RepairMark(_began, cutoff, Horizon.Settled(all, all[participant])))]))));
+                [.. repaired.Values.Select(all => new RepairMark(
+                    Horizon.RepairedAt(_began, all[participant]), cutoff, Horizon.Settled(all, all[participant])))]))));
         return calls.Select(call => call.Fault).FirstOrDefault(fault => fault is not null);
     }
 }

@@ -78,6 +78,13 @@ internal static class OperatorMutants
             Limit = 20,
         },
         new(
+            "restore-compares-only-times",
+            "A restore merges a recent backup that has missed a deletion whose tombstone is gone",
+            new Edit("src/KvNode/Restore/RestoreRules.cs", "partitions.Length > 0", "partitions.Length < 0"))
+        {
+            Test = "BackupWatermarksTests.Only_a_value_that_is_older_than_the_collected_tombstones_can_return",
+        },
+        new(
             "restored-node-answers-too-early",
             "A node that was restored on a new address counts in quorums before it has merged the other backups",
             new Edit("src/KvNode/Restore/RingRestore.cs", "var suffices = isMerging &&", "var suffices = isMerging ||"))

@@ -45,9 +45,14 @@ internal sealed class DataLosses(Cluster cluster)
             var share = FolderShare.Of(
                 machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value,
                 new SimulatedRestore(disk).Value);
-            _backups[machine].Add(new Backup(
-                [.. DurableEntries.Of(disk)], new SimulatedCeiling(disk).Value, lineage,
-                new RestoredBackup(machine.Address, lineage.Ring, share) { HasTransactions = hasTransactions }));
+            Entry[] entries = [.. DurableEntries.Of(disk)];
+            var source = new RestoredBackup(machine.Address, lineage.Ring, share)
+            {
+                HasTransactions = hasTransactions,
+                Watermarks = FolderWatermarks
+                    .Of(machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value).For(entries),
+            };
+            _backups[machine].Add(new Backup(entries, new SimulatedCeiling(disk).Value, lineage, source));
         }
     }
 

@@ -72,7 +72,7 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
         if (!isForced)
         {
             throw new CommandFailedException(
-                $"{loss}.\nNothing was accepted. If you have a complete set of backups from one time, restore the "
+                $"{loss}.\nNothing was accepted. If you have a complete set of up-to-date backups, restore the "
                 + "whole ring again. To accept this permanently, add --force");
         }
 
