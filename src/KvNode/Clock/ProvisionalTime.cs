@@ -1,3 +1,5 @@
+using KvNode.Lifecycle;
+
 namespace KvNode.Clock;
 
 /// <summary>
@@ -85,10 +87,10 @@ internal sealed class ProvisionalTime
 
     /// <summary>Records that all entries are restamped.</summary>
     /// <exception cref="IOException">It cannot be saved.</exception>
-    public void Finish()
+    public void Finish(IWriteBarrier barrier)
     {
         var finished = _spans.Finish();
-        _store.Save(finished.ToString());
+        barrier.AfterSync(() => _store.Save(finished.ToString()));
         _known = _spans = finished;
     }
 

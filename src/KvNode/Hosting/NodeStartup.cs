@@ -70,7 +70,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var peers = identity.Peers;
         var recovered = await identity.Folder.OpenDataAsync(ring);
         var store = recovered.Store;
-        var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self);
+        var marks = new GcWatermarks(storage.OpenMarks(), ring.Ring.Id, ring.Self, store.Barrier);
         var handoff = new HintStartup(node, settings.Hints, peers.Table, clock);
         var replication = new Replication(peers.Table, clock, settings.Replication, node.Time)
         {
@@ -105,8 +105,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
 
         // Peers ask for entries, hints and reports as soon as they are greeted.
         var ranges = RangeStartup.Start(node, settings.Range, store);
-        peers.Serve(
-            gossiper, replicas, ranges.Pages, repair.Trees, store.Journal, history.RollbackDetector, history.Refusal);
+        peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store, history.RollbackDetector, history.Refusal);
         handoff.Start(replication, storage.OpenHints());
         var ballots =
             BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, data.Marks.IsWhole);

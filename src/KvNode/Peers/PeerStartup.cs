@@ -4,6 +4,7 @@ using KvNode.Clock;
 using KvNode.Coordination;
 using KvNode.Lifecycle;
 using KvNode.Peers.Links;
+using KvNode.Replica;
 
 namespace KvNode.Peers;
 
@@ -42,15 +43,16 @@ internal sealed class PeerStartup
     /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
-    /// <param name="journal">Answers for the change log.</param>
+    /// <param name="store">Its journal answers the requests for changes.</param>
     /// <param name="detector">Knows which peers have been heard.</param>
     /// <param name="refusal">See <see cref="RingFence.Refusal"/>.</param>
     public void Serve(
-        IActorRef gossiper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, IActorRef journal,
+        IActorRef gossiper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, LocalReplica store,
         IRollbackDetector detector, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
         var askers = new HeardAskers(Table, detector);
-        _links.Serve(new RingFence(Table, gossiper, MustWait, ServerOf) { Refusal = refusal });
+        var gate = store.Gate?.Before(ServerOf);
+        _links.Serve(new RingFence(Table, gossiper, MustWait, gate is null ? ServerOf : _ => gate) { Refusal = refusal });
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 
@@ -58,7 +60,7 @@ internal sealed class PeerStartup
         {
             ScanPage => pages,
             TreeRequest => trees,
-            ReadChanges => journal,
+            ReadChanges => store.Journal,
             _ => partitions(request.Key.Partition),
         };
     }

@@ -1,3 +1,4 @@
+using KvNode.Lifecycle;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;
@@ -29,6 +30,11 @@ internal sealed record LocalReplica
 
     /// <summary>The <see cref="JournalSyncer"/>; null if each commit is synced.</summary>
     public IActorRef? Syncer { get; init; }
+
+    /// <summary>The gate for the answers to exchanges; null if each commit is synced.</summary>
+    public SyncGate? Gate { get; init; }
+
+    public required IWriteBarrier Barrier { get; init; }
 
     public required KnownDamage Damage { get; init; }
 

@@ -34,7 +34,7 @@ internal static class ReplicaStartup
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
         var stopping = StartCancelOnStop(system);
-        var sync = SyncOf(system, syncJournal);
+        var sync = new JournalSync(JournalSetup.DatabaseOf(system), syncJournal);
         IEntryState state = table is IDirectTable direct
             ? new DirectState(direct, DirectState.FlushBytesOf(settings.MemtableSize), settings.FlushHeadStart)
             {
@@ -42,18 +42,17 @@ internal static class ReplicaStartup
                 MustNotBlock = () => node.Remoting.IsReading,
                 Stopping = stopping,
             }
-            : BufferedStateStartup.Start(system, table, damage, settings, sync, stopping);
+            : BufferedStateStartup.Start(system, table, damage, settings, sync.Run, stopping);
         var recovered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var promises = new OpenPromises();
         var journal = system.ActorOf(
             Props.Create(() => new Journal(node, state, promises, settings, progress, recovered, system.Scheduler)),
             Journal.Name);
         await recovered.Task;
-        var syncer = settings.Fsync ? null : StartSyncer(node, state, sync, progress, settings.SyncInterval);
         var index = (DigestIndex)state.Index;
         damage.OnDamagedRow = index.Suspect;
         system.ActorOf(IndexBuilder.Props(index, settings), IndexBuilder.Name);
-        return new LocalReplica
+        var store = new LocalReplica
         {
             State = state,
             Table = table,
@@ -61,11 +60,12 @@ internal static class ReplicaStartup
             Progress = progress,
             Promises = promises,
             Claims = new Claims(system.Scheduler),
-            Syncer = syncer,
+            Barrier = JournalBarrier.OfSyncedCommits,
             Space = new SpaceGate(node.Shortages),
             Damage = damage,
             Late = new LateRequests(system.Scheduler),
         };
+        return settings.Fsync ? store : WithSyncer(node, store, sync, settings.SyncInterval);
     }
 
     /// <summary>Starts the partitions, and the actors that work on their entries in the background.</summary>
@@ -90,7 +90,8 @@ internal static class ReplicaStartup
             Props.Create(() => new Replicas(clock, store, watermarks, node.Limits, publish)), Replicas.Name);
         StartBlocking(Props.Create(() => new Sweeper(table, parent, settings, clock)), Sweeper.Name);
         StartBlocking(
-            Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional)), ProvisionalRestamper.Name);
+            Props.Create(() => new ProvisionalRestamper(table, parent, clock, provisional, store.Barrier)),
+            ProvisionalRestamper.Name);
         if (settings.ScrubInterval is not null)
             system.ActorOf(Scrubber.Props(store.Table, store.Damage, settings, node.Time, scrub), Scrubber.Name);
         FlushOnStop.Register(node, store.Journal, flushTimeout);
@@ -104,31 +105,28 @@ internal static class ReplicaStartup
             system.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), name);
     }
 
-    /// <summary>Syncs whichever journal the node has. Flushes and the syncer take turns.</summary>
-    private static Action SyncOf(ActorSystem system, Action syncCustomJournal)
+    /// <summary>Adds what <c>durability = async</c> needs.</summary>
+    private static LocalReplica WithSyncer(NodeContext node, LocalReplica store, JournalSync sync, TimeSpan interval)
     {
-        var (database, turn) = (JournalSetup.DatabaseOf(system), new Lock());
-        return () =>
+        var progress = store.Progress;
+        var answers = new HeldAnswers();
+        // Syncs that overtook each other would take the durable position back.
+        var turn = new Lock();
+        var trySync = () =>
         {
+            if (progress.HasGap)
+                store.Journal.Tell(new FlushNow(), ActorRefs.Nobody);
             lock (turn)
-            {
-                syncCustomJournal();
-                database?.Sync();
-            }
+                return progress.Sync(sync.RunAndCheck);
         };
-    }
-
-    private static IActorRef StartSyncer(
-        NodeContext node, IEntryState state, Action sync, JournalProgress progress, TimeSpan interval)
-    {
-        var database = JournalSetup.DatabaseOf(node.System);
-        Action syncAndRecord = () => progress.Sync(() =>
+        var props = Props.Create(() => new JournalSyncer(node, store.State, trySync, answers, interval));
+        var syncer = node.System.ActorOf(props.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
+        return store with
         {
-            sync();
-            return database?.HasAllCommits() != false;
-        });
-        var syncer = Props.Create(() => new JournalSyncer(node, state, syncAndRecord, interval));
-        return node.System.ActorOf(syncer.WithDispatcher(StorageDispatchers.Blocking), JournalSyncer.Name);
+            Syncer = syncer,
+            Barrier = new JournalBarrier(() => progress.IsSynced || trySync()),
+            Gate = new SyncGate(progress, answers, syncer),
+        };
     }
 
     private static CancellationToken StartCancelOnStop(ActorSystem system)

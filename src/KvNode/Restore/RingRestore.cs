@@ -1,5 +1,6 @@
 using KvMessages.Peer;
 using KvMessages.Repair;
+using KvNode.Lifecycle;
 using KvNode.Storage.Stores;
 
 namespace KvNode.Restore;
@@ -88,7 +89,8 @@ internal sealed class RingRestore(IRestoreStore? store, string address, int conf
         : null;
 
     /// <exception cref="IOException">The node is still merging.</exception>
-    public void Finish(RestoreLoss? loss) => Save(_record! with { IsMerged = true, Loss = loss });
+    public void Finish(RestoreLoss? loss, IWriteBarrier barrier) =>
+        barrier.AfterSync(() => Save(_record! with { IsMerged = true, Loss = loss }));
 
     /// <summary>What the restore has lost, until an operator accepts that.</summary>
     public RestoreLoss? UnacceptedLoss(RingState ring) =>

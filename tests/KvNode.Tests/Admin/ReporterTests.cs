@@ -6,6 +6,7 @@ using KvNode.Admin;
 using KvNode.Health;
 using KvNode.Repair;
 using KvNode.Repair.Watermarks;
+using KvNode.Replica.Journaling;
 using KvNode.Telemetry;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Restore;
@@ -158,7 +159,8 @@ public sealed class ReporterTests : ActorTest
     private IActorRef Start(AdminSettings settings)
     {
         var node = TestNode.In(Sys, new FakeRemoting(address => _reporters[address].Ref));
-        var (state, watermarks) = (new MemoryState(), new GcWatermarks(store: null, 0, _stage.Peers.Self.Member));
+        var state = new MemoryState();
+        var watermarks = new GcWatermarks(store: null, 0, _stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits);
         var repair =
             new RepairContext(node, new RepairSettings(), _stage.Replication, state, watermarks, Restores.None);
         var store = TestStore.Of(state);

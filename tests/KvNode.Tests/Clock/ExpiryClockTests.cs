@@ -1,5 +1,6 @@
 using KvMessages;
 using KvNode.Clock;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.Tests.Clock;
 
@@ -161,7 +162,7 @@ public sealed class ExpiryClockTests : IDisposable
         Hear(3, 0, 0);
         Assert.Null(Swept);
 
-        _clock.Provisional.Finish();
+        _clock.Provisional.Finish(JournalBarrier.OfSyncedCommits);
         Assert.Equal(0, Swept);
     }
 

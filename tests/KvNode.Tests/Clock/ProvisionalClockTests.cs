@@ -1,4 +1,5 @@
 using KvNode.Clock;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.Tests.Clock;
 
@@ -52,7 +53,7 @@ public sealed class ProvisionalClockTests : IDisposable
         _clock.Provisional.Save();
         Assert.Equal(written, _clock.Provisional.TimeOf(first)?.Milliseconds);
         Assert.True(Next() > _clock.Provisional.TimeOf(first));
-        _clock.Provisional.Finish();
+        _clock.Provisional.Finish(JournalBarrier.OfSyncedCommits);
         Assert.False(_clock.IsApart);
     }
 
@@ -89,7 +90,7 @@ public sealed class ProvisionalClockTests : IDisposable
         Assert.True(_clock.TryObserve(Version.Of(_time.Milliseconds + 500, 0, 2)));
         _clock.Comparison = ClockComparison.Alone;
         Assert.True(_clock.IsApart);
-        _clock.Provisional.Finish();
+        _clock.Provisional.Finish(JournalBarrier.OfSyncedCommits);
         Assert.False(_clock.IsApart);
         Version[] ordinary = [Next(), Next()];
 

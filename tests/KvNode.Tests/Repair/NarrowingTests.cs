@@ -4,6 +4,7 @@ using KvMessages.Repair;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
+using KvNode.Replica.Journaling;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Restore;
 
@@ -204,7 +205,7 @@ public sealed class NarrowingTests : ActorTest
 
         var repair = new RepairContext(
             TestNode.In(Sys), new RepairSettings { NarrowFrom = narrowFrom }, _stage.Replication, new MemoryState(),
-            new GcWatermarks(store: null, 0, _stage.Peers.Self.Member), Restores.None);
+            new GcWatermarks(store: null, 0, _stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
         var throttle = new Throttle(long.MaxValue, 1, repair.Node);
         return new PartitionExchange(repair, new Caller(repair, repair.Ring), throttle).RunAsync(0, participants);
     }

@@ -5,6 +5,7 @@ using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Repair.Watermarks;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
 using KvNode.Storage.State;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Restore;
@@ -78,7 +79,7 @@ public sealed class PromiseBarrierTests : ActorTest
 
     private RepairContext ContextOf(IEntryState state) => new(
         TestNode.In(Sys), new RepairSettings(), _stage.Replication, state,
-        new GcWatermarks(store: null, 0, _stage.Peers.Self.Member), Restores.None);
+        new GcWatermarks(store: null, 0, _stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
 
     private Task<TreeRoots> Survey(TransferStage stage) => PromiseBarrier.SurveyAsync(
         new Caller(ContextOf(new MemoryState()), _stage.Replication.Ring), stage,

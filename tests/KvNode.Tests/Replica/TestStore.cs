@@ -16,6 +16,7 @@ internal static class TestStore
         Table = state.Table,
         Journal = journal ?? ActorRefs.Nobody,
         Progress = KvNode.Tests.Storage.Samples.Progress(),
+        Barrier = JournalBarrier.OfSyncedCommits,
         Promises = new OpenPromises(),
         Claims = new Claims(new HandClock()),
         Damage = new KnownDamage(),

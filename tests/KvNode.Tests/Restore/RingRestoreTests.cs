@@ -2,6 +2,7 @@ using KvMessages;
 using KvMessages.Peer;
 using KvMessages.Repair;
 using KvNode.Repair.Moves;
+using KvNode.Replica.Journaling;
 using KvNode.Restore;
 using KvNode.Storage.Stores;
 using static KvNode.Tests.Restore.Restores;
@@ -30,7 +31,7 @@ public sealed class RingRestoreTests
         restore = Start();
         Assert.NotNull(restore.Refusal(Placed, Read));
 
-        restore.Finish(loss: null);
+        restore.Finish(loss: null, JournalBarrier.OfSyncedCommits);
         restore.Hear(Restoring, Three);
         Assert.Null(restore.Refusal(Placed, Read));
         Assert.Equal(1, _enlisted);
@@ -78,7 +79,7 @@ public sealed class RingRestoreTests
     {
         var restore = Start();
         restore.Begin(BackupOf('a', Three));
-        restore.Finish(new RestoreLoss(5, ["b:1"]));
+        restore.Finish(new RestoreLoss(5, ["b:1"]), JournalBarrier.OfSyncedCommits);
 
         Assert.Equal(["b:1"], Start().UnacceptedLoss(Three)!.Missing);
         Assert.Null(Start().UnacceptedLoss(AcceptLoss.OfRestore(Three).ApplyTo(Three, Three.Nodes[1], now: 9)));
@@ -106,7 +107,7 @@ public sealed class RingRestoreTests
     {
         var restore = Start();
         restore.Begin(BackupOf('a', Three));
-        restore.Finish(new RestoreLoss(1, ["b:1"]) { Closed = [Read.Key.Partition] });
+        restore.Finish(new RestoreLoss(1, ["b:1"]) { Closed = [Read.Key.Partition] }, JournalBarrier.OfSyncedCommits);
         var accepted = HashRing.Of(AcceptLoss.OfRestore(Three).ApplyTo(Three, Three.Nodes[1], now: 9));
 
         Assert.Contains("accept-loss", Start().Refusal(Placed, Read)!.Reason);

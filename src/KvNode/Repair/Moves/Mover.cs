@@ -147,7 +147,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
     private void EndCleanup(HashRing ring, long purged)
     {
-        // Both ways flush: a journal that is not synced could lose purges that the watermarks already vouch for.
+        // Both ways flush, so that the purged rows have left the table when the cleanup is reported.
         if (repair.Marks.Sheet.CleanedAt != WatermarkSheet.ReclaimDue)
             repair.State.Persist();
         else if (!repair.State.Reclaim())

@@ -61,7 +61,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         // A cleanup and a repair follow, as after a move.
         repair.Marks.Change(sheet => sheet.WithCleanupDue());
         repair.Status.ChangedAt = repair.Replication.Clock.Now;
-        repair.Restore.Finish(repair.Restore.Check.Loss);
+        repair.Restore.Finish(repair.Restore.Check.Loss, repair.Marks.Barrier);
         log.Info(RepairEvents.Merged, _backups, fetched);
         if (_hasTransactions && _backups > 1)
             log.Warning(RepairEvents.TransactionsMerged);

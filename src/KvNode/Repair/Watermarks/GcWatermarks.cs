@@ -1,11 +1,12 @@
 using KvMessages.Repair;
+using KvNode.Lifecycle;
 using KvNode.Storage;
 
 namespace KvNode.Repair.Watermarks;
 
 /// <summary>This node's <see cref="WatermarkSheet"/>. A change counts once it is saved. Thread-safe.</summary>
 /// <param name="store">Null = the watermarks last only for this run.</param>
-internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember self)
+internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember self, IWriteBarrier barrier)
 {
     private static readonly ReplicaFailed Refilling = new("the node has lost its data and is being refilled");
     private static readonly ReplicaFailed Dead = new("the node was declared dead");
@@ -14,6 +15,8 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
     private volatile WatermarkSheet _sheet = WatermarkSheet.Read(store?.Load(), ringId);
 
     public WatermarkSheet Sheet => _sheet;
+
+    public IWriteBarrier Barrier => barrier;
 
     /// <summary>Without a store there is no cutoff, since the node would forget its promise.</summary>
     public RepairMark Of(int partition) => _sheet.Marks[partition] is var mark && store is null
@@ -36,7 +39,7 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
         _ => null,
     };
 
-    /// <summary>Blocks until the change is on the disk.</summary>
+    /// <summary>Blocks until the node's entries, and then the change, are on the disk.</summary>
     /// <exception cref="IOException">Nothing has changed.</exception>
     public void Change(Func<WatermarkSheet, WatermarkSheet> change)
     {
@@ -46,7 +49,7 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
             try
             {
                 if (changed.ToString() is var text && text != _sheet.ToString())
-                    store?.Save(text);
+                    barrier.AfterSync(() => store?.Save(text));
             }
             catch (UnauthorizedAccessException e)
             {

@@ -122,6 +122,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
                 break;
             case DeleteMessagesSuccess deleted:
                 _deleted = deleted.ToSequenceNr;
+                _progress.Trimmed(_deleted);
                 OnDeleted();
                 break;
             case DeleteMessagesFailure failed:
@@ -171,6 +172,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
             if (_check.IsWhole(LastSequenceNr))
             {
                 _progress.Recovered(PersistenceId, LastSequenceNr);
+                _progress.Opened();
                 Context.Parent.Tell(new LogRecovered(_replayed), Self);
                 // JIT compilation slows the first write of a process, so do it now, while no client is waiting.
                 PersistAsync(new EntryGroup([]), _ =>
@@ -187,6 +189,8 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
             // Sequence numbers must not be reused: the state would skip new events as already applied.
             Log.Warning(ReplicaEvents.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
             _state.BeginJournal(LastSequenceNr);
+            if (_state.Mark.Journal == PersistenceId)
+                _progress.LostAfter(LastSequenceNr);
             Context.Parent.Tell(new LogReplaced(), Self);
         }
         catch (EntryTableException e)

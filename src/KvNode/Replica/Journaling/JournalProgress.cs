@@ -14,6 +14,12 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
     private (string Journal, long SequenceNr) _committed = ("", 0);
     private (string Journal, long SequenceNr) _synced = ("", 0);
     private int _openings;
+    private bool _isReplaying;
+    private bool _isSynced;
+
+    /// <summary>The last event before the gap; null if there is none. See <see cref="HasGap"/>.</summary>
+    private long? _gapAfter;
+
     private int _recoveries;
     private bool _isFound;
     private volatile bool _isSealed;
@@ -28,6 +34,29 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
         {
             lock (_lock)
                 return PositionOf(_synced.Journal, _synced.SequenceNr);
+        }
+    }
+
+    /// <summary>Whether all that the state holds was durable at the last <see cref="Sync"/>.</summary>
+    public bool IsSynced
+    {
+        get
+        {
+            lock (_lock)
+                return _isSynced;
+        }
+    }
+
+    /// <summary>
+    /// Whether the log has lost events that the state holds, and still has earlier ones. A start would replay those
+    /// over the state, so no sync makes the state durable: that takes a flush and a trim.
+    /// </summary>
+    public bool HasGap
+    {
+        get
+        {
+            lock (_lock)
+                return _gapAfter is not null;
         }
     }
 
@@ -54,7 +83,36 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
     public void Opening()
     {
         lock (_lock)
-            (_committed, _openings) = (_synced, _openings + 1);
+        {
+            _committed = _synced;
+            _openings++;
+            _isReplaying = true;
+            _isSynced = false;
+        }
+    }
+
+    /// <summary>The replay has found the log to reach as far as the state.</summary>
+    public void Opened()
+    {
+        lock (_lock)
+            _isReplaying = false;
+    }
+
+    /// <summary>The log has lost the events after this one, and goes on from there.</summary>
+    public void LostAfter(long sequenceNr)
+    {
+        lock (_lock)
+            _gapAfter = sequenceNr;
+    }
+
+    /// <summary>The state is flushed up to this event, and the log has deleted all events up to it.</summary>
+    public void Trimmed(long sequenceNr)
+    {
+        lock (_lock)
+        {
+            if (sequenceNr > _gapAfter)
+                _gapAfter = null;
+        }
     }
 
     /// <summary>The state has all events of the log.</summary>
@@ -75,6 +133,7 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
         lock (_lock)
         {
             _committed = (journal, sequenceNr);
+            _isSynced = false;
             if (isSynced)
                 _synced = _committed;
         }
@@ -85,21 +144,26 @@ internal sealed class JournalProgress(string table, Action<JournalPosition> foun
 
     /// <summary>Syncs the journal, and counts the commits so far as durable.</summary>
     /// <param name="sync">Returns false if the database may have lost commits before it was synced.</param>
-    public void Sync(Func<bool> sync)
+    /// <returns>Whether all that the state held before the call is durable.</returns>
+    public bool Sync(Func<bool> sync)
     {
-        ((string, long) Committed, int Openings) before;
+        ((string, long) Committed, int Openings, bool CoversState) before;
         lock (_lock)
-            before = (_committed, _openings);
+            before = (_committed, _openings, !_isReplaying && _gapAfter is null);
         if (!sync())
-            return;
+            return false;
         lock (_lock)
         {
-            if (before.Openings != _openings || _synced == before.Committed)
-                return;
+            if (before.Openings != _openings)
+                return false;
+            _isSynced = before.CoversState && _committed == before.Committed;
+            if (_synced == before.Committed)
+                return before.CoversState;
             _synced = before.Committed;
         }
 
         Advanced?.Invoke();
+        return before.CoversState;
     }
 
     private JournalPosition PositionOf(string journal, long sequenceNr) =>

@@ -7,10 +7,12 @@ namespace KvNode.Replica.Journaling;
 
 /// <summary>
 /// Bounds what <c>durability = async</c> can lose: it syncs the journal once per interval, unless nothing was
-/// committed. It blocks on the disk, so it has its own thread, and commits do not wait for it.
+/// committed, and at once for held answers. It blocks on the disk, so it has its own thread, and commits do not wait
+/// for it.
 /// </summary>
-/// <param name="sync">See <see cref="INodeStorage.SyncJournal"/>.</param>
-internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action sync, TimeSpan interval)
+/// <param name="trySync">Syncs the journal, and returns what <see cref="JournalProgress.Sync"/> does.</param>
+internal sealed class JournalSyncer(
+    NodeContext node, IEntryState state, Func<bool> trySync, HeldAnswers answers, TimeSpan interval)
     : UntypedActor, IWithTimers
 {
     public const string Name = "journal-syncer";
@@ -35,6 +37,12 @@ internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action 
         {
             Sync();
         }
+        else if (message is AnswerHeld)
+        {
+            // One sync releases many answers, whose messages then find nothing to do.
+            if (answers.Count > 0)
+                Sync();
+        }
         else if (message is FlushNow)
         {
             Sync();
@@ -48,28 +56,42 @@ internal sealed class JournalSyncer(NodeContext node, IEntryState state, Action 
 
     private void Sync()
     {
+        var held = answers.Count;
+        if (held > 0 || state.Mark != _synced)
+            answers.Release(held, _hasGivenUp ? "the journal cannot be synced" : TrySync());
+    }
+
+    /// <returns>Why some applied entries may not be durable; null if all are.</returns>
+    private string? TrySync()
+    {
         // A write is applied before it is acknowledged, so this checkpoint covers all acknowledgements so far.
         var checkpoint = state.Mark;
-        if (checkpoint == _synced || _hasGivenUp)
-            return;
         try
         {
-            sync();
-            (_synced, _isFailing) = (checkpoint, false);
+            var isDurable = trySync();
+            _isFailing = false;
+            if (!isDurable)
+                return JournalBarrier.NotDurable;
+            _synced = checkpoint;
+            return null;
         }
         catch (TableStoppedException e)
         {
             _hasGivenUp = true;
             _log.Error(e, ReplicaEvents.StateStopped, e.Message);
             node.Stop.Fail(e);
+            return e.Message;
         }
         catch (IOException e)
         {
             if (!_isFailing)
                 _log.Error(ReplicaEvents.JournalNotSynced, interval.TotalMilliseconds, e.Message);
             _isFailing = true;
+            return e.Message;
         }
     }
+
+    internal sealed record AnswerHeld;
 
     private sealed record SyncDue;
 }

@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvNode.Clock;
+using KvNode.Lifecycle;
 using KvNode.Storage;
 
 namespace KvNode.Replica.Restamping;
@@ -10,7 +11,7 @@ namespace KvNode.Replica.Restamping;
 /// </summary>
 /// <param name="partitions">Passes requests on to the partitions.</param>
 internal sealed class ProvisionalRestamper(
-    IEntryTable table, IActorRef partitions, HybridClock clock, ProvisionalWrites writes)
+    IEntryTable table, IActorRef partitions, HybridClock clock, ProvisionalWrites writes, IWriteBarrier barrier)
     : UntypedActor, IWithTimers
 {
     public const string Name = "lone-timer";
@@ -96,7 +97,7 @@ internal sealed class ProvisionalRestamper(
 
     private void End()
     {
-        clock.Provisional.Finish();
+        clock.Provisional.Finish(barrier);
         _log.Info(ReplicaEvents.WritesRestamped, _restamped);
         Context.Stop(Self);
     }

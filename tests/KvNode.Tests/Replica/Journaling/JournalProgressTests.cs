@@ -52,4 +52,21 @@ public sealed class JournalProgressTests
 
         Assert.Equal(new JournalPosition(2, 5), _progress.Durable);
     }
+
+    [Fact]
+    public void A_state_that_is_ahead_of_its_log_is_durable_only_after_a_trim_beyond_the_gap()
+    {
+        _progress.Opening();
+        Assert.False(_progress.Sync(() => true));
+        _progress.LostAfter(5);
+        _progress.Opened();
+        _progress.Trimmed(5);
+        Assert.False(_progress.Sync(() => true));
+
+        _progress.Trimmed(6);
+
+        Assert.False(_progress.IsSynced);
+        Assert.True(_progress.Sync(() => true));
+        Assert.True(_progress.IsSynced);
+    }
 }

@@ -15,6 +15,7 @@ public sealed class JournalSyncerTests() : ActorTest(StillTime)
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
     private readonly MemoryState _state = new();
+    private readonly HeldAnswers _answers = new();
     private Action? _duringSync;
     private int _syncs;
 
@@ -84,17 +85,47 @@ public sealed class JournalSyncerTests() : ActorTest(StillTime)
         Assert.Equal(1, _syncs);
     }
 
+    [Fact]
+    public void Held_answers_share_a_sync_and_one_that_comes_meanwhile_waits_for_the_next()
+    {
+        var syncer = Start();
+        _answers.Add("first", TestActor, null);
+        _answers.Add("second", TestActor, null);
+        _duringSync = () => _answers.Add("late", TestActor, null);
+
+        syncer.Tell(new JournalSyncer.AnswerHeld(), TestActor);
+
+        Assert.Equal(["first", "second"], ReceiveN(2));
+        Assert.Equal(1, _syncs);
+        Assert.Equal(1, _answers.Count);
+    }
+
+    [Fact]
+    public void A_held_answer_becomes_a_failure_if_the_sync_fails()
+    {
+        Start();
+        _answers.Add("stored", TestActor, null);
+        _duringSync = () => throw new EntryTableException("no server");
+
+        EventFilter.Error(contains: "cannot sync the journal").ExpectOne(() => SyncsOfTick());
+        _duringSync = null;
+
+        Assert.Equal("no server", ExpectMsg<ReplicaFailed>().Reason);
+    }
+
     private IActorRef Start()
     {
-        var (node, sync) = (TestNode.In(Sys), (Action)Sync);
-        var props = Props.Create(() => new JournalSyncer(node, _state, sync, Interval));
+        var node = TestNode.In(Sys);
+        var sync = Sync;
+        var props = Props.Create(() => new JournalSyncer(node, _state, sync, _answers, Interval));
         return ActorOfAsTestActorRef<JournalSyncer>(props);
     }
 
-    private void Sync()
+    private bool Sync()
     {
         _syncs++;
         _duringSync?.Invoke();
+        return true;
     }
 
     private void Commit() => _state.Apply([], _state.Mark.SequenceNr + 1);

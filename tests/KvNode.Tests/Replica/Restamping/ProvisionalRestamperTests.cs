@@ -1,6 +1,7 @@
 using Akka.TestKit;
 using KvMessages;
 using KvNode.Clock;
+using KvNode.Replica.Journaling;
 using KvNode.Replica.Restamping;
 using KvNode.Tests.Clock;
 
@@ -101,7 +102,8 @@ public sealed class ProvisionalRestamperTests : ActorTest
         var partitions = _partitions.Ref;
         var clock = _clock;
         var writes = _writes;
-        return Watch(Sys.ActorOf(Props.Create(() => new ProvisionalRestamper(table, partitions, clock, writes))));
+        return Watch(Sys.ActorOf(Props.Create(
+            () => new ProvisionalRestamper(table, partitions, clock, writes, JournalBarrier.OfSyncedCommits))));
     }
 
     private void Answer(params string[] keys)
