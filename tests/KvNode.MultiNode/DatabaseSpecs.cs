@@ -45,7 +45,7 @@ public sealed class DatabaseSpecs : IAsyncLifetime
     [InlineData(true)]
     public async Task A_database_that_is_rolled_back_under_a_running_node_stops_it_and_is_refilled(bool duringSave)
     {
-        NodeErrors.Expect(2801, 2803);
+        NodeErrors.Expect(2302, 2405, 2464, 2801, 2803);
         await Dump();
         var dumped = Node.HistoryOf().Serial;
         await Node.Fill(2 * Keys);

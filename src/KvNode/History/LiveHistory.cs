@@ -61,20 +61,38 @@ internal sealed class LiveHistory(
     /// <exception cref="IOException">It cannot be saved now.</exception>
     public bool TrySave()
     {
-        if (stores.IsTableRolledBack())
-            return false;
-        if (!stores.KeepsHistory || HistoryAt(_saved.Time).ToString() == _saved.Text)
-            return true;
+        bool isRolledBack;
+        FolderHistory? history;
         var now = Math.Max(_saved.Time, wallClock.GetUtcNow().ToUnixTimeMilliseconds());
-        var history = HistoryAt(now);
-        stores.Save(history);
-        detector.OnRunSaved();
+        try
+        {
+            isRolledBack = stores.IsTableRolledBack();
+        }
+        finally
+        {
+            // A database that fails may come back without its last events. The next start must know that they existed.
+            history = SaveInFolder(now);
+        }
+
+        if (isRolledBack || history is null)
+            return !isRolledBack;
         // If the copy has changed since it was checked, either the database was rolled back, or an earlier save that
         // was reported as failed has been committed after all.
         if (!stores.TrySaveCopy(history))
             return !stores.IsTableRolledBack();
         _saved = (history.ToString(), now);
         return true;
+    }
+
+    /// <returns>Null if the history has not changed.</returns>
+    private FolderHistory? SaveInFolder(long now)
+    {
+        if (!stores.KeepsHistory || HistoryAt(_saved.Time).ToString() == _saved.Text)
+            return null;
+        var history = HistoryAt(now);
+        stores.Save(history);
+        detector.OnRunSaved();
+        return history;
     }
 
     private FolderHistory HistoryAt(long time)

@@ -96,7 +96,7 @@ internal sealed class FileMigration(
 
     private async Task<long> CopyEventsAsync(Format2Table table, IEntryWriter writer, Config node)
     {
-        var system = Format2System.Start(node);
+        var system = Format2System.Start(node, fence: null);
         try
         {
             var journals = new Format2Journals(system, table.Id, _files.Entries, table.Marks);

@@ -1,6 +1,7 @@
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using KvNode.Storage.Journals;
+using KvNode.Storage.Postgres;
 using Microsoft.Data.Sqlite;
 
 namespace KvNode.Migration;
@@ -28,7 +29,8 @@ internal static class Format2System
     }
 
     /// <param name="node">The configuration of the node's own system.</param>
-    public static ActorSystem Start(Config node)
+    /// <param name="fence">The lock on the node's schema. It keeps trims from a server that has lost a flush.</param>
+    public static ActorSystem Start(Config node, PostgresLock? fence)
     {
         var journal = node.GetConfig(JournalSetup.Plugin);
         var (provider, connection) = (journal.GetString("provider-name"), journal.GetString("connection-string"));
@@ -59,7 +61,7 @@ internal static class Format2System
             }
             """).WithFallback(node);
         var setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(config));
-        var system = ActorSystem.Create("takeover", JournalSetup.AddTo(setup, config, isSynced: true, schema: null));
+        var system = ActorSystem.Create("takeover", JournalSetup.AddTo(setup, config, isSynced: true, fence));
         JournalSetup.CloseWith(system);
         return system;
     }

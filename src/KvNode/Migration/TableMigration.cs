@@ -1,6 +1,8 @@
 using Akka.Event;
 using KvNode.Files;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
+using KvNode.Storage.Postgres;
 
 namespace KvNode.Migration;
 
@@ -29,7 +31,8 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
     /// reads the journals, so that they are not opened twice.</param>
     private async Task<IEntryTable> MoveAsync(bool isForeign)
     {
-        var journals = isForeign ? system : Format2System.Start(system.Settings.Config);
+        var fence = (JournalSetup.DatabaseOf(system) as PostgresJournalDatabase)?.SchemaLock;
+        var journals = isForeign ? system : Format2System.Start(system.Settings.Config, fence);
         try
         {
             using var writer = table.OpenWriter();

@@ -55,7 +55,7 @@ internal static class StorageEvents
     public const string SchemaLockRegained = "regained the lock on the PostgreSQL schema";
 
     [LogEvent(2464)]
-    public const string SchemaTaken = "stopping the node, which no longer owns its PostgreSQL schema: {reason}";
+    public const string SchemaUnusable = "stopping the node, which can no longer use its PostgreSQL schema: {reason}";
 
     [LogEvent(2471)]
     public const string FewDescriptors =

@@ -28,6 +28,15 @@ public sealed class PostgresMigrationTests : IDisposable
             CONSTRAINT "PK_snapshot" PRIMARY KEY (persistence_id, sequence_number))
         """;
 
+    /// <summary>Only a connection that the schema's lock has admitted is checked for a lost flush.</summary>
+    private const string RequireLock =
+        """
+        CREATE FUNCTION require_lock() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            ASSERT EXISTS (SELECT FROM pg_locks WHERE locktype = 'advisory' AND pid = pg_backend_pid()), 'no lock';
+            RETURN NULL;
+        END $$
+        """;
+
     private readonly string _data = Directory.CreateTempSubdirectory("kv-migration-").FullName;
     private readonly PostgresTableSettings _database = new(PostgresServer.Shared.ConnectionString, "released");
 
@@ -69,6 +78,8 @@ public sealed class PostgresMigrationTests : IDisposable
         using var session = new PostgresSession(_database);
         session.Execute(Journal);
         session.Execute(Snapshot);
+        session.Execute(RequireLock);
+        session.Execute("CREATE TRIGGER fenced BEFORE UPDATE OR DELETE ON journal EXECUTE FUNCTION require_lock()");
         Copy("journal", "'DEFAULT', created, quote(deleted || ''), quote(persistence_id), sequence_number, "
             + $"{Bytes("message")}, quote(tags), quote(manifest), quote(identifier), quote(writer_uuid)");
         Copy("snapshot", "quote(persistence_id), sequence_number, created, "

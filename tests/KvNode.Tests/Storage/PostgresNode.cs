@@ -1,4 +1,5 @@
 using System.Net;
+using KvNode.Replica.Journaling;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -38,6 +39,9 @@ internal sealed class PostgresNode : IAsyncDisposable
     }
 
     public Task Put(string key) => Eventually.Holds(() => TryPut(key), $"'{key}' is acknowledged");
+
+    public Task Flush(string actor = Journal.Name) =>
+        Host.System.ActorSelection($"/user/{actor}").Ask<FlushDone>(new FlushNow(), Eventually.Patience);
 
     public async Task Has(params string[] keys)
     {

@@ -28,7 +28,7 @@ public sealed class CoreTests
         "Withdrawal", "Sightings", "Observations",
         "ReadWindow", "PrefixPage", "TransferPolling", "HintTurns", "StorageSizes",
         "ProbeSchedule", "ProbeEcho", "CommitReports", "Rivalries", "RecentKeys", "ForwardRules", "Arrivals",
-        "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency",
+        "JournalRules", "WriteGroups", "GossipRules", "PlainRead", "OwnLatency", "CommitSerials",
         "PlainWrite", "ConditionalWrite", "BallotSeries", "Ballot", "Observation", "Counter", "Sums", "Precheck",
         "Claim", "SnapshotChoice", "SnapshotManifest", "SnapshotPart", "SnapshotRetention", "RecentRefusals",
         "SpaceSaving", "Ranking", "TopReport", "WindowSize", "FlowQueue",

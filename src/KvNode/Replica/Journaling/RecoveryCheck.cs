@@ -39,8 +39,8 @@ internal sealed class RecoveryCheck(JournalMark checkpoint, string place)
     public bool IsWhole(long sequenceNr) =>
         _last == JournalMark.Unknown || (sequenceNr <= _last ? sequenceNr == _last : throw Lost(sequenceNr));
 
-    /// <summary>The error for a journal that ends before the state does.</summary>
-    public EntryTableException TooOld(long sequenceNr) => new(
+    /// <summary>The error for a journal that ends before the state does. Reading it again would not help.</summary>
+    public TableStoppedException TooOld(long sequenceNr) => new(
         $"the journal was lost or is an older copy: it ends with event {sequenceNr}, but {place} has events up to "
         + $"{_last}. {Cure}");
 

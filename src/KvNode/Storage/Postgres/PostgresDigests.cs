@@ -55,9 +55,9 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         "INSERT INTO meta VALUES ('index', encode($1, 'hex')) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
         Value(next?.Utf8 ?? default));
 
-    public IReadOnlyList<TreeBranch> ReadBranches() => link.Run(static session =>
+    /// <remarks>It commits, because no fold repeats a failed write that turns out to have landed.</remarks>
+    public IReadOnlyList<TreeBranch> ReadBranches() => link.Commit(static session =>
     {
-        using var transaction = session.Begin();
         // Wait for the write of a lost connection, which may yet commit.
         session.Execute("LOCK TABLE entry_branch IN SHARE MODE");
         using var command = session.Command("SELECT number, stored FROM entry_branch");

@@ -29,6 +29,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         """;
 
     private readonly PostgresSession _session;
+    private readonly PostgresPrimary? _primary;
     private readonly Action<TableSize> _publish;
 
     /// <summary>The server's <c>synchronous_commit</c> level for durable commits; it may include standbys.</summary>
@@ -38,6 +39,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
     public PostgresEntryWriter(PostgresTableSettings settings, Action<TableSize> publish)
     {
         _publish = publish;
+        _primary = settings.Primary;
         _session = ToWrite(settings);
         try
         {
@@ -55,7 +57,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
         }
     }
 
-    public void Mark(IReadOnlyList<FlushMark> checkpoints) => PostgresFailure.Wrap(_session.Place, () =>
+    public void Mark(IReadOnlyList<FlushMark> checkpoints) => InTransaction(() =>
     {
         using var command = _session.Command(
             """
@@ -65,42 +67,48 @@ internal sealed class PostgresEntryWriter : IEntryWriter
             Column([.. checkpoints.Select(checkpoint => checkpoint.Partition)], NpgsqlDbType.Integer),
             Column([.. checkpoints.Select(checkpoint => checkpoint.SequenceNr)], NpgsqlDbType.Bigint),
             Column([.. checkpoints.Select(checkpoint => (long)checkpoint.Ceiling.Value)], NpgsqlDbType.Bigint));
-        return command.ExecuteNonQuery();
+        command.ExecuteNonQuery();
     });
 
-    public void Merge(IReadOnlyList<Entry> entries) => PostgresFailure.Wrap(_session.Place, () =>
+    public void Merge(IReadOnlyList<Entry> entries) => InTransaction(() =>
     {
-        using var transaction = _session.Begin();
         var rows = new PostgresColumns(entries);
         var written = Write(InsertNewer, rows);
         if (written < entries.Count && FindWinners(entries, rows) is { Count: > 0 } winners)
             Write(Insert, new PostgresColumns(winners));
-        transaction.Commit();
-        return true;
     });
 
-    public void Purge(IReadOnlyList<Key> keys) => PostgresFailure.Wrap(_session.Place, () =>
+    public void Purge(IReadOnlyList<Key> keys) => InTransaction(() =>
     {
         using var command = _session.Command(
             "DELETE FROM entry WHERE key = ANY($1)",
             Column([.. keys.Select(key => key.Utf8.ToArray())], NpgsqlDbType.Bytea));
-        return command.ExecuteNonQuery();
+        command.ExecuteNonQuery();
     });
 
     /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
     public void Sync() => PostgresFailure.Wrap(_session.Place, () =>
     {
-        using var transaction = _session.Begin();
-        _session.Execute($"SET LOCAL synchronous_commit = {_durable}");
-        _session.Execute("UPDATE meta SET value = value::bigint + 1 WHERE name = 'syncs'");
-        transaction.Commit();
-        if (_session.IsLeftBehind)
-            throw new EntryTableException($"{_session.Place} has moved to another server. The flush will be retried");
+        var commit = new PostgresCommit(_session, _primary);
+        commit.Prepare(session => session.Text($"SET LOCAL synchronous_commit = {_durable}"));
+        commit.Complete();
         _publish(PostgresSchema.Measure(_session));
         return true;
     });
 
     public void Dispose() => _session.Dispose();
+
+    /// <summary>
+    /// COMMIT is sent only once the statements are answered, so a statement that arrives after its timeout is rolled
+    /// back. If the COMMIT is late, its rows stay locked, and the repeated flush, which writes the same rows, waits.
+    /// </summary>
+    private void InTransaction(Action write) => PostgresFailure.Wrap(_session.Place, () =>
+    {
+        using var transaction = _session.Begin();
+        write();
+        transaction.Commit();
+        return true;
+    });
 
     private int Write(string sql, PostgresColumns rows)
     {

@@ -9,6 +9,9 @@ namespace KvNode.Storage.Postgres;
 /// </summary>
 internal static class PostgresIndexSchema
 {
+    private static readonly string[] Empty =
+        ["TRUNCATE entry_branch, entry_stamp", "DELETE FROM meta WHERE name = 'index'"];
+
     /// <summary>Creates the tables if either is missing.</summary>
     /// <returns>False if the role may not do that.</returns>
     public static bool TryCreate(PostgresSession session)
@@ -20,7 +23,7 @@ internal static class PostgresIndexSchema
             using var transaction = session.Begin();
             session.Execute(Table("entry_stamp", "place BYTEA", DigestRow.Size));
             session.Execute(Table("entry_branch", "number INTEGER", TreeBranch.Size));
-            Empty(session);
+            Array.ForEach(Empty, session.Execute);
             transaction.Commit();
             return true;
         }
@@ -33,20 +36,8 @@ internal static class PostgresIndexSchema
     /// <summary>Discards the index, so that it is built anew.</summary>
     public static void Reset(PostgresTableSettings settings)
     {
-        using var session = PostgresSession.ToWrite(settings);
-        PostgresFailure.Wrap(session.Place, () =>
-        {
-            using var transaction = session.Begin();
-            Empty(session);
-            transaction.Commit();
-            return true;
-        });
-    }
-
-    private static void Empty(PostgresSession session)
-    {
-        session.Execute("TRUNCATE entry_branch, entry_stamp");
-        session.Execute("DELETE FROM meta WHERE name = 'index'");
+        using var link = new PostgresLink(settings);
+        link.Commit(Empty);
     }
 
     /// <summary>An update that finds room in its row's page leaves the index alone, which halves its cost.</summary>

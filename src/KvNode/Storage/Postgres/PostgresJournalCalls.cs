@@ -16,14 +16,18 @@ internal sealed class PostgresJournalCalls(
     PostgresJournalDatabase database, JournalTableConfig tables, TaskScheduler actor)
 {
     private readonly string _endQuery = EndQueryOf(tables);
+    private readonly string _settle = SettleStatementOf(tables);
 
     /// <summary>Begins a recovery, which accepts any end and compares it with the state.</summary>
     public async Task<long> ReadEndAsync(string journal, Func<Task<long>> read, CancellationToken cancellation)
     {
         database.End = null;
         var sequenceNr = await RunAsync(read, cancellation);
-        if (sequenceNr > 0)
-            database.End = new PostgresJournalEnd(_endQuery, journal, sequenceNr);
+        if (sequenceNr == 0)
+            return 0;
+        var end = new PostgresJournalEnd(_endQuery, journal, sequenceNr);
+        database.End = end;
+        await RunAsync(() => database.ExecuteAsync(_settle, end, cancellation), cancellation);
         return sequenceNr;
     }
 
@@ -88,11 +92,29 @@ internal sealed class PostgresJournalCalls(
     /// <summary>A trim keeps the journal's last row.</summary>
     private static string EndQueryOf(JournalTableConfig tables)
     {
-        var (table, columns) = (tables.EventJournalTable, tables.EventJournalTable.ColumnNames);
-        var schema = tables.SchemaName is { Length: > 0 } name ? $"{Quoted(name)}." : "";
+        var columns = tables.EventJournalTable.ColumnNames;
         return $"""
-            SELECT coalesce(max({Quoted(columns.SequenceNumber)}), 0) >= $2 FROM {schema}{Quoted(table.Name)}
+            SELECT coalesce(max({Quoted(columns.SequenceNumber)}), 0) >= $2 FROM {NameOf(tables)}
             WHERE {Quoted(columns.PersistenceId)} = $1
             """;
     }
+
+    /// <summary>
+    /// Rewrites the journal's first and last rows as they are. Reads will show whatever is replayed, but the last event
+    /// may have timed out while it waited for a standby: this commit waits until the standby has it. The first row is
+    /// locked by a trim whose COMMIT is late, and which would otherwise take events out of the middle of the replay.
+    /// </summary>
+    private static string SettleStatementOf(JournalTableConfig tables)
+    {
+        var columns = tables.EventJournalTable.ColumnNames;
+        var number = Quoted(columns.SequenceNumber);
+        var isOfJournal = $"{Quoted(columns.PersistenceId)} = $1";
+        return $"""
+            UPDATE {NameOf(tables)} SET {Quoted(columns.Deleted)} = {Quoted(columns.Deleted)}
+            WHERE {isOfJournal} AND {number} IN ((SELECT min({number}) FROM {NameOf(tables)} WHERE {isOfJournal}), $2)
+            """;
+    }
+
+    private static string NameOf(JournalTableConfig tables) =>
+        (tables.SchemaName is { Length: > 0 } name ? $"{Quoted(name)}." : "") + Quoted(tables.EventJournalTable.Name);
 }

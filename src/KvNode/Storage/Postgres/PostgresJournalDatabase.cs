@@ -19,7 +19,8 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     public PostgresJournalDatabase(string provider, string connection, bool isSynced, PostgresLock? schema)
     {
         (_schema, _isSynced) = (schema, isSynced || schema is null);
-        _pool = new PostgresJournalPool(connection, schema?.Settings.Primary ?? new PostgresPrimary(), Prepare);
+        var primary = schema?.Settings.Primary ?? new PostgresPrimary(meta: null);
+        _pool = new PostgresJournalPool(connection, primary, Prepare);
         var dialect = provider == ProviderName.PostgreSQL15
             ? new PostgresJournalProvider()
             : DataConnection.GetDataProvider(provider, connection)
@@ -29,6 +30,9 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     }
 
     public DataOptions Options { get; }
+
+    /// <summary>Null if the node has only its journal in this database.</summary>
+    public PostgresLock? SchemaLock => _schema;
 
     /// <summary>Each new connection checks that the server has this event. Null while it is unknown.</summary>
     public PostgresJournalEnd? End
@@ -45,6 +49,15 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
 
     public bool HasAllCommits() =>
         _schema is null || End is not { } end || _schema.Run(session => end.IsIn(session.Connection));
+
+    /// <summary>Runs a statement about the journal <c>$1</c> and its last event <c>$2</c>.</summary>
+    public async Task<int> ExecuteAsync(string sql, PostgresJournalEnd end, CancellationToken cancellation)
+    {
+        await using var connection = _pool.CreateConnection();
+        await connection.OpenAsync(cancellation);
+        await using var command = end.Command(sql, connection);
+        return await command.ExecuteNonQueryAsync(cancellation);
+    }
 
     /// <summary>Closes the pool's connections. Whatever has made one fail probably affects the others too.</summary>
     public void Disconnect() => _pool.Clear();

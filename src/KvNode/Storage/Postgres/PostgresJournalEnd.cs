@@ -11,9 +11,12 @@ internal sealed record PostgresJournalEnd(string Query, string Journal, long Seq
 {
     public bool IsIn(NpgsqlConnection connection)
     {
-        using var command = new NpgsqlCommand(Query, connection);
-        command.Parameters.Add(new NpgsqlParameter { Value = Journal });
-        command.Parameters.Add(PostgresSession.Value(SequenceNr));
+        using var command = Command(Query, connection);
         return (bool)command.ExecuteScalar()!;
     }
+
+    public NpgsqlCommand Command(string sql, NpgsqlConnection connection) => new(sql, connection)
+    {
+        Parameters = { new NpgsqlParameter { Value = Journal }, PostgresSession.Value(SequenceNr) },
+    };
 }

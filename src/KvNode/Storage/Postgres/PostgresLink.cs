@@ -19,7 +19,7 @@ internal sealed class PostgresLink(PostgresTableSettings settings, Action<Postgr
     /// <exception cref="EntryTableException">The database cannot be reached, or refuses the user.</exception>
     public void Open() => Run(static _ => true);
 
-    /// <param name="work">Must be safe to run twice, even if the server has completed it the first time.</param>
+    /// <param name="work">May run twice, and reach the server at any later time, so it must change no table.</param>
     /// <exception cref="EntryTableException">The work has failed.</exception>
     public T Run<T>(Func<PostgresSession, T> work)
     {
@@ -41,7 +41,7 @@ internal sealed class PostgresLink(PostgresTableSettings settings, Action<Postgr
     }
 
     /// <summary>
-    /// Runs the work in a transaction, and commits in a second step that is never repeated. So the work takes effect at
+    /// Runs the work in a <see cref="PostgresCommit"/>, whose last step is never repeated. So the work takes effect at
     /// most once, and a statement that is delayed past its timeout changes nothing.
     /// </summary>
     /// <exception cref="EntryTableException">The work has failed, but may still have been committed.</exception>
@@ -50,15 +50,25 @@ internal sealed class PostgresLink(PostgresTableSettings settings, Action<Postgr
         lock (_gate)
         {
             // A failure closes the connection, and with it the transaction.
-            var (transaction, result) = Run(session => (session.Begin(), work(session)));
+            var (prepared, result) = Run(session =>
+            {
+                var commit = new PostgresCommit(session, settings.Primary);
+                return (commit, commit.Prepare(work));
+            });
             return RunOnce(_ =>
             {
-                using (transaction)
-                    transaction.Commit();
+                prepared.Complete();
                 return result;
             });
         }
     }
+
+    /// <inheritdoc cref="Commit{T}"/>
+    public void Commit(params string[] statements) => Commit(session =>
+    {
+        Array.ForEach(statements, session.Execute);
+        return true;
+    });
 
     public void Dispose()
     {

@@ -13,7 +13,7 @@ namespace KvNode.Storage.Postgres;
 /// <item>Each connection that writes first takes the lock shared, and then checks the token.</item>
 /// </list>
 /// So the token cannot change while such a connection is open, and after a change the former owner cannot open one.
-/// Commits pay nothing for this.
+/// Nor can a statement of an earlier run land after a start, which waits for the end of that statement's connection.
 /// </remarks>
 internal sealed class PostgresLock : IDisposable
 {
@@ -24,7 +24,7 @@ internal sealed class PostgresLock : IDisposable
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private readonly string _token = RandomNumberGenerator.GetHexString(TokenLength);
-    private readonly PostgresPrimary _primary = new();
+    private readonly PostgresPrimary _primary;
     private readonly string _meta;
     private readonly string _place;
     private readonly TimeSpan _timeout;
@@ -42,8 +42,10 @@ internal sealed class PostgresLock : IDisposable
     /// holder.</param>
     public PostgresLock(PostgresTableSettings settings, TimeSpan timeout)
     {
-        (Settings, _timeout) = (settings with { Primary = _primary }, timeout);
         _meta = $"{PostgresSession.Quoted(settings.Schema)}.meta";
+        _primary = new PostgresPrimary(_meta);
+        Settings = settings with { Primary = _primary };
+        _timeout = timeout;
         _place = PostgresSession.PlaceOf(settings);
         _link = new PostgresLink(Settings, session =>
         {
@@ -77,15 +79,18 @@ internal sealed class PostgresLock : IDisposable
 
     /// <summary>Makes this node the owner, which fences the former one off. Called after <see cref="Take"/>.</summary>
     /// <exception cref="EntryTableException">The server refuses the write, or the lock is lost again.</exception>
-    public void Claim() => _link.Run(session =>
+    public void Claim()
     {
-        session.Execute(
+        _link.Commit(
             $"INSERT INTO meta VALUES ('owner', '{_token}') ON CONFLICT (name) DO UPDATE SET value = excluded.value");
-        // A session's own locks never conflict.
-        Call(session.Connection, "pg_try_advisory_lock_shared");
-        Call(session.Connection, "pg_advisory_unlock");
-        return _isOwner = true;
-    });
+        _link.Run(session =>
+        {
+            // A session's own locks never conflict.
+            Call(session.Connection, "pg_try_advisory_lock_shared");
+            Call(session.Connection, "pg_advisory_unlock");
+            return _isOwner = true;
+        });
+    }
 
     /// <summary>Lets a new connection write for as long as it stays open.</summary>
     /// <exception cref="TableStoppedException">Another node has taken the schema.</exception>
@@ -115,12 +120,11 @@ internal sealed class PostgresLock : IDisposable
 
     /// <summary>Makes one synchronous commit. The server has one log, so this syncs all earlier commits too.</summary>
     /// <inheritdoc cref="Admit" path="/exception"/>
-    public void Sync() => Run(static session =>
+    public void Sync()
     {
-        // The server does not wait for the commit of a transaction that has written nothing.
-        session.Execute("UPDATE meta SET value = value WHERE name = 'owner'");
-        return true;
-    });
+        ThrowUnlessOwner();
+        _link.Commit();
+    }
 
     /// <summary>Names the server's settings that let a loss of power take synced commits; empty if none does.</summary>
     /// <inheritdoc cref="Admit" path="/exception"/>

@@ -5,7 +5,8 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// Takes the schema's lock again after a restart of the server, also while the node is idle, and ends the node if
-/// another one was faster: its reads would be stale. It also warns of server settings that defeat durability.
+/// another one was faster or the database has lost commits: its reads would be stale. It also warns of server settings
+/// that defeat durability.
 /// </summary>
 internal sealed class PostgresMonitor(NodeContext node, PostgresLock schema) : UntypedActor, IWithTimers
 {
@@ -38,7 +39,7 @@ internal sealed class PostgresMonitor(NodeContext node, PostgresLock schema) : U
         }
         catch (TableStoppedException e)
         {
-            _log.Error(e, StorageEvents.SchemaTaken, e.Message);
+            _log.Error(e, StorageEvents.SchemaUnusable, e.Message);
             node.Stop.Fail(e);
             return;
         }

@@ -103,10 +103,8 @@ internal static class PostgresSchema
     /// <summary>Changes no table, so open connections and their prepared statements go on.</summary>
     private static void Raise(PostgresTableSettings settings, string format)
     {
-        using var session = PostgresSession.ToWrite(settings);
-        using var command = session.Command(
-            $"UPDATE meta SET value = '{format}' WHERE name = 'format' AND value < '{format}'");
-        PostgresFailure.Wrap(session.Place, command.ExecuteNonQuery);
+        using var link = new PostgresLink(settings);
+        link.Commit($"UPDATE meta SET value = '{format}' WHERE name = 'format' AND value < '{format}'");
     }
 
     private static void Create(PostgresSession session, string schema)

@@ -101,8 +101,9 @@ public sealed class PostgresLinkTests : IDisposable
 
         Assert.Throws<EntryTableException>(() => link.Commit(session =>
         {
-            session.Execute("DELETE FROM entry");
-            Disconnect();
+            // The query of such a cursor runs at the COMMIT.
+            session.Execute(
+                "DECLARE ending CURSOR WITH HOLD FOR SELECT pg_terminate_backend(pg_backend_pid()), pg_sleep(600)");
             return ++runs;
         }));
 

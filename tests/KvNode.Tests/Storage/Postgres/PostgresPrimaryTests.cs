@@ -88,8 +88,8 @@ public sealed class PostgresPrimaryTests : IDisposable
     {
         // Nothing times out.
         Open($"{_address.ConnectionString};Command Timeout=0");
-        var second = Own(_first.StartStandby());
         var (reader, journal, writer) = (Own(_table.OpenReader()), Journal(), Own(_table.OpenWriter()));
+        var second = Own(_first.StartStandby());
         Assert.Equal(_first.Port, PortOf(journal));
         var vacuum = await StartBlockedVacuum();
 
@@ -123,6 +123,57 @@ public sealed class PostgresPrimaryTests : IDisposable
         var found = await Task.Run(() => (Find(Own(_table.OpenReader())), PortOf(Journal())))
             .WaitAsync(Eventually.Patience);
         Assert.Equal((Newer, second.Port), found);
+    }
+
+    [Theory]
+    [InlineData("flush")]
+    [InlineData("index")]
+    [InlineData("trees")]
+    [InlineData("history")]
+    [InlineData("format")]
+    [InlineData("sync")]
+    [InlineData("claim")]
+    public void A_new_primary_that_lacks_one_commit_is_refused_for_good(string lost)
+    {
+        var digests = _table.OpenDigests();
+        var second = Own(_first.StartStandby());
+        Action commit = lost switch
+        {
+            "flush" => () => Write(Newer),
+            "index" => () => digests.WritePosition(null),
+            "trees" => () => digests.ReadBranches(),
+            "history" => () => Own(new PostgresHistory(_lock)).TryReplace(null, "first"),
+            "format" => () => PostgresSchema.AllowTags(_lock.Settings),
+            "sync" => _lock.Sync,
+            _ => () => Open(_address.ConnectionString),
+        };
+        commit();
+        var kept = Own(_table.OpenReader());
+
+        second.Promote();
+        _address.LeadTo(second);
+
+        Action[] uses =
+            [() => _table.OpenReader(), () => Find(kept), () => PortOf(Journal()), () => Write(Newer), _lock.Renew];
+        Assert.All(uses, use => Assert.Contains("lost commits", Assert.Throws<TableStoppedException>(use).Message));
+        _address.LeadTo(_first);
+        Assert.Throws<TableStoppedException>(_lock.Renew);
+    }
+
+    [Fact]
+    public void A_commit_that_the_former_primary_confirms_after_the_move_fails()
+    {
+        var second = Own(_first.StartStandby());
+        var commit = new PostgresCommit(Own(new PostgresSession(_lock.Settings)), _lock.Settings.Primary);
+        commit.Prepare(session => session.Text("DELETE FROM entry"));
+        second.Promote();
+        _address.LeadTo(second);
+        var reader = Own(_table.OpenReader());
+
+        Assert.Contains("moved to another server", Assert.Throws<EntryTableException>(commit.Complete).Message);
+
+        _lock.Renew();
+        Assert.Equal(Older, Find(reader));
     }
 
     [Fact]

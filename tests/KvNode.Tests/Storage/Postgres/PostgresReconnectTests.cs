@@ -33,7 +33,7 @@ public sealed class PostgresReconnectTests : IDisposable
             await Serves(node, "before");
             // An asynchronous journal would otherwise still be synced while the server is down.
             if (durability == "async")
-                await Flush(node, JournalSyncer.Name);
+                await node.Flush(JournalSyncer.Name);
 
             _server.Restart();
 
@@ -57,7 +57,7 @@ public sealed class PostgresReconnectTests : IDisposable
         await Serves(node, "after");
 
         NamedConnections.End(Settings);
-        await Flush(node, Journal.Name);
+        await node.Flush();
         Assert.Equal("1", Sql("SELECT count(*) FROM journal"));
         await Serves(node, "trimmed");
     }
@@ -95,6 +95,27 @@ public sealed class PostgresReconnectTests : IDisposable
         await Eventually.Holds(() => node.Log.Contains("from a commit that it did not confirm"), "the node says why");
         Assert.Equal("1", Sql($"SELECT count(*) FROM journal WHERE position('{key}'::bytea IN message) > 0"));
         await node.Has("first", key, "last");
+    }
+
+    /// <summary>A failover could still lose the write, and a later read would then go back.</summary>
+    [Fact]
+    public async Task A_failed_write_is_not_read_before_a_synchronous_standby_has_it()
+    {
+        const string waiting = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
+        NodeErrors.Expect(2302);
+        await using var node = await Start(Connection, "kv.peers.history-interval=1h");
+        await node.Put("first");
+        RequireStandby("absent");
+        var attempts = 0;
+        await Eventually.Holds(async () => !await PutAndTerminate(node, $"doubt{++attempts}"), "a write fails");
+
+        await Eventually.Holds(() => Sql(waiting) != "0", "the reopened journal waits for the standby");
+        var status = await node.StatusOf($"?id=doubt{attempts}");
+        RequireStandby("");
+
+        Assert.Equal(HttpStatusCode.NotFound, status);
+        await node.Put("last");
+        await node.Has($"doubt{attempts}");
     }
 
     [Fact]
@@ -158,9 +179,6 @@ public sealed class PostgresReconnectTests : IDisposable
         Assert.Equal(HttpStatusCode.NotFound, await node.StatusOf($"?id=absent-{key}"));
         Assert.Equal(HttpStatusCode.OK, await node.StatusOf("keys?limit=5"));
     }
-
-    private static Task<FlushDone> Flush(PostgresNode node, string actor) =>
-        node.Host.System.ActorSelection($"/user/{actor}").Ask<FlushDone>(new FlushNow(), Eventually.Patience);
 
     /// <summary>A backend that waits for a standby has committed already, and ends without saying so.</summary>
     private async Task<bool> PutAndTerminate(PostgresNode node, string key)
