@@ -6,4 +6,10 @@ namespace KvMessages.Repair;
 public sealed record RepairReplica(Entry Entry, Version Settled) : ReplicaRequest
 {
     public override Key Key => Entry.Key;
+
+    /// <summary>
+    /// An owner was not compared, and may hold something newer. So may a damaged row, which must then stay: it fails
+    /// the reads that an older entry would answer wrongly. Earlier releases neither write nor read this.
+    /// </summary>
+    internal bool MayBeStale { get; init; }
 }

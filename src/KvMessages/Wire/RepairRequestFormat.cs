@@ -11,6 +11,7 @@ internal static class RepairRequestFormat
         var proto = new Proto.RepairReplica
         {
             Settled = repair.Settled.Value,
+            MayBeStale = repair.MayBeStale,
             Ring = repair.Ring,
         };
         if (repair.Trace is { } trace)
@@ -23,6 +24,7 @@ internal static class RepairRequestFormat
     public static RepairReplica Read(Proto.RepairReplica proto, List<Entry> entries, TimeSpan now) => new(
         Valid.Entry(entries, nameof(RepairReplica)), new Version(proto.Settled))
     {
+        MayBeStale = proto.MayBeStale,
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
         Trace = proto.HasTrace ? proto.Trace : null,

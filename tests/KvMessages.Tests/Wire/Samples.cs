@@ -112,6 +112,7 @@ internal static class Samples
         ["Superseded.promised"] = new Superseded(Ballot, MayHaveBeenShown: true) { IsPromised = true },
         ["Superseded.overwritten"] = new Superseded(Version) { IsOverwritten = true },
         ["RepairReplica"] = new RepairReplica(Value, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
+        ["RepairReplica.stale"] = new RepairReplica(Tombstone, Version.None) { MayBeStale = true },
         ["RepairReplica.unsettled"] = new RepairReplica(Tombstone, Version.None),
         ["PurgeReplica"] = new PurgeReplica(Key, Version) { Ring = Ring, Deadline = Soon, Trace = Trace },
         ["ReadRoots"] = new ReadRoots([255, 0, 7]) { Ring = Ring, Deadline = Soon },

@@ -207,6 +207,7 @@ public sealed class NarrowingTests : ActorTest
             TestNode.In(Sys), new RepairSettings { NarrowFrom = narrowFrom }, _stage.Replication, new MemoryState(),
             new GcWatermarks(store: null, 0, _stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
         var throttle = new Throttle(long.MaxValue, 1, repair.Node);
-        return new PartitionExchange(repair, new Caller(repair, repair.Ring), throttle).RunAsync(0, participants);
+        return new PartitionExchange(repair, new Caller(repair, repair.Ring), throttle)
+            .RunAsync(0, participants, lacksOwner: false);
     }
 }

@@ -8,14 +8,16 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
     /// <summary>Entries that were written to a replica.</summary>
     public long Copied { get; private set; }
 
+    /// <param name="mayBeStale">See <see cref="RepairReplica.MayBeStale"/>.</param>
     /// <returns>The bytes that were copied.</returns>
     /// <exception cref="RepairException">Any part of the work may have been done.</exception>
-    public async Task<long> RunAsync(List<KeyRepair> batch)
+    public async Task<long> RunAsync(List<KeyRepair> batch, bool mayBeStale)
     {
         var read = await ReadAsync(batch.FindAll(key => key.Receivers.Length > 0));
         // Superseded is a success too: the receiver has something newer by now.
         var written = await caller.AskAsync<ReplicaReply>(read.SelectMany(one => one.Key.Receivers.Select(
-            each => new RepairCall(each.Node, new RepairReplica(one.Entry, each.Summary.Mark.Settled)))));
+            each => new RepairCall(
+                each.Node, new RepairReplica(one.Entry, each.Summary.Mark.Settled) { MayBeStale = mayBeStale }))));
         var bytes = read.Sum(
             one => (long)one.Key.Receivers.Length * (one.Entry.Key.Utf8.Length + one.Entry.Value.Length));
         Copied += written.Length;

@@ -28,6 +28,9 @@ internal sealed class ExchangeRules
 
     public Participant[] Participants { get; }
 
+    /// <summary>Whether copies that count in quorums are repaired without one of the owners.</summary>
+    public bool LacksOwner { get; init; }
+
     /// <summary>
     /// The highest settled version of a whole owner. That owner is sound, so the invariant has a witness. Without a
     /// whole owner no entry is old, and no key counts as deleted.

@@ -17,12 +17,13 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
     /// <summary>How many overlapping runs share the limits of a batch.</summary>
     public int Overlap { get; init; } = 1;
 
+    /// <param name="lacksOwner">See <see cref="ExchangeRules.LacksOwner"/>.</param>
     /// <exception cref="RepairException">The targets may still lack entries.</exception>
-    public async Task RunAsync(int partition, Participant[] participants)
+    public async Task RunAsync(int partition, Participant[] participants, bool lacksOwner)
     {
         // An empty copy has nothing to give. An owner's still shows what was deleted.
         participants = [.. participants.Where(each => each.IsOwner || each.Summary.Root.Hash != 0 || IsSubject(each))];
-        var rules = new ExchangeRules(participants);
+        var rules = new ExchangeRules(participants) { LacksOwner = lacksOwner };
         if (!rules.Differ(Array.ConvertAll(participants, participant => participant.Summary.Root.Hash)))
             return;
         var narrowing = new Narrowing(rules, repair.Settings.NarrowFrom);
@@ -71,7 +72,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
 
             await throttle.PayAsync(pages.Sum(page => page.Entries.Sum(Throttle.SizeOf)));
             foreach (var batch in Batches(merge.Take().Select(rules.Judge).OfType<KeyRepair>()))
-                await throttle.PayAsync(await Copier.RunAsync(batch));
+                await throttle.PayAsync(await Copier.RunAsync(batch, mayBeStale: rules.LacksOwner));
         }
     }
 

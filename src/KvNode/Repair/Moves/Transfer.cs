@@ -173,7 +173,8 @@ internal sealed class Transfer(
         {
             try
             {
-                await exchange.RunAsync(job.Partition, job.Participants);
+                // A transfer either waits for all nodes, or fills a copy that counts in no quorum yet.
+                await exchange.RunAsync(job.Partition, job.Participants, lacksOwner: false);
                 Finish(job);
             }
             catch (RepairException e) when (!caller.IsOver)

@@ -28,7 +28,7 @@ internal sealed class RepairRound(RepairContext repair)
         foreach (var partition in partitions)
         {
             var participants = roots.Participants(partition, node => RoleOf(roots, node, partition));
-            if (await ExchangeAsync(exchange, partition, participants) is { } reason)
+            if (await ExchangeAsync(exchange, roots, partition, participants) is { } reason)
                 fault ??= reason;
             else
                 repaired[partition] = participants;
@@ -47,12 +47,14 @@ internal sealed class RepairRound(RepairContext repair)
 
     /// <returns>Why a participant may still lack entries; null = none does.</returns>
     private static async Task<string?> ExchangeAsync(
-        PartitionExchange exchange, int partition, Participant[] participants)
+        PartitionExchange exchange, TreeRoots roots, int partition, Participant[] participants)
     {
         try
         {
             // A node that has lost its data fetches it by itself.
-            await exchange.RunAsync(partition, Array.FindAll(participants, participant => participant.Summary.IsWhole));
+            var whole = Array.FindAll(participants, participant => participant.Summary.IsWhole);
+            var lacksOwner = whole.Count(each => each.IsOwner) < roots.Owners(roots.Ring, partition).Count;
+            await exchange.RunAsync(partition, whole, lacksOwner);
             return Array.Find(participants, participant => !participant.Summary.IsWhole) is { } lost
                 ? $"{lost.Node} is being refilled"
                 : null;

@@ -35,7 +35,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     /// <summary>Chooses the cheapest lookup that gives the rules all they need for this request.</summary>
     public KeyLookup LookupFor(ReplicaRequest request, RepairMark watermark) => request switch
     {
-        RepairReplica => KeyLookup.Undamaged,
+        RepairReplica { MayBeStale: false } => KeyLookup.Undamaged,
         // StaysAbsent needs the row, which the ballot's prepare has usually cached.
         WriteReplica { Entry: { IsLifted: true, IsAbsence: true } } => KeyLookup.Full,
         WriteReplica { Entry: var entry } when !WatermarkRules.Concern(watermark, entry.Version) =>

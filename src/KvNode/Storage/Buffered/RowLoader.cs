@@ -105,7 +105,7 @@ internal sealed class RowLoader : UntypedActor
 
         if (fault is EntryDamagedException && _damaged.Count < MaxReports && _damaged.Add(request.Key))
             _log.Error(StorageEvents.LookupFailed, fault.Message);
-        if (fault is EntryDamagedException && request.Request is RepairReplica)
+        if (fault is EntryDamagedException && request.Request is RepairReplica { MayBeStale: false })
             request.ReturnDamaged();
         else
             request.Fail(fault.Message);

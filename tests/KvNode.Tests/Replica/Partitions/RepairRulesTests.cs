@@ -93,7 +93,7 @@ public sealed class RepairRulesTests : PartitionTest
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Only_a_repair_overwrites_a_damaged_row_with_an_old_entry(bool isBuffered)
+    public void Only_a_repair_with_all_owners_overwrites_a_damaged_row_with_an_old_entry(bool isBuffered)
     {
         var table = new MemoryTable { Damaged = Key };
         table.OpenWriter().Mark([new FlushMark(Key.Partition, FlushMark.TakenOver, V(9))]);
@@ -103,6 +103,8 @@ public sealed class RepairRulesTests : PartitionTest
         var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
 
         replica.Tell(WriteBack(5), TestActor);
+        ExpectMsg<ReplicaFailed>();
+        replica.Tell(new RepairReplica(Value(5), Version.None) { MayBeStale = true }, TestActor);
         ExpectMsg<ReplicaFailed>();
         replica.Tell(new RepairReplica(Value(5), Version.None), TestActor);
 
