@@ -3,7 +3,7 @@ namespace Akka.Kv.Client.Batches;
 /// <summary>Tells a node, by its own clock, when the client gives up on a batch. It starts nothing later.</summary>
 internal static class BatchExpiry
 {
-    /// <summary>The longest that <c>akka-kv import</c> waits for unconfirmed puts.</summary>
+    /// <summary><c>akka-kv import</c> relies on this bound when it waits for unconfirmed puts.</summary>
     private static readonly TimeSpan Longest = TimeSpan.FromMinutes(1);
 
     /// <returns>Unix milliseconds.</returns>

@@ -29,6 +29,7 @@ public sealed class HungNodeTests(SharedRing ring)
         }
 
         Assert.Matches(
-            @"(?s)\nWaiting 5 s.*\nRestored .*\n0$", await shell.Run($"{restore} --state state --resume; echo $?"));
+            @"(?s)\nWaiting 7\.5 s.*\nRestored .*\n0$",
+            await shell.Run($"{restore} --state state --resume; echo $?"));
     }
 }

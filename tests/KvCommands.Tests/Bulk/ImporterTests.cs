@@ -91,6 +91,35 @@ public sealed class ImporterTests : IDisposable
     }
 
     [Fact]
+    public async Task An_unconfirmed_put_that_could_revive_a_deleted_key_prevents_success_too()
+    {
+        var settings = new ImportSettings(NoOverwrite: true);
+        string[] rows = ["a,first", .. Rows(1500), "a,second"];
+        var faults = 1;
+        _ring.Fault = (key, _) => key == "a" && faults-- > 0 ? 504 : null;
+        _ring.Liveness = SocketError.TimedOut;
+
+        var error = await Assert.ThrowsAsync<CommandFailure>(() => Import(rows, settings));
+
+        Assert.Equal((7, "first"), (error.Code, _ring.Values["a"]));
+        await Assert.ThrowsAsync<CommandFailure>(() => Import(rows, settings, resume: true));
+        _ring.Liveness = SocketError.Success;
+        Assert.Equal(rows.Length, (await Import(rows, settings, resume: true)).Earlier);
+    }
+
+    /// <summary>A put may start for 5 s after it was sent, even if its request fails at once, and takes 2 s.</summary>
+    [Fact]
+    public async Task Success_waits_for_a_put_that_starts_just_before_its_batch_expires()
+    {
+        var faults = 1;
+        _ring.Fault = (_, _) => faults-- > 0 ? 504 : null;
+
+        await Import(["a,1"]);
+
+        Assert.InRange((_skipping.GetUtcNow() - _skipping.Start).TotalSeconds, 7, 10);
+    }
+
+    [Fact]
     public async Task The_state_tells_of_puts_in_doubt_before_the_first_one_arrives()
     {
         ImportState? seen = null;

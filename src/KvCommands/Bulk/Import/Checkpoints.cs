@@ -55,7 +55,7 @@ internal sealed class Checkpoints(
 
         // On disk before the first put, since the process may be killed while a node holds that.
         _state = new(
-            settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: !settings.NoOverwrite, settings.Snapshot)
+            settings.Prefix, settings.NoOverwrite, ring, Mark(), InDoubt: true, settings.Snapshot)
         {
             OmitsValues = _omitsValues,
             Keys = settings.Keys,

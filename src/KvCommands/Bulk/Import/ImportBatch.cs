@@ -28,7 +28,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <summary>The lines whose values the ring has refused as too large.</summary>
     public List<Item> Refused { get; } = [];
 
-    /// <summary>The keys for which a node may still hold a put that would overwrite a later one.</summary>
+    /// <summary>The keys for which a node may still hold a put that would undo a later write or delete.</summary>
     public HashSet<string> InDoubt { get; } = new(StringComparer.Ordinal);
 
     public IEnumerable<string> Keys => _lines.Keys;
@@ -114,8 +114,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         if (result.Outcome == KvOutcome.Unknown)
         {
             _unknown[item.Key] = result.Error!;
-            if (!settings.NoOverwrite)
-                InDoubt.Add(item.Key);
+            InDoubt.Add(item.Key);
         }
         else if (IsTooLarge(result))
         {

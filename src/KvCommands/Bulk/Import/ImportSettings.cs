@@ -9,10 +9,10 @@ internal sealed record ImportSettings(
     public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 
     /// <summary>
-    /// How long a running node may work on a batch: twice its <c>kv.replication.deadline</c>, so 4 s by default.
-    /// Nodes with a longer deadline need a longer timeout too.
+    /// How long after it was sent a put may still apply. The put may start until its batch expires, after a third of
+    /// the timeout, and then runs for <c>kv.replication.deadline</c>, which must be at most a sixth.
     /// </summary>
-    public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Timeout.TotalSeconds / 3, 5, 60));
+    public TimeSpan LongestBatch => TimeSpan.FromSeconds(Math.Clamp(Timeout.TotalSeconds / 2, 7.5, 90));
 
     /// <summary>An input without values may replace those in the ring with empty ones.</summary>
     public bool AllowBlanking { get; init; }

@@ -2,7 +2,7 @@ namespace KvCommands.Bulk.Import;
 
 /// <summary>What an import keeps for <c>--resume</c>.</summary>
 /// <param name="InDoubt">
-/// Whether a node may still hold a put that would overwrite a later line. The keys cannot be listed: a killed import
+/// Whether a node may still hold a put that would undo a later write. The keys cannot be listed: a killed import
 /// does not get to record those that it had under way.
 /// </param>
 internal sealed record ImportState(

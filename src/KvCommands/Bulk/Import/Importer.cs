@@ -90,7 +90,8 @@ internal sealed class Importer(
             || (_running.TryPeek(out var oldest) && oldest.Writing.IsCompleted)
             || _running.Any(running => batch.SharesKeyWith(running.Batch)))
             await FinishOldestAsync();
-        if (batch.FirstLineFor(_inDoubt) is { } line)
+        // Without overwriting, the line that is in doubt wins anyway.
+        if (!settings.NoOverwrite && batch.FirstLineFor(_inDoubt) is { } line)
         {
             throw new KvOutcomeUnknownException(
                 $"{line.Location} was not sent: an earlier put of the key {Cells.Quote(line.Key)} was not confirmed, "
