@@ -39,21 +39,24 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
             $"{store.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
     };
 
-    /// <summary>
-    /// The manifest goes first, so that what an interruption leaves does not pass for complete. The mark of
-    /// <see cref="TryAbandon"/> goes last.
-    /// </summary>
+    /// <summary>Deletes a snapshot that cannot displace another: it is surplus, or will never get a manifest.</summary>
     public Removal Delete(string id)
     {
-        var files = FilesOf(id).Select(file => file.Name)
-            .OrderBy(file => (file != SnapshotNames.Manifest, file == SnapshotNames.Abandoned));
-        var removal = Removal.Deleted;
-        foreach (var file in files)
-        {
-            if (store.Delete(id, file) == Removal.Hidden)
-                removal = Removal.Hidden;
-        }
+        var removal = DeleteContent(id, needsMark: false);
+        if (FilesOf(id).Exists(file => file.Name == SnapshotNames.Abandoned))
+            store.Delete(id, SnapshotNames.Abandoned);
+        return removal;
+    }
 
+    /// <summary>
+    /// Deletes any other snapshot. Where requests may apply late, that snapshot could look complete while a deletion
+    /// is on its way, so its mark comes first and stays. docs/design/clients.md has the argument.
+    /// </summary>
+    public Removal Discard(string id)
+    {
+        var removal = DeleteContent(id, needsMark: store.MayApplyLate);
+        // The save may have added its manifest meanwhile, and left it because all parts were still there.
+        _ = store.MayApplyLate ? DeleteContent(id, needsMark: true) : Delete(id);
         return removal;
     }
 
@@ -65,17 +68,24 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     /// <returns>False if it has been finished meanwhile. The mark stays, as another command may rely on it.</returns>
     public bool TryAbandon(StoredSnapshot snapshot)
     {
-        try
-        {
-            if (!snapshot.IsMarkedAbandoned)
-                store.Write(snapshot.Id, SnapshotNames.Abandoned, ArraySegment<byte>.Empty);
-        }
-        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Full)
-        {
-            // Only the deletion can make room, and a store that takes no empty file takes no manifest either.
-        }
-
+        if (!snapshot.IsMarkedAbandoned)
+            TryMark(snapshot.Id);
         return !FilesOf(snapshot.Id).Exists(file => file.Name == SnapshotNames.Manifest);
+    }
+
+    /// <summary>Discards the snapshot of a save that has failed after sending its manifest.</summary>
+    /// <returns>False if the snapshot stays: it may be complete, and others may have been pruned for it.</returns>
+    public bool TryWithdraw(string id)
+    {
+        var mayGo = Find(id) switch
+        {
+            null or { Status: SnapshotStatus.Damaged } => true,
+            { Status: SnapshotStatus.Unfinished } unfinished => TryAbandon(unfinished),
+            _ => false,
+        };
+        if (mayGo)
+            Discard(id);
+        return mayGo;
     }
 
     /// <exception cref="IOException">Another command has begun to delete the snapshot that is being saved.</exception>
@@ -102,6 +112,36 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     private static CommandFailure Unusable(string why) =>
         new(ExitCode.Failure, $"{why} To choose another with --id, see 'akka-kv snapshot list'.");
 
+    /// <summary>The manifest goes first, so that what an interruption leaves does not pass for complete.</summary>
+    private Removal DeleteContent(string id, bool needsMark)
+    {
+        var files = FilesOf(id).Select(file => file.Name).OrderBy(file => file != SnapshotNames.Manifest).ToList();
+        var isMarkDue = !files.Remove(SnapshotNames.Abandoned) && needsMark && !TryMark(id);
+        var removal = Removal.Deleted;
+        foreach (var file in files)
+        {
+            if (store.Delete(id, file) == Removal.Hidden)
+                removal = Removal.Hidden;
+            isMarkDue = isMarkDue && !TryMark(id);
+        }
+
+        return removal;
+    }
+
+    private bool TryMark(string id)
+    {
+        try
+        {
+            store.Write(id, SnapshotNames.Abandoned, ArraySegment<byte>.Empty);
+            return true;
+        }
+        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Full)
+        {
+            // Only the deletion can make room, and a store that takes no empty file takes no manifest either.
+            return false;
+        }
+    }
+
     private IEnumerable<string> Ids() => store.Folders().Where(SnapshotNames.IsId).Order(StringComparer.Ordinal);
 
     private List<StoredFile> FilesOf(string id) => [.. store.Files(id).Where(file => SnapshotNames.IsFile(file.Name))];
@@ -121,7 +161,10 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         return newest;
     }
 
-    private StoredSnapshot? Find(string id, bool skipFinished = false)
+    private StoredSnapshot? Find(string id, bool skipFinished = false) =>
+        Inspect(id, skipFinished) is { } found && !(store.MayApplyLate && found.IsDiscarded) ? found : null;
+
+    private StoredSnapshot? Inspect(string id, bool skipFinished)
     {
         List<StoredFile> files = [];
         try

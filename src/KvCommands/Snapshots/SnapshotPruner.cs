@@ -36,7 +36,7 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
         }
 
         foreach (var snapshot in plan.Surplus)
-            Try(snapshot, () => Remove(snapshot, "prune", "Pruned"));
+            Try(snapshot, () => Remove(snapshot, _catalog.Delete, "prune", "Pruned"));
         if (_failures > 0)
             throw new CommandFailure(ExitCode.Failure, $"Snapshots that could not be removed: {_failures:N0}.");
     }
@@ -45,12 +45,12 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
     public void Sweep(IEnumerable<StoredSnapshot> remains)
     {
         foreach (var snapshot in remains)
-            Try(snapshot, () => Remove(snapshot, "remove", "Removed"));
+            Try(snapshot, () => Remove(snapshot, _catalog.Discard, "remove", "Removed"));
     }
 
-    public void Delete(StoredSnapshot snapshot) => Remove(snapshot, "delete", "Deleted");
+    public void Delete(StoredSnapshot snapshot) => Remove(snapshot, _catalog.Discard, "delete", "Deleted");
 
-    private void Remove(StoredSnapshot snapshot, string verb, string pastTense)
+    private void Remove(StoredSnapshot snapshot, Func<string, Removal> remove, string verb, string pastTense)
     {
         var isUnfinished = snapshot.Status == SnapshotStatus.Unfinished;
         var name = isUnfinished ? $"the unfinished snapshot {snapshot.Id}" : snapshot.Id;
@@ -62,7 +62,7 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
 
         if (IsDryRun)
             note($"Would {verb} {name}.");
-        else if (_catalog.Delete(snapshot.Id) == Removal.Deleted)
+        else if (remove(snapshot.Id) == Removal.Deleted)
             note($"{pastTense} {name}.");
         else
             note($"Hid {name} behind delete markers. The bucket keeps its data until a lifecycle rule expires it.");

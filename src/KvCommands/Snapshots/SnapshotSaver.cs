@@ -12,6 +12,9 @@ internal sealed class SnapshotSaver(
     private readonly SnapshotCatalog _catalog = new(store);
     private volatile WholeListing? _listing;
 
+    /// <summary>The manifest was sent, and is not known to have arrived damaged.</summary>
+    private bool _mayBeComplete;
+
     public int PartLength { get; init; } = SnapshotPart.FullLength;
 
     /// <summary>With 1, the listing waits while a part is stored.</summary>
@@ -105,9 +108,11 @@ internal sealed class SnapshotSaver(
         saved.Verify(manifest.Prefix, progress);
 
         var json = manifest.ToJson();
+        _mayBeComplete = true;
         Write(id, SnapshotNames.Manifest, json);
         _catalog.RequireUntouched(id, manifest);
-        return store.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes.SequenceEqual(json) == true
+        _mayBeComplete = store.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes.SequenceEqual(json) == true;
+        return _mayBeComplete
             ? saved
             : throw new InvalidDataException(
                 $"{store.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
@@ -119,7 +124,10 @@ internal sealed class SnapshotSaver(
             return;
         try
         {
-            _catalog.Delete(id);
+            if (!_mayBeComplete)
+                _catalog.Delete(id);
+            else if (!_catalog.TryWithdraw(id))
+                return;
             Aftermath = NothingSaved;
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

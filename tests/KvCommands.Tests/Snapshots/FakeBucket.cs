@@ -50,7 +50,7 @@ internal sealed class FakeBucket : IAsyncDisposable
         if (request.Method == "PUT")
             await Put(http, key);
         else if (request.Method == "DELETE")
-            response.StatusCode = _objects.TryRemove(key, out _) ? 204 : 404;
+            Delete(response, key);
         else if (key == "")
             await List(http, $"{request.Query["prefix"]}");
         else if (_objects.TryGetValue(key, out var content))
@@ -67,6 +67,12 @@ internal sealed class FakeBucket : IAsyncDisposable
             _objects[key] = body.ToArray();
         else
             await Refuse(http, 400, "InvalidRequest", "Object Lock needs Content-MD5");
+    }
+
+    private void Delete(HttpResponse response, string key)
+    {
+        _objects.TryRemove(key, out _);
+        response.StatusCode = 204;
     }
 
     private Task List(HttpContext http, string prefix)

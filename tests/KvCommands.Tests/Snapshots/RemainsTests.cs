@@ -62,14 +62,15 @@ public sealed class RemainsTests : SnapshotTest
                 var running = Catalog.ListUnfinished()[0];
                 Assert.True(Catalog.TryAbandon(running));
                 if (isDeleted)
-                    Catalog.Delete(running.Id);
+                    Catalog.Discard(running.Id);
             },
         };
 
         var error = await Assert.ThrowsAsync<IOException>(() => Save(keep: 1, store: store));
 
         Assert.Contains("was removed while it was being saved", error.Message);
-        Assert.Equal([good.Id], Ids);
+        Assert.Equal(good.Id, Ids.First());
+        Assert.Equal(isDeleted ? [] : [true], Catalog.List().Skip(1).Select(left => left.IsMarkedAbandoned));
     }
 
     [Fact]
@@ -85,6 +86,25 @@ public sealed class RemainsTests : SnapshotTest
 
         Assert.Contains($"Keeping {saved.Id}, which has just been finished.", Said.ToString());
         Assert.Equal(3000, (await Restore()).Written);
+    }
+
+    [Fact]
+    public async Task A_manifest_that_arrives_during_a_sweep_goes_too()
+    {
+        var saved = await Save();
+        Store.Delete(saved.Id, SnapshotNames.Manifest);
+        var store = new WatchedStore(Store, Time)
+        {
+            Before = call =>
+            {
+                if (call == $"delete {saved.Id}/{SnapshotNames.Part(1)}")
+                    Store.Write(saved.Id, SnapshotNames.Manifest, saved.Manifest.ToJson());
+            },
+        };
+
+        new SnapshotPruner(store, Said.WriteLine).Sweep(Catalog.ListUnfinished());
+
+        Assert.Empty(Store.Folders());
     }
 
     private async Task<string> SaveAndLoseManifest()

@@ -14,6 +14,8 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
 
     public long Used => Directory.Exists(Name) ? Folders().SelectMany(Files).Sum(file => file.Size) : 0;
 
+    public bool MayApplyLate => folder.MayApplyLate;
+
     public string PathOf(string id, string file) => folder.PathOf(id, file);
 
     public IReadOnlyList<string> Folders() => folder.Folders();

@@ -15,6 +15,11 @@ internal sealed record StoredSnapshot(
     };
 
     public bool IsMarkedAbandoned => Files.Any(file => file.Name == SnapshotNames.Abandoned);
+
+    /// <summary>Whether only the mark is left, and perhaps a manifest that arrived after the parts had gone.</summary>
+    public bool IsDiscarded =>
+        IsMarkedAbandoned && Status is SnapshotStatus.Unfinished or SnapshotStatus.Damaged
+        && Files.All(file => file.Name is SnapshotNames.Abandoned or SnapshotNames.Manifest);
 }
 
 internal sealed record StoredFile(string Name, long Size, DateTimeOffset WrittenAt);

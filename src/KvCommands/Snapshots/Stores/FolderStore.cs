@@ -5,6 +5,8 @@ internal sealed class FolderStore(string root) : ISnapshotStore
 {
     public string Name { get; } = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
+    public bool MayApplyLate => false;
+
     public string PathOf(string id, string file) => Path.Combine(Name, id, file);
 
     public IReadOnlyList<string> Folders()

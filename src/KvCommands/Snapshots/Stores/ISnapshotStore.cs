@@ -9,6 +9,9 @@ internal interface ISnapshotStore : IDisposable
     /// <summary>Its path or URL, for messages.</summary>
     string Name { get; }
 
+    /// <summary>Whether an attempt to write or delete may take effect after its call has returned or failed.</summary>
+    bool MayApplyLate { get; }
+
     string PathOf(string id, string file);
 
     /// <exception cref="DirectoryNotFoundException">The store is a folder that does not exist.</exception>

@@ -12,6 +12,8 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
 
     public string Name { get; } = $"{S3Address.Scheme}{address.Bucket}/{address.Root}".TrimEnd('/');
 
+    public bool MayApplyLate => true;
+
     public string PathOf(string id, string file) => $"{Name}/{id}/{file}";
 
     public IReadOnlyList<string> Folders() =>
