@@ -52,7 +52,8 @@ internal sealed class PeerStartup
     {
         var askers = new HeardAskers(Table, detector);
         var gate = store.Gate?.Before(ServerOf);
-        _links.Serve(new RingFence(Table, gossiper, MustWait, gate is null ? ServerOf : _ => gate) { Refusal = refusal });
+        _links.Serve(
+            new RingFence(Table, gossiper, MustWait, gate is null ? ServerOf : _ => gate) { Refusal = refusal });
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
 

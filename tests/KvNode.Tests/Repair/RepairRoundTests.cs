@@ -4,6 +4,7 @@ using KvMessages.Repair;
 using KvNode.Repair;
 using KvNode.Repair.Rounds;
 using KvNode.Repair.Watermarks;
+using KvNode.Replica.Journaling;
 using KvNode.Tests.Replica;
 using KvNode.Tests.Restore;
 
@@ -24,7 +25,7 @@ public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
         Serve(stage.ProbeOf("c:1"), new IndexedCopy([Put(1)]), "up");
         var repair = new RepairContext(
             TestNode.In(Sys), new RepairSettings(), stage.Replication, new MemoryState(),
-            new GcWatermarks(store: null, 0, stage.Peers.Self.Member), Restores.None);
+            new GcWatermarks(store: null, 0, stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
 
         await new RepairRound(repair).RunAsync([0]);
 
