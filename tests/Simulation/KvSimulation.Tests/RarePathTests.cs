@@ -17,6 +17,19 @@ public sealed class RarePathTests
         ["async: journal replaced"], seed => Profile.Of(seed) with { AsyncDurability = true, Ambushes = true });
 
     [SimulatedFact, Needs(Need.Time)]
+    public void Flushes_land_late_and_are_lost_in_failovers() => Reach(
+        [
+            "doubt: failed flush landed later", "doubt: failed flush landed during its retry",
+            "failover: loss noticed by its serial",
+        ],
+        seed => Profile.Of(seed) with
+        {
+            Faults = FaultKinds.Doubt,
+            FaultInterval = TimeSpan.FromSeconds(0.5),
+            Set = [$"{SimulatedStorage.BufferedKey} = on", "kv.storage.flush-after-events = 5"],
+        });
+
+    [SimulatedFact, Needs(Need.Time)]
     public void Duels_replace_a_version_and_apply_a_leading_attempt() => Reach(
         ["replaced", "leading attempt applied"],
         seed => Profile.Of(seed) with

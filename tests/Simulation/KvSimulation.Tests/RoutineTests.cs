@@ -36,6 +36,14 @@ public sealed class RoutineTests
         Assert.Equal((1, 1), (withDatabase["database rolled back"], withDatabase["rollback noticed"]));
     }
 
+    [SimulatedFact]
+    public void A_node_whose_database_loses_events_in_a_failover_ends_and_is_refilled()
+    {
+        var reached = Run([new(RollBack, 0, 2)], isBuffered: true);
+
+        Assert.Equal((1, 1), (reached["failover: events lost"], reached["rollback noticed"]));
+    }
+
     private static Tally Run(MemberChange[] routines, bool isBuffered)
     {
         var load = Plan.Of(MemberProfile.Of(seed: 1, nodes: 3) with

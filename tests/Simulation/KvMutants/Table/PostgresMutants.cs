@@ -35,6 +35,15 @@ internal static class PostgresMutants
             Test = "PostgresPrimaryTests.A_new_primary_that_lacks_one_commit_is_refused_for_good",
         },
         new(
+            "lost-commit-unnoticed",
+            "A database may lack the last commit that it has confirmed",
+            new Edit("src/KvNode/Storage/Tables/CommitSerials.cs", "stored < expected", "stored < expected - 1"))
+        {
+            Options = "--faults doubt --fault-interval 0.5 --set akka.simulation.buffered-table=on "
+                + "--set kv.storage.flush-after-events=5",
+            Limit = 10,
+        },
+        new(
             "lost-event-stops-nothing",
             "A node whose database has lost an event keeps reopening its journal",
             new Edit(
@@ -50,6 +59,13 @@ internal static class PostgresMutants
             new Edit("src/KvNode/History/LiveHistory.cs", "        finally\n", "        finally { }\n"))
         {
             Test = LostEvent,
+        },
+        new(
+            "migration-trims-unchecked",
+            "A migration trims its journals on a server that may lack their flush",
+            new Edit("src/KvNode/Migration/Format2System.cs", "isSynced: true, fence", "isSynced: true, null"))
+        {
+            Test = "PostgresMigrationTests.A_schema_is_served_whole_at_the_first_start_and_at_the_next",
         },
         new(
             "unconfirmed-event-replayed",

@@ -7,13 +7,12 @@ namespace KvSimulation.Routines;
 
 /// <summary>
 /// Puts a member's disk back to an earlier snapshot; where the table stands for PostgreSQL, sometimes only the
-/// database. Any node may be the first that the member hears, so all of them must be able to know.
+/// database, also under the running node. Any node may be the first that the member hears, so all of them must be able
+/// to know.
 /// </summary>
 internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
 {
     private const int MostSnapshots = 60;
-
-    private static readonly string[] DatabaseFiles = ["journal", "entries", "table-history"];
 
     private readonly List<Snapshot> _snapshots = [];
 
@@ -39,26 +38,31 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
         var machines = fleet.AllKnowTheRing ? losses.Candidates().Intersect(fleet.Settled).ToList() : [];
         var snapshots = _snapshots.Where(one => machines.Contains(one.Machine) && IsKnownAsOld(one));
         return Fleet.Pick(snapshots, change.Whom) is { } snapshot
-            ? Run(snapshot, onlyDatabase: cluster.HasBufferedTables && change.Through % 2 == 0)
+            ? Run(snapshot, cluster.HasBufferedTables ? (Extent)(change.Through % 3) : Extent.Disk)
             : null;
     }
 
-    private IEnumerable<string> Run(Snapshot snapshot, bool onlyDatabase)
+    private IEnumerable<string> Run(Snapshot snapshot, Extent extent)
     {
-        var (machine, image) = (snapshot.Machine, snapshot.Image);
+        var machine = snapshot.Machine;
         var incarnation = IncarnationOf(machine);
-        if (onlyDatabase && incarnation == snapshot.Node.Incarnation)
+        fleet.Note($"n{machine.Number} is rolled back to event {snapshot.LastEvent}");
+        if (extent == Extent.Disk || incarnation != snapshot.Node.Incarnation)
         {
-            var folder = machine.Hardware.Disk.Image().Files.ExceptBy(DatabaseFiles, file => file.Key);
-            var database = image.Files.IntersectBy(DatabaseFiles, file => file.Key);
-            image = new DiskImage(folder.Concat(database).ToDictionary());
+            Restart(machine, snapshot.Image);
+        }
+        else if (extent == Extent.Failover && machine.Hardware.Attached<SimulatedDatabase>() is { CanFailOver: true })
+        {
+            FailOver(machine, snapshot.Image);
+        }
+        else
+        {
+            var folder = machine.Hardware.Disk.Image().Files.ExceptBy(SimulatedDatabase.Files, file => file.Key);
+            var database = snapshot.Image.Files.IntersectBy(SimulatedDatabase.Files, file => file.Key);
             cluster.Reached.Add("database rolled back");
+            Restart(machine, new DiskImage(folder.Concat(database).ToDictionary()));
         }
 
-        fleet.Note($"n{machine.Number} is rolled back to event {snapshot.LastEvent}");
-        fleet.Empty(machine);
-        cluster.Strays.Add(machine);
-        machine.Mount(image);
         while (IncarnationOf(machine) == incarnation && !fleet.IsRightlyRefused(machine))
             yield return $"n{machine.Number} has not noticed that it was rolled back";
         cluster.Strays.Remove(machine);
@@ -66,6 +70,23 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
         // The operator's next look empties a node that is refused.
         while (fleet.IsRightlyRefused(machine) || cluster.Rings.Of(machine) is null)
             yield return $"n{machine.Number} has not joined anew";
+    }
+
+    /// <summary>The node has to end by itself, and must keep all guarantees until then.</summary>
+    private void FailOver(Machine machine, DiskImage standby)
+    {
+        var hardware = machine.Hardware;
+        hardware.Attached<SimulatedDatabase>()!.FailOver(standby);
+        cluster.Reached.Add("failover: events lost");
+        hardware.Process.Died += () =>
+            hardware.World.After(TimeSpan.Zero, () => Restart(machine, hardware.Disk.Image()));
+    }
+
+    private void Restart(Machine machine, DiskImage image)
+    {
+        fleet.Empty(machine);
+        cluster.Strays.Add(machine);
+        machine.Mount(image);
     }
 
     private long? IncarnationOf(Machine machine) => cluster.Rings.Merged.Find(machine.Address)?.Incarnation;
@@ -79,6 +100,15 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
         var seen = HistoryText.Read(new SimulatedHistory(other.Hardware.Disk).Value).Peers.GetValueOrDefault(address);
         return seen?.Incarnation == incarnation && seen.Event > snapshot.LastEvent;
     });
+
+    private enum Extent
+    {
+        Database,
+        Disk,
+
+        /// <summary>The database, while its node runs.</summary>
+        Failover,
+    }
 
     /// <param name="Node">The member's record in its ring at that time.</param>
     private sealed record Snapshot(Machine Machine, DiskImage Image, RingNode Node, long LastEvent);

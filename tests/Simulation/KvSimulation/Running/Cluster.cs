@@ -5,6 +5,7 @@ using KvSimulation.Faults;
 using KvSimulation.Health;
 using KvSimulation.Invariants;
 using KvSimulation.Plans;
+using KvSimulation.Storage;
 using KvSimulation.Transactions;
 
 namespace KvSimulation.Running;
@@ -182,6 +183,8 @@ internal sealed class Cluster : IService
         var keepsOwners = _options is { Members: null, Zones: null };
         machine.Hardware.Attach(new ReplicaChecker(machine, Reached) { KeepsPromises = keepsOwners });
         machine.Hardware.Attach(new ReplicaDelays(machine.Hardware, Reached));
+        if (HasBufferedTables)
+            machine.Hardware.Attach(new SimulatedDatabase(machine, Reached));
     }
 
     private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)

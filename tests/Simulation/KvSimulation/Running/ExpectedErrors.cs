@@ -39,7 +39,7 @@ internal sealed class ExpectedErrors
         DiskTrouble { What: DiskTroubleKind.InDoubt } => [2302, 2481],
         // A commit that hangs names no injected fault. The HealthWatch judges whether the node is right.
         DiskTrouble => [2481],
-        MemberChange { Step: MemberStep.RollBack } => [2801, 2803],
+        MemberChange { Step: MemberStep.RollBack } => [2405, 2801, 2803],
         // The backup may be from before a loss. The operator judges whether it is rightly refused.
         MemberChange { Step: MemberStep.Restore } => [2803],
         MemberChange { Step: MemberStep.EarlierFolder or MemberStep.OtherFolder or MemberStep.EmptyAlone } => [2206],

@@ -45,6 +45,8 @@ internal sealed class SimulatedStorage : INodeStorage
             _disk.Times = _disk.Times with { Sync = (least, settings.Config.GetTimeSpan(LongestSyncKey, most)) };
     }
 
+    private SimulatedDatabase? Database => _node.Attached<SimulatedDatabase>();
+
     public ICeilingStore OpenCeiling() => new SimulatedCeiling(_disk);
 
     public ILoneStore OpenLone() => new SimulatedLone(_disk);
@@ -53,9 +55,14 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public IMarkStore OpenMarks() => new SimulatedMarks(_disk);
 
-    public IEntryTable OpenTable() => _isBuffered
-        ? new SimulatedTable(_disk, _keepsTags) { Delays = _node.Attached<ReplicaDelays>() }
-        : new SimulatedState(_node);
+    public IEntryTable OpenTable()
+    {
+        if (!_isBuffered)
+            return new SimulatedState(_node);
+        // A node's first commit claims its database.
+        Database?.Commit();
+        return new SimulatedTable(_disk, _keepsTags) { Delays = _node.Attached<ReplicaDelays>(), Database = Database };
+    }
 
     public void SyncJournal()
     {
@@ -71,6 +78,7 @@ internal sealed class SimulatedStorage : INodeStorage
         }
 
         SimulatedStore.FileOf(_disk).Sync();
+        Database?.Commit();
     }
 
     public IHintFolder OpenHints() => new SimulatedHints(_disk);

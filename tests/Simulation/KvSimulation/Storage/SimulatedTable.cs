@@ -26,6 +26,9 @@ internal sealed class SimulatedTable : IEntryTable
 
     public ReplicaDelays? Delays { get; init; }
 
+    /// <summary>Null for a table whose commits are never late or lost.</summary>
+    public SimulatedDatabase? Database { get; init; }
+
     public string Id => Name;
 
     public string Place => TableDisk.Place;
@@ -58,6 +61,7 @@ internal sealed class SimulatedTable : IEntryTable
             get
             {
                 table._disk.Perform(DiskOperation.Read);
+                table.Database?.Connect();
                 return table._file.State.Rows;
             }
         }
@@ -90,37 +94,47 @@ internal sealed class SimulatedTable : IEntryTable
 
     private sealed class Writer(SimulatedTable table) : IEntryWriter
     {
-        public void Mark(IReadOnlyList<FlushMark> marks)
-        {
-            table._disk.Perform(DiskOperation.Write);
-            table._file.Write(state => state.Mark(marks));
-        }
+        public void Mark(IReadOnlyList<FlushMark> marks) =>
+            Write([.. marks.Select(mark => mark.Partition)], state => state.Mark(marks));
 
         public void Merge(IReadOnlyList<Entry> entries)
         {
             if (entries.FirstOrDefault(entry => entry.IsPromise || (entry.IsLifted && !table.KeepsTags)) is { } alien)
                 throw new InvalidOperationException($"the table cannot store {alien}");
-            table._disk.Perform(DiskOperation.Write);
             IReadOnlyList<Entry> batch = [.. entries];
-            table._file.Write(state => state.Merge(batch));
+            Write([.. batch.Select(entry => entry.Key)], state => state.Merge(batch));
         }
 
         public void Purge(IReadOnlyList<Key> keys)
         {
-            table._disk.Perform(DiskOperation.Write);
-            List<Key> batch = [.. keys];
-            table._file.Write(state => batch.ForEach(key => state.Rows.Remove(key)));
+            // A DELETE neither sees nor waits for a row whose INSERT has yet to commit.
+            List<Key> batch = [.. keys.Where(table._file.State.Rows.ContainsKey)];
+            Write(batch, state => batch.ForEach(key => state.Rows.Remove(key)));
         }
 
         public void Sync()
         {
             table._disk.Perform(DiskOperation.Sync);
             table._file.Sync();
+            table.Database?.Flushes.End();
         }
 
         public void Dispose()
         {
             // Nothing is held.
+        }
+
+        private void Write(IReadOnlyList<object> rows, Action<TableState> change)
+        {
+            table._disk.Perform(DiskOperation.Write);
+            if (table.Database is not { } database)
+            {
+                table._file.Write(change);
+                return;
+            }
+
+            database.Connect();
+            database.Flushes.Write(rows, change);
         }
     }
 }

@@ -16,6 +16,12 @@ internal sealed class JournalConditions(SimulationRandom chance)
     /// <summary>Some commits are reported as failed, and land all the same.</summary>
     public bool IsInDoubt { get; set; }
 
+    /// <summary>Is asked before each commit, and returns why the database refuses it, or null.</summary>
+    public Func<Exception?>? Refusal { get; set; }
+
+    /// <summary>Whether an event is refused if the one before it is missing, as after a failover.</summary>
+    public bool RefusesGaps { get; set; }
+
     internal CommitFate DrawFate() => !IsInDoubt || !chance.Chance(ShareInDoubt) ? CommitFate.Reported
         : chance.Chance(0.5) ? CommitFate.LandsUnreported
         : CommitFate.LandsLate;

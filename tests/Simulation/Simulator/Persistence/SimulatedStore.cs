@@ -21,6 +21,8 @@ internal sealed class SimulatedStore : IExtension
 
     public ExtendedActorSystem System { get; }
 
+    public JournalConditions Conditions => _node.Disk.Journal;
+
     public static SimulatedStore Get(ActorSystem system) => system.WithExtension<SimulatedStore, Id>();
 
     /// <summary>The file of a disk that holds journal and snapshots.</summary>
@@ -35,7 +37,7 @@ internal sealed class SimulatedStore : IExtension
     public Task CommitAsync(Func<PersistedState, Exception?> check, Action<PersistedState> change)
     {
         var (written, done) = Completion();
-        _commits.Enqueue(new CommitJob(check, change, done));
+        _commits.Enqueue(new CommitJob(state => Conditions.Refusal?.Invoke() ?? check(state), change, done));
         return written;
     }
 

@@ -36,13 +36,19 @@ internal sealed class WrittenEvents(SimulatedStore store, DateTimeOffset now)
             ? new InvalidOperationException(
                 $"the journal already holds event {taken.SequenceNr} of '{taken.PersistenceId}': another writer uses "
                 + "this persistence id")
-            : null;
+            : Gap(state);
 
     public void Write(PersistedState state)
     {
         foreach (var @event in _events)
             state.Add(@event);
     }
+
+    private InvalidOperationException? Gap(PersistedState state) =>
+        store.Conditions.RefusesGaps && _events is [var first, ..]
+        && first.SequenceNr > state.Highest(first.PersistenceId) + 1
+            ? new InvalidOperationException($"the journal has lost event {first.SequenceNr - 1} (simulated)")
+            : null;
 
     private StoredEvent Store(IPersistentRepresentation persistent)
     {

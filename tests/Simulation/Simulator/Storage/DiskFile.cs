@@ -21,6 +21,9 @@ internal abstract class DiskFile
     /// <summary>An independent file with what is durable in this one.</summary>
     public abstract DiskFile CopyDurable();
 
+    /// <summary>Goes back to what is durable in an earlier copy.</summary>
+    public abstract void RollBack(DiskFile earlier);
+
     /// <summary>The process ends, or the machine with it.</summary>
     internal void Crash(UnsyncedLoss loss, SimulationRandom random)
     {

@@ -91,6 +91,13 @@ internal sealed class SimulatedDisk(SimulatedNode node)
             _files[name] = file.CopyDurable();
     }
 
+    /// <summary>Puts these files back to an image, also for a process that has them open.</summary>
+    public void RollBack(DiskImage image, IEnumerable<string> names)
+    {
+        foreach (var name in names)
+            _files[name].RollBack(image.Files[name]);
+    }
+
     public void Stall() => IsStalled = true;
 
     /// <summary>Answers what has come in since <see cref="Stall"/>.</summary>

@@ -12,7 +12,7 @@ internal sealed class SimulatedFile<T>(Func<T> create, Func<T, T> copy) : DiskFi
 {
     private readonly List<Action<T>> _unsynced = [];
     private readonly List<Action<T>> _doubtful = [];
-    private readonly T _durable = create();
+    private T _durable = create();
 
     /// <summary>What a reader sees. Altered by <see cref="Write"/> alone.</summary>
     public T State { get; private set; } = create();
@@ -49,6 +49,13 @@ internal sealed class SimulatedFile<T>(Func<T> create, Func<T, T> copy) : DiskFi
     {
         var durable = copy(_durable);
         return new SimulatedFile<T>(() => copy(durable), copy);
+    }
+
+    public override void RollBack(DiskFile earlier)
+    {
+        _durable = copy(((SimulatedFile<T>)earlier)._durable);
+        _doubtful.Clear();
+        Keep(0);
     }
 
     protected override void BringBack(int doubtful)
