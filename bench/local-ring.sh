@@ -27,7 +27,7 @@ fill_ring() {
   seq -f %07.0f "$entries" | sed -E 's|(....)(...)|{"key":"key/\1/\2","value":"v&"}|' | dotnet "$node" import
 }
 
-# measure COMMAND...: a row of a Markdown table, with duration, processor time and peak memory.
+# measure COMMAND...: a row of a Markdown table, with duration, CPU time and peak memory.
 measure() {
   command time -o figures -f '%e %U %S %M' dotnet "$node" "$@" > /dev/null
   awk -v row="$* | $entries" '{ printf "| %s | %.1f s | %.1f s | %.0f MiB |\n", row, $1, $2 + $3, $4 / 1024 }' figures

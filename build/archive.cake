@@ -84,7 +84,7 @@ void WriteZip(string archive, IEnumerable<(string Source, string Name)> files)
         zip.CreateEntryFromFile(source, name);
 }
 
-// The modes go by name, since files on Windows have none.
+// The modes are chosen by name, since files on Windows have none.
 void WriteTar(string archive, IEnumerable<(string Source, string Name)> files)
 {
     using var gzip = new GZipStream(System.IO.File.Create(archive), System.IO.Compression.CompressionLevel.Optimal);

@@ -1,5 +1,5 @@
 # From the repository's root: docker build -f deploy/Dockerfile -t akka-kv:local .
-# For another processor than this machine's, add --platform linux/arm64 or --platform linux/amd64.
+# For another architecture than this machine's, add --platform linux/arm64 or --platform linux/amd64.
 
 # The SDK runs natively and compiles for the target. Only BuildKit sets these two variables.
 FROM --platform=${BUILDPLATFORM:-linux} mcr.microsoft.com/dotnet/sdk:10.0-noble AS build
@@ -23,7 +23,7 @@ RUN ln -s /opt/akka-kv/node/KvNode /usr/local/bin/akka-kv \
     && ln -s /opt/akka-kv/pbm/Pbm /usr/local/bin/pbm \
     && install -d -o 1654 -g 1654 /var/lib/akka-kv
 
-# A folder within the volume, so that a backup can lie beside it.
+# A folder within the volume, so that a backup can be beside it.
 ENV KV_DATA=/var/lib/akka-kv/data
 ENV KV_BIND_HOST=*
 ENV KV_HTTP_HOST=*

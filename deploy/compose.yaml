@@ -30,7 +30,7 @@ x-node: &node
     interval: 5s
     start_period: 5m
 
-# Each node mounts only its own secure folder, without the authority's key. Without KV_SECURE_DIR that mount is an
+# Each node mounts only its own secure folder, without the CA's key. Without KV_SECURE_DIR that mount is an
 # empty volume, HTTPS takes no fixed port, and anyone who connects has full access: hence loopback only.
 services:
   kv1:

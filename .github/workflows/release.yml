@@ -58,7 +58,7 @@ jobs:
         env:
           KV_IMAGE: ${{ vars.KV_IMAGE }}
 
-      # The image for Arm installs a package, and so runs a program of that processor.
+      # The image for Arm installs a package, and so runs a program of that architecture.
       - uses: docker/setup-qemu-action@v3
         if: vars.KV_IMAGE != ''
 

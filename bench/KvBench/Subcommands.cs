@@ -27,11 +27,11 @@ internal static class Subcommands
         Storage(Named("storage", "more and more data against all in memory: speed, disk, memory, restarts")),
         Refill(Named("refill", "how fast an emptied node is refilled, idle and under load")),
         Move(Named("move", "latency while a node joins and leaves a ring of 100 MB")),
-        Repair(Named("repair", "the traffic and processor time of a repair")),
+        Repair(Named("repair", "the traffic and CPU time of a repair")),
         Outage(Named("outage", "one of three nodes is down under full write load, and comes back")),
         Sick(Named("sick", "one of three nodes is stopped or slow: what the others notice")),
         Step(Named("step", "three times the load for a while: how soon the nodes recover")),
-        Profile(Named("profile", "where PUT and GET spend their processor time and memory; needs perf")),
+        Profile(Named("profile", "where PUT and GET spend their CPU time and memory; needs perf")),
     ];
 
     private static CommandOptions Named(string name, string description) => new(new Command(name, description));

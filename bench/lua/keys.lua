@@ -1,5 +1,5 @@
 -- Keys and values of the reports: key<1..100000>, value<1..1000>. Every thread draws its own sequence.
--- KV_QUERY is appended to the query string, for example "&ack=1&from=1". KV_VALUE_SIZE makes all values so many bytes long.
+-- KV_QUERY is appended to the query string, for example "&ack=1&from=1". KV_VALUE_SIZE makes all values this many bytes long.
 KEYS = tonumber(os.getenv("KV_KEYS") or "100000")
 local query = os.getenv("KV_QUERY") or ""
 local threads = 0
@@ -30,7 +30,7 @@ end
 local value_size = tonumber(os.getenv("KV_VALUE_SIZE") or "0")
 local long_values = {}
 
--- Longer values repeat so many random bytes: drawing them all would take seconds of the run.
+-- Longer values repeat this many random bytes: drawing them all would take seconds of the run.
 local BLOCK = 8192
 
 local function make_long_values()

@@ -21,7 +21,7 @@ internal sealed class Collector : IAsyncDisposable
         _server.Urls.Add("http://127.0.0.1:0");
         _server.MapPost("/v1/{signal}", async (string signal, HttpRequest request) =>
         {
-            // Names stand in protobuf as plain text.
+            // Names appear in protobuf as plain text.
             using var body = new StreamReader(request.Body, Encoding.Latin1);
             var export = (request.Headers["x-otlp-api-key"].ToString(), await body.ReadToEndAsync());
             await _exports[signal].Writer.WriteAsync(export);

@@ -167,7 +167,7 @@ public interface IKvClient
     /// <summary>A folder's keys and its subfolders that hold any, sorted together by their UTF-8.</summary>
     /// <remarks>By default, and from an older node, it reads all keys under the prefix.</remarks>
     /// <param name="prefix">The folder, usually with a delimiter at its end; empty for the top.</param>
-    /// <param name="delimiter">Where a key has it behind the prefix, the name of a subfolder ends. Not empty.</param>
+    /// <param name="delimiter">Where a key has it after the prefix, the name of a subfolder ends. Not empty.</param>
     /// <param name="after">The name of the last item of an earlier listing, to continue that.</param>
     /// <param name="cancellationToken">Ends the listing.</param>
     /// <exception cref="KvException">A page was refused, or no node served it in time.</exception>

@@ -18,7 +18,7 @@ public static class KvLeaseExtensions
     }
 
     /// <summary>Waits until the lease is free, and acquires it. Each waiter gets its turn, in no fixed order.</summary>
-    /// <remarks>Once the ring has answered, the wait outlasts its outages.</remarks>
+    /// <remarks>Once the ring has answered, the wait survives its outages.</remarks>
     /// <exception cref="KvException">The ring was unreachable from the start, or refuses the key.</exception>
     public static async Task<KvLease> AcquireLeaseAsync(
         this KvClient client, string key, KvLeaseOptions? options = null, CancellationToken cancellationToken = default)

@@ -19,7 +19,7 @@ public sealed class AkkaKvLeaseOption : LeaseOptionBase
     /// <summary>For a secured ring: an API key that may write under the prefix.</summary>
     public string? ApiKey { get; set; }
 
-    /// <summary>A PEM file with the only certificate authorities to trust. By default, the machine's.</summary>
+    /// <summary>A PEM file with the only CAs to trust. By default, the machine's.</summary>
     public string? CertificateAuthorityFile { get; set; }
 
     /// <summary>What a lease's key has before its name. <c>akka/leases/</c> by default.</summary>

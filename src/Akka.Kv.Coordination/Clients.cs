@@ -57,7 +57,7 @@ internal sealed class Clients : IExtension
     }
 
     /// <summary>
-    /// What nobody has released is left to expire: the split-brain resolver's lease must outlast its holder, or the
+    /// What nobody has released is left to expire: the split-brain resolver's lease must outlive its holder, or the
     /// other side could win as well.
     /// </summary>
     private async Task CloseAsync()

@@ -6,14 +6,14 @@ namespace Akka.Kv.Coordination;
 /// <param name="Nodes">URLs, separated by commas.</param>
 internal sealed record Connection(string Nodes, string ApiKey, string AuthorityFile, TimeSpan OperationTimeout)
 {
-    /// <exception cref="ArgumentException">A URL, the API key or the authority's file is wrong.</exception>
+    /// <exception cref="ArgumentException">A URL, the API key or the CA's file is wrong.</exception>
     public KvClient Open(ILoggerFactory logs) => new(new KvClientOptions
     {
         ApiKey = ApiKey is "" ? null : ApiKey,
         CertificateAuthorityFile = AuthorityFile,
         // A node that hangs leaves an operation the time to ask another.
         AttemptTimeout = OperationTimeout / 2,
-        // A call outlasts its caller's timeout: cut short, it could leave a key behind that nobody holds.
+        // A call runs past its caller's timeout: cut short, it could leave a key behind that nobody holds.
         Timeout = OperationTimeout * 3,
         LoggerFactory = logs,
     }.WithNodes(Nodes));

@@ -1,6 +1,6 @@
 namespace Akka.Kv.Extensions;
 
-/// <summary>A copy of a prefix that outlasts the loss of the ring's data. It is not safe for concurrent use.</summary>
+/// <summary>A copy of a prefix that survives the loss of the ring's data. It is not safe for concurrent use.</summary>
 /// <remarks>
 /// A key that is missing after a reset was either deleted unseen, or lost. It counts as deleted only if another key
 /// still has the version that was known: an empty ring has none, and an import gives new ones. A lost entry stays

@@ -6,7 +6,7 @@ namespace Akka.Kv.Testing;
 /// <remarks>The node ends with this process at the latest, even if that is killed.</remarks>
 public sealed class KvTestNode : IAsyncDisposable, IDisposable
 {
-    // A start keeps a processor busy. Any number at once would all run out of time together.
+    // A start keeps a CPU busy. Any number at once would all run out of time together.
     private static readonly SemaphoreSlim Starts = new(Environment.ProcessorCount);
 
     private readonly NodeProcess _process;

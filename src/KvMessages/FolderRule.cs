@@ -3,7 +3,7 @@ using System.Text;
 namespace KvMessages;
 
 /// <summary>
-/// Groups a listing's keys into folders. A key's folder is its text up to and including the first delimiter behind the
+/// Groups a listing's keys into folders. A key's folder is its text up to and including the first delimiter after the
 /// listing's prefix, so a folder's keys are adjacent.
 /// </summary>
 /// <param name="PrefixLength">In bytes.</param>
@@ -27,7 +27,7 @@ internal sealed record FolderRule(int PrefixLength, Key Delimiter)
         return Key.FromUtf8(last);
     }
 
-    /// <returns>Null for a key that lies in no folder.</returns>
+    /// <returns>Null for a key that is in no folder.</returns>
     public Key? FolderOf(Key key)
     {
         var utf8 = key.Utf8.Span;

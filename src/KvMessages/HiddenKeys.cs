@@ -4,7 +4,7 @@ using System.Text;
 namespace KvMessages;
 
 /// <summary>
-/// The keys in which transactions keep their records. Their first byte occurs in no UTF-8, so they sort behind all
+/// The keys in which transactions keep their records. Their first byte occurs in no UTF-8, so they sort after all
 /// keys of clients. They are replicated, repaired and backed up like those.
 /// </summary>
 internal static class HiddenKeys

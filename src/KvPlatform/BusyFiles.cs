@@ -21,7 +21,7 @@ internal static class BusyFiles
     /// <summary>Renames a file, and replaces any that has the new name.</summary>
     public static void Move(string from, string to) => Retry(() => File.Move(from, to, overwrite: true));
 
-    /// <summary>Renames a locked file. Windows must close it first; elsewhere the lock outlasts the old name.</summary>
+    /// <summary>Renames a locked file. Windows must close it first; elsewhere the lock outlives the old name.</summary>
     public static void Move(FileStream locked, string to)
     {
         if (OperatingSystem.IsWindows())

@@ -115,7 +115,7 @@ internal static class DiskSync
         return 0;
     }
 
-    // fcntl and open are variadic. Apple's Arm processors pass further arguments on the stack, so add none here.
+    // fcntl and open are variadic. Apple's Arm CPUs pass further arguments on the stack, so add none here.
     [DllImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static extern int Control(SafeFileHandle file, int command);
 

@@ -30,7 +30,7 @@ internal static class ExitCode
     /// <summary>The ring cannot read or write some keys.</summary>
     public const int Unavailable = 9;
 
-    /// <summary>Another holder has the lock. Like the next, it lies apart from the usual codes of commands.</summary>
+    /// <summary>Another holder has the lock. Like the next, it differs from the usual codes of commands.</summary>
     public const int LockBusy = 75;
 
     public const int LockLost = 76;

@@ -18,7 +18,7 @@ internal sealed class FileLinks : IDisposable
     }
 
     /// <summary>
-    /// Makes a link that outlasts the file's deletion, at least until this is disposed. On Linux it leads to an open
+    /// Makes a link that survives the file's deletion, at least until this is disposed. On Linux it leads to an open
     /// handle, which works across disks. Elsewhere it is a hard link.
     /// </summary>
     /// <returns>False if no hard link can be made, as from one disk to another.</returns>

@@ -16,8 +16,8 @@ internal static class FileOwner
     }
 
     /// <summary>
-    /// Asks the runtime's own wrapper of <c>stat</c>. The C library's structure differs by system and processor, glibc
-    /// exports the function only from 2.33, and <c>statx</c> is missing from macOS and from musl before 1.2.5.
+    /// Asks the runtime's own wrapper of <c>stat</c>. The C library's structure differs by system and architecture,
+    /// glibc exports the function only from 2.33, and <c>statx</c> is missing from macOS and from musl before 1.2.5.
     /// </summary>
     internal static (uint User, uint Group) Of(string path)
     {

@@ -8,7 +8,7 @@ internal sealed record ShellWords(bool IsPowerShell)
     /// <summary>In Windows PowerShell, the bare name stands for another command.</summary>
     public string Curl => IsPowerShell ? "curl.exe" : "curl";
 
-    /// <summary>On Windows, curl otherwise refuses an authority that publishes no list of revocations.</summary>
+    /// <summary>On Windows, curl otherwise refuses a CA that publishes no list of revocations.</summary>
     public string CurlTrusting(string file) => $"{(IsPowerShell ? "--ssl-no-revoke " : "")}--cacert {Quote(file)}";
 
     public string ProgramFile(string name) => IsPowerShell ? $"{name}.exe" : name;

@@ -42,7 +42,7 @@ internal static class TlsKeyStore
         SslStreamCertificateContext.Create(
             own, OperatingSystem.IsWindows() ? [.. issuers.Where(issuer => !IsRoot(issuer))] : issuers, offline: true);
 
-    /// <summary>An authority's new key, signed with its old one, has the same name as its issuer too.</summary>
+    /// <summary>A CA's new key, signed with its old one, has the same name as its issuer too.</summary>
     public static bool IsRoot(X509Certificate2 issuer)
     {
         var signer = issuer.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;

@@ -27,7 +27,7 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
 
     private static readonly Option<string> CaOption = new("--ca")
     {
-        Description = "connect over HTTPS, trusting only the authorities in this PEM file [default: $KV_CA]",
+        Description = "connect over HTTPS, trusting only the CAs in this PEM file [default: $KV_CA]",
         HelpName = "FILE",
     };
 

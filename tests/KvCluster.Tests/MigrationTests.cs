@@ -64,7 +64,7 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         ReleasedFolder.Extract(node.DataFolder);
         Grow(Path.Combine(node.DataFolder, "entries.db"));
-        // That release kept so much for its next start.
+        // That release kept this much for its next start.
         await File.WriteAllBytesAsync(Path.Combine(node.DataFolder, "reserve"), new byte[128 << 10]);
         disk.Fill();
 

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace KvExtensions.Tests;
 
-/// <summary>The client's leases within an application. They last an hour, so no key here goes by expiring.</summary>
+/// <summary>The client's leases within an application. They last an hour, so no key here expires.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
 {
@@ -166,7 +166,7 @@ public sealed class LeaseCleanupTests(SharedRing ring) : IDisposable
     private Task UntilFree() =>
         Eventually.Holds(async () => await ring.Client.GetAsync(_key) is null, "the key is free");
 
-    /// <summary>Tells when a timer was set for so long. An advance just before that would not count for it.</summary>
+    /// <summary>Tells when a timer was set for this long. An advance just before that would not count for it.</summary>
     private sealed class WatchedTime(TimeSpan awaited) : FakeTimeProvider
     {
         private volatile bool _hasTimer;

@@ -85,7 +85,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
             Stored, entry => entry.Version != set.Version, $"a renewal by {access}", Eventually.Patience);
         Assert.InRange((renewed.ExpiresAt!.Value - DateTimeOffset.UtcNow).TotalMinutes, 100, 111);
         Assert.Equal("value", await owner("get session"));
-        // Older packages go by the record, which a renewal without the value leaves behind, so they renew once more.
+        // Older packages rely on the record, which a renewal without the value leaves behind, so they renew once more.
         await owner("refresh session");
         var settled = await Stored();
         await other("refresh session");

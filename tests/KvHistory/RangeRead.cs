@@ -14,10 +14,10 @@ public sealed record RangeRead : HistoryEntry
     /// <summary>The first key, included.</summary>
     public required string FirstKey { get; init; }
 
-    /// <summary>Excluded; null = behind the last key.</summary>
+    /// <summary>Excluded; null = after the last key.</summary>
     public string? EndKey { get; init; }
 
-    /// <summary>At most so many entries; null = all.</summary>
+    /// <summary>At most this many entries; null = all.</summary>
     public int? Limit { get; init; }
 
     /// <summary>

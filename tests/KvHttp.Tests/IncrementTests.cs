@@ -116,7 +116,7 @@ public sealed class IncrementTests : IAsyncLifetime
 
     [Theory]
     [InlineData("?ack=3", "an increment uses the default quorum")]
-    [InlineData("?add=1", "the member by")]
+    [InlineData("?add=1", "the field by")]
     [InlineData("?min=0", "min does not apply to a batch")]
     public async Task A_wrong_batch_is_refused_with_its_reason(string query, string reason) =>
         AssertRefused(await _listener.PostAsync(AddOne, query), reason);

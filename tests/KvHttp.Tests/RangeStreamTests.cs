@@ -151,7 +151,7 @@ public sealed class RangeStreamTests
                     (before, since) = (range.Asked, DateTime.UtcNow);
                 return DateTime.UtcNow - since > TimeSpan.FromMilliseconds(500);
             },
-            "the range comes to a stand");
+            "the range stalls");
         return before;
     }
 }

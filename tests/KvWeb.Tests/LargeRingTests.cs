@@ -43,7 +43,7 @@ public sealed class LargeRingTests(WebCluster cluster)
               {"code": "no-majority", "nodes": ["{{AddressOf(4)}}", "{{AddressOf(5)}}"],
                "message": "22 partitions have no majority", "remedy": "Run 'pbm kv status'"},
               {"code": "unreachable", "nodes": ["{{AddressOf(4)}}"], "message": "kv-4 is silent", "remedy": "Start it"},
-              {"code": "cannot-write", "nodes": ["{{AddressOf(5)}}"], "message": "<b>kv-5</b>", "remedy": "Mend it"}]}
+              {"code": "cannot-write", "nodes": ["{{AddressOf(5)}}"], "message": "<b>kv-5</b>", "remedy": "Fix it"}]}
             """);
         await using var open = await cluster.Open(width: 360);
 
@@ -53,7 +53,7 @@ public sealed class LargeRingTests(WebCluster cluster)
         await Expect(open.Reasons.Locator("p")).ToHaveTextAsync(
         [
             "22 partitions have no majority.", "Run pbm kv status.", "kv-4 is silent.", "Start it.",
-            "<b>kv-5</b>.", "Mend it.",
+            "<b>kv-5</b>.", "Fix it.",
         ]);
         await Expect(open.Page.Locator("#warnings li")).ToHaveTextAsync("Warning: zone b is small.");
         await Expect(open.Page.Locator("summary .fault")).ToHaveTextAsync("cannot write");

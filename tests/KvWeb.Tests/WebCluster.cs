@@ -19,7 +19,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
         // The first request meets cold nodes, beside a browser that is starting.
         string[] patient = ["--set", "kv.peers.silent-after=10s", "--set", "kv.replication.deadline=10s"];
         Nodes = new(new RingOptions { Nodes = 3, Copies = null, JoinsCluster = false });
-        // In a variable, the origin outlasts restarts. It is not spelled as a browser would send it.
+        // In a variable, the origin survives restarts. It is not spelled as a browser would send it.
         Nodes[0].Variables["KV_ALLOWED_ORIGINS"] = $"HTTP://Allowed.test:{Nodes[0].HttpPort}/";
         await Nodes.StartStopped(patient);
         _playwright = await Playwright.CreateAsync();

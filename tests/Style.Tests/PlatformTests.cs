@@ -4,7 +4,7 @@ using static Style.Tests.Finding;
 
 namespace Style.Tests;
 
-/// <summary>What differs between operating systems lies in one project, and in one folder of the tests.</summary>
+/// <summary>What differs between operating systems is in one project, and in one folder of the tests.</summary>
 public sealed class PlatformTests
 {
     private const string OfProduct = "src/KvPlatform";

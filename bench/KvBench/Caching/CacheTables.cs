@@ -21,7 +21,7 @@ internal static class CacheTables
     /// <summary>What a cache's call costs, as a multiple of a bare one; in brackets, the range of the rounds.</summary>
     public static string Ratios(params (CacheLoad Cache, CacheLoad Bare)[] pairs)
     {
-        var table = Markdown.Table("ratio", "time a call", "processor time", "p50");
+        var table = Markdown.Table("ratio", "time a call", "CPU time", "p50");
         foreach (var (cache, bare) in pairs)
         {
             table.AddRow(

@@ -24,7 +24,7 @@ internal static class LineChart
         return [.. Enumerable.Range(least, most - least + 1).Select(power => Math.Pow(10, power))];
     }
 
-    /// <summary>Where a value lies on a logarithmic axis.</summary>
+    /// <summary>Where a value is on a logarithmic axis.</summary>
     public static int Place(double value, double least, double most, int length) =>
         most > least ? (int)Math.Round(length * Math.Log(value / least, most / least)) : length / 2;
 

@@ -4,7 +4,7 @@ namespace KvBench.Clients;
 
 /// <summary>
 /// A connection without TLS for concurrent gRPC calls. Calls that begin while it reads replies share one write. With
-/// a full gRPC library, the load generator would take much of the processor time that etcd needs.
+/// a full gRPC library, the load generator would take much of the CPU time that etcd needs.
 /// </summary>
 internal sealed class GrpcChannel : IDisposable
 {

@@ -7,7 +7,7 @@ using KvTesting.Secure;
 
 namespace KvBench.Clients;
 
-/// <summary>Asks one of our nodes over HTTP/1.1, for much less processor time than HttpClient takes.</summary>
+/// <summary>Asks one of our nodes over HTTP/1.1, for much less CPU time than HttpClient takes.</summary>
 /// <param name="query">Appended to the query string of each request for one key.</param>
 /// <param name="apiKey">For a secured node; null = the admin's.</param>
 internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, string query = "", string? apiKey = null)

@@ -159,7 +159,7 @@ internal sealed class ComparisonBenchmark(
             ? new LoadRun(run.Ring, load, run.Way)
             : run;
 
-    /// <summary>Idle rings do not compete for the processor, so they share their turns.</summary>
+    /// <summary>Idle rings do not compete for the CPU, so they share their turns.</summary>
     private async Task MeasureIdle()
     {
         Console.WriteLine("resting");

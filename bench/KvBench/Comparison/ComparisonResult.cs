@@ -5,7 +5,7 @@ internal sealed record ComparisonResult(IReadOnlyList<string> Rings)
 {
     public List<Row> Rows { get; } = [];
 
-    /// <summary>Each once, although it may stand in two rows.</summary>
+    /// <summary>Each once, although it may appear in two rows.</summary>
     public List<LoadRun> Runs => [.. Rows.SelectMany(row => row.Runs ?? []).Distinct()];
 
     /// <summary>The short runs that chose each store's way.</summary>

@@ -6,7 +6,7 @@ internal sealed class ComparisonTables(ComparisonResult result)
     private const string Legend = """
         Figures are means of the rounds. A ratio is our figure over the other's, with its standard error.
         Loads have 64 callers unless stated; each has a connection of its own unless they are multiplexed.
-        Times in µs are processor time for one request or entry: of all nodes, or of the load generator.
+        Times in µs are CPU time for one request or entry: of all nodes, or of the load generator.
 
         """;
 

@@ -27,7 +27,7 @@ internal static class ConditionBenchmark
             await ring.Measure(loop, turn, tally);
         Array.ForEach(clients, kv => kv.Dispose());
 
-        var table = Markdown.Table("call", "writes/s", "us of processor time", "errors", "longest wait ms");
+        var table = Markdown.Table("call", "writes/s", "us of CPU time", "errors", "longest wait ms");
         foreach (var (name, _, tally) in loads)
         {
             table.AddRow(

@@ -207,7 +207,7 @@ internal sealed class GrowthBenchmark(
         if (usage is null || _idle is null)
             return;
         figures.Draw(ring.Size, row, "packets added", (usage.Packets - _idle.Packets) / rate);
-        figures.Draw(ring.Size, row, "ms of processor time added", 1_000 * (usage.Cores - _idle.Cores) / rate);
+        figures.Draw(ring.Size, row, "ms of CPU time added", 1_000 * (usage.Cores - _idle.Cores) / rate);
     }
 
     private void SetFailures(string name, Timeline requests)

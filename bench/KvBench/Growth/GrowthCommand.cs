@@ -24,7 +24,7 @@ internal static class GrowthCommand
                 "The nodes count no messages, so these are TCP packets with data between nodes; one may carry several "
                 + $"messages. {puts()} PUTs or {pages()} pages a second go to all nodes in turn. What they add is "
                 + "counted above idling, without the packets of Akka.Cluster. The runtime recompiles no "
-                + "code, so processor times are above those of warm nodes.");
+                + "code, so CPU times are above those of warm nodes.");
             foreach (var size in sizes())
             {
                 using var folder = new TestFolder();

@@ -8,7 +8,7 @@ namespace KvBench.Growth;
 
 /// <summary>What all founders of a ring use in a second. Packets are those of TCP with data, between nodes.</summary>
 /// <param name="Packets">Without those of Akka.Cluster.</param>
-/// <param name="Cores">Seconds of processor time.</param>
+/// <param name="Cores">Seconds of CPU time.</param>
 internal sealed partial record Usage(double Packets, double ClusterPackets, double Cores)
 {
     public static async Task<Usage> Measure(LoggedRing ring, TimeSpan window)

@@ -26,7 +26,7 @@ internal static class ListingBenchmark
 
     private static async Task<string> Compare(ListedRing[] rings)
     {
-        var table = Markdown.Table("limit", "values", "keys", "median ms", "p99 ms", "ms of processor time");
+        var table = Markdown.Table("limit", "values", "keys", "median ms", "p99 ms", "ms of CPU time");
         await Measure(rings, limit: 100, withValues: true, WarmUpRounds);
         await Measure(rings, limit: 1000, withValues: false, WarmUpRounds);
         foreach (var (limit, withValues) in new[] { (1000, true), (1000, false), (100, true), (100, false) })

@@ -7,7 +7,7 @@ namespace KvBench.Loads;
 /// <param name="callers">Each makes one request.</param>
 internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
 {
-    /// <summary>A request that is still open so long after the end of its turn ends the benchmark.</summary>
+    /// <summary>A request that is still open this long after the end of its turn ends the benchmark.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
     /// <summary>Keeps the callers of a dead server from spinning.</summary>

@@ -18,7 +18,7 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
 
     /// <summary>
     /// A later answer counts as a failure. Its connection stays open, because thousands of reconnects a second would
-    /// take more processor time than the nodes do.
+    /// take more CPU time than the nodes do.
     /// </summary>
     public static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
 
@@ -48,7 +48,7 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
     public Task<Timeline> Run(double rate, TimeSpan length) => Run(rate, Task.Delay(length));
 
     /// <summary>
-    /// Sends so many requests a second until a task ends. The last answers may still be due, so that the next phase
+    /// Sends this many requests a second until a task ends. The last answers may still be due, so that the next phase
     /// follows without a gap: call <see cref="Finish"/> before reading the result.
     /// </summary>
     public async Task<Timeline> Run(double rate, Task end)

@@ -64,7 +64,7 @@ internal sealed class Tally(int entries = 1)
         _turns[^1] = _turns[^1] with { Servers = servers, Afterwards = afterwards };
 }
 
-/// <param name="Generator">The processor time of this process.</param>
+/// <param name="Generator">The CPU time of this process.</param>
 /// <param name="Servers">That of all servers during the load.</param>
 /// <param name="Afterwards">Theirs for the flushes and compactions that the load left behind.</param>
 internal readonly record struct Turn(

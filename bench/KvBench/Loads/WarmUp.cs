@@ -3,7 +3,7 @@ namespace KvBench.Loads;
 /// <summary>The passes through all loads that precede a store's turns, and the rule that ends them.</summary>
 internal sealed record WarmUp(IReadOnlyList<WarmUp.Pass> Passes)
 {
-    /// <summary>So many passes are averaged, since a single one may meet a flush or a busy machine.</summary>
+    /// <summary>This many passes are averaged, since a single one may meet a flush or a busy machine.</summary>
     private const int Window = 3;
 
     /// <summary>The share by which two rates may differ, and still count as equal.</summary>
@@ -26,7 +26,7 @@ internal sealed record WarmUp(IReadOnlyList<WarmUp.Pass> Passes)
     public TimeSpan TimeToFinalRate => LengthOf(Passes.TakeWhile(pass => pass.Rate < (1 - Tolerance) * FinalRate));
 
     /// <summary>Every pass has all loads, so that the runtime has seen them all when it optimizes.</summary>
-    /// <param name="run">Runs a load for so long.</param>
+    /// <param name="run">Runs a load for this long.</param>
     /// <param name="limit">No pass begins after this much time under load.</param>
     /// <param name="tidy">Follows each pass, and does not count as time under load.</param>
     public static async Task<WarmUp> UntilLevel<TLoad>(

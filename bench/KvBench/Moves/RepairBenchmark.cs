@@ -13,7 +13,7 @@ internal static class RepairBenchmark
         await ring.Start();
         await ring.Fill(data);
         await ring.Settle();
-        var table = Markdown.Table("round", "KB on loopback", "processor s, busiest node", "result");
+        var table = Markdown.Table("round", "KB on loopback", "CPU s, busiest node", "result");
         await Round("first");
         using var http = new HttpClient { BaseAddress = ring.Nodes[0].Url };
         for (var key = 1; key <= Differing; key++)

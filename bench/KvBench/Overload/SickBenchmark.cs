@@ -8,7 +8,7 @@ namespace KvBench.Overload;
 /// <param name="rate">Requests a second, half of them PUTs.</param>
 internal sealed class SickBenchmark(double rate)
 {
-    /// <summary>99 of 100 requests are to be answered within so many milliseconds.</summary>
+    /// <summary>99 of 100 requests are to be answered within this many milliseconds.</summary>
     private const double Limit = 50;
 
     private static readonly TimeSpan Healthy = Scale.Seconds(8);

@@ -4,7 +4,7 @@ namespace KvBench.Phases;
 /// <param name="cancellation">Ends the whole run.</param>
 internal sealed class PhaseRunner(Report report, CancellationToken cancellation)
 {
-    /// <summary>A phase that has not ended so long after its token was cancelled is left behind.</summary>
+    /// <summary>A phase that has not ended this long after its token was cancelled is left behind.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
 
     /// <param name="phase">Its token is cancelled at the limit.</param>

@@ -7,7 +7,7 @@ using CliWrap.Buffered;
 namespace KvBench.Profiling;
 
 /// <summary>
-/// Where the processor time of some processes goes, by Linux's <c>perf</c>: samples of all threads, kernel included.
+/// Where the CPU time of some processes goes, by Linux's <c>perf</c>: samples of all threads, kernel included.
 /// The processes must have been started with <c>DOTNET_PerfMapEnabled=1</c>, or their C# has no names.
 /// </summary>
 internal sealed partial class ProcessorProfile
@@ -34,10 +34,10 @@ internal sealed partial class ProcessorProfile
 
     public string ToMarkdown()
     {
-        var parts = Markdown.Table("part", "of the processor time");
+        var parts = Markdown.Table("part", "of the CPU time");
         foreach (var part in _rows.GroupBy(row => row.Area).OrderByDescending(part => part.Sum(row => row.Percent)))
             parts.AddRow(part.Key, $"{part.Sum(row => row.Percent):F1} %");
-        var functions = Markdown.Table("part", "function", "of the processor time");
+        var functions = Markdown.Table("part", "function", "of the CPU time");
         foreach (var (percent, area, symbol) in _rows.OrderByDescending(row => row.Percent).Take(Shown))
             functions.AddRow(area, $"`{Short(symbol)}`", $"{percent:F1} %");
         return $"{parts.ToMarkDownString()}\n{functions.ToMarkDownString()}";

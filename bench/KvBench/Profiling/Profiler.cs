@@ -1,7 +1,7 @@
 namespace KvBench.Profiling;
 
 /// <summary>
-/// Processor and allocation profile of three nodes under each load: the first node coordinates, all three are replicas.
+/// CPU and allocation profile of three nodes under each load: the first node coordinates, all three are replicas.
 /// The two are taken one after the other, so that neither shows the other's cost.
 /// </summary>
 internal sealed class Profiler(TimeSpan turn, int connections)
@@ -28,7 +28,7 @@ internal sealed class Profiler(TimeSpan turn, int connections)
         var allocation = AllocationProfile.Record(ring.ProcessOf(0).Id, turn);
         var tally = await ring.Load(load, Task.Delay(turn));
         return $"""
-            ## {load.Title} 2/3: processor, all three nodes
+            ## {load.Title} 2/3: CPU, all three nodes
 
             {(await processor).ToMarkdown()}
             ## {load.Title} 2/3: allocation, the coordinating node

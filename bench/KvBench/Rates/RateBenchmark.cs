@@ -5,7 +5,7 @@ namespace KvBench.Rates;
 /// <summary>Sends paced loads at rising rates. The rings take turns at each rate, as in a comparison.</summary>
 internal sealed class RateBenchmark(IReadOnlyList<Ring> rings, ComparisonOptions options)
 {
-    /// <summary>So many are open before a turn, so that a short stall does not also cost new connections.</summary>
+    /// <summary>This many are open before a turn, so that a short stall does not also cost new connections.</summary>
     private const int WarmConnections = 256;
 
     private readonly List<RateRun> _runs = [];

@@ -27,7 +27,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <summary>One for each start after which the ring was warmed up.</summary>
     public List<WarmUp> WarmUps { get; } = [];
 
-    /// <summary>Processor time that all servers have used so far.</summary>
+    /// <summary>CPU time that all servers have used so far.</summary>
     public TimeSpan Processor => TimeSpan.FromTicks(Processes.Sum(process => process.Processor.Ticks));
 
     /// <summary>The mean resident memory of a server.</summary>
@@ -83,7 +83,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
         await Task.Run(() => Directory.Delete(FolderOf(server), recursive: true));
     }
 
-    /// <summary>Stops the processes, so that they take no processor time from another ring.</summary>
+    /// <summary>Stops the processes, so that they take no CPU time from another ring.</summary>
     public void Pause() => SendAll(Signal.Stop);
 
     public async Task Resume()
@@ -99,7 +99,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
         Eventually.Patience, everyMs: 50);
 
     /// <summary>Waits for work in the background, such as flushes, to end.</summary>
-    /// <returns>The processor time that it took.</returns>
+    /// <returns>The CPU time that it took.</returns>
     public async Task<TimeSpan> Settle()
     {
         var (before, used, clock) = (Processor, TimeSpan.Zero, Stopwatch.StartNew());
@@ -108,7 +108,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
         return used;
     }
 
-    /// <summary>How much of one core all servers use from now on, for so long.</summary>
+    /// <summary>How much of one core all servers use from now on, for this long.</summary>
     public async Task<double> ShareOfCore(TimeSpan length)
     {
         var (before, clock) = (Processor, Stopwatch.StartNew());

@@ -19,7 +19,7 @@ internal static class RingLoads
             }
         });
 
-    /// <summary>Runs a load until a task ends, without counting the servers' processor time.</summary>
+    /// <summary>Runs a load until a task ends, without counting the servers' CPU time.</summary>
     public static async Task<Tally> Load(this Ring ring, Workload load, Task end, Way? way = null)
     {
         var tally = new Tally(load.Entries);
@@ -39,8 +39,8 @@ internal static class RingLoads
         await ring.Settle();
     }
 
-    /// <summary>Sends so many requests a second until a task ends. Its failure is left to the caller.</summary>
-    /// <param name="servers">The first so many are asked, in turn.</param>
+    /// <summary>Sends this many requests a second until a task ends. Its failure is left to the caller.</summary>
+    /// <param name="servers">How many servers, from the first, are asked in turn.</param>
     public static async Task<Timeline> Pace(this Ring ring, int servers, Workload load, double rate, Task end)
     {
         using var paced = new PacedLoad(servers, ring.Connect, load);

@@ -34,7 +34,7 @@ internal sealed class RoutingBenchmark(TimeSpan window, TimeSpan warmUp, int rou
             await ring.Measure(loop, window, tally);
         Array.ForEach([.. plain, .. routed], kv => kv.Dispose());
 
-        var table = Markdown.Table("load", "requests/s", "us of processor time", "errors");
+        var table = Markdown.Table("load", "requests/s", "us of CPU time", "errors");
         foreach (var (name, _, tally) in loads)
             table.AddRow(name, $"{tally.Total.Rate:N0}", $"{tally.Total.ServerTime:N0}", tally.Failed);
         return table.ToMarkDownString();

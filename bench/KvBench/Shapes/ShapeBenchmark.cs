@@ -6,7 +6,7 @@ namespace KvBench.Shapes;
 internal sealed class ShapeBenchmark(TimeSpan turn, int rounds)
 {
     private readonly ConsoleTable _table = Markdown.Table(
-        "load", "nodes", "value bytes", "connections", "requests/s", "of the usual", "us of processor time",
+        "load", "nodes", "value bytes", "connections", "requests/s", "of the usual", "us of CPU time",
         "of the usual time", "p50 ms", "p99 ms", "errors");
 
     public async Task<string> Run(IEnumerable<Shape> shapes)

@@ -9,7 +9,7 @@ internal sealed class SnapshotBenchmark(string[] builds, int rounds, Cancellatio
 {
     private readonly ConsoleTable _rates = Markdown.Table(
     [
-        "values", "command", "MB/s", "entries/s", "its processor time, s", "its memory, MiB",
+        "values", "command", "MB/s", "entries/s", "its CPU time, s", "its memory, MiB",
         .. builds.Skip(1).Select(_ => "rate / baseline's"),
     ]);
 

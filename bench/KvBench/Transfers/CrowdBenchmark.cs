@@ -10,7 +10,7 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
 {
     public const string Name = "crowd";
 
-    /// <summary>The crowd's turns are so many times longer, since each caller needs time to get through.</summary>
+    /// <summary>The crowd's turns are this many times longer, since each caller needs time to get through.</summary>
     private const int Stretch = 3;
 
     private const string Legend = """

@@ -8,7 +8,7 @@ internal sealed class TransferBenchmark(IReadOnlyList<Ring> rings, ComparisonOpt
 {
     private const string Legend = """
         A transfer reads two accounts in one transaction, and writes them in another unless they have changed.
-        After such a conflict it starts over at once. Its latency and processor time include all attempts.
+        After such a conflict it starts over at once. Its latency and CPU time include all attempts.
         "With add", it is one transaction. etcd and older builds have no add: they show the runs of the row above.
         "Fewest" and "most" are the transfers of one caller, without those that ended after their turn's time was up.
         All accounts added up in the end.

@@ -12,7 +12,7 @@ internal sealed class Filling(LoggedRing ring, Stock stock, string folder, Repor
 {
     private const int Callers = 32;
 
-    /// <param name="limit">After so long it makes do with the entries that it has written.</param>
+    /// <param name="limit">After this long it makes do with the entries that it has written.</param>
     public async Task Run(long target, TimeSpan limit, CancellationToken end)
     {
         var (clock, first) = (Stopwatch.StartNew(), stock.Count);

@@ -10,7 +10,7 @@ namespace KvBench.Watches;
 /// </summary>
 internal sealed class WatchBenchmark(TimeSpan window, int writes, int idle)
 {
-    /// <summary>Lets the work of starting subside before processor time is counted.</summary>
+    /// <summary>Lets the work of starting subside before CPU time is counted.</summary>
     private static readonly TimeSpan Settling = Scale.Seconds(20);
 
     private readonly ConsoleTable _latencies = Markdown.Table("watch", "idle watches", "p50 ms", "p90 ms", "max ms");

@@ -63,7 +63,7 @@ const OPERATIONS: Record<'batch' | 'transact', Record<string, Shape>> = {
   },
 };
 
-/** The members that cannot be left out of an operation that takes them. */
+/** The fields that cannot be left out of an operation that takes them. */
 const REQUIRED = ['key', 'value', 'by'];
 
 export function checkType(what: string, value: unknown, type: Type): void {

@@ -29,7 +29,7 @@ export class KeyvAkkaKv extends EventEmitter {
     this.#prefix = options.prefix ?? 'keyv/';
   }
 
-  /** The namespace is escaped, so that no folder lies within another. */
+  /** The namespace is escaped, so that no folder is within another. */
   get #folder(): string {
     return `${this.#prefix}${encodeURIComponent(this.namespace ?? '')}/`;
   }

@@ -107,7 +107,7 @@ export class Kv implements Disposable {
   }
 
   /**
-   * The entries under a prefix, and then their changes. Once it has connected, it outlasts every outage.
+   * The entries under a prefix, and then their changes. Once it has connected, it survives every outage.
    * It ends, without an error, when the signal is aborted or the client is closed.
    */
   watch(prefix = '', options: CallOptions = {}): AsyncGenerator<WatchEvent, void> {
@@ -115,7 +115,7 @@ export class Kv implements Disposable {
     return watch(this.#ring, prefix, options.signal);
   }
 
-  /** Waits for the lock. Once it has reached the ring, the wait outlasts every outage. */
+  /** Waits for the lock. Once it has reached the ring, the wait survives every outage. */
   async lock(key: string, options: LockOptions = {}): Promise<Lock> {
     checkOptions('lock', options);
     await using contender = new Contender(this.#ring, key, options);

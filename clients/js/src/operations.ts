@@ -2,7 +2,7 @@ import { checkText, decodeEntry, encodeBase64, encodeInteger, encodeTtl, type Wi
 import type { Entry, Value } from './entry.js';
 import type { Problem } from './transport/problem.js';
 
-/** A write may have one condition. A member that is present but undefined is an error. */
+/** A write may have one condition. A field that is present but undefined is an error. */
 export interface Condition {
   /** The key's value has this version. */
   ifVersion?: string;

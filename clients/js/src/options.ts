@@ -6,7 +6,7 @@ export interface KvOptions {
   urls?: string | readonly string[];
   /** By default `KV_API_KEY`. */
   apiKey?: string;
-  /** A PEM file with the only certificate authorities to trust. By default `KV_CA`, or else those of Node.js. */
+  /** A PEM file with the only CAs to trust. By default `KV_CA`, or else those of Node.js. */
   caFile?: string;
   /** The time for a call with all its retries, or for a page of a listing. By default 15 s. */
   timeout?: number;
@@ -57,7 +57,7 @@ function variable(name: string): string | undefined {
   return process.env[name] === '' ? undefined : process.env[name];
 }
 
-/** Node.js would take an empty file for a request to trust its own authorities. */
+/** Node.js would take an empty file for a request to trust its own CAs. */
 function readCertificates(file: string): string {
   const pem = readFileSync(file, 'utf8');
   if (!pem.includes('CERTIFICATE-----')) throw new TypeError(`${file} has no certificate. Name the ring's ca.pem.`);

@@ -48,7 +48,7 @@ secure:
   secret: ""
   # Optional: ca.crt, tls.crt and tls.key, as cert-manager writes them, in place of the first three.
   tlsSecret: ""
-  # Optional: a ca.crt with the authorities to trust, in place of those above.
+  # Optional: a ca.crt with the CAs to trust, in place of those above.
   caSecret: ""
   # Optional: tls.crt and tls.key of a second certificate, for the HTTPS clients that ask for one of its names.
   httpsSecret: ""
@@ -71,7 +71,7 @@ snapshots:
     region: ""
     # path or virtual: whether the bucket is named in the URL's path or in its host. Empty = path with an endpoint.
     addressing: ""
-    # A Secret whose ca.crt holds the private authority that signed the endpoint's certificate.
+    # A Secret whose ca.crt holds the private CA that signed the endpoint's certificate.
     caSecret: ""
   # true = keeps the CronJob, but starts no save, and so prunes nothing.
   suspend: false
@@ -103,7 +103,7 @@ persistence:
   storageClass: ""
 
 # A node needs at least 512Mi, and sizes its caches by the memory limit: without one, by the whole machine.
-# There is no processor limit, because throttling delays every quorum.
+# There is no CPU limit, because throttling delays every quorum.
 resources:
   requests:
     cpu: "1"

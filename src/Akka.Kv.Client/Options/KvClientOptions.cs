@@ -12,7 +12,7 @@ public sealed class KvClientOptions
     /// <summary>The API key for a secured ring.</summary>
     public string? ApiKey { get; set; }
 
-    /// <summary>A PEM file with the only certificate authorities to trust. By default, the machine's are.</summary>
+    /// <summary>A PEM file with the only CAs to trust. By default, the machine's are.</summary>
     public string? CertificateAuthorityFile { get; set; }
 
     /// <summary>The deadline of a call, with all its retries. The default is 15 seconds.</summary>

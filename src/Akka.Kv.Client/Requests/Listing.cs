@@ -10,7 +10,7 @@ namespace Akka.Kv.Client;
 /// <param name="view">The id of the view to read through, if any.</param>
 internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, string? view = null)
 {
-    /// <summary>Outlasts the 5 s for which a node waits for another's page by default.</summary>
+    /// <summary>Lasts longer than the 5 s for which a node waits for another's page by default.</summary>
     private const long LongAttemptTicks = 7 * TimeSpan.TicksPerSecond;
 
     private readonly HashSet<string> _leftOut = [];

@@ -6,7 +6,7 @@ namespace Akka.Kv.Client;
 /// <remarks>
 /// Each attempt names a window for its version. After one without an outcome, the call waits for the window's end, and
 /// repeats the write above it. The key then has a version that the first attempt can never reach. A node chooses the
-/// version once it has the whole value, so the window must outlast the upload.
+/// version once it has the whole value, so the write window must last longer than the upload.
 /// </remarks>
 /// <param name="request">The write without a condition.</param>
 internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWriteResult> read)
@@ -78,7 +78,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
         throw _open?.AsUnknownOutcome() ?? call.Unavailable(last);
     }
 
-    private static Failure Unmet(Node node) => new(FailureKind.NotApplied, $"{node} did not meet the write's window.");
+    private static Failure Unmet(Node node) => new(FailureKind.NotApplied, $"{node} did not meet the write window.");
 
     /// <summary>Called when the attempt has left the client's queue, whose wait would use up the window.</summary>
     private Request Next(TimeSpan left)

@@ -6,7 +6,7 @@ internal sealed class View : IAsyncDisposable
     /// <summary>The problem's type once the ring has closed a view.</summary>
     public const string ClosedProblem = "view-closed";
 
-    /// <summary>After so long without a renewal, the ring closes a view.</summary>
+    /// <summary>After this long without a renewal, the ring closes a view.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(2);
 
     private static readonly TimeSpan RenewalInterval = Lifetime / 4;
@@ -95,7 +95,7 @@ internal sealed class View : IAsyncDisposable
     private void NoteLeftOpen(string why) =>
         _note($"The save's view could not be closed, and will expire within two minutes. {why}");
 
-    /// <summary>Not by the client's timeouts, with which one node that hangs could outlast the view.</summary>
+    /// <summary>Not by the client's timeouts, with which one node that hangs could outlive the view.</summary>
     private Task SendAsync(HttpMethod method, TimeSpan limit, CancellationToken cancellationToken) =>
         ViewCalls.RepeatAsync(
             _ring, new Request(method, $"/v0/view?id={_id}") { Body = ReadOnlyMemory<byte>.Empty },

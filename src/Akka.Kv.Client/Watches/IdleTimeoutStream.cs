@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Watches;
 
 /// <summary>
-/// Fails a read that gets no byte in time. It stands below the event parser, which hides the comment lines by which a
+/// Fails a read that gets no byte in time. It sits below the event parser, which hides the comment lines by which a
 /// busy node shows that it is alive. The time that the consumer takes between reads does not count.
 /// </summary>
 internal sealed class IdleTimeoutStream(Stream inner, TimeSpan timeout, TimeProvider time) : Stream

@@ -2,7 +2,7 @@ namespace Akka.Kv.Client.Watches;
 
 /// <summary>
 /// Sends a watch's requests. Until the watch has delivered its first state it fails as any call does, so that a wrong
-/// address is noticed. From then on it outlasts every outage.
+/// address is noticed. From then on it survives every outage.
 /// </summary>
 internal sealed class Reconnection(Ring ring)
 {

@@ -29,7 +29,7 @@ internal sealed partial class ClockCheck(IKvClient client, string key, RingClock
     }
 
     [LoggerMessage(4105, LogLevel.Warning,
-        "The cache could not read the ring's time, and goes by this machine's clock until it can. {Failure}")]
+        "The cache could not read the ring's time, and uses this machine's clock until it can. {Failure}")]
     private static partial void LogNotChecked(ILogger log, string failure);
 
     private async Task AskAsync()

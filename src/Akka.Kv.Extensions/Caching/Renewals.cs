@@ -7,7 +7,7 @@ namespace Akka.Kv.Extensions.Caching;
 /// <remarks>The readers of one version share one write, so none of them may cancel it.</remarks>
 internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockCheck check, ILogger log)
 {
-    /// <summary>For so many milliseconds, whole entries are sent after an expiry change was of no use.</summary>
+    /// <summary>For this many milliseconds, whole entries are sent after an expiry change was of no use.</summary>
     private const long PutsFor = 10 * 60 * 1000;
 
     private readonly ConcurrentDictionary<(string Key, KvVersion Version), Lazy<Task>> _running = new();

@@ -37,8 +37,8 @@ internal sealed class RingClock(TimeProvider application, TimeProvider machine)
     /// <summary>Whether a test has moved the application's clock on, which the store cannot know.</summary>
     public bool IsFastForwarded => OffsetOf(application, machine) > _firstOffset + Noise;
 
-    /// <summary>Whether the ring has lately agreed with the estimate.</summary>
-    /// <remarks>The monotonic clock may stand while the machine sleeps. That shows as a jump of the other.</remarks>
+    /// <summary>Whether the ring has recently agreed with the estimate.</summary>
+    /// <remarks>The monotonic clock may stop while the machine sleeps. That shows as a jump of the other.</remarks>
     public bool IsChecked
     {
         get

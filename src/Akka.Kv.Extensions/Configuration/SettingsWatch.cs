@@ -56,7 +56,7 @@ internal sealed class SettingsWatch(
         }
     }
 
-    /// <summary>Returns if the first state does not come, or access is refused. The client outlasts the rest.</summary>
+    /// <summary>Returns if the first state does not come, or access is refused. The client survives the rest.</summary>
     private async Task FollowAsync()
     {
         // A load that succeeds takes the ring as it is. Whatever comes later must not blank the settings.

@@ -11,11 +11,11 @@ namespace Microsoft.Extensions.DependencyInjection;
 /// <remarks>It uses the registered <see cref="IKvClient"/>, and is an <see cref="IBufferDistributedCache"/>.</remarks>
 public static class KvCacheServiceCollectionExtensions
 {
-    /// <summary>Registers a cache whose entries lie under <paramref name="prefix"/>.</summary>
+    /// <summary>Registers a cache whose entries are under <paramref name="prefix"/>.</summary>
     public static IServiceCollection AddKvDistributedCache(this IServiceCollection services, string prefix) =>
         services.AddKvDistributedCache(options => options.Prefix = prefix);
 
-    /// <summary>Registers a cache. Its entries lie under <c>cache/</c> unless the options say otherwise.</summary>
+    /// <summary>Registers a cache. Its entries are under <c>cache/</c> unless the options say otherwise.</summary>
     public static IServiceCollection AddKvDistributedCache(
         this IServiceCollection services, Action<KvCacheOptions>? configure = null)
     {

@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 
 namespace KvCommands.Completion;
 
-/// <summary>What may stand at the cursor. It follows from the commands' own definitions, and asks no ring.</summary>
+/// <summary>What may be typed at the cursor. It follows from the commands' own definitions, and asks no ring.</summary>
 /// <param name="WantsFiles">The shell is to add the names of files.</param>
 internal sealed record Suggestions(IReadOnlyList<string> Words, bool WantsFiles)
 {

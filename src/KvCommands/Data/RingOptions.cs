@@ -15,7 +15,7 @@ internal static class RingOptions
 
     public static Option<string> Ca { get; } = new("--ca")
     {
-        Description = "PEM file with the authority of a secured ring; the key goes in $KV_API_KEY [default: $KV_CA]",
+        Description = "PEM file with a secured ring's CA certificate; the key goes in $KV_API_KEY [default: $KV_CA]",
         HelpName = "FILE",
     };
 

@@ -30,7 +30,7 @@ internal static class GuardCommand
         while (true)
         {
             var next = orders.ReadLineAsync();
-            // A wait of its own: if this process has stalled past the deadline, a later one may lie in the pipe.
+            // A wait of its own: if this process has stalled past the deadline, a later one may be in the pipe.
             if (!await EndsWithinAsync(next, deadline - Now) && !await EndsWithinAsync(next, timeout))
                 return "has stalled";
             if (await next is not { } line)

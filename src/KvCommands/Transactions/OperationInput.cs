@@ -13,11 +13,11 @@ internal static class OperationInput
     public static KvOperation Read(JsonElement element, Action<string> warn)
     {
         var members = new JsonMembers(element);
-        // Ignoring a member would lose a misspelled condition.
+        // Ignoring a field would lose a misspelled condition.
         if (members.Names.FirstOrDefault(name => !Known.Contains(name)) is { } unknown)
         {
             throw new FormatException(
-                $"The member {Cells.Quote(unknown)} is unknown. An operation has op, key, value or text, by, min, max, "
+                $"The field {Cells.Quote(unknown)} is unknown. An operation has op, key, value or text, by, min, max, "
                 + "ttl, and one of ifMatch, ifNoneMatch, ifValue and ifText.");
         }
 
@@ -66,13 +66,13 @@ internal static class OperationInput
                 ? KvCondition.Absent
                 : throw new FormatException("'ifNoneMatch' must be *."),
             _ => KvCondition.Value(ValueMembers.OfCondition.Read(members, warn)
-                ?? throw new FormatException("Its condition is null. For no condition, omit the member.")),
+                ?? throw new FormatException("Its condition is null. For no condition, omit the field.")),
         };
     }
 
     /// <summary>Null is refused: a bound that a script failed to read must not be passed.</summary>
     private static long? BoundIn(JsonMembers members, string name) => members.Names.Contains(name)
-        ? NumberIn(members, name) ?? throw new FormatException($"'{name}' is null. For no bound, omit the member.")
+        ? NumberIn(members, name) ?? throw new FormatException($"'{name}' is null. For no bound, omit the field.")
         : null;
 
     /// <summary>A fraction or exponent marks a double, so it is taken only where that cannot have rounded.</summary>

@@ -1,6 +1,6 @@
 namespace KvCommands.Transactions;
 
-/// <summary>The three members that can hold a value. A <see cref="FormatException"/> is for the user.</summary>
+/// <summary>The three fields that can hold a value. A <see cref="FormatException"/> is for the user.</summary>
 /// <param name="Value">Base64, as over HTTP, although <c>--json</c> prints text under that name.</param>
 /// <param name="Base64">Base64 beyond doubt.</param>
 internal sealed record ValueMembers(string Value, string Text, string Base64)

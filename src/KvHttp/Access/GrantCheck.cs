@@ -11,7 +11,7 @@ internal sealed class GrantCheck
     private const string NoRead = "the API key may not read this key";
     private const string NoWrite = "the API key may not write this key";
     private const string NoPrefixWrite = "the API key may not write all keys with this prefix";
-    private const string OutsidePrefix = "the requested keys must all lie within one prefix of the API key";
+    private const string OutsidePrefix = "the requested keys must all be within one prefix of the API key";
     private const string NoView = "the API key may not read all keys of this view";
     private const string HigherRank = "the API key has fewer rights than the opener of this view";
     private const int MaxNamedPrefixes = 8;

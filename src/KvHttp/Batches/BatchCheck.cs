@@ -3,7 +3,7 @@ namespace KvHttp.Batches;
 /// <summary>Checks everything about a batch that can be known before its body is read.</summary>
 internal class BatchCheck(HttpSettings settings)
 {
-    /// <summary>Room for a fully escaped key, and an operation's other members.</summary>
+    /// <summary>Room for a fully escaped key, and an operation's other fields.</summary>
     private const int Envelope = 8 * Key.MaxBytes;
 
     public int MaxBodySize { get; } =
@@ -49,7 +49,7 @@ internal class BatchCheck(HttpSettings settings)
         {
             var name = query.IncrementParameter;
             return Problems.BadParameter(
-                new(name, $"{name} does not apply to a batch: give each add the member by, and any min or max"));
+                new(name, $"{name} does not apply to a batch: give each add the field by, and any min or max"));
         }
 
         var misplaced = query.Ttl != 0 ? "ttl" : query.KeepsExpiry ? "keepExpiry" : null;

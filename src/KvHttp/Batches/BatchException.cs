@@ -9,6 +9,6 @@ internal sealed class BatchException(string detail) : Exception(detail)
     /// <summary>Null = the body is malformed, as the message says.</summary>
     public ProblemDocument? Problem { get; }
 
-    /// <summary>The member at fault; null = the one that is being read.</summary>
+    /// <summary>The field at fault; null = the one that is being read.</summary>
     public string? Member { get; init; }
 }

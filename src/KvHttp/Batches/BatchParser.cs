@@ -21,7 +21,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     private int? _index;
     private string? _member;
 
-    /// <summary>The first member that is valid but probably a mistake, as a strict request's refusal.</summary>
+    /// <summary>The first field that is valid but probably a mistake, as a strict request's refusal.</summary>
     public ProblemDocument? Slip { get; private set; }
 
     protected virtual bool MayBeEmpty => true;
@@ -58,7 +58,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
 
     protected virtual ProblemDocument Malformed(string detail) => Problems.BadBatch(detail);
 
-    /// <returns>Null if another operation may follow so many.</returns>
+    /// <returns>Null if another operation may follow this many.</returns>
     protected virtual ProblemDocument? WhyFull(int count) => count == settings.Batch.MaxOperations
         ? Problems.BatchTooLarge($"there are more than {count} (kv.batch.max-operations): split the batch")
         : null;
@@ -72,7 +72,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
         return draft.Complete(options, check);
     }
 
-    /// <returns>The name of the operation's next member, whose value the reader is at; null at its end.</returns>
+    /// <returns>The name of the operation's next field, whose value the reader is at; null at its end.</returns>
     protected string? NextMember(ref Utf8JsonReader json)
     {
         var member = NextMember(ref json, _seen);
@@ -94,17 +94,17 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     private void ReadBatch(ref Utf8JsonReader json)
     {
         if (Next(ref json) != JsonTokenType.StartObject)
-            throw new BatchException($"expected an object with the member {Root}");
+            throw new BatchException($"expected an object with the field {Root}");
         List<string> seen = [];
         while (NextMember(ref json, seen) is { } member)
         {
             if (member != Root)
-                throw new BatchException($"unknown member; expected only {Root}");
+                throw new BatchException($"unknown field; expected only {Root}");
             ReadOperations(ref json);
         }
 
         if (seen.Count == 0)
-            throw new BatchException("the member is missing") { Member = Root };
+            throw new BatchException("the field is missing") { Member = Root };
         // Throws if anything but white space follows.
         json.Read();
     }
@@ -139,7 +139,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
         throw new BatchException($"operation {_indexes[key]} has the same key, and {WhyKeysDiffer}");
     }
 
-    /// <summary>Moves to the value of the object's next member.</summary>
+    /// <summary>Moves to the value of the object's next field.</summary>
     /// <returns>Its name; null at the object's end.</returns>
     private string? NextMember(ref Utf8JsonReader json, List<string> seen)
     {
@@ -148,7 +148,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
             return null;
         _member = MemberValues.Text(ref json);
         if (seen.Contains(_member))
-            throw new BatchException("the member is given twice");
+            throw new BatchException("the field is given twice");
         seen.Add(_member);
         json.Read();
         return _member;

@@ -10,7 +10,7 @@ namespace KvHttp.Batches;
 /// </summary>
 internal sealed class BatchRoute
 {
-    /// <summary>Results are sent after so many bytes, so their text is never in memory all at once.</summary>
+    /// <summary>Results are sent after this many bytes, so their text is never in memory all at once.</summary>
     private const int FlushSize = 16 * 1024;
 
     private readonly HttpSettings _settings;

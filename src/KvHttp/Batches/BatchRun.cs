@@ -214,7 +214,7 @@ internal sealed class BatchRun(
         var isWrite = options.Operation != Operation.Get;
         if (refusal is not null)
             return Problems.Unavailable(refusal, settings.RetryAfter, isWrite);
-        // A batch that outlasted the drain would lose the results of all its operations.
+        // A batch that outlived the drain would lose the results of all its operations.
         if (exchange.IsDraining)
             return Problems.Unavailable(Admission.Stopping, settings.RetryAfter, isWrite);
         if (BatchExpiry.WhyLate(expiry, settings.TimeProvider) is { } late)

@@ -1,8 +1,9 @@
 namespace KvHttp.Batches;
 
 /// <summary>
-/// A batch's part of a window. The batch waits for it once, and then passes it from one operation to the next. So a
-/// batch that has begun gets on with its work, and one that is larger than the window does not flood the replicas.
+/// A batch's part of an admission window. The batch waits for it once, and then passes it from one operation to the
+/// next. So a batch that has begun gets on with its work, and one that is larger than the window does not flood the
+/// replicas.
 /// </summary>
 internal sealed class BatchTurn(
     FairWindows windows, FairWindow window, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
@@ -12,7 +13,7 @@ internal sealed class BatchTurn(
     private (long Cost, int Count) _running;
     private (long Cost, int Count) _unfinished = (operations.Sum(one => one.Work.Cost), operations.Count);
 
-    /// <summary>What a batch waits for, if it begins with so many operations.</summary>
+    /// <summary>What a batch waits for, if it begins with this many operations.</summary>
     public static Work WorkOf(IReadOnlyList<BatchOperation> operations, int atOnce) =>
         new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce) { IsDivisible = true };
 

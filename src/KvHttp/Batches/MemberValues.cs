@@ -72,7 +72,7 @@ internal static class MemberValues
 
     /// <summary>Null is refused: a bound that a client failed to read must not be passed.</summary>
     public static long BoundOf(ref Utf8JsonReader json) =>
-        AmountOf(ref json) ?? throw new BatchException("expected a whole number; for no bound, omit the member");
+        AmountOf(ref json) ?? throw new BatchException("expected a whole number; for no bound, omit the field");
 
     public static bool FlagOf(ref Utf8JsonReader json) => json.TokenType switch
     {
@@ -90,7 +90,7 @@ internal static class MemberValues
         if (EntityTag.IsWeak(text) && !comparesWeakly)
             throw new BatchException($"this is {Problems.WeakTag}");
         return new(EntityTag.ParseVersion(text) ?? throw new BatchException(
-            "expected * or a version of 16 lowercase hexadecimal digits; for no condition, omit the member"));
+            "expected * or a version of 16 lowercase hexadecimal digits; for no condition, omit the field"));
     }
 }
 

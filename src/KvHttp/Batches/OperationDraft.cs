@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace KvHttp.Batches;
 
-/// <summary>Collects the members of one operation, in any order, and checks that they go together.</summary>
+/// <summary>Collects the fields of one operation, in any order, and checks that they go together.</summary>
 internal struct OperationDraft
 {
     private Operation? _operation;
@@ -17,8 +17,8 @@ internal struct OperationDraft
     private readonly string? ConditionMember =>
         _ifMatch is not null ? "ifMatch" : _ifNoneMatch is not null ? "ifNoneMatch" : null;
 
-    /// <remarks>Every release refuses a member that it does not know, so none ignores a bound or text.</remarks>
-    /// <exception cref="BatchException">The member is unknown or malformed.</exception>
+    /// <remarks>Every release refuses a field that it does not know, so none ignores a bound or text.</remarks>
+    /// <exception cref="BatchException">The field is unknown or malformed.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
     {
         "op" => this with { _operation = MemberValues.OperationOf(ref json) },
@@ -30,16 +30,16 @@ internal struct OperationDraft
         "ifMatch" => this with { _ifMatch = MemberValues.PatternOf(ref json, comparesWeakly: false) },
         "ifNoneMatch" => this with { _ifNoneMatch = MemberValues.PatternOf(ref json, comparesWeakly: true) },
         "ifValue" or "ifText" =>
-            throw new BatchException("unknown member in a batch: to compare a value, send a transaction"),
+            throw new BatchException("unknown field in a batch: to compare a value, send a transaction"),
         _ => throw new BatchException(
-            "unknown member; expected op, key, text, value, by, min, max, ttl, keepExpiry, ifMatch or ifNoneMatch"),
+            "unknown field; expected op, key, text, value, by, min, max, ttl, keepExpiry, ifMatch or ifNoneMatch"),
     };
 
-    /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
+    /// <exception cref="BatchException">A field is missing, or does not suit the operation.</exception>
     public readonly BatchOperation Complete(in EntityOptions common, EntityCheck check)
     {
-        var operation = _operation ?? throw Fault("op", "the member is missing");
-        var key = _key ?? throw Fault("key", "the member is missing");
+        var operation = _operation ?? throw Fault("op", "the field is missing");
+        var key = _key ?? throw Fault("key", "the field is missing");
         CheckMembers(operation);
 
         var options = common with { Operation = operation, Key = key, KeepsExpiry = _keepsExpiry };
@@ -62,13 +62,13 @@ internal struct OperationDraft
         var isExpire = operation == Operation.Expire;
         _value.Check(isPut);
         if (_ttl > 0 && !isPut && !isAdd && !isExpire)
-            throw Fault("ttl", "only a put, an add or an expire may have this member");
+            throw Fault("ttl", "only a put, an add or an expire may have this field");
         if (isExpire && _ttl is null)
             throw Fault("ttl", "an expire needs a time to live; 0 removes the expiry");
         if (isExpire && _ifNoneMatch is not null)
             throw Fault("ifNoneMatch", "an expire takes only ifMatch");
         if (_keepsExpiry && !(isPut && ConditionMember is not null))
-            throw Fault("keepExpiry", "only a put with a condition may have this member; ifMatch * accepts any value");
+            throw Fault("keepExpiry", "only a put with a condition may have this field; ifMatch * accepts any value");
     }
 
     private readonly Condition? WriteCondition() => _ifMatch is null || _ifNoneMatch is null

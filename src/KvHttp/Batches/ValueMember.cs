@@ -3,12 +3,12 @@ using System.Text.Json;
 namespace KvHttp.Batches;
 
 /// <summary>A value in an operation: Base64 in <c>value</c> and <c>ifValue</c>, or else a string's UTF-8.</summary>
-/// <param name="Name">The member that gave the value.</param>
+/// <param name="Name">The field that gave the value.</param>
 /// <param name="Bytes">Null if none did.</param>
 internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
 {
     /// <returns>Null for JSON's null.</returns>
-    /// <exception cref="BatchException">The member is malformed, or its value is too large.</exception>
+    /// <exception cref="BatchException">The field is malformed, or its value is too large.</exception>
     public static byte[]? Read(string member, ref Utf8JsonReader json, int maxSize)
     {
         if (json.TokenType == JsonTokenType.Null)
@@ -18,14 +18,14 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
     }
 
     /// <summary>Decoding skips white space, so <c>not found</c> passes for Base64. Line breaks are usual.</summary>
-    /// <returns>Null unless the member is Base64 with spaces or tabs.</returns>
+    /// <returns>Null unless the field is Base64 with spaces or tabs.</returns>
     public static string? WarningOf(string member, ref Utf8JsonReader json) =>
         TextMemberFor(member) is { } forText && HasSpaces(ref json)
-            ? $"this member is decoded as Base64 but has spaces; send plain text in the member {forText}"
+            ? $"this field is decoded as Base64 but has spaces; send plain text in the field {forText}"
             : null;
 
     /// <summary>Takes <c>value</c> or <c>text</c>. Null counts as absent, since serializers send both.</summary>
-    /// <exception cref="BatchException">The member is malformed, or the other has given a value.</exception>
+    /// <exception cref="BatchException">The field is malformed, or the other has given a value.</exception>
     public ValueMember With(string member, ref Utf8JsonReader json, int maxSize)
     {
         if (Read(member, ref json, maxSize) is not { } bytes)
@@ -39,10 +39,10 @@ internal readonly record struct ValueMember(string? Name, byte[]? Bytes)
         if (isPut && Bytes is null)
             throw new BatchException("a put needs a value: send text, or value in Base64") { Member = "value" };
         if (!isPut && Bytes is not null)
-            throw new BatchException("only a put may have this member") { Member = Name };
+            throw new BatchException("only a put may have this field") { Member = Name };
     }
 
-    /// <returns>Null unless the member is Base64.</returns>
+    /// <returns>Null unless the field is Base64.</returns>
     private static string? TextMemberFor(string member) => member switch
     {
         "value" => "text",

@@ -6,7 +6,7 @@ namespace KvHttp.Connections;
 /// </summary>
 internal sealed class ConnectionShares(int maxConnections)
 {
-    /// <summary>A search looks at so many connections, and the next one goes on from there.</summary>
+    /// <summary>A search looks at this many connections, and the next one goes on from there.</summary>
     private const int Sample = 128;
 
     /// <summary>A client with less than this part of the limit is no flood, however little the others have.</summary>

@@ -2,7 +2,7 @@ namespace KvHttp.Queries;
 
 /// <summary>
 /// Says what to send in place of an ignored parameter. It knows the words of etcd, Consul and Redis, and this API's own
-/// headers and JSON members. No advice has a comma, since commas separate warnings.
+/// headers and JSON fields. No advice has a comma, since commas separate warnings.
 /// </summary>
 internal static class ParameterAdvice
 {
@@ -94,9 +94,9 @@ internal static class ParameterAdvice
 
     private static string? OnBatch(string meant) => meant switch
     {
-        "id" => "give each operation the member key",
-        "ttl" or "ifMatch" or "ifNoneMatch" or "value" => $"give each operation that needs it the member {meant}",
-        "cas" or "ifValue" => "give each operation its own condition (such as the member ifMatch)",
+        "id" => "give each operation the field key",
+        "ttl" or "ifMatch" or "ifNoneMatch" or "value" => $"give each operation that needs it the field {meant}",
+        "cas" or "ifValue" => "give each operation its own condition (such as the field ifMatch)",
         "atomic" or "transaction" => "/v0/transaction is always atomic; /v0/batch never is",
         "notafter" or "kvnotafter" => "send the header Kv-Not-After",
         _ => null,
@@ -108,7 +108,7 @@ internal static class ParameterAdvice
         "recurse" => "omit it because a listing without delimiter has all keys of its prefix",
         "keys" or "value" => "a listing has values only with values=1; add encoding=text to get them as text",
         "start" or "end" => "send prefix and after or else read a range from /v0/entities",
-        "offset" or "page" => "send after with the member next of the previous page",
+        "offset" or "page" => "send after with the field next of the previous page",
         "wait" or "index" => "use /v0/watch to wait for a change",
         _ => null,
     };

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 namespace KvHttp.Responses;
 
 /// <summary>
-/// An error body, <c>application/problem+json</c> (RFC 9457): four common members, plus extensions for each kind of
+/// An error body, <c>application/problem+json</c> (RFC 9457): four common fields, plus extensions for each kind of
 /// problem. The writer of ASP.NET Core would send it chunked and add a trace id.
 /// </summary>
 /// <param name="Type">Names the kind of problem; a program may rely on it.</param>
@@ -36,7 +36,7 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The tag of the value for which a transaction's condition is false.</summary>
     public string? Version { get; init; }
 
-    /// <summary>The JSON member at fault.</summary>
+    /// <summary>The JSON field at fault.</summary>
     public string? Member { get; init; }
 
     /// <summary>For a write: <c>unknown</c> (it may still become visible) or <c>not-applied</c>.</summary>

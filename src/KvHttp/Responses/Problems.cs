@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace KvHttp.Responses;
 
-/// <summary>The problems of the API. Types, titles and status codes stand only here and in
+/// <summary>The problems of the API. Types, titles and status codes appear only here and in
 /// <see cref="ProtocolProblems"/>.</summary>
 internal static class Problems
 {

@@ -27,7 +27,7 @@ internal static class ServerEvents
 
     public static async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem)
     {
-        // The audit log would otherwise go by the status 200.
+        // The audit log would otherwise record the status 200.
         context.Features.Set(problem);
         await StartAsync(context, problem.RetryAfter);
         WriteEnd(context, problem);

@@ -6,7 +6,7 @@ using System.Text.Unicode;
 namespace KvHttp.Responses;
 
 /// <summary>
-/// A value in an answer's JSON: the member <c>text</c>, or <c>value</c> in Base64. Escapes can make text six times as
+/// A value in an answer's JSON: the field <c>text</c>, or <c>value</c> in Base64. Escapes can make text six times as
 /// long, so text is encoded in pieces, and its sender charges the <see cref="Growth"/> to the memory budget.
 /// </summary>
 internal static class ValueJson
@@ -27,7 +27,7 @@ internal static class ValueJson
         }
 
         json.WritePropertyName("text"u8);
-        // The writer joins a character that lies across two pieces.
+        // The writer joins a character that spans two pieces.
         for (; value.Length > Piece; value = value[Piece..])
             json.WriteStringValueSegment(value[..Piece], isFinalSegment: false);
         json.WriteStringValueSegment(value, isFinalSegment: true);

@@ -34,7 +34,7 @@ internal sealed class EntityRoute(
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) =>
         Problems.Unavailable(FairWindows.Overloaded, settings.RetryAfter, isWrite);
 
-    /// <summary>Keeping the large values of a flood, only to refuse them, would take most of the processor.</summary>
+    /// <summary>Keeping the large values of a flood, only to refuse them, would take most of the CPU.</summary>
     private bool TryRefuseUnread(HttpContext context, in EntityOptions options) =>
         options.Operation == Operation.Put
         && context.Request.ContentLength is > MemoryBudget.SmallValue and var size
@@ -49,7 +49,7 @@ internal sealed class EntityRoute(
         var (value, left, problem) = options.Operation == Operation.Put
             ? await _bodies.ReadAsync(context.Request, lease, options.Copies, options.Timeout)
             : new BodyReader.Body([], options.Timeout);
-        // A slow upload must not outlast its API key.
+        // A slow upload must not outlive its API key.
         problem ??= grants.Check(context, options.Key, options.IsWrite);
         if (problem is not null)
         {

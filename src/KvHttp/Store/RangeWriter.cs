@@ -20,7 +20,7 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
 
     private long _count;
 
-    /// <summary>Whether the summary may have <c>leftOut</c>. Older clients know it by its two members.</summary>
+    /// <summary>Whether the summary may have <c>leftOut</c>. Older clients know it by its two fields.</summary>
     public bool NamesLeftOut { get; init; }
 
     private static ReadOnlySpan<byte> BeforeKey => "{\"key\":\""u8;

@@ -31,7 +31,7 @@ internal static class WindowTag
         var time = missed.Milliseconds.ToString(CultureInfo.InvariantCulture);
         response.Headers[TimeHeader] = time;
         return Problems.WriteConditionFailed(new ConditionFailed(null, 0, 0))
-            .WithDetail($"the write's version would have the time {time}, outside its window: send a new window");
+            .WithDetail($"the write's version would have the time {time}, outside its write window: send a new one");
     }
 
     private static bool TryParse(ReadOnlySpan<char> text, out long time) =>

@@ -26,7 +26,7 @@ internal static class RequestLoad
         tap.Add(ClientOf(context), KeysOf(route, request.QueryString.Value), counts);
     }
 
-    /// <summary>Counts a watch as it begins, since it may outlast any sample. How it has ended is added then.</summary>
+    /// <summary>Counts a watch as it begins, since it may outlive any sample. How it has ended is added then.</summary>
     public static void AddWatch(this LoadTap tap, HttpContext context)
     {
         var query = context.Request.QueryString.Value;

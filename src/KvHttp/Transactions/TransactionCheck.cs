@@ -32,7 +32,7 @@ internal sealed class TransactionCheck(HttpSettings settings) : BatchCheck(setti
         if (query.Ttl != 0)
             return new ParameterError("ttl", "ttl does not apply to a transaction: set it on each put");
         var (name, remedy) = query.IsIncrement
-            ? (query.IncrementParameter, "give each add the member by, and any min or max")
+            ? (query.IncrementParameter, "give each add the field by, and any min or max")
             : (query.KeepsExpiry ? "keepExpiry" : null, "omit it");
         return name is null ? null : new ParameterError(name, $"{name} does not apply to a transaction: {remedy}");
     }

@@ -3,7 +3,7 @@ using KvHttp.Batches;
 
 namespace KvHttp.Transactions;
 
-/// <summary>Collects the members of a transaction's operation, and checks that they go together.</summary>
+/// <summary>Collects the fields of a transaction's operation, and checks that they go together.</summary>
 internal struct TransactionDraft
 {
     private const string Conditions = "ifMatch, ifNoneMatch, ifText or ifValue";
@@ -17,10 +17,10 @@ internal struct TransactionDraft
     private ReadOnlyMemory<byte>? _ifValue;
     private string? _conditionMember;
 
-    /// <summary>The member that gave a put's value; null for other operations.</summary>
+    /// <summary>The field that gave a put's value; null for other operations.</summary>
     public readonly string? ValueName => _value.Name;
 
-    /// <exception cref="BatchException">The member is unknown or malformed, or a second condition.</exception>
+    /// <exception cref="BatchException">The field is unknown or malformed, or a second condition.</exception>
     public void Take(string member, ref Utf8JsonReader json, int maxValueSize) => this = member switch
     {
         "op" => this with { _verb = VerbOf(ref json) },
@@ -35,18 +35,18 @@ internal struct TransactionDraft
         "ifValue" or "ifText" =>
             this with { _conditionMember = member, _ifValue = ExpectedValueOf(member, ref json, maxValueSize) },
         _ => throw new BatchException(
-            $"unknown member in a transaction; expected op, key, text, value, by, min, max, ttl, {Conditions}"),
+            $"unknown field in a transaction; expected op, key, text, value, by, min, max, ttl, {Conditions}"),
     };
 
-    /// <exception cref="BatchException">A member is missing, or does not suit the operation.</exception>
+    /// <exception cref="BatchException">A field is missing, or does not suit the operation.</exception>
     public readonly BatchOperation Complete(in EntityOptions common, EntityCheck check)
     {
-        var verb = _verb ?? throw Fault("op", "the member is missing");
-        var key = _key ?? throw Fault("key", "the member is missing");
+        var verb = _verb ?? throw Fault("op", "the field is missing");
+        var key = _key ?? throw Fault("key", "the field is missing");
         var (isPut, isCheck) = (verb == TransactionVerb.Put, verb == TransactionVerb.Check);
         _value.Check(isPut);
         if (_ttl > 0 && !isPut && verb != TransactionVerb.Add)
-            throw Fault("ttl", "only a put or an add may have this member");
+            throw Fault("ttl", "only a put or an add may have this field");
         if (isCheck && _conditionMember is null)
             throw Fault("op", $"a check needs a condition: {Conditions}");
 

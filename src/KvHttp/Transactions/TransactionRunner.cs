@@ -36,7 +36,7 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
     private ValueTask<ClientReply> AskAsync(HttpContext context, ClientRequest request) =>
         WhyTooLate(context) is { } reason ? new(new Unavailable(reason, settings.RetryAfter)) : gate.AskAsync(request);
 
-    /// <summary>A transaction that outlasted the drain would end with an unknown outcome.</summary>
+    /// <summary>A transaction that outlived the drain would end with an unknown outcome.</summary>
     private string? WhyTooLate(HttpContext context) => Exchange.Of(context).IsDraining
         ? Admission.Stopping
         : BatchExpiry.WhyLate(BatchExpiry.In(context.Request.Headers)!.Value, settings.TimeProvider);

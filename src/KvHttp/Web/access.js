@@ -78,7 +78,7 @@ function lock(fault) {
     showPrompt(fault);
 }
 
-/** The rest of the page is only hidden, so unsaved edits outlast a change of the key. */
+/** The rest of the page is only hidden, so unsaved edits survive a change of the key. */
 function showPrompt(fault) {
     document.body.classList.add('prompting');
     byId('keep-api-key').hidden = isLocked;

@@ -165,7 +165,7 @@ async function write({ doing, done, failed }, send) {
 const say = message => render(byId('editor-status'), message);
 const warn = message => answer(message && h('span', { class: 'bad' }, message));
 
-/** The result of the user's own action must not lie below the edge of a small screen. */
+/** The result of the user's own action must not be below the edge of a small screen. */
 function answer(message) {
     say(message);
     if (message)

@@ -44,5 +44,5 @@ export function span(ms) {
 
 export const time = ms => timeOfDay.format(ms);
 
-/** An expiry may lie beyond the last date that JavaScript has. */
+/** An expiry may be beyond the last date that JavaScript has. */
 export const date = ms => dayAndTime.format(Math.min(ms, 8.64e15));

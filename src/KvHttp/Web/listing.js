@@ -5,7 +5,7 @@ import { fitsKey, list } from './store.js';
 
 const pageSize = 15;
 
-/** A page that has something to show waits for only so many answers in a row that add nothing. */
+/** A page that has something to show waits for only this many answers in a row that add nothing. */
 const maxEmptyAnswers = 4;
 
 const lastCharacter = '\u{10ffff}';

@@ -33,7 +33,7 @@ function asText(bytes) {
 
 /**
  * Indents JSON if its layout can be restored. It moves tokens, because parsing would round large numbers, reorder
- * members and rewrite escapes.
+ * fields and rewrite escapes.
  */
 function asJson(bytes) {
     const plain = asText(bytes);

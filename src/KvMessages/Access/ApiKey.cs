@@ -35,7 +35,7 @@ public sealed class ApiKey(string name)
 
     public bool MayRead(KeyPrefix prefix) => MayRead(prefix.Utf8.Span);
 
-    /// <summary>Whether the range lies within one granted prefix.</summary>
+    /// <summary>Whether the range is within one granted prefix.</summary>
     /// <param name="end">Exclusive; null = up to the last key.</param>
     public bool MayRead(Key start, Key? end) => Admin || Read.Concat(Write).Any(granted =>
         granted.Matches(start) && (granted.End is null || end?.CompareTo(granted.End) <= 0));

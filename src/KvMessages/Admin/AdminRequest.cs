@@ -9,7 +9,7 @@ public sealed record DescribeNode : AdminRequest
     public static readonly DescribeNode Instance = new();
 
     /// <summary>
-    /// If not zero, the node first samples its load for so long. As a message of its own, this would be an error to
+    /// If not zero, the node first samples its load for this long. As a message of its own, this would be an error to
     /// older releases; they skip a field, and answer at once without <see cref="NodeReport.Load"/>.
     /// </summary>
     internal TimeSpan SampleFor { get; init; }

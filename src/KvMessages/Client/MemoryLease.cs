@@ -49,7 +49,7 @@ public sealed class MemoryLease : IDisposable
         _budget.Resize(Interlocked.Exchange(ref _bytes, bytes), bytes);
     }
 
-    /// <summary>Moves up to so many bytes to a new lease, which the caller must dispose.</summary>
+    /// <summary>Moves up to this many bytes to a new lease, which the caller must dispose.</summary>
     public MemoryLease Split(long bytes)
     {
         bytes = Math.Min(bytes, _bytes);

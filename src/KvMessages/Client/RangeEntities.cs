@@ -5,8 +5,8 @@ namespace KvMessages.Client;
 /// there is none; each further chunk is asked for with <see cref="NextChunk"/>.
 /// </summary>
 /// <param name="Start">The first key, included.</param>
-/// <param name="End">Where the range ends, excluded; null = behind the last key.</param>
-/// <param name="Limit">At most so many entries, 1 or more.</param>
+/// <param name="End">Where the range ends, excluded; null = after the last key.</param>
+/// <param name="Limit">At most this many entries, 1 or more.</param>
 /// <param name="IsCluster">True: the newest version of each key over the whole ring; false: what this node
 /// holds.</param>
 /// <param name="Quorum">How many replicas of each key must answer, if the range covers the cluster.</param>

@@ -9,7 +9,7 @@ internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKey
     /// <summary>For each <see cref="ViewRank"/>. Opening another is <see cref="Unavailable"/>.</summary>
     public const int MaxOpen = 4;
 
-    /// <summary>After so long without a renewal, any node may close a view.</summary>
+    /// <summary>After this long without a renewal, any node may close a view.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(2);
 }
 

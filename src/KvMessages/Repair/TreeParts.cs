@@ -22,14 +22,14 @@ internal sealed record TreeParts(int Depth, int[] Numbers)
     /// <summary>How many low bits of their hashes the keys of one part may differ in.</summary>
     public static int BitsAt(int depth) => 48 - (BitsPerLevel * depth);
 
-    /// <summary>The leaves in which the parts lie, ascending.</summary>
+    /// <summary>The leaves that contain the parts, ascending.</summary>
     public int[] Buckets() => [.. Numbers.Select(number => number >> (BitsPerLevel * Depth)).Distinct()];
 
-    /// <summary>The position of the key's part in <see cref="Numbers"/>; negative if it lies in none.</summary>
+    /// <summary>The position of the key's part in <see cref="Numbers"/>; negative if it is in none.</summary>
     public int IndexOf(Key key) =>
         Array.BinarySearch(Numbers, (int)((key.Hash >> BitsAt(Depth)) % (ulong)CountAt(Depth)));
 
-    /// <summary>The position of the key's sixteenth among those of all the parts. It must lie in one of them.</summary>
+    /// <summary>The position of the key's sixteenth among those of all the parts. It must be in one of them.</summary>
     public int SixteenthOf(Key key) =>
         (IndexOf(key) * Sixteenths) + (int)((key.Hash >> BitsAt(Depth + 1)) % Sixteenths);
 

@@ -38,7 +38,7 @@ internal sealed record ForwardTransaction(IReadOnlyList<TransactionOperation> Op
 }
 
 /// <param name="Reply">For the client; null = the target has not applied the transaction, and never will.</param>
-/// <param name="Contested">The indexes of the operations whose keys have lately had transactions from another node
+/// <param name="Contested">The indexes of the operations whose keys have recently had transactions from another node
 /// too.</param>
 internal sealed record ForwardAnswered(ClientReply? Reply, IReadOnlyList<int> Contested) : ReplicaReply
 {

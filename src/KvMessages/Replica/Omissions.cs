@@ -6,5 +6,5 @@ namespace KvMessages.Replica;
 /// </summary>
 /// <param name="Runs">Dead entries, and no others, are left out between each of these and the one before.</param>
 /// <param name="Partitions">Includes the partitions of all those dead entries.</param>
-/// <param name="Cuts">Behind each of these, the rest of its folder is left out unread.</param>
+/// <param name="Cuts">After each of these, the rest of its folder is left out unread.</param>
 internal sealed record Omissions(IReadOnlyList<int> Runs, PartitionSet Partitions, IReadOnlyList<int> Cuts);

@@ -5,7 +5,9 @@ namespace KvMessages.Replica;
 /// folders come without their values. Older nodes ignore all this, and send every entry.
 /// </summary>
 /// <param name="Now">An entry is dead unless it is live then; milliseconds since the Unix epoch.</param>
-/// <param name="DeadKeys">Of adjacent dead entries, the first so many are sent, and the last; 1 or more.</param>
-/// <param name="LiveKeys">A folder is sent up to so many live entries; 1 or more.</param>
+/// <param name="DeadKeys">
+/// How many entries are sent from the start of a run of dead ones; 1 or more. The last is sent too.
+/// </param>
+/// <param name="LiveKeys">A folder is sent up to this many live entries; 1 or more.</param>
 /// <param name="Folders">Null = there are none.</param>
 internal sealed record ScanFilter(long Now, int DeadKeys, int LiveKeys, FolderRule? Folders);

@@ -6,12 +6,12 @@ namespace KvMessages.Replica;
 /// </summary>
 /// <param name="Start">Where the page begins.</param>
 /// <param name="AfterStart">True excludes the start key, false includes it.</param>
-/// <param name="End">Where the range ends, excluded; null = behind the last key.</param>
+/// <param name="End">Where the range ends, excluded; null = after the last key.</param>
 /// <param name="LiveAt">Only values that are live then (milliseconds since the Unix epoch); null = all entries,
 /// tombstones and expired ones too.</param>
-/// <param name="MaxEntries">At most so many entries, 1 or more.</param>
-/// <param name="MaxBytes">At most so many bytes, as <see cref="ScannedPage.SizeOf"/> counts, unless a single entry has
-/// more.</param>
+/// <param name="MaxEntries">At most this many entries, 1 or more.</param>
+/// <param name="MaxBytes">At most this many bytes, as <see cref="ScannedPage.SizeOf"/> counts, unless a single entry
+/// has more.</param>
 public sealed record ScanPage(Key Start, bool AfterStart, Key? End, long? LiveAt, int MaxEntries, int MaxBytes)
     : ReplicaRequest
 {

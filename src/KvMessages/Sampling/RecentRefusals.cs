@@ -1,8 +1,8 @@
 namespace KvMessages.Sampling;
 
 /// <summary>
-/// Decides whether a node is overloaded, from the requests that have lately waited for admission in vain. Since clients
-/// share the node equally, the one with the most refused work is the one that asks for the most.
+/// Decides whether a node is overloaded, from the requests that have recently timed out waiting for admission. Since
+/// clients share the node equally, the one with the most refused work is the one that asks for the most.
 /// </summary>
 internal sealed class RecentRefusals
 {

@@ -1,6 +1,6 @@
 namespace KvMessages.Sampling;
 
-/// <summary>Requests that have waited for admission in vain.</summary>
+/// <summary>Requests that have timed out waiting for admission.</summary>
 /// <param name="Cost">Of all of them, in the unit of admission.</param>
 /// <param name="Clients">
 /// By the name of an API key, or an address. Each unit of cost counts as one write, so that they are ranked by cost.

@@ -7,7 +7,7 @@ namespace KvMessages.Wire;
 /// slice; generated code makes one more copy in each direction.
 /// </summary>
 /// <remarks>
-/// Measured in turn, as processor time and allocations for all messages and journal events of one PUT on three nodes.
+/// Measured in turn, as CPU time and allocations for all messages and journal events of one PUT on three nodes.
 /// A value of 4 KiB takes 8.7 us and 40 KB this way, 12.3 us and 69 KB with generated code. One of 1 MiB takes 3.1 ms
 /// and 9 MB, against 6.6 ms and 17 MB. With 9 bytes the times are equal. Hand-written code for all other fields and
 /// for parcels would save only about 2 us of a PUT and 1 us of a GET.

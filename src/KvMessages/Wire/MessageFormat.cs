@@ -15,7 +15,7 @@ namespace KvMessages.Wire;
 internal static class MessageFormat
 {
     /// <summary>
-    /// Every message: type, manifest, write, read. The frequent ones stand first, since a search starts at the
+    /// Every message: type, manifest, write, read. The frequent ones come first, since a search starts at the
     /// top. A lambda is compiled at its first call, so a start pays only for the messages that it uses.
     /// </summary>
     private static readonly Row[] Rows =

@@ -6,14 +6,14 @@ namespace KvNode.Access;
 internal static partial class AccessLog
 {
     [LoggerMessage(3001, LogLevel.Information,
-        "Using the certificate '{Subject}', serial {Serial}, until {Expires}; trusted authorities: {Authorities}")]
+        "Using the certificate '{Subject}', serial {Serial}, until {Expires}; trusted CAs: {Authorities}")]
     public static partial void CertificateLoaded(
         ILogger log, string subject, string serial, string expires, int authorities);
 
     [LoggerMessage(3002, LogLevel.Information, "Using access.conf with SHA-256 {Hash}; API keys: {Count}")]
     public static partial void KeysLoaded(ILogger log, string hash, int count);
 
-    [LoggerMessage(3003, LogLevel.Error, "Keeping the previous certificate and authorities: {Reason}")]
+    [LoggerMessage(3003, LogLevel.Error, "Keeping the previous certificate and CAs: {Reason}")]
     public static partial void CertificateRejected(ILogger log, string reason);
 
     [LoggerMessage(3004, LogLevel.Error, "Keeping the previous API keys, so none is added or revoked: {Reason}")]

@@ -10,7 +10,7 @@ internal sealed class AccessReloader(NodeAccess access, TimeProvider time, ILogg
 {
     public const string Name = "access";
 
-    /// <summary>How long a watch may outlast its API key. A timer for the expiry would miss a clock step.</summary>
+    /// <summary>How long a watch may outlive its API key. A timer for the expiry would miss a clock step.</summary>
     private static readonly TimeSpan ExpiryInterval = TimeSpan.FromSeconds(1);
 
     private readonly ExpiryReminder _reminder = new(access.Settings.ExpiryWarning, log);

@@ -83,7 +83,7 @@ internal static class CertificateChecks
             return null;
         if (IsRekeyed(chain))
         {
-            return $"the trusted authority '{path[^1].Issuer}' has another key than the one that signed the "
+            return $"the trusted CA '{path[^1].Issuer}' has another key than the one that signed the "
                 + "certificate, as after a renewal with a new key; put both its certificates into "
                 + $"{SecureFolder.Authorities} or ca.crt";
         }
@@ -92,7 +92,7 @@ internal static class CertificateChecks
         if (chain.ChainStatus.All(one => one.Status == X509ChainStatusFlags.HasNotSupportedCriticalExtension))
             return "the certificate or an issuer has an unknown critical extension; reissue it without that";
         return path.Select(link => Validity(link, now)).FirstOrDefault(fault => fault is not null)
-            ?? $"the certificate, issued by '{certificate.Issuer}', does not chain to a trusted authority ({reasons}); "
+            ?? $"the certificate, issued by '{certificate.Issuer}', does not chain to a trusted CA ({reasons}); "
             + $"append its intermediates to it, and put their self-signed root into {SecureFolder.Authorities}";
     }
 
@@ -119,7 +119,7 @@ internal static class CertificateChecks
             .Select(versions => versions.MaxBy(issuer => (Validity(issuer, now) is null, issuer.NotAfter))!),
     ];
 
-    /// <summary>A policy that ignores the machine's authorities, and never uses the network.</summary>
+    /// <summary>A policy that ignores the machine's CAs, and never uses the network.</summary>
     public static X509ChainPolicy TrustOnly(X509Certificate2Collection authorities)
     {
         var policy = new X509ChainPolicy

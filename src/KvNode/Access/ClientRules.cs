@@ -37,7 +37,7 @@ internal static class ClientRules
         if (!HasUsualKey(leaf, P256, P384))
             yield return new($"its key is unusual; reissue it with {UsualKeys}");
         if (!path.Skip(1).All(issuer => HasUsualKey(issuer, P256, P384, P521)))
-            yield return new($"an issuer's key is weak or unusual; use an authority with {UsualKeys}");
+            yield return new($"an issuer's key is weak or unusual; use a CA with {UsualKeys}");
         // Nobody checks a root's own signature.
         var issued = path.Where(link => !CertificateChecks.IsSelfIssued(link)).ToList();
         if (issued.Exists(link => !UsualSignatures.Contains(link.SignatureAlgorithm.Value)))

@@ -6,7 +6,7 @@ internal sealed record Flaw(string Text, RefusedBy RefusedBy = RefusedBy.SomeCli
 
 internal enum RefusedBy
 {
-    /// <summary>It depends on the clients' authorities, which the node cannot know.</summary>
+    /// <summary>It depends on the clients' CAs, which the node cannot know.</summary>
     Unknown,
     SomeClients,
     AllClients,

@@ -5,7 +5,7 @@ using KvPlatform;
 
 namespace KvNode.Access;
 
-/// <summary>The optional certificate for HTTPS clients. Its issuers never become authorities for peers.</summary>
+/// <summary>The optional certificate for HTTPS clients. Its issuers never become CAs for peers.</summary>
 /// <param name="Chain">Null if there is none.</param>
 /// <param name="Fault">Why there is none, although the node started with its files.</param>
 internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null)
@@ -75,12 +75,12 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
     private static IEnumerable<Flaw> GapsIn(List<X509Certificate2> path)
     {
         if (CertificateChecks.IsSelfIssued(path[0]))
-            yield return new("it is self-signed; get one from the clients' authority", RefusedBy.Unknown);
+            yield return new("it is self-signed; get one from the clients' CA", RefusedBy.Unknown);
         if (CertificateChecks.IsSelfIssued(path[^1]))
             yield break;
         if (path is [var leaf])
         {
-            // Public authorities say where their issuer can be downloaded, and never sign with their roots.
+            // Public CAs say where their issuer can be downloaded, and never sign with their roots.
             var looksPublic = leaf.Extensions.OfType<X509AuthorityInformationAccessExtension>().Any();
             yield return new(
                 "its issuer is missing; append it to the file",

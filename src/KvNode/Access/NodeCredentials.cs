@@ -5,7 +5,7 @@ using KvPlatform;
 namespace KvNode.Access;
 
 /// <summary>
-/// A node's certificate with its private key, and the authorities that it trusts. Replaced credentials are not
+/// A node's certificate with its private key, and the CAs that it trusts. Replaced credentials are not
 /// disposed, since a handshake may still use them.
 /// </summary>
 internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collection Authorities)
@@ -30,7 +30,7 @@ internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collec
         var (authorities, file) = (Pem.CertificatesIn(files.Authorities), files.Own.Certificate);
         return files.Own.Open((own, intermediates) =>
         {
-            // An intermediate may also stand among the authorities.
+            // An intermediate may also be among the CAs.
             var issuers = CertificateChecks.Newest([.. intermediates, .. authorities], now);
             file.Require(CertificateChecks.Chain(own, issuers, authorities, now, out var path));
             foreach (var link in path)

@@ -67,7 +67,7 @@ internal static class Pem
         return reader.ReadToEnd();
     }
 
-    /// <summary>.NET skips a broken block, so half a file of authorities would pass for fewer authorities.</summary>
+    /// <summary>.NET skips a broken block, so half a file of CAs would pass for fewer CAs.</summary>
     private static void RequireWhole(SecureFile file, ReadOnlySpan<char> text)
     {
         var blocks = 0;

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace KvNode.Access;
 
-/// <summary>A certificate as a node presents it, and what stands between it and a client.</summary>
+/// <summary>A certificate as a node presents it, and why a client might refuse it.</summary>
 /// <param name="FirstToExpire">The certificate, or one of its issuers if that expires earlier.</param>
 internal sealed record ServedChain(
     SslStreamCertificateContext Context, X509Certificate2 FirstToExpire, IReadOnlyList<Flaw> Flaws)

@@ -10,7 +10,7 @@ namespace KvNode.Admin;
 /// </summary>
 internal static class BriefReport
 {
-    /// <summary>Up to so many nodes keep all their samples. Twice as many get half of them each.</summary>
+    /// <summary>Up to this many nodes keep all their samples. Twice as many get half of them each.</summary>
     private const int NodesInFull = 8;
 
     /// <summary>A minute's worth.</summary>

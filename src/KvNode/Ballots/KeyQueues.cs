@@ -59,7 +59,7 @@ internal sealed class KeyQueues
     }
 
     /// <summary>
-    /// Takes the key's increments whose deadlines lie after <paramref name="doneAt"/>, in order. They stay in the
+    /// Takes the key's increments whose deadlines are after <paramref name="doneAt"/>, in order. They stay in the
     /// queue.
     /// </summary>
     public IReadOnlyList<Turn> TakeIncrements(Turn leader, TimeSpan doneAt)

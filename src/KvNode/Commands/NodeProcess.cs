@@ -6,7 +6,7 @@ using KvPlatform.Processes;
 
 namespace KvNode.Commands;
 
-/// <summary>A node of <c>akka-kv local</c>. Its log lines appear in this process's, behind its name.</summary>
+/// <summary>A node of <c>akka-kv local</c>. Its log lines appear in this process's, after its name.</summary>
 internal sealed class NodeProcess : IDisposable
 {
     private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(50);

@@ -145,7 +145,7 @@ internal static class RunCommand
     }
 
     /// <summary>
-    /// A pool thread may block on the disk, as when a replica reads its state. With one processor it would be the only
+    /// A pool thread may block on the disk, as when a replica reads its state. With one CPU it would be the only
     /// thread, and the pool adds another only after half a second without progress.
     /// </summary>
     private static void EnsureTwoPoolThreads()

@@ -5,7 +5,7 @@ namespace KvNode.Files;
 
 /// <summary>
 /// The files that a node keeps open for as long as it runs. Writes to an open file succeed even after it was deleted,
-/// replaced or mounted over, but the next start, which goes by its path, would not find them. Thread-safe.
+/// replaced or mounted over, but the next start, which uses its path, would not find them. Thread-safe.
 /// </summary>
 /// <param name="identify">As <see cref="FileIdentity.Of"/>. It may block, so it is never called under a lock.</param>
 internal sealed class HeldFiles(Func<string, FileIdentity?> identify)

@@ -14,7 +14,7 @@ internal sealed record FaultKind(
 
     private const string Manual = "docs/operate/troubleshoot.md";
 
-    private const string MendStorage =
+    private const string FixStorage =
         $"Check the disk or the database, and stop no other node. See 'Storage that fails or is slow' in {Manual}";
 
     private const string FindCause =
@@ -28,14 +28,14 @@ internal sealed record FaultKind(
 
     public static FaultKind Unreachable { get; } = new(
         NodeFaults.Unreachable, "unreachable", FaultImpact.ServesNothing, "does not answer", "do not answer",
-        "Restart what is down or mend the network, and stop no other node. For a lost machine, see "
+        "Restart what is down or fix the network, and stop no other node. For a lost machine, see "
         + "docs/operate/members.md");
 
     public static FaultKind CannotRead { get; } = new(
-        NodeFaults.CannotRead, "cannot-read", FaultImpact.ServesNothing, "cannot read", "cannot read", MendStorage);
+        NodeFaults.CannotRead, "cannot-read", FaultImpact.ServesNothing, "cannot read", "cannot read", FixStorage);
 
     public static FaultKind CannotWrite { get; } = new(
-        NodeFaults.CannotWrite, "cannot-write", FaultImpact.OnlyReads, "cannot write", "cannot write", MendStorage);
+        NodeFaults.CannotWrite, "cannot-write", FaultImpact.OnlyReads, "cannot write", "cannot write", FixStorage);
 
     public static FaultKind DiskFull { get; } = new(
         NodeFaults.DiskFull, "disk-full", FaultImpact.OnlyReads, "has a full disk", "have full disks",
@@ -43,7 +43,7 @@ internal sealed record FaultKind(
 
     public static FaultKind SlowStorage { get; } = new(
         NodeFaults.SlowStorage, "slow-storage", FaultImpact.OnlyReads, "has slow storage", "have slow storage",
-        MendStorage);
+        FixStorage);
 
     public static FaultKind Dead { get; } = new(
         NodeFaults.Dead, "dead", FaultImpact.LacksPartitions, "is dead, and its partitions have not been moved yet",

@@ -32,7 +32,7 @@ internal static class HealthEvents
 
     [LogEvent(2488)]
     public const string Withdrawn =
-        "this node leaves the load balancer, since most of its requests fail. It returns by itself";
+        "this node fails its readiness check, since most of its requests fail. It becomes ready again by itself";
 
     [LogEvent(2489)]
     public const string Returned = "this node returns to the load balancer";

@@ -5,7 +5,7 @@ namespace KvNode.Health;
 /// <summary>Puts the reasons of a <see cref="RingVerdict"/> into words.</summary>
 internal static class HealthReasons
 {
-    /// <summary>A message names at most so many nodes, and counts the rest.</summary>
+    /// <summary>A message names at most this many nodes, and counts the rest.</summary>
     private const int MostNamed = 8;
 
     /// <summary>Details can be long, and the table of the nodes has them all.</summary>
@@ -17,7 +17,7 @@ internal static class HealthReasons
         + "only by 'pbm kv leave' on a running node. Only if their data is gone for good, read 'When most copies are "
         + "lost' in docs/operate/troubleshoot.md first: giving them up can lose writes";
 
-    private const string MendThem = "Mend the faults of those nodes, and stop no other node meanwhile";
+    private const string FixThem = "Fix the faults of those nodes, and stop no other node meanwhile";
 
     private const string ReturnOrRemove =
         "Tombstones take up space until every member is back or removed. Restart what is down, and remove a machine "
@@ -60,14 +60,14 @@ internal static class HealthReasons
         {
             return new HealthReason(
                 RingVerdict.NoMajority, names, $"the ring's only member has a fault, so its {failing} fail",
-                "Mend that fault");
+                "Fix that fault");
         }
 
         return new HealthReason(
             RingVerdict.NoMajority, names,
             $"{names.Length} of the ring's {members.Count} members {cause} ({Listed(names)}), so {partitions} of "
             + $"{Key.Partitions} partitions have no majority, and their {failing} fail",
-            areAbsent ? BringThemBack : MendThem);
+            areAbsent ? BringThemBack : FixThem);
     }
 
     /// <param name="tombstones">How many wait for repairs with all members, counted once for each copy.</param>

@@ -36,7 +36,7 @@ internal static class LocalVerdict
     }
 
     /// <summary>The faults that a node has announced last; null if it is absent or unknown.</summary>
-    /// <param name="absentAfter">A peer that is taken for down is absent once it has been silent for so long.</param>
+    /// <param name="absentAfter">A peer that is taken for down is absent once it has been silent for this long.</param>
     public static NodeFaults? AnnouncedBy(string node, PeerTable peers, TimeSpan absentAfter) =>
         (node == peers.Self.Member.Address ? peers.Self : peers.FindOther(node)) is { } peer
             ? AnnouncedBy(peer, peers, absentAfter)

@@ -14,7 +14,9 @@ internal sealed class ProbeHistory(TimeSpan deadline)
     /// <summary>Between two probes while all is well. In doubt, every tick sends one.</summary>
     private const int TicksBetweenProbes = 5;
 
-    /// <summary>Outlasts a reopening of the journal, a stall of the disk, and a quick failover of a database.</summary>
+    /// <summary>
+    /// Lasts longer than a reopening of the journal, a stall of the disk, and a quick failover of a database.
+    /// </summary>
     private const int TicksToFault = 15;
 
     /// <summary>In a row, so that one lucky probe does not make a node flap.</summary>

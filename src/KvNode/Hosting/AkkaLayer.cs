@@ -47,7 +47,9 @@ internal static class AkkaLayer
         return decided.WithFallback(settings.Config).WithFallback(derived);
     }
 
-    /// <summary>A custom storage that comes without a journal gets the usual file in the data folder.</summary>
+    /// <summary>
+    /// A custom storage provider that comes without a journal gets the usual file in the data folder.
+    /// </summary>
     /// <returns>That file; null for a built-in storage, or if the configuration names another journal.</returns>
     public static string? JournalOfCustomStorage(NodeSettings settings) =>
         settings.Database.Class is not null && JournalSetup.IsSql(settings.Config) && !IsElsewhere(settings)

@@ -20,7 +20,8 @@ internal static class BackupProvider
         }
 
         if (settings.Database.Class is { } type)
-            throw new SettingsException($"kv.storage.provider = {type}: cannot back up or restore a custom storage");
+            throw new SettingsException(
+                $"kv.storage.provider = {type}: cannot back up or restore a custom storage provider");
 
         foreach (var key in Elsewhere)
         {

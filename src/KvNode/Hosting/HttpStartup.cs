@@ -89,7 +89,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
             : null);
         node.Meter.CreateObservableCounter(
             "kv.admission.refusals", () => node.Refusals.Total, "{request}",
-            "Requests that have waited for admission in vain.");
+            "Requests that have timed out waiting for admission.");
         var parts = new NodeParts
         {
             Front = front,

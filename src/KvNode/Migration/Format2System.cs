@@ -13,8 +13,8 @@ namespace KvNode.Migration;
 internal static class Format2System
 {
     /// <summary>
-    /// Whether the previous release kept the snapshots of a custom storage in the SQL database. It did unless the
-    /// configuration named another store; today's default is none at all.
+    /// Whether the previous release kept the snapshots of a custom storage provider in the SQL database. It did unless
+    /// the configuration named another store; today's default is none at all.
     /// </summary>
     /// <param name="node">The configuration of the node's own system.</param>
     public static bool IsNeededFor(Config node)

@@ -74,7 +74,7 @@ public sealed class Peer
         set => _faults = value;
     }
 
-    /// <summary>What this node has lately observed of the peer.</summary>
+    /// <summary>What this node has recently observed of the peer.</summary>
     internal NodeFaults Symptoms
     {
         get => _symptoms;

@@ -31,10 +31,10 @@ internal static class RemotingEvents
     public const string TlsHandshakeFailed = "the TLS handshake with {host} failed: {reason}";
 
     [LogEvent(2163)]
-    public const string SessionRenewed = "checked the certificate of {host} again, since an authority was removed";
+    public const string SessionRenewed = "checked the certificate of {host} again, since a CA was removed";
 
     [LogEvent(2164)]
     public const string AuthorityWithdrawn =
-        "closing a connection with {host}: its authority was removed, and it presented no other certificate in "
+        "closing a connection with {host}: its CA was removed, and it presented no other certificate in "
         + "{milliseconds} ms";
 }

@@ -71,6 +71,6 @@ internal sealed class RingLayout(ImmutableArray<RingMember> members, ImmutableAr
     }
 }
 
-/// <summary>Where a member of a zoned ring stands.</summary>
+/// <summary>Where a member of a zoned ring is placed.</summary>
 /// <param name="Name">The text whose hashes place it within its zone. No two members share one.</param>
 internal sealed record ZonePlace(string Zone, string Name);

@@ -3,7 +3,7 @@ using System.Text;
 namespace KvNode.Ring;
 
 /// <summary>
-/// Where nodes or zones stand on the ring: each at <see cref="PerNode"/> points, the hashes of <c>name#0</c>,
+/// Where nodes or zones are placed on the ring: each at <see cref="PerNode"/> points, the hashes of <c>name#0</c>,
 /// <c>name#1</c>, ... A partition's point is the start of its slice of the hash space.
 /// </summary>
 internal static class VirtualNodes

@@ -13,7 +13,9 @@ internal sealed class ReaderThread
     /// <summary>The most work items between two reads. An actor that always has mail would never end.</summary>
     internal const int MaxInTurn = 64;
 
-    /// <summary>After too much work, so many turns leave all to the pool, where a busy node's answers gather.</summary>
+    /// <summary>
+    /// After too much work, this many turns leave all to the pool, where a busy node's answers gather.
+    /// </summary>
     internal const int Rest = 16;
 
     [ThreadStatic]

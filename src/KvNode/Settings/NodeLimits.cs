@@ -28,7 +28,7 @@ internal sealed record NodeLimits
     /// <summary>The keys whose last ballot a partition remembers. Sized like <see cref="ShownVersions"/>.</summary>
     public int PromisedBallots { get; init; } = 128;
 
-    /// <summary>A forward that is overtaken by so many of its origin may be taken for a copy.</summary>
+    /// <summary>A forward that is overtaken by this many of its origin may be taken for a copy.</summary>
     public int ArrivalWindow { get; init; } = 1024;
 
     /// <summary>

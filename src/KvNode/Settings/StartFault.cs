@@ -20,7 +20,7 @@ internal static class StartFault
             ? CauseOf(inner)
             : failure;
 
-    /// <summary>True when the cause lies outside the program, so a stack trace would only bury the message.</summary>
+    /// <summary>True when the cause is outside the program, so a stack trace would only bury the message.</summary>
     public static bool IsExpected(Exception failure) => CauseOf(failure)
         is IOException or InvalidDataException or UnauthorizedAccessException or SocketException or SettingsException;
 

@@ -20,7 +20,7 @@ internal sealed record StorageSizes(
 
     /// <summary>
     /// Takes nothing from the budgets for requests, which limit the size of values. RocksDB grows into the part of a
-    /// container that lies outside the heap, and the other caches into the heap that those budgets leave.
+    /// container that is outside the heap, and the other caches into the heap that those budgets leave.
     /// </summary>
     /// <param name="heapLimit">The machine's memory if the heap has no limit.</param>
     /// <param name="outsideHeap">What a full heap leaves of the memory; null = the heap has no limit.</param>
@@ -37,7 +37,7 @@ internal sealed record StorageSizes(
             Grown(Smallest.IndexCache, further / 32, maxMebibytes: 256),
             Grown(Smallest.EntryCache, unclaimedHeap / 32, maxMebibytes: 512),
             Grown(Smallest.VersionCache, unclaimedHeap / 128, maxMebibytes: 128),
-            // Each compaction has buffers, and a small container without a processor limit sees all cores.
+            // Each compaction has buffers, and a small container without a CPU limit sees all cores.
             (int)Math.Clamp(Math.Min(cores / 2, 1 + further / SmallestHeap), 1, MaxThreads));
     }
 

@@ -1,6 +1,6 @@
 namespace KvPlatform.Processes;
 
-/// <summary>Where this process and its child stand to their terminal.</summary>
+/// <summary>How this process and its child relate to their terminal.</summary>
 /// <param name="IsChildInForeground">The terminal sends the signals of its keys to the child's process group.</param>
 /// <param name="HasClosed">There was a terminal when the child started, and there is none now.</param>
 /// <param name="SharesJob">Both are in one process group, and this process does not lead the session.</param>

@@ -1,6 +1,8 @@
 namespace Akka.Kv.Client.Tests.Scripted;
 
-/// <summary>Time stands unless a test moves it, so a call that waited behind a silent one would never end.</summary>
+/// <summary>
+/// Time stands still unless a test moves it, so a call that waited behind a silent one would never end.
+/// </summary>
 public sealed class BurstTests
 {
     private readonly FakeTimeProvider _time = new();

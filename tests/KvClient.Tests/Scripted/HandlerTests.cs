@@ -3,7 +3,7 @@ using Microsoft.Extensions.Http.Resilience;
 
 namespace Akka.Kv.Client.Tests.Scripted;
 
-/// <summary>The application's own handlers stand between the client and its nodes.</summary>
+/// <summary>The application's own handlers sit between the client and its nodes.</summary>
 public sealed class HandlerTests
 {
     public enum Body

@@ -3,7 +3,7 @@ using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Conditions;
 
-/// <summary><c>KV_COUNTER_SECONDS=90</c> repeats the faults for so long.</summary>
+/// <summary><c>KV_COUNTER_SECONDS=90</c> repeats the faults for this long.</summary>
 [Collection(nameof(SharedRing))]
 public sealed class CounterTests(SharedRing ring, ITestOutputHelper output)
 {

@@ -31,7 +31,7 @@ internal sealed class IncrementLoad : IAsyncDisposable
         _clients = [.. Enumerable.Range(0, clients).Select(client => Task.Run(() => Run(client)))];
     }
 
-    /// <summary>Returns when so many further increments are acknowledged.</summary>
+    /// <summary>Returns when this many further increments are acknowledged.</summary>
     public async Task WaitForProgress(int increments)
     {
         var target = Volatile.Read(ref _acknowledged) + increments;

@@ -15,7 +15,7 @@ public sealed class SyncTests
     [Fact]
     public async Task A_journal_that_cannot_be_synced_acknowledges_nothing_and_goes_on_when_it_can()
     {
-        // Each thread that syncs meets the fault three times. With many threads, that outlasts the 15 s after which a
+        // Each thread that syncs meets the fault three times. With many threads, that exceeds the 15 s after which a
         // node says that it cannot write.
         NodeErrors.Expect(2302, 2481);
         using var cluster = await Cluster.Start(1, "--set", "kv.storage.restart-backoff-max=200ms");

@@ -15,7 +15,7 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
     [InlineData("hanging", 35)]
     public async Task A_service_keeps_its_lock_its_watch_and_its_money(string fault, int seconds)
     {
-        // A node that hangs amid a commit outlasts the journal's call-timeout, and reopens the journal when it resumes.
+        // A node that hangs amid a commit exceeds the journal's call-timeout, and reopens the journal when it resumes.
         if (fault == "hanging")
             NodeErrors.Expect("reopening it in 200 ms: The operation has timed out.");
         await project.Installed;

@@ -21,7 +21,7 @@ internal sealed class Ballast(int megabytes)
                 TimeSpan.FromMinutes(1)));
     }
 
-    /// <summary>Scans what each node holds itself: every key is on so many of them, with its value.</summary>
+    /// <summary>Scans what each node holds itself: every key is on this many of them, with its value.</summary>
     public async Task AssertCopies(IEnumerable<Node> nodes, int expected)
     {
         var copies = new int[_keys];

@@ -66,7 +66,7 @@ internal sealed class MovingCluster : IDisposable
         Assert.True(pbm.ExitCode == 0, pbm.Output);
     }
 
-    /// <summary>Returns when every running node sees a ring of so many members, in which nothing moves.</summary>
+    /// <summary>Returns when every running node sees a ring of this many members, in which nothing moves.</summary>
     public async Task Settle(int members)
     {
         foreach (var node in Running)

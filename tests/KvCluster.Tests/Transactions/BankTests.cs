@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace KvCluster.Tests.Transactions;
 
-/// <summary><c>KV_BANK_SECONDS=300</c> repeats the faults for so long, on slow and on fast links.</summary>
+/// <summary><c>KV_BANK_SECONDS=300</c> repeats the faults for this long, on slow and on fast links.</summary>
 public sealed class BankTests : IDisposable
 {
     private const int Joiner = 5;
@@ -22,7 +22,7 @@ public sealed class BankTests : IDisposable
         Joiners = 1,
         CanSlowLinks = true,
         JoinsCluster = false,
-        // By default a move gives way to the clients, who leave it no processor time here.
+        // By default a move gives way to the clients, who leave it no CPU time here.
         Settings = ["kv.repair.time-share=1", "kv.storage.background-nice=0"],
     });
 

@@ -5,7 +5,7 @@ namespace KvCoordination.Tests.Support;
 /// <summary>The actor systems of one test. They have one name, and a prefix that no other test has.</summary>
 internal sealed class ActorSystems : IAsyncDisposable
 {
-    /// <summary>A lease that expires within a test. Its validity and its margin each outlast a stall.</summary>
+    /// <summary>A lease that expires within a test. Its validity and its margin each survive a stall.</summary>
     public const string Brief = "heartbeat-timeout = 10s, safety-margin = 4s";
 
     private const string Clustered = """

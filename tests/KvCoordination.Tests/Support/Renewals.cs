@@ -4,7 +4,7 @@ namespace KvCoordination.Tests.Support;
 
 internal static class Renewals
 {
-    /// <summary>Until a lease's key has been written so many more times, by its one holder.</summary>
+    /// <summary>Until a lease's key has been written this many more times, by its one holder.</summary>
     public static async Task WaitFor(KvClient client, string key, int count)
     {
         var seen = new HashSet<KvVersion>();

@@ -25,7 +25,7 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
         await Run(link.Configure, TimeSpan.FromSeconds(15));
     }
 
-    /// <param name="skew">One application's clock is ahead by so much, and the other's is behind.</param>
+    /// <param name="skew">One application's clock is ahead by this much, and the other's is behind.</param>
     private async Task Run(Action<KvClientOptions> client, TimeSpan skew)
     {
         using var server = new RedisServer();

@@ -3,7 +3,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace KvExtensions.Tests.Support;
 
-/// <summary>The services of one application, with a client that can be intercepted and a clock that stands.</summary>
+/// <summary>
+/// The services of one application, with a client that can be intercepted and a clock that stands still.
+/// </summary>
 internal sealed class Application : IDisposable
 {
     private readonly ServiceProvider _services;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace KvExtensions.Tests.Support;
 
-/// <summary>An application whose only client is a <see cref="HeldStore"/>, and whose clock stands.</summary>
+/// <summary>An application whose only client is a <see cref="HeldStore"/>, and whose clock stands still.</summary>
 internal sealed class HeldCache : IDisposable
 {
     /// <param name="store">Null for one of its own.</param>

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace KvExtensions.Tests.Support;
 
-/// <summary>Stands between a client and its nodes, where a test can hold back, lose or count what passes.</summary>
+/// <summary>Sits between a client and its nodes, where a test can hold back, lose or count what passes.</summary>
 internal sealed class Interceptor
 {
     private Rule? _nextWrite;
@@ -39,7 +39,7 @@ internal sealed class Interceptor
 
     public void OnNextWrite(Rule rule) => _nextWrite = rule;
 
-    /// <summary>So many writes pass before the rule for the next write applies.</summary>
+    /// <summary>This many writes pass before the rule for the next write applies.</summary>
     public void LetPass(int writes) => _passUntil = Writes + writes;
 
     public void BeforeNextWrite(Func<Task> act) => OnNextWrite(async (_, send) =>

@@ -37,7 +37,7 @@ public sealed class RangeTests
         { "twice", Cluster(("a", 1), ("a", 1)), [] },
         { "out of order", Cluster(("b", 1), ("a", 1)) with { Outcome = RangeOutcome.Broken }, [] },
         { "before the first key", Cluster(("a", 1)) with { FirstKey = "b" }, [] },
-        { "behind the last key", Cluster(("b", 1)) with { EndKey = "b" }, [] },
+        { "after the last key", Cluster(("b", 1)) with { EndKey = "b" }, [] },
         { "the deletion is older", Cluster(("b", 2), ("c", 3)), [.. Known, DeleteOf("a", 0)] },
         { "not expired yet", Cluster(("a", 1)), [PutTo("a", 1), PutTo("b", 2) with { ExpiresAt = 21 }] },
         { "a refused attempt", Cluster(("a", 1)), [PutTo("a", 1) with { Outcome = Outcome.Refused }] },

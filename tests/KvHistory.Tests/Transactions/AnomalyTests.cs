@@ -59,7 +59,7 @@ public sealed class AnomalyTests
         ],
         ["snapshot of half a rename"] = [Rename, Snapshot(30, Get("a"), Get("c"))],
         ["stale snapshot"] = [Second, Snapshot(30, A1, B1)],
-        ["snapshot without a key that was prolonged"] =
+        ["snapshot without a key whose expiry was extended"] =
         [
             Brief, Applied(40, Put("a", "a3", 5)) with { Clocks = new ClockReadings(400, 499) },
             Snapshot(30, Get("a"), B1) with { Clocks = new ClockReadings(400, 600) },

@@ -10,7 +10,7 @@ internal sealed class SerialStore(Random chance)
     private readonly Dictionary<string, (string Value, ulong Tag)> _rows = [];
     private ulong _lastTag;
 
-    /// <summary>One call in so many has an unknown outcome.</summary>
+    /// <summary>One call in this many has an unknown outcome.</summary>
     public int Unknown { get; init; } = 8;
 
     public List<RecordedCall> Draw(int count) => [.. Enumerable.Range(0, count).Select(Next)];

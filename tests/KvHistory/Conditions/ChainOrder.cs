@@ -1,7 +1,7 @@
 namespace KvHistory.Conditions;
 
 /// <summary>
-/// Gives each operation a position in a <see cref="TagChain"/>, and checks that none lies before an operation that had
+/// Gives each operation a position in a <see cref="TagChain"/>, and checks that none is before an operation that had
 /// ended when it began. Position 2i is state i, and 2i + 1 is a hidden write after it. An operation that finds no value
 /// takes the first position that explains it, which leaves the most room for later ones.
 /// </summary>

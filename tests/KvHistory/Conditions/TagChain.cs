@@ -89,7 +89,7 @@ internal sealed class TagChain
         ? [.. HiddenAfter(index).Where(hidden => MayFollow(write, hidden))]
         : [];
 
-    /// <summary>The hidden writes that may lie between this state and the next, also after one another.</summary>
+    /// <summary>The hidden writes that may be between this state and the next, also after one another.</summary>
     private IEnumerable<Operation> HiddenAfter(int index)
     {
         var (state, next) = (_states[index], _states.ElementAtOrDefault(index + 1));

@@ -67,7 +67,7 @@ internal sealed class Contradiction(string key, int from, long maxSteps)
     }
 
     /// <summary>
-    /// Another write lies between for certain. A read that finds nothing may be explained by a hundred deletions; of a
+    /// Another write is between for certain. A read that finds nothing may be explained by a hundred deletions; of a
     /// value it is of interest where it came from.
     /// </summary>
     private bool IsHidden(Operation deletion, Operation read, IReadOnlyList<Operation> writes) =>

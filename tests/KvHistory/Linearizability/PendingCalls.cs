@@ -8,7 +8,7 @@ namespace KvHistory.Linearizability;
 /// </summary>
 internal sealed class PendingCalls
 {
-    /// <summary>So many fit at once.</summary>
+    /// <summary>This many fit at once.</summary>
     public const int MaxSlots = 64;
 
     private readonly List<(int Slot, RegisterCall Call)> _pending = [];

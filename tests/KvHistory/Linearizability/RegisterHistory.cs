@@ -34,7 +34,7 @@ internal sealed class RegisterHistory
     public IReadOnlyList<RegisterMoment> Moments { get; }
 
     /// <param name="operations">Of one key.</param>
-    /// <param name="from">Quorums of so many replicas are judged: only they intersect.</param>
+    /// <param name="from">Quorums of this many replicas are judged: only they intersect.</param>
     public static RegisterHistory Of(IEnumerable<Operation> operations, int from)
     {
         var numbers = new Dictionary<string, int>();

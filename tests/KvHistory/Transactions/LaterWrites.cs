@@ -59,7 +59,7 @@ internal sealed class LaterWrites(IReadOnlyList<RecordedCall> calls)
             : 0;
     }
 
-    /// <summary>Null for a plain write, and if one without a known tag may lie in between.</summary>
+    /// <summary>Null for a plain write, and if one without a known tag may be in between.</summary>
     private ulong? TagBefore(Write write)
     {
         var all = _writes[write.Part.Key];

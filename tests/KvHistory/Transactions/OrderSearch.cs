@@ -7,7 +7,7 @@ namespace KvHistory.Transactions;
 /// </summary>
 internal sealed class OrderSearch(Placements calls)
 {
-    /// <summary>Of the concurrent calls, an objection names so many.</summary>
+    /// <summary>Of the concurrent calls, an objection names this many.</summary>
     private const int MostNamed = 6;
 
     private readonly PriorityQueue<(Position Position, Stage Stage), (int Guesses, int Left, int Used, int Turn)>
@@ -106,7 +106,7 @@ internal sealed class OrderSearch(Placements calls)
             other => other.FoundNumber - counter is { } gap && IsSumOfSome(gap, calls.HiddenAmounts(key, after, due)));
     }
 
-    /// <summary>Goes by the amounts' lowest set bits, since no later amount can change a bit below its own.</summary>
+    /// <summary>Uses the amounts' lowest set bits, since no later amount can change a bit below its own.</summary>
     private static bool IsSumOfSome(Int128 sum, IEnumerable<long> amounts)
     {
         HashSet<Int128> rests = [sum];

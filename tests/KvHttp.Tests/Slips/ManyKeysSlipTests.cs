@@ -29,7 +29,7 @@ public sealed class ManyKeysSlipTests : IAsyncLifetime
 
         var answer = await _listener.PostAsync(body, path: path);
         Assert.Equal(status, answer.Status);
-        Assert.StartsWith($"operations[1].{member}: this member is decoded as Base64", answer["Kv-Warning"]);
+        Assert.StartsWith($"operations[1].{member}: this field is decoded as Base64", answer["Kv-Warning"]);
         Assert.DoesNotContain("operations[2]", answer["Kv-Warning"]);
     }
 
@@ -49,7 +49,7 @@ public sealed class ManyKeysSlipTests : IAsyncLifetime
     [Theory]
     [InlineData("POST", "/v0/batch?atomic=1", "atomic", "/v0/transaction", 200)]
     [InlineData("POST", "/v0/batch?encoding=utf-8", "encoding", "encoding=text", 200)]
-    [InlineData("POST", "/v0/transaction?id=k", "id", "member key", 200)]
+    [InlineData("POST", "/v0/transaction?id=k", "id", "field key", 200)]
     [InlineData("POST", "/v0/view?Prefix=a", "Prefix", "prefix", 201)]
     [InlineData("GET", "/v0/keys?separator=/", "separator", "delimiter", 200)]
     [InlineData("GET", "/v0/keys?encoding=text", "encoding", "values=1", 200)]

@@ -108,7 +108,7 @@ public sealed class TransactionLimitTests : IAsyncLifetime
 
     private static string Transaction(string body) => Batch.Request(body, path: "/v0/transaction");
 
-    /// <summary>Sends a request so many times, and waits until the front has all. It answers none of them.</summary>
+    /// <summary>Sends a request this many times, and waits until the front has all. It answers none of them.</summary>
     private async Task HoldAsync<T>(int count, string request)
     {
         var (front, store) = (_listener.Front, _listener.Front.Answer);

@@ -68,7 +68,7 @@ public sealed class TransactionTests : IAsyncLifetime
     [InlineData("?replicas=2/2", "", "from is 2")]
     [InlineData("?ttl=5", "", "set it on each put")]
     [InlineData("?keepExpiry=1", "", "keepExpiry does not apply to a transaction")]
-    [InlineData("?min=0", "", "give each add the member by")]
+    [InlineData("?min=0", "", "give each add the field by")]
     [InlineData("?timeout=30001", "", "at most 30000 ms")]
     [InlineData("", "\r\nIf-Match: *", "bad-transaction")]
     public async Task Nothing_runs_with_an_unfit_parameter_or_header(string query, string header, string expected)

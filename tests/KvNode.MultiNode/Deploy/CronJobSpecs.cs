@@ -118,8 +118,8 @@ public sealed class CronJobSpecs
         (string Values, string Reason)[] cases =
         [
             ("snapshots.place=", "needs snapshots.place"),
-            ("snapshots.place=/snapshots", "would not outlast"),
-            ("snapshots.place=/snapshots/../tmp,snapshots.claim=saved", "would not outlast"),
+            ("snapshots.place=/snapshots", "would not outlive"),
+            ("snapshots.place=/snapshots/../tmp,snapshots.claim=saved", "would not outlive"),
             ("snapshots.place=/snapshots,snapshots.claim=saved,snapshots.s3.region=home", "is a folder"),
             ("snapshots.place=/snapshots,snapshots.claim=saved,snapshots.s3.caSecret=roots", "is a folder"),
             ("snapshots.s3.addressing=host", "addressing"),

@@ -17,7 +17,7 @@ internal sealed class Machines(Tenant tenant)
     public bool HasFailed(string machine) => _failed.Contains(machine);
 
     /// <param name="zones">A letter for each machine; a hyphen for one without a zone.</param>
-    /// <param name="size">Its processors, and its memory in GiB. A pod of the chart requests one of each.</param>
+    /// <param name="size">Its CPUs, and its memory in GiB. A pod of the chart requests one of each.</param>
     public async Task<string[]> Add(string zones, int size = 8)
     {
         var names = new List<string>();

@@ -19,7 +19,7 @@ internal sealed class Collector : IDisposable
 
     public string Url { get; }
 
-    /// <summary>By path, the bytes of each message as characters: names stand in them as they are.</summary>
+    /// <summary>By path, the bytes of each message as characters: names appear in them as they are.</summary>
     public ConcurrentQueue<(string Path, string Text)> Received { get; } = new();
 
     public void Dispose() => _listener.Close();

@@ -2,7 +2,7 @@ using KvTesting.Network;
 
 namespace KvNode.MultiNode.Support;
 
-/// <summary>What lies between nodes with <see cref="Relay"/>s: knows all links, and cuts them.</summary>
+/// <summary>What is between nodes with <see cref="Relay"/>s: knows all links, and cuts them.</summary>
 internal sealed class Network
 {
     private readonly Dictionary<(string From, string To), Link> _links = [];

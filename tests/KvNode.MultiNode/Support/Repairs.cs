@@ -33,7 +33,7 @@ internal static class Repairs
     public static Task<RepairOutcome> Repair(this TestNode node) =>
         node.Host.System.ActorSelection($"/user/{Repairer.Name}").Ask<RepairOutcome>(new Repairer.Now(), Patience);
 
-    /// <summary>Returns when the nodes together hold so many values and tombstones.</summary>
+    /// <summary>Returns when the nodes together hold this many values and tombstones.</summary>
     public static Task Hold(this IEnumerable<TestNode> nodes, long rows) => Eventually.Holds(
         async () => (await Task.WhenAll(nodes.Select(Rows))).Sum(), sum => sum == rows, $"{rows} rows", Patience,
         PauseMs);

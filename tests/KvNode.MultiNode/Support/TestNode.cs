@@ -48,7 +48,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
             "kv.shutdown.idle-timeout=10ms",
             // It would form five seconds after the start, and so only in slow runs. Specs of it turn it on.
             "kv.cluster.enabled=off",
-            // The specs see what reads mend: hints would be there before them.
+            // The specs see what reads repair: hints would be there before them.
             "kv.hints.enabled=off",
             // A node that gives up on its peers' first answers refuses the first requests.
             "kv.peers.hello-timeout=5s",

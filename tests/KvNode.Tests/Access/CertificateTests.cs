@@ -92,7 +92,7 @@ public sealed class CertificateTests : IDisposable
             ("node.pem", _ => "", "node.pem: no certificate found"),
             ("node.pem", good => good.Replace(_intermediate, ""), "append its intermediates"),
             ("node.pem", good => _intermediate + good, "before any intermediates"),
-            ("ca.pem", _ => _folder.Authority.Certificate, "does not chain to a trusted authority"),
+            ("ca.pem", _ => _folder.Authority.Certificate, "does not chain to a trusted CA"),
             ("ca.pem", _ => _intermediate, "put their self-signed root into ca.pem"),
             ("ca.pem", good => good + good[..100], "ca.pem: a PEM block is incomplete"),
             ("ca.pem", good => good.PadRight(2 << 20), "kv.access.max-file-size"),

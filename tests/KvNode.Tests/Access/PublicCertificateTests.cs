@@ -4,7 +4,7 @@ using KvTesting.Secure;
 
 namespace KvNode.Tests.Access;
 
-/// <summary>A whole node, and clients that trust either its own authority or a public one.</summary>
+/// <summary>A whole node, and clients that trust either its own CA or a public one.</summary>
 public sealed class PublicCertificateTests : IDisposable
 {
     private const string Name = "kv.example.org";

@@ -49,7 +49,7 @@ public sealed class MoveNotesTests
         var notes = new MoveNotes(Three, Three.Copying(new TakeIn("x:1")), cluster, defaultFrom: 3);
 
         Assert.Equal(
-            "b:1 cannot write (the test says so), and the move waits until it is mended or removed",
+            "b:1 cannot write (the test says so), and the move waits until it is fixed or removed",
             Assert.Single(notes.Warnings(new Dictionary<string, NodeReport?>())));
     }
 

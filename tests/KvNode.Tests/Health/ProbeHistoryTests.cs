@@ -4,7 +4,7 @@ namespace KvNode.Tests.Health;
 
 /// <summary>
 /// A script has one letter for each probe, and is repeated: <c>.</c> succeeds at once, <c>x</c> fails at once, a digit
-/// succeeds after so many seconds, and <c>h</c> hangs.
+/// succeeds after this many seconds, and <c>h</c> hangs.
 /// </summary>
 public sealed class ProbeHistoryTests
 {

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Releases;
 
-/// <summary>What <c>akka-kv secure</c> of commit 7476095 wrote. The clock stands while its certificates hold.</summary>
+/// <summary>
+/// What <c>akka-kv secure</c> of commit 7476095 wrote. The clock stands still while its certificates hold.
+/// </summary>
 public sealed class ReleasedSecureFolderTests : IDisposable
 {
     private readonly FakeTimeProvider _time = new(new DateTimeOffset(2027, 6, 1, 0, 0, 0, TimeSpan.Zero));

@@ -147,7 +147,7 @@ public sealed class FolderTrustTests : TlsTransportTest
 
         Assert.True(callee.Connection.Tls!.Review(Sys.Scheduler.MonotonicClock, limit));
         Assert.False(callee.Connection.Tls.Review(Sys.Scheduler.MonotonicClock + limit, limit));
-        Logged("its authority was removed");
+        Logged("its CA was removed");
         caller.Connection.Tls.EndSend();
     }
 

@@ -9,7 +9,7 @@ using static KvTesting.Secure.TestCertificate;
 
 namespace KvNode.Tests.Remoting;
 
-/// <summary>tls.conf, on a machine that trusts two authorities.</summary>
+/// <summary>tls.conf, on a machine that trusts two CAs.</summary>
 public sealed class MachineTrustTests : TlsTransportTest
 {
     private static readonly X509Certificate2 Ours = Authority(), Public = Authority();

@@ -34,7 +34,7 @@ public sealed class ReadQuorumTests
     [InlineData("2/3", "hedge 0=5 1=4 2=5", "ask 0, ask 1, ask 2, write 5 to 1, answer 5")]
     [InlineData("2/3", "hedge 0=4 1=5 2=6 0=J", "ask 0, ask 1, ask 2, write 5 to 0, write 6 to 1, write 6 to 0")]
     [InlineData("2/3", "hedge 0=4 1=5 2=6 1=J", "ask 0, ask 1, ask 2, write 5 to 0, write 6 to 1, answer 6")]
-    // The others are compared after the answer: what is stale is mended, there and here.
+    // The others are compared after the answer: what is stale is repaired, there and here.
     [InlineData("2/3", "0=5 1=5 hedge 2=5", "ask 0, ask 1, answer 5, ask 2")]
     [InlineData("2/3", "0=5 1=5 hedge 2=4 2=J", "ask 0, ask 1, answer 5, ask 2, write 5 to 2")]
     [InlineData("2/3", "0=5 1=5 hedge 2=4 2=S", "ask 0, ask 1, answer 5, ask 2, write 5 to 2")]

@@ -38,7 +38,9 @@ public sealed class BankLoad : IAsyncDisposable
 
     public Ledger Ledger { get; } = new();
 
-    /// <summary>Returns when so many further transfers are acknowledged, and so many audits have added up.</summary>
+    /// <summary>
+    /// Returns when this many further transfers are acknowledged, and this many audits have added up.
+    /// </summary>
     public Task WaitForProgress(int transfers, int audits = 0) => Task.WhenAll(
         WaitFor(transfers, "transfers", () => _transfersByClient.Sum()), WaitFor(audits, "audits", () => _audits));
 

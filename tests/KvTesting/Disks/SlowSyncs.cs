@@ -12,7 +12,7 @@ internal sealed class SlowSyncs
     private readonly string _library;
     private readonly string _delayFile;
 
-    /// <param name="folder">Must outlast the processes.</param>
+    /// <param name="folder">Must outlive the processes.</param>
     public SlowSyncs(string folder)
     {
         _library = Path.Combine(folder, "slow-syncs.so");

@@ -28,7 +28,7 @@ public sealed class CounterLoad : IAsyncDisposable
         _clients = [.. Enumerable.Range(0, clients).Select(client => Task.Run(() => Run(client)))];
     }
 
-    /// <summary>Returns when so many further increments are acknowledged.</summary>
+    /// <summary>Returns when this many further increments are acknowledged.</summary>
     public async Task WaitForProgress(int increments)
     {
         var target = Volatile.Read(ref _acknowledged) + increments;

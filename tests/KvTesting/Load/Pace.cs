@@ -2,7 +2,7 @@ namespace KvTesting.Load;
 
 /// <summary>
 /// Lets the clients of a load run at full speed only while the test waits for them. At other times they make about 20
-/// requests a second, which leaves the processors to nodes that start, and to commands.
+/// requests a second, which leaves the CPUs to nodes that start, and to commands.
 /// </summary>
 /// <param name="clients">How many share this pace.</param>
 public sealed class Pace(int clients)

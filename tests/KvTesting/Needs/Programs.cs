@@ -5,7 +5,7 @@ public static class Programs
 {
     private const string DebianPostgres = "/usr/lib/postgresql";
 
-    /// <summary>The headless shell opens a page for less than half the processor time of a whole browser.</summary>
+    /// <summary>The headless shell opens a page for less than half the CPU time of a whole browser.</summary>
     public static string? Chromium => Environment.GetEnvironmentVariable("KV_CHROMIUM")
         ?? Find("chromium-headless-shell")
         ?? Find("chromium") ?? Find("chromium-browser") ?? Find("google-chrome") ?? Find("chrome");

@@ -8,7 +8,7 @@ public static class ThreadClock
     /// <summary><c>CLOCK_THREAD_CPUTIME_ID</c>.</summary>
     private static readonly int UnixClock = OperatingSystem.IsMacOS() ? 16 : 3;
 
-    /// <summary>The processor time that the calling thread has used.</summary>
+    /// <summary>The CPU time that the calling thread has used.</summary>
     public static TimeSpan Used() => OperatingSystem.IsWindows() ? OnWindows() : OnUnix();
 
     private static TimeSpan OnWindows() =>

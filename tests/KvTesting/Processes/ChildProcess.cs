@@ -64,7 +64,7 @@ public sealed class ChildProcess : IDisposable
     /// <summary>The most resident memory so far, in bytes.</summary>
     public long PeakMemory => Refreshed().PeakWorkingSet64;
 
-    /// <summary>Processor time used so far.</summary>
+    /// <summary>CPU time used so far.</summary>
     public TimeSpan Processor => Refreshed().TotalProcessorTime;
 
     /// <summary>Only with <c>hasInput</c>. Closing it ends the input.</summary>

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 namespace KvTesting.Processes;
 
 /// <summary>
-/// Ports for processes that must know one another's before they start. They lie below the range from which the kernel
+/// Ports for processes that must know one another's before they start. They are below the range from which the kernel
 /// takes the ports of outgoing connections, so that a port which is free now is still free when the process binds it,
 /// also after a restart. Test runs keep out of each other's way by claiming blocks of ports: a block belongs to whoever
 /// has bound its first number as a UDP port.

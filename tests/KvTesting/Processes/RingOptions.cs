@@ -10,7 +10,7 @@ public sealed record RingOptions
 {
     public int Nodes { get; init; } = 5;
 
-    /// <summary>The last so many nodes are no founders: they join the ring when they are launched.</summary>
+    /// <summary>How many of the last nodes are not founders: they join the ring when they are launched.</summary>
     public int Joiners { get; init; }
 
     /// <summary>Null leaves the node's default, a copy on every node.</summary>

@@ -2,7 +2,7 @@ using KvNode.Commands.Secure;
 
 namespace KvTesting.Secure;
 
-/// <summary>A ring's root authority. It is a year old, so it can issue certificates that have expired.</summary>
+/// <summary>A ring's root CA. It is a year old, so it can issue certificates that have expired.</summary>
 public sealed class TestAuthority
 {
     private readonly CertificateAuthority _authority = CertificateAuthority.Create(DateTimeOffset.UtcNow.AddYears(-1));

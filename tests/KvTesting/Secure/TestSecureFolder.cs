@@ -68,7 +68,7 @@ public sealed class TestSecureFolder : IDisposable
         TestFiles.Replace(FileOf(name), FileOf(name + ".new"));
     }
 
-    /// <summary>Trusts only the authorities that <paramref name="caFile"/> holds now.</summary>
+    /// <summary>Trusts only the CAs that <paramref name="caFile"/> holds now.</summary>
     public static X509ChainPolicy Trusting(string caFile)
     {
         var policy = new X509ChainPolicy

@@ -47,13 +47,13 @@ serviceAccount: {{ quote . }}
 {{ .Values.service.httpsPort | default 8443 }}
 {{- end -}}
 
-{{/* The Secret and its key that hold the trusted authorities. */}}
+{{/* The Secret and its key that hold the trusted CAs. */}}
 {{- define "akka-kv.authorities" -}}
 {{- $other := or .Values.secure.caSecret .Values.secure.tlsSecret -}}
 {{ dict "name" (or $other .Values.secure.secret) "key" (ternary "ca.pem" "ca.crt" (empty $other)) | toJson }}
 {{- end -}}
 
-{{/* Lists each file, so that an authority's key that got into a Secret still reaches no pod. */}}
+{{/* Lists each file, so that a CA's key that got into a Secret still reaches no pod. */}}
 {{- define "akka-kv.secureSources" -}}
 {{- $authorities := include "akka-kv.authorities" . | fromJson -}}
 - secret:

@@ -28,7 +28,7 @@
   {{- fail "snapshots.claim is for a folder, but snapshots.place is in S3: remove one of them" -}}
   {{- end -}}
 {{- else if not (and $snapshots.claim (regexMatch "^/snapshots(/|$)" (clean $place))) -}}
-  {{- fail (printf "snapshots.place = %s would not outlast the pod: set snapshots.claim, and use /snapshots or a folder below it" $place) -}}
+  {{- fail (printf "snapshots.place = %s would not outlive the pod: set snapshots.claim, and use /snapshots or a folder below it" $place) -}}
 {{- else if $snapshots.s3 | default dict | values | compact -}}
   {{- fail "snapshots.s3 is set, but snapshots.place is a folder: remove one of them" -}}
 {{- end -}}

@@ -102,7 +102,7 @@ spec:
             {{- $authorities := include "akka-kv.authorities" . | fromJson }}
             - name: authorities
               projected:
-                # 0444. Only the authorities' certificates: with the nodes' key, this pod could pose as a node.
+                # 0444. Only the CAs' certificates: with the nodes' key, this pod could pose as a node.
                 defaultMode: 292
                 sources:
                   - secret:

@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client.Transport.Calls;
 
-/// <summary>Lets the calls of a bulk command outlast their timeout while nodes answer that they are busy.</summary>
+/// <summary>Lets the calls of a bulk command exceed their timeout while nodes answer that they are busy.</summary>
 /// <param name="limit">For one request. Some refusals never end, such as that of a full disk.</param>
 /// <param name="note">Tells the user of the delay, on any thread.</param>
 internal sealed class BusyWait(TimeSpan limit, Action<string> note)

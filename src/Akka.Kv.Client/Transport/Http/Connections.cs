@@ -37,7 +37,7 @@ internal static class Connections
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException)
         {
-            throw new ArgumentException($"Cannot read the certificate authority in '{file}': {e.Message}", e);
+            throw new ArgumentException($"Cannot read the CA certificate in '{file}': {e.Message}", e);
         }
 
         return policy.CustomTrustStore.Count > 0

@@ -78,7 +78,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
                 kind, string.Create(CultureInfo.InvariantCulture, $"{node} did not answer within {seconds:0.###} s.")),
             HttpRequestException { InnerException: AuthenticationException } when wroteNothing => new(
                 FailureKind.Untrusted,
-                $"TLS with {node} failed: {reason}. Check the URL and the certificate authority."),
+                $"TLS with {node} failed: {reason}. Check the URL and the CA."),
             _ => new(kind, $"The request to {node} failed: {reason}."),
         };
         return failure with { Cause = cause };

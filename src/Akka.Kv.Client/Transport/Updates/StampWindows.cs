@@ -9,7 +9,7 @@ internal sealed class StampWindows
     /// <summary>Long enough for a small request to reach its node. A repeat has to wait for its end.</summary>
     public static readonly TimeSpan Length = TimeSpan.FromSeconds(1);
 
-    /// <summary>For so long, a reading outranks those that lag more, as after a slow write.</summary>
+    /// <summary>For this long, a reading outranks those that lag more, as after a slow write.</summary>
     private static readonly TimeSpan Preferred = TimeSpan.FromSeconds(10);
 
     /// <summary>Clocks drift apart, and a window must not end far ahead.</summary>
@@ -25,7 +25,7 @@ internal sealed class StampWindows
     private TimeSpan _restsUntil;
     private TimeSpan _slowUntil;
 
-    /// <summary>Whether a node has lately turned out not to know windows.</summary>
+    /// <summary>Whether a node has recently turned out not to know windows.</summary>
     public bool AreUnknown(TimeSpan now)
     {
         lock (_gate)
@@ -38,7 +38,7 @@ internal sealed class StampWindows
             _restsUntil = now + Rest;
     }
 
-    /// <summary>Whether a small write has lately needed more than the usual <see cref="Length"/>.</summary>
+    /// <summary>Whether a small write has recently needed more than the usual <see cref="Length"/>.</summary>
     public bool IsLinkSlow(TimeSpan now)
     {
         lock (_gate)

@@ -25,7 +25,7 @@ internal static class EtcdInput
                 }
                 else if (name is not ("header" or "more" or "count"))
                 {
-                    throw json.Error($"{Expected} Unexpected member {Cells.Quote(name)}.");
+                    throw json.Error($"{Expected} Unexpected field {Cells.Quote(name)}.");
                 }
                 else if (json.Value().ValueKind == JsonValueKind.True && name == "more")
                 {

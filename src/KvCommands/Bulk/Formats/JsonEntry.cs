@@ -9,9 +9,9 @@ internal static class JsonEntry
     /// <exception cref="FormatException">It is no entry; the message says why.</exception>
     public static Item Parse(Location location, JsonMembers members, ValueForm form)
     {
-        // Ignoring a member would lose a misspelled expiry, or take another program's Base64 for text.
+        // Ignoring a field would lose a misspelled expiry, or take another program's Base64 for text.
         if (members.Names.FirstOrDefault(name => !IsKnown(name, members)) is { } unknown)
-            throw new FormatException($"The member {Cells.Quote(unknown)} is unknown. {AdviceOn(unknown, members)}");
+            throw new FormatException($"The field {Cells.Quote(unknown)} is unknown. {AdviceOn(unknown, members)}");
 
         var key = members.Text("key") ?? throw new FormatException("It has no 'key'.");
         var value = members.OneOf("value", "valueBase64", "text") switch

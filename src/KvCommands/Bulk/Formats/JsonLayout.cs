@@ -4,7 +4,7 @@ namespace KvCommands.Bulk.Formats;
 internal static class JsonLayout
 {
     public const string FlatObjectAdvice =
-        "To import each member of an object as an entry, convert the input with: jq -c 'to_entries[]'.";
+        "To import each field of an object as an entry, convert the input with: jq -c 'to_entries[]'.";
 
     /// <returns>Null unless the input begins with a valid object that spans several lines.</returns>
     public static string? AdviceOn(InputText text)

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace KvCommands.Bulk.Formats;
 
-/// <summary>The members of an entry's JSON object. A <see cref="FormatException"/> is for the user.</summary>
+/// <summary>The fields of an entry's JSON object. A <see cref="FormatException"/> is for the user.</summary>
 internal sealed class JsonMembers
 {
     private const int MaxReasonLength = 160;
@@ -17,20 +17,20 @@ internal sealed class JsonMembers
         {
             var name = Unescape(() => member.Name);
             if (!_members.TryAdd(name is "key" or "value" ? name : Cells.Name(name), member.Value))
-                throw new FormatException($"It has the member {Cells.Quote(name)} twice.");
+                throw new FormatException($"It has the field {Cells.Quote(name)} twice.");
         }
     }
 
     /// <summary>As <see cref="Cells.Name"/> spells them.</summary>
     public IEnumerable<string> Names => _members.Keys;
 
-    /// <summary>Its kind is <see cref="JsonValueKind.Undefined"/> if the member is missing.</summary>
+    /// <summary>Its kind is <see cref="JsonValueKind.Undefined"/> if the field is missing.</summary>
     public JsonElement this[string name] => _members.GetValueOrDefault(name);
 
-    /// <summary>Whether the member is there, and is not null.</summary>
+    /// <summary>Whether the field is there, and is not null.</summary>
     public bool Has(string name) => this[name].ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null);
 
-    /// <summary>Of members that exclude each other, the one that is there.</summary>
+    /// <summary>Of fields that exclude each other, the one that is there.</summary>
     /// <param name="names">As the manual spells them.</param>
     public string? OneOf(params ReadOnlySpan<string> names)
     {
@@ -45,7 +45,7 @@ internal sealed class JsonMembers
         return found;
     }
 
-    /// <returns>Null if the member is missing or null.</returns>
+    /// <returns>Null if the field is missing or null.</returns>
     public string? Text(string name) => this[name] switch
     {
         { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
@@ -54,7 +54,7 @@ internal sealed class JsonMembers
     };
 
     /// <summary>A string as its UTF-8, and any other JSON as it is written.</summary>
-    /// <returns>Null if the member is missing or null.</returns>
+    /// <returns>Null if the field is missing or null.</returns>
     public byte[]? Bytes(string name) => this[name] switch
     {
         { ValueKind: JsonValueKind.Undefined or JsonValueKind.Null } => null,
@@ -62,7 +62,7 @@ internal sealed class JsonMembers
         var other => JsonMarshal.GetRawUtf8Value(other).ToArray(),
     };
 
-    /// <summary>Whether the member is there, and is not 0.</summary>
+    /// <summary>Whether the field is there, and is not 0.</summary>
     public bool IsSet(string name) => Bytes(name) is not (null or [(byte)'0']);
 
     /// <summary>The parser's message without its advice on options, or its position, which counts from 0.</summary>

@@ -15,7 +15,7 @@ internal sealed class JsonStream(InputText text)
     private long _entries;
 
     /// <summary>Reads one token.</summary>
-    /// <returns><see cref="JsonTokenType.None"/> at the end; and the name, if the token is a member's.</returns>
+    /// <returns><see cref="JsonTokenType.None"/> at the end; and the name, if the token is a field's.</returns>
     public (JsonTokenType Type, string? Name) Next()
     {
         var token = Read(wholeValue: false);

@@ -1,6 +1,6 @@
 namespace KvCommands.Bulk.Formats;
 
-/// <summary>What the member <c>value</c> of a JSON line holds.</summary>
+/// <summary>What the field <c>value</c> of a JSON line holds.</summary>
 internal enum ValueForm
 {
     /// <summary>As in an export, and with <c>--json</c>.</summary>

@@ -7,7 +7,7 @@ namespace KvCommands.Bulk.Import;
 
 /// <summary>
 /// Remembers how many records are done, with a hash of them. A resumed import reads them again and compares. So it
-/// works for a pipe, notices any change to what was imported, and lets the user mend the line that stopped it.
+/// works for a pipe, notices any change to what was imported, and lets the user fix the line that stopped it.
 /// A dry run reads the state, and leaves it as it is.
 /// </summary>
 internal sealed class Checkpoints(

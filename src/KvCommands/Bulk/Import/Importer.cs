@@ -126,7 +126,7 @@ internal sealed class Importer(
     private async Task AbandonAsync()
     {
         checkpoints.Save();
-        // The first failure is the one that is reported. These batches lie after the checkpoint, and are sent again.
+        // The first failure is the one that is reported. These batches are after the checkpoint, and are sent again.
         await Task.WhenAll(_running.Select(running => running.Writing))
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         foreach (var (batch, _, _) in _running)

@@ -26,7 +26,7 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         // Neither of these has anything to hand over.
         { Status: RingStatus.Joining } or { IsDead: true } => null,
         _ when _health.Describe(address, Broken) is { } fault =>
-            $"{fault}, so it cannot hand over its data. Mend its storage, or stop it and run 'pbm kv remove {address}'",
+            $"{fault}, so it cannot hand over its data. Fix its storage, or stop it and run 'pbm kv remove {address}'",
         _ when cluster.ReportOf(address) is not null => null,
         _ => $"{address} does not answer, so it cannot hand over its data. Bring it back, or if it is gone for good, "
             + $"run 'pbm kv remove {address}'",
@@ -43,7 +43,7 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         return harmed == 0
             ? null
             : $"{harmed} of {Key.Partitions} partitions would have no majority that can store: "
-                + $"{string.Join("; ", faults)}. Mend that first";
+                + $"{string.Join("; ", faults)}. Fix that first";
 
         // A partition that has no majority even now must at least keep as many sound owners as it has.
         bool IsHarmed(int partition)

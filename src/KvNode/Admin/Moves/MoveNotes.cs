@@ -84,7 +84,7 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
         return !takesPart ? null
             : !member.IsReachable ? $"{member.Address} does not answer, and the move waits until it is back or removed"
             : _health.Describe(member.Address, NodeFaults.CannotRead | NodeFaults.CannotWrite) is { } fault
-                ? $"{fault}, and the move waits until it is mended or removed"
+                ? $"{fault}, and the move waits until it is fixed or removed"
             : null;
     }
 

@@ -132,7 +132,7 @@ internal sealed class CommandApplication(
         }
     }
 
-    /// <summary>Records the start too, since a command may run for hours, or outlast its node.</summary>
+    /// <summary>Records the start too, since a command may run for hours, or outlive its node.</summary>
     private static async Task RunAsync(
         ParseResult given, bool isAdmin, Func<CommandReply, Task> reply, Action<string>? record, CancellationToken end)
     {

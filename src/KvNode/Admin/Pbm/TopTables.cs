@@ -11,7 +11,7 @@ namespace KvNode.Admin.Pbm;
 internal static class TopTables
 {
     private const string Approximate =
-        "Rows with ~ are approximate, since there were too many names to count each: the requests lie between the two "
+        "Rows with ~ are approximate, since there were too many names to count each: the requests are between the two "
         + "numbers, and the other columns may be too low";
 
     private static readonly string[] Rates = ["REQUESTS/S", "READS/S", "WRITES/S", "REFUSED/S", "BYTES/S"];

@@ -4,15 +4,15 @@ using KvPlatform;
 
 namespace KvNode.Commands.Secure;
 
-/// <summary><c>secure ca</c>: the first and the last step of replacing the authority.</summary>
+/// <summary><c>secure ca</c>: the first and the last step of replacing the CA.</summary>
 internal sealed class AuthorityCommands(AuthorityFolder folder, DateTimeOffset now, TextWriter notes)
 {
-    /// <summary>Needs no signing key, so it also replaces an authority whose key is lost.</summary>
+    /// <summary>Needs no signing key, so it also replaces a CA whose key is lost.</summary>
     public async Task RotateAsync()
     {
         folder.Require(folder.Authorities);
         if (AuthorityFolder.IsHostFolder(folder.Root))
-            throw new SettingsException($"{folder.Root} is a node's folder, and must not get an authority's key");
+            throw new SettingsException($"{folder.Root} is a node's folder, and must not get a CA's key");
         using var change = await FolderChange.BeginAsync(folder.Root);
         if (File.Exists(folder.OldSigningKey))
         {
@@ -27,7 +27,7 @@ internal sealed class AuthorityCommands(AuthorityFolder folder, DateTimeOffset n
             change.Write(folder.OldSigningKey, File.ReadAllText(folder.SigningKey));
         change.Write(folder.SigningKey, next.Pem.Key);
         change.Commit();
-        notes.WriteLine($"Added a new authority to {folder.Authorities}. "
+        notes.WriteLine($"Added a new CA to {folder.Authorities}. "
             + "Copy that file to every node and client, then run 'secure host --all'.");
     }
 
@@ -40,13 +40,13 @@ internal sealed class AuthorityCommands(AuthorityFolder folder, DateTimeOffset n
         foreach (var file in folder.HostFolders().Select(path => Path.Combine(path, SecureFolder.Certificate)))
         {
             if (AuthorityFolder.ReadCertificates(file)[0].Issuer != authority.Subject)
-                throw new SettingsException($"{file} still needs an old authority; run 'secure host --all' first");
+                throw new SettingsException($"{file} still needs an old CA; run 'secure host --all' first");
         }
 
         Trust(change, current);
         change.Commit();
         BusyFiles.Delete(folder.OldSigningKey);
-        notes.WriteLine($"{folder.Authorities} now holds only the newest authority. "
+        notes.WriteLine($"{folder.Authorities} now holds only the newest CA. "
             + "Once all nodes have their new certificates, copy it to every node and client.");
     }
 

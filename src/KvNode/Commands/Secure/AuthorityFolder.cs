@@ -5,7 +5,7 @@ using KvNode.Access;
 namespace KvNode.Commands.Secure;
 
 /// <summary>
-/// The folder that <c>secure init</c> makes: the authority, the master copy of the API keys, and a
+/// The folder that <c>secure init</c> makes: the CA, the master copy of the API keys, and a
 /// <see cref="SecureFolder"/> for each host.
 /// </summary>
 internal sealed record AuthorityFolder(string Root)
@@ -39,7 +39,7 @@ internal sealed record AuthorityFolder(string Root)
             throw new SettingsException($"{missing} does not exist; --dir must name the folder made by 'secure init'");
     }
 
-    /// <summary>Of the trusted authorities, the one that belongs to the signing key.</summary>
+    /// <summary>Of the trusted CAs, the one that belongs to the signing key.</summary>
     public CertificateAuthority ReadAuthority()
     {
         var text = File.ReadAllText(SigningKey);

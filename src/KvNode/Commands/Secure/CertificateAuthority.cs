@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace KvNode.Commands.Secure;
 
-/// <summary>A ring's own root authority. It issues certificates that serve both ends of a TLS connection.</summary>
+/// <summary>A ring's own root CA. It issues certificates that serve both ends of a TLS connection.</summary>
 internal sealed record CertificateAuthority(PemPair Pem)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(3650);
@@ -22,7 +22,7 @@ internal sealed record CertificateAuthority(PemPair Pem)
     public static CertificateAuthority Create(DateTimeOffset now)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        // Two authorities share ca.pem during a rotation, and some clients tell them apart only by name.
+        // Two CAs share ca.pem during a rotation, and some clients tell them apart only by name.
         var request = Request($"Akka.Kv authority {RandomNumberGenerator.GetHexString(8, lowercase: true)}", key);
         var extensions = request.CertificateExtensions;
         extensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority(pathLengthConstraint: 0));
@@ -32,15 +32,15 @@ internal sealed record CertificateAuthority(PemPair Pem)
         return new(PemPair.Of(certificate, key));
     }
 
-    /// <summary>Issues a certificate with a new key. It ends with the authority at the latest.</summary>
+    /// <summary>Issues a certificate with a new key. It ends with the CA at the latest.</summary>
     /// <param name="names">DNS names and IP addresses; the first is also the subject.</param>
-    /// <exception cref="CryptographicException">The authority is damaged, not valid now, or not ours.</exception>
+    /// <exception cref="CryptographicException">The CA is damaged, not valid now, or not ours.</exception>
     public PemPair Issue(IReadOnlyList<string> names, DateTimeOffset now, TimeSpan lifetime)
     {
         using var issuer = X509Certificate2.CreateFromPem(Pem.Certificate, Pem.Key);
         DateTimeOffset first = issuer.NotBefore, last = issuer.NotAfter;
         if (now < first || now >= last)
-            throw new CryptographicException($"the authority is valid only from {first:u} to {last:u}");
+            throw new CryptographicException($"the CA is valid only from {first:u} to {last:u}");
 
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = Request(names[0].Length <= MaxCommonNameLength ? names[0] : "Akka.Kv node", key);

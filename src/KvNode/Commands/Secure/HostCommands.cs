@@ -138,7 +138,7 @@ internal sealed class HostCommands(AuthorityFolder folder, DateTimeOffset now, T
             var end = issued.NotAfter.ToUniversalTime();
             notes.WriteLine($"{path}: valid until {end:yyyy-MM-dd} for {string.Join(", ", NamesIn(issued))}");
             if (end < now.AddDays(Days - 1))
-                notes.WriteLine("Warning: the authority expires on that day; replace it with 'secure ca rotate'.");
+                notes.WriteLine("Warning: the CA expires on that day; replace it with 'secure ca rotate'.");
         }
     }
 

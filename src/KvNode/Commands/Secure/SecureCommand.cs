@@ -33,11 +33,11 @@ internal static class SecureCommand
         Init(),
         Host(),
         new Command("key", "Manages API keys") { AddKey(), RemoveKey(), ListKeys() },
-        new Command("ca", "Replaces the authority: 'ca rotate', then 'host --all', then 'ca retire'")
+        new Command("ca", "Replaces the CA: 'ca rotate', then 'host --all', then 'ca retire'")
         {
-            new Command("rotate", "Adds a new authority, which signs from now on") { Dir }
+            new Command("rotate", "Adds a new CA, which signs from now on") { Dir }
                 .Running(parsed => Authority(parsed).RotateAsync()),
-            new Command("retire", "Stops trusting all authorities but the newest") { Dir }
+            new Command("retire", "Stops trusting all CAs but the newest") { Dir }
                 .Running(parsed => Authority(parsed).RetireAsync()),
         },
     };

@@ -10,7 +10,7 @@ namespace KvNode.Health;
 /// <param name="requests">The name of the class, in the plural.</param>
 internal sealed class FailureHistory(string requests)
 {
-    /// <summary>Outlasts what a crash of a node, a new connection or a stall of a disk costs.</summary>
+    /// <summary>Lasts longer than what a crash of a node, a new connection or a stall of a disk costs.</summary>
     private const int BadSecondsToFault = 10;
 
     /// <summary>Suffice where requests are rare, if a third fails and that takes as long.</summary>

@@ -18,7 +18,7 @@ internal sealed class OutcomeWindow
 
     public OutcomeCounts Total => _seconds.Aggregate(default(OutcomeCounts), (sum, second) => sum.Plus(second.Counts));
 
-    /// <summary>At least so many different keys have failed.</summary>
+    /// <summary>At least this many different keys have failed.</summary>
     public int FailedKeys => BitOperations.PopCount(Total.FailedKeys);
 
     public bool HaveSeveralKeysFailed => FailedKeys >= SeveralKeys;

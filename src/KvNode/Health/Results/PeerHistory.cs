@@ -21,7 +21,7 @@ internal sealed class PeerHistory
 
     public Symptom? Failing => _writes.Symptom ?? _reads.Symptom;
 
-    /// <summary>Whether the peer has lately been lost or failed requests, which no client brings about.</summary>
+    /// <summary>Whether the peer has recently been lost or failed requests, which no client brings about.</summary>
     public bool IsTroubled(TimeSpan now) =>
         now - _lostAt < Lately || now - _reads.FailedAt < Lately || now - _writes.FailedAt < Lately;
 

@@ -12,7 +12,7 @@ namespace KvNode.Health;
 /// </summary>
 internal sealed class RecentResults(NodeContext node, Replication replication)
 {
-    /// <summary>Queues take so long to drain, and a slow link to carry a large value.</summary>
+    /// <summary>Queues take this long to drain, and a slow link to carry a large value.</summary>
     private static readonly TimeSpan LoadLingers = TimeSpan.FromSeconds(10);
 
     private readonly CoordinatorHistory _own = new();
@@ -110,7 +110,7 @@ internal sealed class RecentResults(NodeContext node, Replication replication)
             ring.Owners(partition, from).AsSpan().ToArray().Count(owner => !troubled.Contains(Peers[owner])) < ack);
     }
 
-    /// <summary>A peer that is silent for so long is taken for down, unless its link is carrying data.</summary>
+    /// <summary>A peer that is silent for this long is taken for down, unless its link is carrying data.</summary>
     private bool HasFullLink(Peer peer) =>
         peer.Silence > replication.Settings.Deadline && peer.State != HealthState.Open;
 }

@@ -3,7 +3,9 @@ using KvNode.Peers.Health;
 
 namespace KvNode.Health;
 
-/// <summary>Decides when a node whose requests mostly fail leaves the load balancer, and when it returns.</summary>
+/// <summary>
+/// Decides when a node whose requests mostly fail fails its readiness check, and when it is ready again.
+/// </summary>
 /// <remarks>
 /// Only requests can show that the cause is gone, and a withdrawn node gets none. So it returns on trial: it keeps its
 /// fault, and withdraws again at the first failures. Times are on a steady clock.

@@ -4,7 +4,7 @@ using KvNode.Access;
 
 namespace KvNode.Remoting.Tls;
 
-/// <summary>Trust under <c>--secure</c>: only the authorities that the folder holds at the moment.</summary>
+/// <summary>Trust under <c>--secure</c>: only the CAs that the folder holds at the moment.</summary>
 internal sealed class FolderTrust(Func<NodeCredentials> current, PeerNames names) : IPeerTrust
 {
     public SslStreamCertificateContext Own => current().Context;

@@ -18,6 +18,6 @@ internal interface IPeerTrust
     /// <returns>Null when the peer is trusted.</returns>
     TlsNotice? RefusalOf(PeerCertificate peer, string? host);
 
-    /// <summary>Whether the authority of an accepted peer has been removed since.</summary>
+    /// <summary>Whether the CA of an accepted peer has been removed since.</summary>
     bool IsWithdrawn(PeerCertificate peer);
 }

@@ -9,7 +9,7 @@ using KvPlatform;
 namespace KvNode.Remoting.Tls;
 
 /// <summary>
-/// Trust under tls.conf: shared certificates, and those from the machine's authorities. Anyone can get one of the
+/// Trust under tls.conf: shared certificates, and those from the machine's CAs. Anyone can get one of the
 /// latter, so it must also share this node's root, or name a host that this node dials, or a listed one.
 /// </summary>
 internal sealed class MachineTrust : IPeerTrust

@@ -7,7 +7,7 @@ namespace KvNode.Remoting.Tls;
 
 /// <summary>A peer's certificate, and the result of building its chain.</summary>
 /// <param name="Root">The SHA-256 of the public key at the end of the chain.</param>
-/// <param name="Fault">Null when the chain is valid and ends at a trusted authority.</param>
+/// <param name="Fault">Null when the chain is valid and ends at a trusted CA.</param>
 internal sealed record PeerCertificate(X509Certificate2 Leaf, string Root, TlsNotice? Fault)
 {
     public static PeerCertificate Of(X509Certificate2 leaf, X509Chain? chain, SslPolicyErrors errors) => new(
@@ -15,7 +15,7 @@ internal sealed record PeerCertificate(X509Certificate2 Leaf, string Root, TlsNo
         KeyOf(chain?.ChainElements is [.., var last] ? last.Certificate : leaf),
         (errors & ~SslPolicyErrors.RemoteCertificateNameMismatch) == SslPolicyErrors.None ? null : FaultOf(chain));
 
-    /// <summary>An authority keeps its key when its own certificate is renewed.</summary>
+    /// <summary>A CA keeps its key when its own certificate is renewed.</summary>
     public static string KeyOf(X509Certificate2 authority) =>
         Convert.ToHexString(SHA256.HashData(authority.GetPublicKey()));
 

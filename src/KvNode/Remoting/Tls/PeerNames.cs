@@ -4,7 +4,7 @@ using Akka.Configuration;
 
 namespace KvNode.Remoting.Tls;
 
-/// <summary>Tells nodes from the other holders of an authority's certificates.</summary>
+/// <summary>Tells nodes from the other holders of a CA's certificates.</summary>
 /// <param name="names">Hosts, or <c>*.domain</c> for all names below a domain. Empty = no restriction.</param>
 internal sealed class PeerNames(IReadOnlyList<string> names)
 {

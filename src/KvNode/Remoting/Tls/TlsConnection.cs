@@ -3,7 +3,7 @@ using Akka.Event;
 namespace KvNode.Remoting.Tls;
 
 /// <summary>
-/// The TLS sessions of one connection. When the peer's authority is withdrawn, closing would lose the messages in
+/// The TLS sessions of one connection. When the peer's CA is withdrawn, closing would lose the messages in
 /// flight, although the peer has usually renewed its certificate by then. So both sides end the session and run a full
 /// handshake on the same socket. The dialling side ends first, and sends its hello only after the other has ended too;
 /// an old session therefore never reads ahead into the new one.
@@ -37,7 +37,7 @@ internal sealed class TlsConnection(PeerTls tls, Stream socket, PeerTls.Party pe
 
     public void EndSend() => _sending.Release();
 
-    /// <summary>Asks for a new session if the peer's authority was withdrawn.</summary>
+    /// <summary>Asks for a new session if the peer's CA was withdrawn.</summary>
     /// <param name="now">A monotonic time.</param>
     /// <returns>False when none has begun within the limit: the connection must be closed.</returns>
     public bool Review(TimeSpan now, TimeSpan limit)

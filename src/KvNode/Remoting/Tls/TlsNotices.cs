@@ -9,18 +9,18 @@ internal static class TlsNotices
     {
         TlsNotice.TlsRequired => "TLS is required; turn it on for all nodes or for none",
         TlsNotice.NoCertificate => "no certificate was presented",
-        TlsNotice.UnknownAuthority => "the certificate's authority is not trusted, or an intermediate is missing",
+        TlsNotice.UnknownAuthority => "the certificate's CA is not trusted, or an intermediate is missing",
         TlsNotice.OtherAuthority =>
-            $"the certificate is from another authority and names no known member; list it in {PeerNames.Key}",
-        TlsNotice.Expired => "the certificate or its authority has expired or is not yet valid",
+            $"the certificate is from another CA and names no known member; list it in {PeerNames.Key}",
+        TlsNotice.Expired => "the certificate or its CA has expired or is not yet valid",
         TlsNotice.WrongUsage => "the certificate must allow both serverAuth and clientAuth",
         TlsNotice.WrongHost => "the certificate does not name its node's host",
         TlsNotice.NameNotAllowed => $"the certificate has no name that {PeerNames.Key} allows",
         TlsNotice.InvalidChain => "the certificate's chain is invalid; check it with openssl verify",
         TlsNotice.RekeyedAuthority =>
-            "the two nodes' authorities have the same name but different keys, as after a renewal with a new key; "
+            "the two nodes' CAs have the same name but different keys, as after a renewal with a new key; "
             + "put both into ca.pem or ca.crt on every node, or renew all nodes' certificates. "
-            + "With cert-manager, give the authority privateKey.rotationPolicy: Never",
+            + "With cert-manager, give the CA privateKey.rotationPolicy: Never",
         _ => null,
     };
 

@@ -42,7 +42,7 @@ internal sealed record Section(OrderedDictionary<string, ConfigValue> Items) : C
         return earlier with { Items = items, Place = Place ?? earlier.Place };
     }
 
-    /// <summary>Whether no weaker value can change what lies at the path.</summary>
+    /// <summary>Whether no weaker value can change what is at the path.</summary>
     public bool Decides(IEnumerable<string> path)
     {
         ConfigValue? value = this;

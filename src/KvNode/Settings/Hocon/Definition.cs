@@ -12,7 +12,7 @@ internal sealed class Definition(Field field, int earlier)
 
     public int Earlier => earlier;
 
-    /// <summary>The value stands beside an object, and so must be one.</summary>
+    /// <summary>The value is beside an object, and so must be one.</summary>
     public bool NeedsSection { get; init; }
 
     /// <returns>In the order of the text.</returns>

@@ -15,7 +15,9 @@ internal sealed class HoconText
         (_source, _fields) = (source, new HoconParser(source, new Scanner(source, comments).Scan()).Parse());
 
     /// <summary>Merges the text over the weaker layers.</summary>
-    /// <param name="defaults">Lie below <paramref name="weaker"/>. References see them; the result omits them.</param>
+    /// <param name="defaults">
+    /// The layers below <paramref name="weaker"/>. References see them; the result omits them.
+    /// </param>
     /// <param name="variable">The value of an environment variable; null when it is not set.</param>
     /// <exception cref="SettingsException">A reference is unresolved or circular, or kinds are mixed.</exception>
     public ConfigValue Over(ConfigValue weaker, Lazy<ConfigValue> defaults, Func<string, string?> variable)

@@ -1,6 +1,6 @@
 namespace KvNode.Settings.Hocon;
 
-/// <summary>One of the parts that stand side by side in a value.</summary>
+/// <summary>One of the parts that are side by side in a value.</summary>
 internal abstract record ValuePart;
 
 internal sealed record TextPart(string Text) : ValuePart;

@@ -10,7 +10,7 @@ namespace KvNode.Storage.Cache;
 /// <param name="versions">Under the same lock, so that it never contradicts an entry; null = none.</param>
 internal sealed class CacheShard(int size, VersionTable? versions)
 {
-    /// <summary>Slots in which a key may be. Together they fill one line of the processor's cache.</summary>
+    /// <summary>Slots in which a key may be. Together they fill one line of the CPU's cache.</summary>
     private const int Ways = 4;
 
     private const int SetSize = 64;

@@ -81,7 +81,8 @@ internal sealed class BackgroundErrors : IDisposable
     }
 
     /// <summary>
-    /// While writes are stopped, RocksDB takes only a flush that blocks until one succeeds. So none is begun in vain.
+    /// While writes are stopped, RocksDB takes only a flush that blocks until one succeeds. So none is begun that would
+    /// fail.
     /// </summary>
     private void Retry(string folder, Action flush)
     {

@@ -7,7 +7,7 @@ namespace KvNode.Storage.Rocks;
 
 /// <summary>
 /// Looks up digests with RocksDB's batched MultiGet, in which neighbouring keys share the work on each file's filter
-/// and index. The binding offers it only as a native call, so the arguments lie in pinned arrays.
+/// and index. The binding offers it only as a native call, so the arguments are in pinned arrays.
 /// </summary>
 internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
 {

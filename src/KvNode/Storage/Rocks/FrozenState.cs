@@ -4,7 +4,7 @@ namespace KvNode.Storage.Rocks;
 
 /// <summary>
 /// A database that has no writer, made from one that may have: a copy of its manifest, and links to its files. Where
-/// the system allows it, the links hold the files, so they outlast a compaction that deletes them.
+/// the system allows it, the links hold the files, so they survive a compaction that deletes them.
 /// </summary>
 /// <remarks>
 /// RocksDB's secondary instance cannot do this job. If a file is missing, or a blob file other than the oldest was

@@ -30,7 +30,7 @@ internal sealed class IndexRows(RocksDatabase database, char kind)
         return buffer[..(PrefixSize + (key?.Utf8.Length ?? 0))];
     }
 
-    /// <summary>Visits the rows whose numbers lie in a range, both ends included.</summary>
+    /// <summary>Visits the rows whose numbers are in a range, both ends included.</summary>
     /// <exception cref="EntryTableException">They cannot be read.</exception>
     public void Scan(ulong first, ulong last, Visitor visit) => database.ReadIndex(handles =>
     {

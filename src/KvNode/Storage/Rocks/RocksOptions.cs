@@ -49,7 +49,7 @@ internal static class RocksOptions
     /// </summary>
     private const ulong EntryFile = 8 << 20;
 
-    /// <summary>An index stores only every so many keys in full, so more of it fits into the cache.</summary>
+    /// <summary>An index stores only one in this many keys in full, so more of it fits into the cache.</summary>
     private const int IndexRestartInterval = 8;
 
     private const int TwoLevelIndex = 2;

@@ -7,7 +7,7 @@ namespace KvNode.Storage.Rocks;
 /// <summary>Copies every readable entry of a damaged state, and logs what is lost.</summary>
 /// <remarks>
 /// A scan merges all files, so it fails for every key between the first and the last of a damaged block. Most of those
-/// may lie in other files, where a lookup still finds them. The index knows which keys to look up.
+/// may be in other files, where a lookup still finds them. The index knows which keys to look up.
 /// </remarks>
 /// <param name="settings">Of the source.</param>
 internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksSettings settings)

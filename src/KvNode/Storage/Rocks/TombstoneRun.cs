@@ -1,7 +1,7 @@
 namespace KvNode.Storage.Rocks;
 
 /// <summary>A stretch of a table that holds nothing but tombstones.</summary>
-/// <param name="After">The stretch begins behind this key.</param>
+/// <param name="After">The stretch begins after this key.</param>
 /// <param name="Last">Its last row.</param>
 /// <param name="Rows">How many it had when they were read; some may have been purged since.</param>
 /// <param name="Partitions">Contains the partition of each row. It is never changed.</param>

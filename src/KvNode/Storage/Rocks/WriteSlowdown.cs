@@ -22,7 +22,7 @@ internal sealed class WriteSlowdown
     /// <summary>RocksDB also charges the attempt with which <see cref="RocksWrites"/> declines to wait.</summary>
     private const int ChargesPerWrite = 2;
 
-    /// <summary>Beyond so many waiting flushes, the disk cannot even keep up with the first rate.</summary>
+    /// <summary>Beyond this many waiting flushes, the disk cannot even keep up with the first rate.</summary>
     private const int LongBacklog = 32;
 
     private const int FlushesPerHalving = 6;
@@ -30,7 +30,7 @@ internal sealed class WriteSlowdown
 
     private int _changes;
 
-    /// <summary>The <c>delayed_write_rate</c> for so many waiting flushes.</summary>
+    /// <summary>The <c>delayed_write_rate</c> for this many waiting flushes.</summary>
     public static long RateAt(long backlog) =>
         (ChargesPerWrite * FirstRate) >> (int)Math.Clamp((backlog - LongBacklog) / FlushesPerHalving, 0, MaxHalvings);
 

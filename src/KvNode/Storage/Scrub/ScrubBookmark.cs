@@ -4,7 +4,7 @@ using KvNode.Storage.Stores;
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// The key behind which the first scrub after a start begins. That scrub goes round the whole table, so any key will
+/// The key after which the first scrub after a start begins. That scrub goes round the whole table, so any key will
 /// do, and a failure here costs only the progress.
 /// </summary>
 /// <param name="store">Null = nothing is kept.</param>

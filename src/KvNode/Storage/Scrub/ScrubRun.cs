@@ -8,7 +8,7 @@ namespace KvNode.Storage.Scrub;
 /// </summary>
 /// <param name="maxBytes">The page size; a single row may exceed it.</param>
 /// <param name="onDamagedRow">Gets the key of each damaged row whose key is readable.</param>
-/// <param name="after">The pass begins behind this key, and comes round to it again; null = at the first row.</param>
+/// <param name="after">The pass begins after this key, and comes round to it again; null = at the first row.</param>
 internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow, Key? after = null)
 {
     /// <summary>The bytes counted for a damaged spot, whose real size is unknown.</summary>

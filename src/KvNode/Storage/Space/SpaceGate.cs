@@ -3,12 +3,12 @@ using KvNode.Lifecycle;
 namespace KvNode.Storage.Space;
 
 /// <summary>
-/// Stands between the partitions, which must not wait for the disk, and the <see cref="SpaceMonitor"/>, which measures
+/// Sits between the partitions, which must not wait for the disk, and the <see cref="SpaceMonitor"/>, which measures
 /// it. Without a monitor it admits everything. Thread-safe.
 /// </summary>
 internal sealed class SpaceGate(IShortages? shortages = null)
 {
-    /// <summary>The disk is measured after so many bytes, since fast writers would outrun a timer.</summary>
+    /// <summary>The disk is measured after this many bytes, since fast writers would outrun a timer.</summary>
     private const long MeasureEvery = 1 << 20;
 
     private static readonly SpaceReading Unmeasured = new(SpaceLevel.Enough, 0, new SpaceThreshold(0));

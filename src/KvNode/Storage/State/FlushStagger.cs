@@ -6,7 +6,9 @@ namespace KvNode.Storage.State;
 /// </summary>
 internal static class FlushStagger
 {
-    /// <summary>The golden ratio less 1. However many of its multiples there are, their fractions lie apart.</summary>
+    /// <summary>
+    /// The golden ratio less 1. However many of its multiples there are, their fractions are spread out.
+    /// </summary>
     private const double Stride = 0.618_033_988_749_895;
 
     /// <returns>For <see cref="Settings.StorageSettings.FlushHeadStart"/>; 0 for a ring's first node.</returns>

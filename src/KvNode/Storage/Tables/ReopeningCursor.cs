@@ -6,7 +6,7 @@ internal sealed class ReopeningCursor : ISeekingCursor
     private readonly IEntryReader _reader;
     private readonly Key? _end;
 
-    /// <summary>Null behind the end.</summary>
+    /// <summary>Null after the end.</summary>
     private IEntryCursor? _rows;
 
     private ReopeningCursor(IEntryReader reader, IEntryCursor rows, Key? end) =>

@@ -12,7 +12,7 @@ internal sealed class TombstoneCensus
 {
     private const int Branches = Key.Partitions * TreeBranch.PerTree;
 
-    /// <summary>Reading so many digests costs about as much as beginning another listing.</summary>
+    /// <summary>Reading this many digests costs about as much as beginning another listing.</summary>
     private const int SmallRun = 256;
 
     private readonly long _step;
@@ -26,7 +26,7 @@ internal sealed class TombstoneCensus
 
     private long _backlog;
 
-    /// <param name="step">Ages are counted in steps of so many milliseconds.</param>
+    /// <param name="step">Ages are counted in steps of this many milliseconds.</param>
     /// <param name="totals">The present counts of a branch.</param>
     public TombstoneCensus(long step, Func<int, TreeRoot> totals)
     {

@@ -8,7 +8,7 @@ namespace KvNode.Transactions.Forwarding;
 /// <param name="window">See <see cref="NodeLimits.ArrivalWindow"/>.</param>
 internal sealed class Arrivals(ulong run, int window)
 {
-    /// <summary>An origin is remembered for so long after its last deadline.</summary>
+    /// <summary>An origin is remembered for this long after its last deadline.</summary>
     public static readonly TimeSpan Memory = TimeSpan.FromMinutes(1);
 
     private readonly Dictionary<ulong, Origin> _origins = [];

@@ -9,7 +9,7 @@ namespace KvNode.Transactions.Forwarding;
 /// <remarks>Times are on the node's monotonic clock.</remarks>
 internal sealed class Rivalries
 {
-    /// <summary>A key stays contested for so long after the last sign of a rival.</summary>
+    /// <summary>A key stays contested for this long after the last sign of a rival.</summary>
     public static readonly TimeSpan Linger = TimeSpan.FromSeconds(2);
 
     /// <summary>Stands for this node among the origins.</summary>
@@ -39,7 +39,7 @@ internal sealed class Rivalries
     }
 
     /// <summary>Another node has forwarded a transaction to this one.</summary>
-    /// <returns>The indexes of the operations whose keys have lately had one from yet another node, or from this.
+    /// <returns>The indexes of the operations whose keys have recently had one from yet another node, or from this.
     /// </returns>
     public List<int> NoteForwarded(ulong origin, IReadOnlyList<TransactionOperation> operations, TimeSpan now)
     {

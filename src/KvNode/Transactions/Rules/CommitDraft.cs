@@ -19,7 +19,7 @@ internal sealed class CommitDraft(Roster roster, Quorum quorum)
     public IEnumerable<(QueuedTransaction Transaction, ClientReply Reply)> Answers =>
         _held.Select(one => (one.Transaction, WithoutReplacedTags(one.Transaction, one.Reply)));
 
-    /// <summary>Readers come last, since they would seal the keys for the writers behind them.</summary>
+    /// <summary>Readers come last, since they would seal the keys for the writers after them.</summary>
     public void RunTransactions()
     {
         foreach (var transaction in roster.Transactions.OrderBy(transaction => !transaction.Writes).ToList())

@@ -7,7 +7,7 @@ namespace KvNode.Transactions.Rules;
 internal sealed class GroupQueue(NodeLimits limits)
 {
     /// <summary>
-    /// While so many groups write, further writers wait, and then share their ballots. A group counts only for its
+    /// While this many groups write, further writers wait, and then share their ballots. A group counts only for its
     /// first <see cref="Group.MaxDelay"/>, so a blocked key or a slow link holds up no others for longer.
     /// </summary>
     private const int MaxWritingGroups = 2;
@@ -18,7 +18,7 @@ internal sealed class GroupQueue(NodeLimits limits)
 
     /// <summary>
     /// The keys that a plain writer was still changing in their last commit. A newcomer that writes one of them takes
-    /// it as its pivot at once, since a first attempt without that would be slow and in vain.
+    /// it as its pivot at once, since a first attempt without that would be slow and wasted.
     /// </summary>
     private readonly HashSet<Key> _busy = [];
 

@@ -24,7 +24,7 @@ internal interface IProcedureHost
     /// <summary>How long tombstones stay at least; null = for ever.</summary>
     TimeSpan? Grace { get; }
 
-    /// <summary>How long a majority has lately taken to store an entry. It only sizes waits.</summary>
+    /// <summary>How long a majority has recently taken to store an entry. It only sizes waits.</summary>
     TimeSpan RoundTrip { get; }
 
     /// <summary>Values up to this size need no <see cref="Charge"/>.</summary>

@@ -49,14 +49,14 @@ internal sealed class Outcomes(Registers registers)
 
     /// <summary>
     /// A healthy transaction commits within five round trips of writing its intents. The rest allows for a ballot that
-    /// is repeated, and the second for disks and busy processors.
+    /// is repeated, and the second for disks and busy CPUs.
     /// </summary>
     private static TimeSpan LeastWait(TimeSpan roundTrip) => TimeSpan.FromSeconds(1) + (8 * roundTrip);
 
     private async Task<Outcome> AwaitAsync(Intent intent, MaxDelay maxDelay)
     {
         var (slot, began) = (HiddenKeys.Slot(intent.Slot), _host.Now);
-        // The quickest read counts, since one that was held up would prolong the wait eightfold.
+        // The quickest read counts, since one that was held up would extend the wait eightfold.
         TimeSpan? quickest = null;
         try
         {

@@ -62,7 +62,7 @@ internal sealed class Roster
         Fork.WhenAll(keys.Select(key => key.RunAsync(step)));
 
     /// <summary>
-    /// Runs a step for each of these keys. Afterwards every transaction that is left has all its steps behind it. Use
+    /// Runs a step for each of these keys. Afterwards every transaction that is left has finished all its steps. Use
     /// it only before the commit, since the others try again.
     /// </summary>
     public async Task ForEachAsync(Func<TransactionKey, bool> isChosen, Func<TransactionKey, Task> step)

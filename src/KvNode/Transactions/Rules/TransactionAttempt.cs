@@ -141,7 +141,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     /// <summary>
     /// Ends once the key has the intent, or no transaction needs it. A transaction whose condition proves false
-    /// meanwhile is refused at once, since rivals would otherwise wait for it in vain.
+    /// meanwhile is refused at once, since rivals would otherwise wait for it needlessly.
     /// </summary>
     private async Task WriteIntentAsync(TransactionKey key)
     {
@@ -170,7 +170,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     private static Entry WithOwnIntent(Entry basis, Intent own) => basis.Intent is null ? basis.WithIntent(own) : basis;
 
     /// <param name="views">The list before the pivot. If a view of one of the keys opens meanwhile, nobody knows on
-    /// which side of its cut the pivot's instant lies.</param>
+    /// which side of its cut the pivot's instant is.</param>
     /// <returns>The time, for expiries, by which the pivot was taken.</returns>
     private async Task<long> TakePivotAsync(ViewList views)
     {

@@ -59,7 +59,7 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         var rows = new SortedDictionary<Key, (Entry Entry, int Size)>();
         foreach (var (index, entry) in keys.Entries.Index())
             rows[entry.Key] = (entry, keys.Sizes?[index] ?? entry.Value.Length);
-        // An image's expiry is not judged again: the transaction that kept it may have prolonged the key.
+        // An image's expiry is not judged again: the transaction that kept it may have extended the key's expiry.
         foreach (var saved in images.Entries.Select(Images.Read))
         {
             if (!saved.IsTombstone)

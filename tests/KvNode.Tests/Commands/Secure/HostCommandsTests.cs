@@ -140,7 +140,7 @@ public sealed class HostCommandsTests : SecureCommandTest
     {
         await InitYearsAgo(9);
 
-        Assert.Contains("the authority expires", (await Run("host a")).Notes);
+        Assert.Contains("the CA expires", (await Run("host a")).Notes);
         Assert.Equal(Load("a").Credentials.Authorities[0].NotAfter, Load("a").Credentials.Certificate.NotAfter);
     }
 

@@ -16,7 +16,7 @@ public sealed class DeferredLookupTests : PartitionTest
     private readonly RocksTable _table;
     private readonly DirectState _state;
 
-    /// <summary>So many of the next lookups that miss the cache must not block.</summary>
+    /// <summary>This many of the next lookups that miss the cache must not block.</summary>
     private int _refusals;
 
     public DeferredLookupTests()

@@ -11,7 +11,7 @@ internal sealed class Turns(int seed)
     private readonly object _gate = new();
     private readonly Random _chance = new(seed);
 
-    /// <summary>Lets other threads run for up to so many turns, and now and then for far longer.</summary>
+    /// <summary>Lets other threads run for up to this many turns, and now and then for far longer.</summary>
     public void Yield(int most)
     {
         lock (_gate)

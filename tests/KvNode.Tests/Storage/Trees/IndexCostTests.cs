@@ -58,7 +58,7 @@ public sealed class IndexCostTests(ITestOutputHelper output)
         }
 
         var used = Environment.CpuUsage.TotalTime - began;
-        return $"{used.TotalMicroseconds / count:F1} us of processor time "
+        return $"{used.TotalMicroseconds / count:F1} us of CPU time "
             + $"({applying.Elapsed.TotalMicroseconds / count:F1} us elapsed in Apply)";
     }
 
