@@ -10,13 +10,13 @@ internal sealed class AtomicRegister(Random chance)
 
     public int Keys { get; init; } = 1;
 
-    /// <summary>Of a hundred.</summary>
+    /// <summary>The percentage of operations that write.</summary>
     public int Writes { get; init; } = 50;
 
-    /// <summary>Of a hundred writes.</summary>
+    /// <summary>The percentage of writes that delete.</summary>
     public int Deletions { get; init; } = 15;
 
-    /// <summary>Of a hundred operations.</summary>
+    /// <summary>The percentage of operations with an unknown outcome.</summary>
     public int Unknown { get; init; } = 15;
 
     public List<Operation> Draw(int operations)

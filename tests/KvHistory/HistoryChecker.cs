@@ -8,7 +8,7 @@ namespace KvHistory;
 public static class HistoryChecker
 {
     /// <summary>One for each fault, the simple ones first; none when all is well.</summary>
-    /// <param name="operations">Of any quorums, in any order, and of any keys but counters.</param>
+    /// <param name="operations">Operations of any quorums, in any order, and of any keys but counters.</param>
     public static IReadOnlyList<string> Objections(IReadOnlyCollection<Operation> operations) =>
     [
         .. KnownReads.Objections(operations),

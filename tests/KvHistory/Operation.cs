@@ -21,13 +21,15 @@ public sealed record Operation : HistoryEntry
     /// <summary>What had to hold for a write to apply; null = nothing.</summary>
     public Precondition? Condition { get; init; }
 
-    /// <summary>Of a plain write; null = it may have any version.</summary>
+    /// <summary>The write window of a plain write; null = it may have any version.</summary>
     public WriteWindow? Window { get; init; }
 
-    /// <summary>Of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
+    /// <summary>The increment of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
     public Increment? Increment { get; init; }
 
-    /// <summary>Of an <see cref="OperationKind.Expire"/>; null if that removes the expiry, and elsewhere.</summary>
+    /// <summary>
+    /// The new expiry of an <see cref="OperationKind.Expire"/>; null if that removes the expiry, and elsewhere.
+    /// </summary>
     public NewExpiry? NewExpiry { get; init; }
 
     /// <summary>How many replicas had to answer.</summary>
@@ -61,7 +63,7 @@ public sealed record Operation : HistoryEntry
     /// </summary>
     public long ExpirySlack { get; init; }
 
-    /// <summary>Of a read or a conditional write where values expire; null elsewhere.</summary>
+    /// <summary>The clock readings of a read or a conditional write where values expire; null elsewhere.</summary>
     public ClockReadings? Clocks { get; init; }
 
     public override long Time => Start;

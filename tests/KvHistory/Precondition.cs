@@ -19,7 +19,7 @@ public sealed record Precondition
     /// <summary><c>If-Match</c> with one tag.</summary>
     public static Precondition Match(ulong tag) => new(needsValue: true, tag);
 
-    /// <param name="tag">Of the key's value; null = it has none.</param>
+    /// <param name="tag">The tag of the key's value; null = it has none.</param>
     public bool Holds(ulong? tag) => tag is null ? !NeedsValue : NeedsValue && (Tag is null || Tag == tag);
 
     /// <summary>One word.</summary>

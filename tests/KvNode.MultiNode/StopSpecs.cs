@@ -3,7 +3,7 @@ namespace KvNode.MultiNode;
 /// <summary>One of three nodes stops, and starts again.</summary>
 public sealed class StopSpecs : IAsyncLifetime
 {
-    /// <summary>Of the requests here: an answer that comes sooner has not waited for it.</summary>
+    /// <summary>The deadline of the requests here: an answer that comes sooner has not waited for it.</summary>
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 
     private TestCluster _cluster = null!;

@@ -33,7 +33,7 @@ public sealed class WebCluster : IAsyncLifetime, ICollectionFixture<WebCluster>
     }
 
     /// <summary>Opens the page of the first node.</summary>
-    /// <param name="width">Of the window, in pixels.</param>
+    /// <param name="width">The width of the window, in pixels.</param>
     internal Task<WatchedPage> Open(int width = 1280) => Open(Nodes[0].Url, width);
 
     internal async Task<WatchedPage> Open(Uri node, int width = 1280)

@@ -16,7 +16,7 @@ internal static class LineChart
     /// <summary>From the middle of a text to its baseline.</summary>
     private const int TextDrop = 4;
 
-    /// <summary>Those that enclose all values, and at least 1 and 10.</summary>
+    /// <summary>The powers of ten that enclose all values, and at least 1 and 10.</summary>
     public static List<double> PowersOfTen(IEnumerable<double> values)
     {
         var powers = values.Select(Math.Log10).Concat([0, 1]).ToList();
@@ -28,7 +28,7 @@ internal static class LineChart
     public static int Place(double value, double least, double most, int length) =>
         most > least ? (int)Math.Round(length * Math.Log(value / least, most / least)) : length / 2;
 
-    /// <param name="left">Of the panel, before which the text ends.</param>
+    /// <param name="left">The left edge of the panel, before which the text ends.</param>
     public static XElement Label(string text, int y, int left = Left) => Svg.Text(text, left - 8, y + TextDrop, "end");
 
     public static XElement Stroke(string path, string colour, string dashes = Solid, double width = 2) => Svg.Element(

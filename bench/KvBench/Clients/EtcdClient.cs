@@ -19,7 +19,9 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
 
     private readonly GrpcCall _call = new();
 
-    /// <summary>Of this client's last write, and so the <c>mod_revision</c> of the key that it wrote.</summary>
+    /// <summary>
+    /// The revision of this client's last write, and so the <c>mod_revision</c> of the key that it wrote.
+    /// </summary>
     private long _revision;
 
     public async ValueTask<Answer> Ask(Request request)

@@ -16,7 +16,7 @@ internal sealed class ListedRing(int keys) : IAsyncDisposable
 
     public int Keys => keys;
 
-    /// <summary>Of all nodes together.</summary>
+    /// <summary>The CPU time of all nodes together.</summary>
     public TimeSpan Processor => _ring.Processor;
 
     private Uri AnyNode => _ring.Nodes[Random.Shared.Next(_ring.Nodes.Count)].Url;

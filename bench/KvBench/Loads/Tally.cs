@@ -31,7 +31,7 @@ internal sealed class Tally(int entries = 1)
     /// <summary>The longest time that a caller went without a success.</summary>
     public TimeSpan LongestWait { get; private set; }
 
-    /// <summary>Of successful requests, in milliseconds; NaN if there are none.</summary>
+    /// <summary>The latency of successful requests, in milliseconds; NaN if there are none.</summary>
     public double Latency(double percentile) => _latencies.TotalCount == 0
         ? double.NaN
         : TimeSpan.FromTicks(_latencies.GetValueAtPercentile(percentile)).TotalMilliseconds;

@@ -14,10 +14,10 @@ internal sealed class Timeline(IReadOnlyCollection<Exchange> exchanges, TimeSpan
     public int SuccessesBeforeEnd =>
         exchanges.Count(exchange => exchange.Answer.IsSuccess && exchange.Due + exchange.Took <= length);
 
-    /// <summary>Those of the failed ones that the store has refused.</summary>
+    /// <summary>The failed requests that the store has refused.</summary>
     public int Refused => exchanges.Count(exchange => exchange.Answer.IsRefusal);
 
-    /// <summary>Those of the failed ones that the store has never seen.</summary>
+    /// <summary>The failed requests that the store has never seen.</summary>
     public int NotSent => exchanges.Count(exchange => exchange.Answer == Answer.NotSent);
 
     /// <inheritdoc cref="Tally.Failures"/>

@@ -17,7 +17,9 @@ internal sealed record OverloadRun(
 
     public double NeighbourShare => 1 - (double)Neighbour.Failed / Neighbour.Count;
 
-    /// <summary>Of its successes, in milliseconds; NaN if it had none.</summary>
+    /// <summary>
+    /// The 99th percentile of the latencies of the neighbour's successes, in milliseconds; NaN if it had none.
+    /// </summary>
     public double NeighbourP99 => Neighbour.Latency(99);
 
     private int SentCount => Flood.Count - Flood.NotSent;

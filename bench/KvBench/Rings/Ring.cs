@@ -154,7 +154,7 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
 
 /// <summary>How the callers of a <see cref="Workload"/> reach a ring.</summary>
 /// <param name="IsSpread">They are spread over all servers, rather than ask the leader or the first node.</param>
-/// <param name="IsShared">Those of a server share one connection, rather than have one each.</param>
+/// <param name="IsShared">Whether the clients of a server share one connection, rather than have one each.</param>
 internal sealed record Way(string Name, bool IsSpread = false, bool IsShared = false)
 {
     /// <summary>The time that the store is told it has for each request; null = its default.</summary>

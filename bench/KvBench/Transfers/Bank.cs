@@ -1,7 +1,7 @@
 namespace KvBench.Transfers;
 
 /// <summary>Accounts, and a load of transfers between them.</summary>
-/// <param name="Name">Of its row, and the prefix of its keys.</param>
+/// <param name="Name">The name of its row, and the prefix of its keys.</param>
 /// <param name="Accounts">At most 128, which either store reads in one transaction.</param>
 /// <param name="Choose">Draws the numbers of two accounts for the caller with this number.</param>
 internal sealed record Bank(

@@ -89,10 +89,10 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
         side.Rates.Add((tally.SuccessesOfCallers.Sum() - before) / side.Length.TotalSeconds);
     }
 
-    /// <param name="Length">Of each turn.</param>
+    /// <param name="Length">The length of each turn.</param>
     private sealed record Side(LoadRun Run, TimeSpan Length)
     {
-        /// <summary>Of each turn, in transfers a second.</summary>
+        /// <summary>The rate of each turn, in transfers a second.</summary>
         public List<double> Rates { get; } = [];
     }
 }

@@ -43,9 +43,9 @@ export interface Result {
   key: string;
   /** The version that was read or put. Of concurrent adds, only the last gets one. */
   version?: string;
-  /** Of a get, if the key has a value. */
+  /** The entry of a get, if the key has a value. */
   entry?: Entry;
-  /** Of an add: the sum. */
+  /** The sum of an add. */
   counter?: bigint;
 }
 

@@ -14,7 +14,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
 
     public IReadOnlyList<Uri> Nodes => [.. options.Nodes];
 
-    /// <param name="options">Those that a client has accepted.</param>
+    /// <param name="options">Options that a client has accepted.</param>
     public static RingProbe For(KvClientOptions options)
     {
         var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };

@@ -5,7 +5,7 @@ internal sealed class LeftOutNodes : IDisposable
 {
     private readonly KvClient _client;
 
-    /// <param name="earlier">Those of the run that is resumed.</param>
+    /// <param name="earlier">The nodes left out by the run that is resumed.</param>
     public LeftOutNodes(KvClient client, IReadOnlyList<string>? earlier = null)
     {
         _client = client;

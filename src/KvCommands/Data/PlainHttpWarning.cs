@@ -5,7 +5,7 @@ namespace KvCommands.Data;
 /// <summary>Finds the URLs by which an API key would leave this machine unencrypted.</summary>
 internal static class PlainHttpWarning
 {
-    /// <param name="options">Those that a client has accepted. It sends its API key to no other URLs.</param>
+    /// <param name="options">Options that a client has accepted. It sends its API key to no other URLs.</param>
     /// <returns>One warning for all such URLs; null if there is none.</returns>
     public static string? For(KvClientOptions options, IWebProxy proxy)
     {

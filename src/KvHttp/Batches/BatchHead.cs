@@ -4,6 +4,6 @@ namespace KvHttp.Batches;
 
 /// <summary>What a batch's query and headers say.</summary>
 /// <param name="Common">The quorum and timeout of all operations; it has no key.</param>
-/// <param name="Charset">Of the request's body.</param>
-/// <param name="Encoding">Of the values in the results.</param>
+/// <param name="Charset">The charset of the request's body.</param>
+/// <param name="Encoding">The encoding of the values in the results.</param>
 internal readonly record struct BatchHead(EntityOptions Common, Encoding Charset, ValueEncoding Encoding);

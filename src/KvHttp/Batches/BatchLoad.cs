@@ -13,7 +13,7 @@ internal static class BatchLoad
             (long)operation.Value.Length + (result.Entry?.Value.Length ?? 0))));
     }
 
-    /// <param name="status">Of the answer to the whole batch.</param>
+    /// <param name="status">The status of the answer to the whole batch.</param>
     public static void AddRefused(HttpContext context, IReadOnlyList<BatchOperation> operations, int status)
     {
         if (Exchange.Of(context).Meter.Load is { IsOpen: true } tap)

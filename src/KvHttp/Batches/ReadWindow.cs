@@ -19,7 +19,7 @@ internal readonly record struct ReadWindow(int Wave, long MaxResultSize)
 
     public ReadWindow Begin() => this with { Running = Running + 1 };
 
-    /// <param name="size">Of the value; 0 if the key has none.</param>
+    /// <param name="size">The size of the value; 0 if the key has none.</param>
     public ReadWindow Learn(int size) => this with { Answered = Answered + 1, Bytes = Bytes + size };
 
     public ReadWindow End() => this with { Running = Running - 1 };

@@ -3,7 +3,7 @@ namespace KvHttp.Front;
 /// <summary>The actors that carry out what the <see cref="HttpFront"/> admits.</summary>
 public interface ICoordinators
 {
-    /// <summary>Those of <see cref="Start"/> that have not terminated.</summary>
+    /// <summary>The number of coordinators from <see cref="Start"/> that have not terminated.</summary>
     int Count { get; }
 
     /// <summary>Starts the coordinator of a request for one key. It is not a child of the front.</summary>

@@ -6,7 +6,7 @@ internal struct BatchQuery : IQueryParameters
     private EntityQuery _common;
     private ValueEncoding? _encoding;
 
-    /// <summary>Those that a single request takes too.</summary>
+    /// <summary>The parameters that a single request takes too.</summary>
     public readonly EntityQuery Common => _common;
 
     public readonly ValueEncoding Encoding => _encoding ?? ValueEncoding.Base64;

@@ -11,7 +11,9 @@ internal sealed class RingRoute(Func<RingShare> share)
 }
 
 /// <param name="Zone">Null if the node has none.</param>
-/// <param name="Partitions">Those of which the node is a replica with the default <c>from</c>, ascending.</param>
+/// <param name="Partitions">
+/// The partitions of which the node is a replica with the default <c>from</c>, ascending.
+/// </param>
 internal sealed record RingShare(string? Zone, IReadOnlyList<int> Partitions);
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]

@@ -60,7 +60,7 @@ internal sealed record ProblemDocument(string Type, string Title, int Status, st
     /// <summary>The keys of a prefix that this request has deleted.</summary>
     public int? Deleted { get; init; }
 
-    /// <summary>Those whose deletes have an unknown outcome.</summary>
+    /// <summary>The keys whose deletes have an unknown outcome.</summary>
     public string[]? Unconfirmed { get; init; }
 
     /// <summary>The <c>Retry-After</c> header of a 429 or 503.</summary>

@@ -12,7 +12,7 @@ internal readonly record struct RangeForm(bool IsJson, bool IsChunked)
     /// <summary>A last line confirms that the range is complete.</summary>
     public bool HasSummary { get; init; }
 
-    /// <summary>Of the values in lines of JSON.</summary>
+    /// <summary>The encoding of the values in lines of JSON.</summary>
     public ValueEncoding Encoding { get; init; }
 
     public string ContentType => IsJson ? JsonLines + ContentTypes.InUtf8 : "application/octet-stream";

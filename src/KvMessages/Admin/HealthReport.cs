@@ -5,7 +5,9 @@ namespace KvMessages.Admin;
 /// <c>healthy</c>; <c>degraded</c> if some node has a fault, but all keys can be read and written; or
 /// <c>unavailable</c> if some cannot.
 /// </param>
-/// <param name="PartitionsWithoutMajority">Those of which no majority of the owners reads and stores.</param>
+/// <param name="PartitionsWithoutMajority">
+/// The number of partitions of which no majority of the owners reads and stores.
+/// </param>
 /// <param name="Reasons">The gravest first; empty for a healthy ring.</param>
 public sealed record HealthReport(string Status, int PartitionsWithoutMajority, IReadOnlyList<HealthReason> Reasons);
 

@@ -12,7 +12,7 @@ public sealed record KeyReport(string Key, int Partition, IReadOnlyList<ReplicaR
 /// <param name="Version">In 16 hex digits; null without an entry.</param>
 /// <param name="WrittenAt">From the <c>ETag</c>, in milliseconds since the Unix epoch.</param>
 /// <param name="ExpiresAt">Likewise; null = never.</param>
-/// <param name="Size">Of the value, in bytes.</param>
+/// <param name="Size">The size of the value, in bytes.</param>
 /// <param name="IsNewest">Whether no replica that has answered holds anything newer.</param>
 public sealed record ReplicaReport(
     string Node, string State, string? Reason, string? Version, long? WrittenAt, long? ExpiresAt, int? Size,

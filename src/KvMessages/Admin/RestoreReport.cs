@@ -1,7 +1,9 @@
 namespace KvMessages.Admin;
 
 /// <summary>What needs an operator's attention in a ring that was restored from node backups.</summary>
-/// <param name="PartitionsLost">Those that may lack acknowledged writes; 0 after <c>pbm kv accept-loss</c>.</param>
+/// <param name="PartitionsLost">
+/// The partitions that may lack acknowledged writes; 0 after <c>pbm kv accept-loss</c>.
+/// </param>
 /// <param name="MissingBackups">The former members whose backups these partitions lack.</param>
 public sealed record RestoreReport(int PartitionsLost, IReadOnlyList<string> MissingBackups)
 {

@@ -4,7 +4,7 @@ namespace KvMessages.Admin;
 /// <param name="Stage"><c>refilling</c>, <c>restoring</c>, <c>copying</c>, <c>catching-up</c> or
 /// <c>shedding</c>.</param>
 /// <param name="Partitions">All of the stage; 0 until the node has compared its trees with the others.</param>
-/// <param name="Bytes">Of keys and values, estimated from the sizes of the replicas.</param>
+/// <param name="Bytes">The size of keys and values, estimated from the sizes of the replicas.</param>
 public sealed record TransferReport(string Stage, int PartitionsDone, int Partitions, long BytesDone, long Bytes)
 {
     /// <summary>At the pace so far; null while there is none.</summary>

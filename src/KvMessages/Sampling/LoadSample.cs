@@ -20,7 +20,7 @@ internal sealed record LoadSample(LoadCounts Total, Ranking Keys, Ranking Client
 internal readonly record struct LoadName(string Kind, string Text);
 
 /// <param name="Refused">The reads and writes that got 429 or 503.</param>
-/// <param name="Bytes">Of the values and listings that were sent either way.</param>
+/// <param name="Bytes">The size of the values and listings that were sent either way.</param>
 internal readonly record struct LoadCounts(long Reads, long Writes, long Refused, long Bytes)
 {
     public long Requests => Reads + Writes;

@@ -1,7 +1,7 @@
 namespace KvMessages.Sampling;
 
 /// <summary>Requests that have timed out waiting for admission.</summary>
-/// <param name="Cost">Of all of them, in the unit of admission.</param>
+/// <param name="Cost">Their total cost, in the unit of admission.</param>
 /// <param name="Clients">
 /// By the name of an API key, or an address. Each unit of cost counts as one write, so that they are ranked by cost.
 /// </param>

@@ -67,7 +67,9 @@ internal static class AccessFile
 }
 
 /// <summary>One API key in access.conf.</summary>
-/// <param name="Sha256">Of the key's text, in lower-case hexadecimal. Only its start is stored if it expires.</param>
+/// <param name="Sha256">
+/// The hash of the key's text, in lower-case hexadecimal. Only its start is stored if it expires.
+/// </param>
 internal sealed record AccessEntry(string Name, string Sha256)
 {
     public IReadOnlyList<string> Read { get; init; } = [];

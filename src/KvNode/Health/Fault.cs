@@ -10,7 +10,7 @@ namespace KvNode.Health;
 /// <param name="Detail">What was observed; null if only the kind is known.</param>
 internal sealed record Fault(FaultKind Kind, string? Detail = null)
 {
-    /// <summary>Of a peer that has announced these bits.</summary>
+    /// <summary>The faults of a peer that has announced these bits.</summary>
     public static IEnumerable<Fault> In(NodeFaults flags) => flags == NodeFaults.None
         ? []
         : FaultKind.All.Where(kind => flags.HasFlag(kind.Flag)).Select(kind => new Fault(kind));

@@ -34,7 +34,7 @@ internal sealed class MemberHealth
 
     public IReadOnlyList<Fault> Faults { get; }
 
-    /// <summary>Of its worst fault.</summary>
+    /// <summary>The impact of the member's worst fault.</summary>
     public FaultImpact Impact { get; }
 
     /// <param name="condition">From its report; null if it has not answered.</param>

@@ -16,7 +16,7 @@ internal sealed record NodeCondition(string Address, NodeState State, string? Re
 
     public required TransferStage? Stage { get; init; }
 
-    /// <summary>Those that it cannot refill; null if there are none.</summary>
+    /// <summary>The number of partitions that the node cannot refill; null if there are none.</summary>
     public required int? PartitionsLost { get; init; }
 
     public required RestoreReport? Restore { get; init; }

@@ -22,7 +22,9 @@ internal sealed class RingVerdict
     private readonly IReadOnlyList<MemberHealth> _nodes;
     private readonly Dictionary<string, MemberHealth> _faulty;
 
-    /// <param name="owners">Of each partition, as indexes into the nodes. Read only if a node has a fault.</param>
+    /// <param name="owners">
+    /// The owners of each partition, as indexes into the nodes. Read only if a node has a fault.
+    /// </param>
     public RingVerdict(IReadOnlyList<MemberHealth> nodes, IEnumerable<IReadOnlyList<int>> owners)
     {
         _nodes = nodes;
@@ -39,7 +41,7 @@ internal sealed class RingVerdict
         ServesNothing = unreadable == Key.Partitions;
     }
 
-    /// <summary>Those of which no majority of the owners reads and stores.</summary>
+    /// <summary>The number of partitions of which no majority of the owners reads and stores.</summary>
     public int PartitionsWithoutMajority { get; }
 
     /// <summary>Not even a read with the default quorum can succeed, whatever its key.</summary>

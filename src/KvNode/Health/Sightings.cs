@@ -9,7 +9,7 @@ internal sealed class Sightings(IReadOnlyList<Sighting> all)
     public static Sightings None { get; } = new([]);
 
     /// <summary>A fault that was seen before keeps its beginning.</summary>
-    /// <param name="present">Of two with the same node and code, the first counts.</param>
+    /// <param name="present">The present faults. Of two with the same node and code, the first counts.</param>
     public Sightings Next(IReadOnlyList<Sighting> present)
     {
         if (present.Count == 0)

@@ -40,7 +40,7 @@ internal static class ProcFolder
             .Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(id => (int)Number(id)),
     ];
 
-    /// <summary>Those that the mount option <c>hidepid</c> conceals, as they are another user's.</summary>
+    /// <summary>The children that the mount option <c>hidepid</c> conceals, as they are another user's.</summary>
     public static IEnumerable<RunningProcess> HiddenChildrenOf(int parent) =>
         ChildrenOf(parent).FindAll(id => Read($"/proc/{id}/stat").Length == 0)
             .Intersect(ChildrenOf(parent)).Select(id => new RunningProcess(id, parent, Started: ""));

@@ -1,7 +1,7 @@
 namespace KvCluster.Tests.Crash;
 
 /// <summary>An event of the journal as kv.proto describes it, read without the node's code.</summary>
-/// <param name="Values">Of its entries; a tombstone's is empty.</param>
+/// <param name="Values">The values of its entries; a tombstone's is empty.</param>
 internal sealed record JournalEvent(string Journal, long SequenceNr, IReadOnlyList<string> Values)
 {
     private const int EntriesTag = 0x0A;

@@ -26,7 +26,7 @@ public sealed class SlowHardwareTests
         Assert.InRange(await FastestWrite(cluster[0]), Delay, TimeSpan.MaxValue);
     }
 
-    /// <summary>Of several, since a node's first write is slow on any hardware.</summary>
+    /// <summary>The fastest of several writes, since a node's first write is slow on any hardware.</summary>
     private static async Task<TimeSpan> FastestWrite(Node node)
     {
         using var client = new KvClient(node.Url);

@@ -2,7 +2,7 @@ namespace KvCluster.Tests.Health;
 
 /// <summary>A fault, and what must be said while it lasts.</summary>
 /// <param name="Struck">How many of the three nodes it strikes.</param>
-/// <param name="Condition">Of those nodes.</param>
+/// <param name="Condition">The condition of those nodes.</param>
 /// <param name="Reasons">The codes that name those nodes, in alphabetical order.</param>
 internal sealed record Row(
     string Name, Func<IReadOnlyList<Node>, Fault> Prepare, Traffic Traffic, int Struck, Condition Condition,

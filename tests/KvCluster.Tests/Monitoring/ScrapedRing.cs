@@ -6,7 +6,7 @@ namespace KvCluster.Tests.Monitoring;
 /// What Prometheus has scraped from three nodes of a ring, once a minute from minute 0 to 40. Values are in
 /// promtool's notation: <c>5+2x3</c> is 5, 7, 9, 11.
 /// </summary>
-/// <param name="Alerts">Those that should fire in the last minute.</param>
+/// <param name="Alerts">The alerts that should fire in the last minute.</param>
 internal sealed record ScrapedRing(string Name, params string[] Alerts)
 {
     private static readonly int[] Nodes = [0, 1, 2];
@@ -90,7 +90,7 @@ internal sealed record ScrapedRing(string Name, params string[] Alerts)
     public ScrapedRing Vanishing() =>
         this with { Values = Values.ToImmutableDictionary(at => at.Key, at => $"{at.Value.Split('+')[0]} stale") };
 
-    /// <param name="labels">Those of the ring, each followed by a comma.</param>
+    /// <param name="labels">The labels of the ring, each followed by a comma.</param>
     public IEnumerable<object> Series(string labels) => Values.Select(at =>
     {
         var metric = at.Key.Metric.Replace("$ring", Name, StringComparison.Ordinal).Split('{', '}');

@@ -40,7 +40,7 @@ internal static class MixedRingTransactions
         Assert.Equal("v", (await client.Get("transacted")).Body);
     }
 
-    /// <param name="former">Of 1.1.0-alpha.0.1421, which has transactions but no add in them.</param>
+    /// <param name="former">A node of 1.1.0-alpha.0.1421, which has transactions but no add in them.</param>
     public static async Task AddsNeedAnUpgradedNode(Node upgraded, Node former)
     {
         using KvClient today = new(upgraded.Url), old = new(former.Url);

@@ -68,7 +68,7 @@ internal sealed partial class Surface(Node node, string pbm) : IDisposable
     private static JsonNode Resolved(JsonNode api, JsonNode part) =>
         part["$ref"]?.ToString().Split('/').Skip(1).Aggregate(api, (parent, name) => parent[name]!) ?? part;
 
-    /// <summary>Those of a command and of all commands below it.</summary>
+    /// <summary>The flags of a command and of all commands below it.</summary>
     private static async Task<IEnumerable<string>> FlagsOf(string name, params string[] command)
     {
         using var help = new ChildProcess([.. command, "--help"]);

@@ -41,7 +41,7 @@ public sealed class HiddenKeyTests(SharedRing ring)
             Assert.Matches($@"^({LastKey}\n(old|v))?\z", await Expect(200, () => node.Call(HttpMethod.Get, range)));
     }
 
-    /// <summary>Those that exist when it begins, and those that change afterwards.</summary>
+    /// <summary>Checks the hidden keys that exist when it begins, and those that change afterwards.</summary>
     private async Task AssertWatchHidesThem(KvClient node)
     {
         using var watcher = new Watcher("");

@@ -14,7 +14,7 @@ internal static class TransactionCalls
 
     public static byte[] Bytes(string text) => Encoding.UTF8.GetBytes(text);
 
-    /// <param name="entry">Of a listing, or a transaction's result.</param>
+    /// <param name="entry">An entry of a listing, or a transaction's result.</param>
     public static string ValueOf(JsonNode? entry) =>
         Encoding.UTF8.GetString(Convert.FromBase64String((string)entry!["value"]!));
 

@@ -9,7 +9,7 @@ namespace KvExtensions.Tests.BesideRedis;
 internal sealed record Burst(CacheCall[] Calls, string[] Answers, double Start, double End)
 {
     /// <remarks>The thread is its own, since the synchronous calls of many keys would drain the pool.</remarks>
-    /// <param name="skew">Of the caller's clock, from which it works out its dates.</param>
+    /// <param name="skew">The skew of the caller's clock, from which it works out its dates.</param>
     public static Task<Burst> Send(IBufferDistributedCache cache, string key, CacheCall[] calls, TimeSpan skew) =>
         Task.Factory.StartNew(
             async () =>

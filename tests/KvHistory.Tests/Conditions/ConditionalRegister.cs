@@ -12,7 +12,7 @@ internal sealed class ConditionalRegister(Random chance)
     /// <summary>Operations overlap with about this many others.</summary>
     public int Overlap { get; init; } = 3;
 
-    /// <summary>Of a hundred writes.</summary>
+    /// <summary>The percentage of writes with an unknown outcome.</summary>
     public int Unknown { get; init; } = 25;
 
     public List<Operation> Draw(int operations) => [.. Enumerable.Range(1, operations).Select(Run)];

@@ -16,7 +16,7 @@ namespace KvHistory.Conditions;
 public static class ConditionChecker
 {
     /// <summary>One for each operation that breaks the promise; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums, in any order.</param>
+    /// <param name="operations">Operations of any keys and quorums, in any order.</param>
     public static IReadOnlyList<string> Objections(IEnumerable<Operation> operations) =>
         [.. operations.GroupBy(operation => operation.Key)
             .OrderBy(ofKey => ofKey.Key, StringComparer.Ordinal)

@@ -14,7 +14,7 @@ namespace KvHistory.Counters;
 public static class CounterChecker
 {
     /// <summary>One for each key whose operations have no such order; none when all is well.</summary>
-    /// <param name="operations">Of any keys, in any order. Those of a key have the same replicas.</param>
+    /// <param name="operations">Operations of any keys, in any order. Those of a key have the same replicas.</param>
     /// <param name="maxSteps">Bound of the work for one key. To reach it is an objection.</param>
     public static IReadOnlyList<string> Objections(IEnumerable<Operation> operations, int maxSteps = 200_000) =>
         [.. operations.GroupBy(operation => operation.Key)

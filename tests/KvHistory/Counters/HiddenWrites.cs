@@ -3,7 +3,7 @@ using System.Numerics;
 namespace KvHistory.Counters;
 
 /// <summary>The writes of a counter that may apply once, at any time from their start on, or never.</summary>
-/// <param name="until">Those that start later cannot have applied yet.</param>
+/// <param name="until">Writes that start later cannot have applied yet.</param>
 internal sealed class HiddenWrites(IReadOnlyList<Operation> writes, long until)
 {
     /// <summary>The state itself, and what a put or a deletion, and then an expiry change, would make of it.</summary>

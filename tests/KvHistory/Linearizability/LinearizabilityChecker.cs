@@ -16,7 +16,7 @@ public static class LinearizabilityChecker
     public const long DefaultMaxSteps = 10_000_000;
 
     /// <summary>One for each key that is not linearizable or not known to be; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums, in any order.</param>
+    /// <param name="operations">Operations of any keys and quorums, in any order.</param>
     /// <param name="maxSteps">Bound of the work for one key.</param>
     public static IReadOnlyList<KeyVerdict> Check(
         IEnumerable<Operation> operations, long maxSteps = DefaultMaxSteps) =>

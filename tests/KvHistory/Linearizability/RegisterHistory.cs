@@ -33,7 +33,7 @@ internal sealed class RegisterHistory
     /// <summary>In order. At one time calls come before returns: such operations are concurrent.</summary>
     public IReadOnlyList<RegisterMoment> Moments { get; }
 
-    /// <param name="operations">Of one key.</param>
+    /// <param name="operations">The operations of one key.</param>
     /// <param name="from">Quorums of this many replicas are judged: only they intersect.</param>
     public static RegisterHistory Of(IEnumerable<Operation> operations, int from)
     {

@@ -28,7 +28,7 @@ internal sealed class RegisterSearch
         _maxSteps = maxSteps;
     }
 
-    /// <param name="history">Of one key.</param>
+    /// <param name="history">The history of one key.</param>
     /// <param name="maxSteps">Bound of the work: how many configurations are made.</param>
     public static Verdict Run(RegisterHistory history, long maxSteps) => new RegisterSearch(history, maxSteps).Run();
 

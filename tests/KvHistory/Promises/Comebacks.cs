@@ -8,7 +8,7 @@ namespace KvHistory.Promises;
 public static class Comebacks
 {
     /// <summary>One for each value or deletion that came back; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums.</param>
+    /// <param name="operations">Operations of any keys and quorums.</param>
     /// <param name="snapshots">After all has healed: they show the versions of deletions, which reads do not.</param>
     public static IReadOnlyList<string> Objections(
         IReadOnlyCollection<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, VersionBound bound)

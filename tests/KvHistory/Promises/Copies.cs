@@ -4,7 +4,7 @@ namespace KvHistory.Promises;
 public static class Copies
 {
     /// <summary>One for each copy too many; none when all is well.</summary>
-    /// <param name="snapshots">Of any nodes and times.</param>
+    /// <param name="snapshots">Snapshots of any nodes and times.</param>
     /// <param name="replicasOf">The nodes that a key belongs to, by key.</param>
     public static IReadOnlyList<string> Objections(
         IEnumerable<ReplicaSnapshot> snapshots, Func<string, IReadOnlyList<int>> replicasOf) =>

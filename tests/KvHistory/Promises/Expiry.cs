@@ -12,7 +12,9 @@ namespace KvHistory.Promises;
 public static class Expiry
 {
     /// <summary>One for each answer that breaks the promise; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums; those of keys where nothing expires are passed over.</param>
+    /// <param name="operations">
+    /// Operations of any keys and quorums; those of keys where nothing expires are passed over.
+    /// </param>
     public static IReadOnlyList<string> Objections(IEnumerable<Operation> operations) =>
         [.. operations.GroupBy(operation => operation.Key)
             .Where(ofKey => ofKey.Any(operation => operation.ExpiresAt is not null))

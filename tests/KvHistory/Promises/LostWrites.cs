@@ -6,7 +6,7 @@ namespace KvHistory.Promises;
 public static class LostWrites
 {
     /// <summary>One for each final read that is too old or missing; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums.</param>
+    /// <param name="operations">Operations of any keys and quorums.</param>
     /// <param name="finalReads">
     /// With a quorum, begun after all the operations had ended, one or more for each key and "from".
     /// </param>

@@ -11,7 +11,7 @@ public static class Ranges
 {
     /// <summary>One for each entry that is out of place, too old or missing; none when all is well.</summary>
     /// <param name="ranges">In any order.</param>
-    /// <param name="operations">Of all keys, with any quorum.</param>
+    /// <param name="operations">Operations of all keys, with any quorum.</param>
     /// <param name="replicasOf">The nodes that a key belongs to, by key.</param>
     public static IReadOnlyList<string> Objections(
         IEnumerable<RangeRead> ranges, IReadOnlyCollection<Operation> operations,

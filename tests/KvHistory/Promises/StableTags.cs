@@ -7,7 +7,7 @@ namespace KvHistory.Promises;
 public static class StableTags
 {
     /// <summary>One for each value with two tags; none when all is well.</summary>
-    /// <param name="operations">Of any keys and quorums.</param>
+    /// <param name="operations">Operations of any keys and quorums.</param>
     public static IReadOnlyList<string> Objections(IEnumerable<Operation> operations) =>
         [.. operations.Where(operation => operation.Value is not null)
             .GroupBy(operation => (operation.Key, operation.Value))

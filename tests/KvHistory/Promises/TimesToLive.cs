@@ -4,8 +4,8 @@ namespace KvHistory.Promises;
 /// A time to live counts from the ring's time, so a client knows the expiry of its value only within
 /// <see cref="Operation.ExpirySlack"/>. Reads and replicas show which one the store has chosen.
 /// </summary>
-/// <param name="operations">Of any keys and quorums.</param>
-/// <param name="snapshots">Of any nodes and times.</param>
+/// <param name="operations">Operations of any keys and quorums.</param>
+/// <param name="snapshots">Snapshots of any nodes and times.</param>
 public sealed class TimesToLive(IReadOnlyCollection<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots)
 {
     private readonly ILookup<(string Key, string? Value), ReplicaEntry> _seen = operations

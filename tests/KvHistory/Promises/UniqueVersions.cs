@@ -9,8 +9,8 @@ public static class UniqueVersions
     private const ulong OrdinalMask = 1023;
 
     /// <summary>One for each version that is used twice; none when all is well.</summary>
-    /// <param name="operations">Those of which the version or the value is not known say nothing.</param>
-    /// <param name="snapshots">Of any nodes and times.</param>
+    /// <param name="operations">Operations of which the version or the value is not known say nothing.</param>
+    /// <param name="snapshots">Snapshots of any nodes and times.</param>
     /// <param name="emptied">
     /// The ordinals of nodes that have lost their disks, and so their clocks' ceilings. Such a node may repeat a
     /// version, which does harm only on the same key.

@@ -10,7 +10,7 @@ public sealed record VersionBound(DateTimeOffset Epoch, TimeSpan MaxDrift)
 {
     private const int CounterAndNodeBits = 20;
 
-    /// <param name="ticks">Of the operations' clock.</param>
+    /// <param name="ticks">A time on the operations' clock.</param>
     /// <returns>No version that is taken then is above it.</returns>
     public ulong HighestAt(long ticks)
     {

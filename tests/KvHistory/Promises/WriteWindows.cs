@@ -7,8 +7,8 @@ namespace KvHistory.Promises;
 public static class WriteWindows
 {
     /// <summary>One for each tag or refusal that does not fit its window; none when all is well.</summary>
-    /// <param name="operations">Of keys whose values keep their tags: no counters.</param>
-    /// <param name="snapshots">Of any nodes and times.</param>
+    /// <param name="operations">Operations of keys whose values keep their tags: no counters.</param>
+    /// <param name="snapshots">Snapshots of any nodes and times.</param>
     public static IReadOnlyList<string> Objections(
         IReadOnlyCollection<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots)
     {

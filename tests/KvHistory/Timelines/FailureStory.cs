@@ -11,7 +11,7 @@ public static class FailureStory
 {
     private static readonly char[] BetweenWords = [' ', ':', ',', ';'];
 
-    /// <param name="disks">Of any nodes, in any order.</param>
+    /// <param name="disks">Disks of any nodes, in any order.</param>
     public static string Of(History history, IEnumerable<string> objections, IEnumerable<ReplicaSnapshot> disks)
     {
         var keys = history.Operations.Select(operation => operation.Key).ToHashSet();

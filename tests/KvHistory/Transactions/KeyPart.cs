@@ -29,13 +29,13 @@ public sealed record KeyPart(OperationKind Kind, string Key)
     /// </summary>
     public bool IsNotAdded { get; init; }
 
-    /// <summary>Of an increment.</summary>
+    /// <summary>The amount of an increment.</summary>
     public long By { get; init; }
 
-    /// <summary>Of an increment.</summary>
+    /// <summary>The lower bound of an increment.</summary>
     public long? Min { get; init; }
 
-    /// <summary>Of an increment.</summary>
+    /// <summary>The upper bound of an increment.</summary>
     public long? Max { get; init; }
 
     /// <summary>The expiry that the answer to an increment names; null = never, or no answer.</summary>

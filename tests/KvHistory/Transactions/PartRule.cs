@@ -13,7 +13,7 @@ internal sealed class PartRule(int key, RecordedCall call, KeyPart part)
 
     public KeyPart Part => part;
 
-    /// <summary>Of a scan: see <see cref="LaterWrites.Explaining"/>.</summary>
+    /// <summary>The leeway of a scan: see <see cref="LaterWrites.Explaining"/>.</summary>
     public IReadOnlyList<(ulong Least, ulong Below)> Leeway { get; init; } = [];
 
     public bool Writes => part.IsWrite && !part.HasFailed;

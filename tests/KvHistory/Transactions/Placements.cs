@@ -48,7 +48,7 @@ internal sealed class Placements
     }
 
     /// <summary>What the calls with an unknown outcome that have no place yet would add to the key.</summary>
-    /// <param name="due">Those that start later cannot come next.</param>
+    /// <param name="due">Calls that start later cannot come next.</param>
     public IEnumerable<long> HiddenAmounts(int key, Position position, long due) => Optional
         .Where((_, index) => !position.Used.Contains(index))
         .SelectMany(one => one.Rules.Select(rule => (Placement: one, Rule: rule)))

@@ -22,7 +22,7 @@ public sealed record RecordedCall : HistoryEntry
     /// <summary>When the client had its answer or gave up, in ticks of 100 ns.</summary>
     public required long End { get; init; }
 
-    /// <summary>Of a snapshot: when the client knew that its view was open; null = only at the end.</summary>
+    /// <summary>For a snapshot: when the client knew that its view was open; null = only at the end.</summary>
     public long? OpenedAt { get; init; }
 
     /// <summary>HTTP status of a failure; null without one.</summary>

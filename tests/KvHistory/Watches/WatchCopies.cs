@@ -9,7 +9,7 @@ namespace KvHistory.Watches;
 public static class WatchCopies
 {
     /// <summary>One for each answer or key that breaks the promise; none when all is well.</summary>
-    /// <param name="notices">Of any watchers, in the order of their arrival.</param>
+    /// <param name="notices">Notices of any watchers, in the order of their arrival.</param>
     /// <param name="atRest">One of each node, with its expired values. Nothing is written from then on.</param>
     public static IReadOnlyList<string> Objections(
         IEnumerable<WatchNotice> notices, IReadOnlyList<ReplicaSnapshot> atRest) =>

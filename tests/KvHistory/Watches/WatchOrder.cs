@@ -8,7 +8,7 @@ public static class WatchOrder
 {
     /// <summary>One for each event that is older than one before it; none when all is well.</summary>
     /// <param name="reads">From <see cref="WatchReads"/>, in its order.</param>
-    /// <param name="operations">Of all keys.</param>
+    /// <param name="operations">Operations of all keys.</param>
     public static IReadOnlyList<string> Objections(IEnumerable<Operation> reads, IEnumerable<Operation> operations)
     {
         var writes = operations.Where(operation => operation.MayApply).ToLookup(write => write.Key);

@@ -14,7 +14,7 @@ public sealed class WatchReads
     private readonly ILookup<(string Key, string? Value), Operation> _puts;
     private readonly Dictionary<string, long[]> _ends;
 
-    /// <param name="operations">Of all keys.</param>
+    /// <param name="operations">Operations of all keys.</param>
     /// <param name="from">The replicas of a key; a watch reads a majority of them.</param>
     public WatchReads(IReadOnlyCollection<Operation> operations, int from)
     {
@@ -24,7 +24,7 @@ public sealed class WatchReads
             .ToDictionary(ofKey => ofKey.Key, ofKey => ofKey.Order().ToArray());
     }
 
-    /// <param name="notices">Of any watchers, in the order of their arrival.</param>
+    /// <param name="notices">Notices of any watchers, in the order of their arrival.</param>
     public IReadOnlyList<Operation> Of(IEnumerable<WatchNotice> notices) =>
         [.. notices.GroupBy(notice => notice.Client).SelectMany(own => OfEvents(own).Concat(OfCopy(own)))];
 

@@ -6,7 +6,9 @@ public sealed class TransactionLimitTests : IAsyncLifetime
 {
     private const int Mebibyte = 1 << 20;
 
-    /// <summary>Of those that write the same 32 keys: the first four, and a window full of the crowd.</summary>
+    /// <summary>
+    /// The admitted transactions that write the same 32 keys: the first four, and a window full of the crowd.
+    /// </summary>
     private const int LargeOnesAdmitted = 4 + 58;
 
     private static readonly TransactionRefused Refused = new(0, null, 2, 3);
@@ -121,7 +123,7 @@ public sealed class TransactionLimitTests : IAsyncLifetime
         }
     }
 
-    /// <summary>Those that have their answer already ignore this one.</summary>
+    /// <summary>Requests that have their answer already ignore this one.</summary>
     private void Release(ClientReply reply)
     {
         foreach (var asker in _listener.Front.Askers)

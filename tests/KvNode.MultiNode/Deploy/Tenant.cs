@@ -12,7 +12,7 @@ internal sealed class Tenant(ControlPlane plane) : IDisposable
 
     private readonly TestFolder _home = new();
 
-    /// <summary>Of the namespace. It also names the test's storage class, and labels its machines.</summary>
+    /// <summary>The name of the namespace. It also names the test's storage class, and labels its machines.</summary>
     public string Name { get; } = $"test-{Guid.NewGuid():N}"[..13];
 
     public ControlPlane Plane { get; } = plane;

@@ -21,7 +21,7 @@ internal sealed class NetworkNamespace : IAsyncDisposable
         return made;
     }
 
-    /// <param name="commands">Of <c>ip</c>, without its name.</param>
+    /// <param name="commands">Commands of <c>ip</c>, without its name.</param>
     public Task Configure(params string[] commands) => Run(["-n", Name, "-batch", "-"], string.Join('\n', commands));
 
     /// <summary>Replaces the nftables rules for incoming packets. A sender cannot tell a drop from a loss.</summary>

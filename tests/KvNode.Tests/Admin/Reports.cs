@@ -27,7 +27,7 @@ internal static class Reports
     public static ClusterReport Doing(this ClusterReport cluster, string node, TransferReport transfer) =>
         cluster.With(node, report => report with { Transfer = transfer });
 
-    /// <param name="code">Of a fault of the storage.</param>
+    /// <param name="code">The code of a fault of the storage.</param>
     public static NodeReport Suffering(this NodeReport report, string code) =>
         report with { Storage = report.Storage with { Faults = [new StorageFault(code, "the test says so")] } };
 

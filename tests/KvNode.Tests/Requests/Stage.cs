@@ -18,7 +18,7 @@ internal sealed class Stage
     private readonly Dictionary<string, TestProbe> _probes = [];
 
     /// <param name="hedgeAfter">Null = never.</param>
-    /// <param name="compareShare">Of the reads, those that compare the other replicas.</param>
+    /// <param name="compareShare">The share of reads that compare the other replicas.</param>
     public Stage(TestKitBase kit, TimeSpan? hedgeAfter = null, double compareShare = 0)
     {
         _kit = kit;

@@ -14,7 +14,9 @@ public sealed class WriteQuorumReplaceTests
         { 1, 1 }, { 2, 2 }, { 2, 3 }, { 3, 3 }, { 3, 4 }, { 4, 4 }, { 3, 5 }, { 4, 5 }, { 5, 5 },
     };
 
-    /// <summary>Those who are not clean may have contributed to a read, if anybody can have taken the entry.</summary>
+    /// <summary>
+    /// Replicas that are not clean may have contributed to a read, if anybody can have taken the entry.
+    /// </summary>
     [Theory]
     [MemberData(nameof(Majorities))]
     public void No_answers_lead_to_a_new_version_while_a_majority_may_have_contributed_to_the_old_one(int ack, int from)

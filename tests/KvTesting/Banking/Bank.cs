@@ -7,7 +7,7 @@ namespace KvTesting.Banking;
 /// <summary>
 /// Accounts whose sum only half a transaction can change. It keeps no state, so it can also examine a restored ring.
 /// </summary>
-/// <param name="Prefix">Of all its keys.</param>
+/// <param name="Prefix">The prefix of all its keys.</param>
 /// <param name="Accounts">2 to 128, since an audit is one transaction.</param>
 public sealed record Bank(string Prefix, int Accounts)
 {

@@ -22,7 +22,7 @@ public sealed class LoadDriver : IAsyncDisposable
     private readonly Pace _pace;
 
     /// <param name="quorum">Null: the default of the nodes, a majority, is recorded as 2/3.</param>
-    /// <param name="prefix">Of its keys, which must not exist yet.</param>
+    /// <param name="prefix">The prefix of its keys, which must not exist yet.</param>
     public LoadDriver(
         IEnumerable<Uri> nodes, History history, int workers = 8, (int Ack, int From)? quorum = null, int seed = 1,
         int keysPerWorker = 8, string prefix = "")

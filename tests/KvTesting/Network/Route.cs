@@ -1,7 +1,7 @@
 namespace KvTesting.Network;
 
 /// <summary>Where a <see cref="TcpProxy"/> leads one connection, and what happens to its bytes on the way.</summary>
-/// <param name="Port">Of the server, on loopback.</param>
+/// <param name="Port">The port of the server, on loopback.</param>
 public sealed record Route(int Port)
 {
     /// <summary>

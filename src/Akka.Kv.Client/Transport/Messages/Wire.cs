@@ -23,7 +23,7 @@ internal sealed partial class Wire : JsonSerializerContext
             ? counter
             : throw new InvalidDataException("The answer to an increment is not a number");
 
-    /// <param name="refusal">Of an increment that would have passed a bound.</param>
+    /// <param name="refusal">The refusal of an increment that would have passed a bound.</param>
     public static long FoundCounterOf(Problem? refusal) => CounterOf(Encoding.ASCII.GetBytes(refusal?.Counter ?? ""));
 }
 

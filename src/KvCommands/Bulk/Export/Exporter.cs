@@ -10,7 +10,7 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
         RunAsync(client, client.ListOfAllNodesAsync(target.Start.Prefix, target.Start.After));
 
     /// <param name="client">The one that lists the entries.</param>
-    /// <param name="entries">Those that follow the target's start, in key order.</param>
+    /// <param name="entries">The entries that follow the target's start, in key order.</param>
     public async Task<long> RunAsync(KvClient client, IAsyncEnumerable<KvEntry> entries)
     {
         var state = target.Start;

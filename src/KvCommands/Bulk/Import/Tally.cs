@@ -7,7 +7,9 @@ internal sealed class Tally
 
     public long Written { get; set; }
 
-    /// <summary>Those of <see cref="Written"/> whose key had no value. Only a dry run finds that out.</summary>
+    /// <summary>
+    /// The entries among <see cref="Written"/> whose key had no value. Only a dry run finds that out.
+    /// </summary>
     public long Created { get; set; }
 
     /// <summary>Their key had a value, which was not to be overwritten.</summary>

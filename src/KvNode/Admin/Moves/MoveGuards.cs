@@ -9,7 +9,7 @@ namespace KvNode.Admin.Moves;
 /// change may go ahead. Addresses are canonical. Read <see cref="MoveNotes"/> next, for what is only worth a warning.
 /// </summary>
 /// <param name="cluster">Who answers now, and whom they reach.</param>
-/// <param name="copies">Of each key, if the ring does not hold that number.</param>
+/// <param name="copies">The number of copies of each key, if the ring does not hold that number.</param>
 internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copies)
 {
     /// <summary>A node with one of these cannot do its part in a move, and its copies may be gone.</summary>

@@ -9,7 +9,7 @@ internal sealed record MovePlan(IReadOnlyList<NodeShare> Nodes, int CopiesBefore
 
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <param name="copies">Of each key, in a placement that does not hold that number.</param>
+    /// <param name="copies">The number of copies of each key, in a placement that does not hold that number.</param>
     /// <param name="sizes">The bytes of each partition.</param>
     public static MovePlan Between(HashRing before, HashRing after, int copies, long[] sizes, long moveRate)
     {

@@ -10,7 +10,7 @@ namespace KvNode.Admin.Moves;
 /// </summary>
 internal static class StopRules
 {
-    /// <param name="roots">Of all partitions.</param>
+    /// <param name="roots">The tree roots of all partitions.</param>
     /// <param name="addresses">Canonical. These nodes stop together.</param>
     /// <param name="cluster">A node that has a fault in its <see cref="RingVerdict"/> counts in no majority.</param>
     public static Verdict Judge(TreeRoots roots, IReadOnlyCollection<string> addresses, ClusterReport cluster)

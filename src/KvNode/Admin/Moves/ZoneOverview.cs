@@ -8,7 +8,7 @@ internal sealed record ZoneOverview(
     IReadOnlyList<ZoneOverview.NodeRow> Nodes, IReadOnlyList<ZoneOverview.ZoneRow> Zones,
     IReadOnlyList<string> Warnings)
 {
-    /// <param name="roots">Of all partitions.</param>
+    /// <param name="roots">The tree roots of all partitions.</param>
     public static ZoneOverview Of(ClusterReport cluster, TreeRoots roots)
     {
         var nodes = cluster.Members.Select((member, index) => new NodeRow(

@@ -13,7 +13,7 @@ internal sealed class OutcomeWindow
 
     public static TimeSpan Length { get; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Those in which a request has ended, the oldest first.</summary>
+    /// <summary>The seconds in which a request has ended, the oldest first.</summary>
     public IReadOnlyCollection<(TimeSpan At, OutcomeCounts Counts)> Seconds => _seconds;
 
     public OutcomeCounts Total => _seconds.Aggregate(default(OutcomeCounts), (sum, second) => sum.Plus(second.Counts));

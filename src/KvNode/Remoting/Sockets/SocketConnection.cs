@@ -59,10 +59,10 @@ internal sealed class SocketConnection : AssociationHandle
     /// <summary>The thread of the <see cref="ReaderStream"/> below; null = the pool reads.</summary>
     public ReaderThread? Reader { get; init; }
 
-    /// <summary>Of an inbound connection: the caller's handshake, which the transport has read already.</summary>
+    /// <summary>For an inbound connection: the caller's handshake, which the transport has read already.</summary>
     public ByteString? Greeting { get; init; }
 
-    /// <summary>Of an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
+    /// <summary>For an outbound connection: whether the answer to its handshake comes from the dialled node.</summary>
     public required Func<Handshake?, bool>? Verify { get; init; }
 
     /// <summary>Is told whose handshake has arrived.</summary>

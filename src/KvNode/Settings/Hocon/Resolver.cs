@@ -14,7 +14,9 @@ internal sealed class Resolver(
     /// <summary>The definitions that are being computed, outermost first.</summary>
     private readonly List<Definition> _open = [];
 
-    /// <summary>Those of them that are within a list, from which a reference cannot look back.</summary>
+    /// <summary>
+    /// The definitions being resolved that are within a list, from which a reference cannot look back.
+    /// </summary>
     private readonly HashSet<Definition> _inList = [];
 
     public static string Mixed(Field field) =>

@@ -19,7 +19,7 @@ internal readonly record struct BlobUsage(long Tables, long Blobs, long Garbage,
     /// <summary>An upper bound, which is exact just after all tables were merged.</summary>
     public long Live => Blobs - Garbage;
 
-    /// <summary>Of a state whose tables were just merged: whether it is well below the point of being due.</summary>
+    /// <summary>Whether a state whose tables were just merged is well below the point of being due.</summary>
     public bool IsTidy => Garbage <= AllowedGarbage(Live) / 2 && Files <= AllowedFiles / 2;
 
     /// <summary>

@@ -10,7 +10,7 @@ namespace KvNode.Storage.Rocks;
 /// </summary>
 internal sealed class RocksDigestQueue(RocksDatabase database)
 {
-    /// <summary>Of its <see cref="IndexRows"/>.</summary>
+    /// <summary>The kind of the queue's <see cref="IndexRows"/>.</summary>
     public const char Kind = 'q';
 
     private readonly IndexRows _rows = new(database, Kind);

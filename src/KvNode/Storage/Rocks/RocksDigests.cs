@@ -6,7 +6,7 @@ namespace KvNode.Storage.Rocks;
 /// <summary>Keeps a state's index in a column family, which is flushed atomically with the entries.</summary>
 internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queue) : IDigestStore
 {
-    /// <summary>Of the digests' <see cref="IndexRows"/>.</summary>
+    /// <summary>The kind of the digests' <see cref="IndexRows"/>.</summary>
     public const char Kind = 's';
 
     /// <summary>Its value is the next key to scan, or empty once the index is complete.</summary>

@@ -9,7 +9,7 @@ namespace KvNode.Storage.Rocks;
 /// A scan merges all files, so it fails for every key between the first and the last of a damaged block. Most of those
 /// may be in other files, where a lookup still finds them. The index knows which keys to look up.
 /// </remarks>
-/// <param name="settings">Of the source.</param>
+/// <param name="settings">The settings of the source.</param>
 internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksSettings settings)
 {
     private const int BatchSize = 1 << 20;

@@ -29,7 +29,7 @@ internal interface IEntryIndex
     /// <summary>Reads no digest. The first call begins to keep track of the tombstones' ages.</summary>
     /// <param name="step">How finely ages are counted; the same in every call.</param>
     /// <param name="cutoff">In Unix milliseconds, and a multiple of the step.</param>
-    /// <param name="settled">Of each partition.</param>
+    /// <param name="settled">The settled version of each partition.</param>
     DueTombstones SurveyTombstones(TimeSpan step, long cutoff, IReadOnlyList<Version> settled);
 
     /// <summary>Lists a run of a survey for its tombstones below <see cref="BranchRun.Below"/>.</summary>

@@ -46,7 +46,7 @@ internal sealed class TombstoneCensus
     }
 
     /// <param name="cutoff">In Unix milliseconds: a multiple of the step, and at least <see cref="Cutoff"/>.</param>
-    /// <param name="settled">Of each partition.</param>
+    /// <param name="settled">The settled version of each partition.</param>
     public DueTombstones Survey(long cutoff, IReadOnlyList<Version> settled)
     {
         Cutoff = cutoff;

@@ -50,7 +50,7 @@ internal static class ForwardRules
 
     /// <summary>Whether the origin now runs the transaction itself.</summary>
     /// <param name="answer">Null if it is lost.</param>
-    /// <param name="left">Of the request's timeout.</param>
+    /// <param name="left">What is left of the request's timeout.</param>
     public static bool RunsAtOrigin(TransactionRequest request, ForwardAnswered? answer, TimeSpan left) =>
         left > TimeSpan.Zero && answer switch
         {

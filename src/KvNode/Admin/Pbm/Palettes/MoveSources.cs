@@ -48,11 +48,11 @@ internal sealed class MoveSources(
         return (await Task.WhenAll(asked)).ToDictionary();
     }
 
-    /// <summary>Of all partitions on all nodes. Its requests have their own timeout.</summary>
+    /// <summary>Fetches the tree roots of all partitions on all nodes. Its requests have their own timeout.</summary>
     public async Task<TreeRoots> SurveyAsync(CancellationToken end) =>
         (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Roots;
 
-    /// <param name="copies">Of each key, if the ring does not hold that number.</param>
+    /// <param name="copies">The number of copies of each key, if the ring does not hold that number.</param>
     public MoveGuards GuardsOf(HashRing ring, ClusterReport cluster, int copies) =>
         new(ring, cluster, copies) { IsFounding = Founding.IsUnderWay(node.Status) };
 
