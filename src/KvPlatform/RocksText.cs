@@ -7,7 +7,7 @@ namespace KvPlatform;
 internal static class RocksText
 {
     /// <returns>The message with that path spelled right.</returns>
-    public static string Mend(string message, string path)
+    public static string FixPath(string message, string path)
     {
         var utf8 = Marshal.StringToCoTaskMemUTF8(path);
         var garbled = Marshal.PtrToStringAnsi(utf8);

@@ -15,7 +15,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        _link.Mend();
+        _link.Heal();
         await _systems.DisposeAsync();
         _link.Dispose();
     }
@@ -36,7 +36,7 @@ public sealed class ClusterTests(SharedRing ring) : IAsyncLifetime
         await _runs.UntilRunningOn("west");
 
         // A leaving manager releases a second before it stops its singleton, and east is asking all the while.
-        _link.Mend();
+        _link.Heal();
         await CoordinatedShutdown.Get(west).Run(CoordinatedShutdown.ClrExitReason.Instance);
         await _runs.UntilRunningOn("east");
 

@@ -193,9 +193,9 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
         var (released, kept) = (LeaseOf(system, name: "released"), LeaseOf(system, name: "kept"));
         Assert.True(await released.Acquire());
         Assert.True(await kept.Acquire(_losses.Enqueue));
-        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseClusterShutdown, "mend", () =>
+        CoordinatedShutdown.Get(system).AddTask(CoordinatedShutdown.PhaseClusterShutdown, "heal", () =>
         {
-            link.Mend();
+            link.Heal();
             return Task.FromResult(Akka.Done.Instance);
         });
 

@@ -13,7 +13,7 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        _link.Mend();
+        _link.Heal();
         await _systems.DisposeAsync();
         _link.Dispose();
     }
@@ -27,7 +27,7 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
         await Eventually.Holds(() => _link.HasHeldBack, "the request is sent");
 
         var release = lease.Release();
-        _link.Mend();
+        _link.Heal();
 
         Assert.Equal((false, true, false), (await acquisition, await release, lease.CheckLease()));
         Assert.Null(await ring.Client.GetAsync(lease.Key));
@@ -40,7 +40,7 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
         _link.Cut();
 
         var timeout = await Assert.ThrowsAsync<LeaseTimeoutException>(lease.Acquire);
-        _link.Mend();
+        _link.Heal();
 
         Assert.Contains("lease-operation-timeout of 00:00:02", timeout.Message);
         var replicas = new Uri(ring.Urls[^1], $"/v0/replicas?id={lease.Key}");
@@ -61,7 +61,7 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
 
         _link.Cut();
         await lost.Task.WaitAsync(Eventually.Patience);
-        _link.Mend();
+        _link.Heal();
 
         Assert.False(lease.CheckLease());
         Assert.True(await lease.Release());

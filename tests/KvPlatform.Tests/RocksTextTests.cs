@@ -12,6 +12,6 @@ public sealed class RocksTextTests
         var read = Marshal.PtrToStringAnsi(utf8)!;
         Marshal.FreeCoTaskMem(utf8);
 
-        Assert.Equal(Message, RocksText.Mend(read, "/B\u00fcro/state"));
+        Assert.Equal(Message, RocksText.FixPath(read, "/B\u00fcro/state"));
     }
 }

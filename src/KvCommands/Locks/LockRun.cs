@@ -18,7 +18,7 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
     /// <exception cref="CommandFailure">The lock is taken or was lost, or the program cannot run.</exception>
     public async Task<int> RunAsync(string program)
     {
-        using var enclosure = new Enclosure();
+        using var scope = new ProcessScope();
         // It starts while the ring is asked.
         using var guard = new LockGuard();
         await using var lease = await AcquireUnlessSignalledAsync();
@@ -30,11 +30,11 @@ internal sealed class LockRun(KvClient client, LockSettings settings, EndSignals
         if (!lease.IsHeld)
             throw Lost("before the command began");
 
-        var lineage = enclosure.Seal(guard.Id);
+        var lineage = scope.Seal(guard.Id);
         _ = guard.WatchAsync(lineage, settings.Grace, lease);
         using var command = new LockedProcess(program, settings, lease, lineage);
         guard.Announce(command, lease);
-        enclosure.LookAfter(command.Id, lineage);
+        scope.LookAfter(command.Id, lineage);
         return await SuperviseAsync(command, lease, guard, lineage);
     }
 

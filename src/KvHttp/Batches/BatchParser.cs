@@ -22,7 +22,7 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     private string? _member;
 
     /// <summary>The first field that is valid but probably a mistake, as a strict request's refusal.</summary>
-    public ProblemDocument? Slip { get; private set; }
+    public ProblemDocument? FirstWarning { get; private set; }
 
     protected virtual bool MayBeEmpty => true;
 
@@ -76,8 +76,8 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
     protected string? NextMember(ref Utf8JsonReader json)
     {
         var member = NextMember(ref json, _seen);
-        if (member is not null && Slip is null && WarningOf(member, ref json) is { } warning)
-            Slip = Locate(Malformed(warning), member);
+        if (member is not null && FirstWarning is null && WarningOf(member, ref json) is { } warning)
+            FirstWarning = Locate(Malformed(warning), member);
         return member;
     }
 

@@ -76,7 +76,7 @@ internal sealed class BatchRoute
         if (parser.Parse(body, head.Charset, out operations) is { } malformed)
             return malformed;
         BatchAudit.Expect(context, operations);
-        return context.Warn(parser.Slip);
+        return context.Warn(parser.FirstWarning);
     }
 
     private ProblemDocument? CheckGrants(HttpContext context, IReadOnlyList<BatchOperation> operations)

@@ -63,7 +63,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         // In a backlog the leader has waited longest, and has little time left. So its ballot gets the latest deadline
         // of the queued increments; otherwise no ballot might ever finish.
         if (Leader is not null && !HasAttempt)
-            host.Prolong(plan.Queues.LastDeadline(Leader));
+            host.ExtendDeadline(plan.Queues.LastDeadline(Leader));
         plan.CountBallot();
         Last.Prepare(key);
         return null;
@@ -108,7 +108,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         var quorum = Last!.Quorum;
         var request = plan.Request is ExpireEntity change ? change.ToPut(quorum.Live!) : _group?.Put ?? plan.Request;
         if (_group is not null)
-            host.Prolong(_group.Until);
+            host.ExtendDeadline(_group.Until);
         var entry = KeptExpiry.Apply(request, clock.Stamp(request, quorum.Ballot), quorum.Live);
         _attempt = new SentEntry(entry.Tag, entry.ExpiresAt, Last.Ring);
         Last.Write(entry);

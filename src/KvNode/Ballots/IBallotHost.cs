@@ -25,10 +25,10 @@ internal interface IBallotHost
     void LeaveQueue();
 
     /// <summary>Extends the deadline of further requests to replicas, unless it is later already.</summary>
-    void Prolong(TimeSpan until);
+    void ExtendDeadline(TimeSpan until);
 
     /// <summary>
-    /// Arranges for another <see cref="ConditionalWrite.OnDeadline"/> if <see cref="Prolong"/> has extended the
+    /// Arranges for another <see cref="ConditionalWrite.OnDeadline"/> if <see cref="ExtendDeadline"/> has extended the
     /// deadline since its timer was started.
     /// </summary>
     bool TryAwaitLaterDeadline();

@@ -99,7 +99,7 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
         return _turn;
     }
 
-    void IBallotHost.Prolong(TimeSpan until) => _until = until > _until ? until : _until;
+    void IBallotHost.ExtendDeadline(TimeSpan until) => _until = until > _until ? until : _until;
 
     bool IBallotHost.TryAwaitLaterDeadline()
     {

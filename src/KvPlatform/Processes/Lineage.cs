@@ -2,8 +2,8 @@ using System.Globalization;
 
 namespace KvPlatform.Processes;
 
-/// <summary>How a process and its guard recognize what runs in its <see cref="Enclosure"/>.</summary>
-/// <param name="Owner">The process that has made the enclosure.</param>
+/// <summary>How a process and its guard recognize what runs in its <see cref="ProcessScope"/>.</summary>
+/// <param name="Owner">The process that has made the scope.</param>
 /// <param name="Guard">The one child of the owner that stays outside.</param>
 /// <param name="Handle">A pipe's descriptor on Unix, and a job's handle on Windows. Both processes have it.</param>
 /// <param name="IsTight">The system keeps track of all descendants, so none is missed while the owner lives.</param>

@@ -2,7 +2,7 @@ namespace KvPlatform.Processes;
 
 /// <summary>A process that was started after this one, and its descendants.</summary>
 /// <param name="mark">An entry of the root's environment, as <c>NAME=value</c>, that no other process has.</param>
-/// <param name="lineage">Null if the root runs in no <see cref="Enclosure"/>.</param>
+/// <param name="lineage">Null if the root runs in no <see cref="ProcessScope"/>.</param>
 internal sealed class ProcessTree(string mark, Lineage? lineage) : IDisposable
 {
     private const int Kill = 9;

@@ -1,8 +1,8 @@
 namespace KvPlatform.Processes;
 
 /// <summary>
-/// A process belongs if it did at the last look, has the mark or the enclosure's pipe, or is a child of the owner of a
-/// tight enclosure. So do its descendants.
+/// A process belongs if it did at the last look, has the mark or the scope's pipe, or is a child of the owner of a
+/// tight scope. So do its descendants.
 /// </summary>
 internal sealed class UnixFamily(string mark, Lineage? lineage) : IProcessFamily
 {

@@ -3,7 +3,7 @@ using System.Diagnostics;
 
 namespace KvPlatform.Processes;
 
-/// <summary>The members of the enclosure's job, or only the root if the system has refused a job.</summary>
+/// <summary>The members of the scope's job, or only the root if the system has refused a job.</summary>
 internal sealed class WindowsFamily(Lineage? lineage) : IProcessFamily, IDisposable
 {
     private Process? _root;

@@ -18,7 +18,7 @@ internal sealed class RingLink : IDisposable
 
     public void Cut() => _link.Cut();
 
-    public void Mend() => _link.Heal();
+    public void Heal() => _link.Heal();
 
     public void Dispose() => _proxies.ForEach(proxy => proxy.Dispose());
 

@@ -164,7 +164,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
             Queues.Leave(_turn, Write.Observation);
     }
 
-    public void Prolong(TimeSpan until) => _until = until > _until ? until : _until;
+    public void ExtendDeadline(TimeSpan until) => _until = until > _until ? until : _until;
 
     public bool TryAwaitLaterDeadline() => _until > Now;
 

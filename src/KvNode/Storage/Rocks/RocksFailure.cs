@@ -13,7 +13,7 @@ internal static class RocksFailure
     /// <param name="target">Another folder that the failure may name.</param>
     public static EntryTableException Of(string place, RocksDbException failure, string? target = null)
     {
-        var text = RocksText.Mend(RocksText.Mend(failure.Message, target ?? ""), place);
+        var text = RocksText.FixPath(RocksText.FixPath(failure.Message, target ?? ""), place);
         return IsDamage(failure) || Is(failure, "No such file")
             ? new TableDamagedException($"{place} is damaged: {text}. {Cure}", failure)
             : new EntryTableException(Describe(place, text, target), failure);
@@ -26,7 +26,7 @@ internal static class RocksFailure
     /// </summary>
     public static EntryTableException OfWrite(string place, RocksDbException failure)
     {
-        var text = RocksText.Mend(failure.Message, place);
+        var text = RocksText.FixPath(failure.Message, place);
         if (IsDamage(failure))
         {
             return new TableStoppedException(

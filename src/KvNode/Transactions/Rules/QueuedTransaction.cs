@@ -82,7 +82,7 @@ internal sealed class QueuedTransaction(
         // If only one key is busy, the pivot is enough, and costs no ballot.
         LocksReads = mayLock && (_retries > 0 || changed.Count != 1);
         Pivot = changed.Count > 0 ? changed[^1].Key : Pivot;
-        History = $", in attempt {++_retries + 1} after " + (changed.Any(key => key.HasOutlastedGrace)
+        History = $", in attempt {++_retries + 1} after " + (changed.Any(key => key.HasExceededGrace)
             ? "reads that took over half of kv.tombstones.gc-grace (raise it)"
             : "conflicts with other requests");
     }

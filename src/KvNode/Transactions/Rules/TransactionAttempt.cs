@@ -195,8 +195,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         var (first, second) = (key.Entry, await Reader.GetAsync(key.Key, _intent));
         if (first is null && second is null)
         {
-            key.HasOutlastedGrace = _host.Now - _began >= _host.Grace / 2;
-            return !key.HasOutlastedGrace;
+            key.HasExceededGrace = _host.Now - _began >= _host.Grace / 2;
+            return !key.HasExceededGrace;
         }
 
         return first?.Tag == second?.Tag && first?.IsTombstone == second?.IsTombstone;

@@ -51,7 +51,7 @@ internal sealed class TransactionKey(Key key, IWriteClock clock)
     /// It had no row at both of its reads, but the attempt has taken half of the tombstones' grace period. So it may
     /// have been written, deleted and purged between the reads.
     /// </summary>
-    public bool HasOutlastedGrace { get; set; }
+    public bool HasExceededGrace { get; set; }
 
     /// <summary>Its state at some moment of the attempt, without an intent; null = it had no row.</summary>
     public Entry? Entry

@@ -8,7 +8,7 @@ namespace KvPlatform.Processes;
 /// terminal from the rest of a pipeline, and any of them could leave it.
 /// </summary>
 /// <remarks>It changes this process for good. Make it, start the guard, seal it, and then start the command.</remarks>
-internal sealed class Enclosure : IDisposable
+internal sealed class ProcessScope : IDisposable
 {
     private const int SetChildSubreaper = 36;
     private const int NoHang = 1;
