@@ -67,7 +67,8 @@ internal sealed class CommandOptions(Command command)
         var output = Add(new Option<string>("--output"), "also write the report to this Markdown file");
         command.SetAction(async (parsed, cancellation) =>
         {
-            (_parsed, Cancellation) = (parsed, cancellation);
+            _parsed = parsed;
+            Cancellation = cancellation;
             var report = $"{await measure()}\nThe machine's present speed: two threads exchange a cache line "
                 + $"{CacheLine.HandOversPerSecond() / 1e6:F1} million times a second.\n";
             Console.WriteLine(report);

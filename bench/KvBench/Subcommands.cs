@@ -38,7 +38,8 @@ internal static class Subcommands
 
     private static Command Shapes(CommandOptions options)
     {
-        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        var turn = options.Seconds(2);
+        var rounds = options.Rounds(5);
         string[] topics = [.. Shape.Others.Select(shape => shape.Topic).Distinct()];
         var only = options.Add(new Option<string>("--only").AcceptOnlyFromAmong(topics), "measure one topic");
         return options.Runs(() => new ShapeBenchmark(turn(), rounds())
@@ -47,13 +48,15 @@ internal static class Subcommands
 
     private static Command Conditions(CommandOptions options)
     {
-        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        var turn = options.Seconds(2);
+        var rounds = options.Rounds(5);
         return options.Runs(() => ConditionBenchmark.Run(turn(), rounds()));
     }
 
     private static Command Cache(CommandOptions options)
     {
-        var (turn, rounds) = (options.Seconds(2), options.Rounds(4));
+        var turn = options.Seconds(2);
+        var rounds = options.Rounds(4);
         var warmUp = options.WarmUpLimit();
         var callers = options.Number("--callers", "calls in flight", 64);
         var keys = options.Number("--keys", "how many keys are used", 5_000);
@@ -81,14 +84,17 @@ internal static class Subcommands
 
     private static Command Routing(CommandOptions options)
     {
-        var (turn, rounds) = (options.Seconds(2), options.Rounds(5));
+        var turn = options.Seconds(2);
+        var rounds = options.Rounds(5);
         var warmUp = options.Seconds(100, "--warm-up", "unmeasured seconds, for all loads together");
         return options.Runs(() => new RoutingBenchmark(turn(), warmUp(), rounds()).Run());
     }
 
     private static Command Storage(CommandOptions options)
     {
-        var (turn, rounds, connections) = (options.Seconds(10), options.Rounds(3), options.Connections());
+        var turn = options.Seconds(10);
+        var rounds = options.Rounds(3);
+        var connections = options.Connections();
         var entries = options.Numbers("--entries", "the store sizes to measure", [10_000, 100_000]);
         var size = options.Number("--value-size", "bytes of each value; 0 = 6 to 9", 0, least: 0);
         var nodes = options.Number("--nodes", "members of the ring", 1);
@@ -100,13 +106,15 @@ internal static class Subcommands
     private static Command Refill(CommandOptions options)
     {
         var keys = options.Number("--keys", "how many values of 1,000 bytes are written", 200_000);
-        var (rate, settings) = (options.Rate(500), options.Settings());
+        var rate = options.Rate(500);
+        var settings = options.Settings();
         return options.Runs(() => new RefillBenchmark(new DataSet(keys(), 1_000), rate(), settings()).Run());
     }
 
     private static Command Move(CommandOptions options)
     {
-        var (rate, settings) = (options.Rate(500), options.Settings());
+        var rate = options.Rate(500);
+        var settings = options.Settings();
         return options.Runs(() => MoveBenchmark.Run(rate(), settings()));
     }
 
@@ -140,7 +148,8 @@ internal static class Subcommands
 
     private static Command Profile(CommandOptions options)
     {
-        var (turn, connections) = (options.Seconds(10), options.Connections());
+        var turn = options.Seconds(10);
+        var connections = options.Connections();
         return options.Runs(() => new Profiler(turn(), connections()).Run());
     }
 }

@@ -29,7 +29,8 @@ public sealed class AkkaKvLease : Lease
     public AkkaKvLease(LeaseSettings settings, ExtendedActorSystem system) : base(settings)
     {
         var clients = Clients.Of(system);
-        (_settings, _log) = (KvLeaseSettings.From(settings), clients.Log);
+        _settings = KvLeaseSettings.From(settings);
+        _log = clients.Log;
         _manager = SingletonManager.Of(system, settings.LeaseName);
         _queue = new(Key, settings.TimeoutSettings.OperationTimeout, _log);
         try
@@ -89,7 +90,8 @@ public sealed class AkkaKvLease : Lease
         lock (_lock)
         {
             var held = _held;
-            (_held, _onLost) = (null, null);
+            _held = null;
+            _onLost = null;
             _releases++;
             var stopped = (held is null ? null : _manager?.SingletonStopped()) ?? Task.CompletedTask;
             return _queue.Enqueue("released", answer => ReleaseAsync(answer, held, stopped));
@@ -185,7 +187,9 @@ public sealed class AkkaKvLease : Lease
         {
             if (_held != lease)
                 return;
-            (onLost, _onLost, _held) = (_onLost, null, null);
+            onLost = _onLost;
+            _onLost = null;
+            _held = null;
         }
 
         if (onLost is not null)

@@ -42,7 +42,9 @@ internal sealed record KvLeaseSettings(string Key, KvLeaseOptions Options, Conne
 
     private static IEnumerable<string> Faults(string nodes, TimeoutSettings times, TimeSpan margin)
     {
-        var (timeout, interval, operation) = (times.HeartbeatTimeout, times.HeartbeatInterval, times.OperationTimeout);
+        var timeout = times.HeartbeatTimeout;
+        var interval = times.HeartbeatInterval;
+        var operation = times.OperationTimeout;
         if (string.IsNullOrWhiteSpace(nodes))
             yield return "nodes is empty. List the URLs of the store's nodes, such as [\"http://localhost:8080\"].";
         if (timeout < TimeSpan.FromSeconds(1) || timeout > TimeSpan.FromDays(1))

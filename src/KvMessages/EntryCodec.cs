@@ -73,7 +73,8 @@ public static class EntryCodec
         if (stored.Length < HeaderSize)
             throw new SerializationException($"a stored entry needs at least {HeaderSize} bytes, not {stored.Length}");
         var version = VersionOf(stored.Span);
-        var (flags, body) = (stored.Span[sizeof(ulong)], stored[HeaderSize..]);
+        var flags = stored.Span[sizeof(ulong)];
+        var body = stored[HeaderSize..];
         if ((flags & ~TagFlag) is not (0 or TombstoneFlag or ExpiresFlag or IntentFlag or (IntentFlag | ExpiresFlag)))
             throw new SerializationException($"unknown flags 0x{flags:x2} in a stored entry");
         long? expiresAt = (flags & ExpiresFlag) == 0 ? null : (long)Take(ref body, "expiry");

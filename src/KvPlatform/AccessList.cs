@@ -54,7 +54,8 @@ internal static class AccessList
     {
         try
         {
-            var (rules, target) = (RulesOf(new FileInfo(from)), new FileInfo(to));
+            var rules = RulesOf(new FileInfo(from));
+            var target = new FileInfo(to);
             // As on a file system without lists.
             if (rules == RulesOf(target))
                 return;

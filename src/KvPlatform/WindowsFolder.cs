@@ -43,7 +43,8 @@ internal static class WindowsFolder
     {
         var name = FileNames.ForWindows(Path.GetFullPath(path));
         var folder = Open(name, right, FileShare.ReadWrite | FileShare.Delete, 0, FileMode.Open, OfFolder, 0);
-        var (error, code) = (Marshal.GetLastPInvokeError(), Marshal.GetHRForLastWin32Error());
+        var error = Marshal.GetLastPInvokeError();
+        var code = Marshal.GetHRForLastWin32Error();
         if (!folder.IsInvalid)
             return folder;
         folder.Dispose();

@@ -91,7 +91,8 @@ internal sealed record PbmOptions(Uri Node, TimeSpan? Timeout, string[] Command)
         var (host, command) = own < words.Length && IsHost(words[own])
             ? (words[own], words[(own + 1)..])
             : ($"127.0.0.1:{DefaultPort}", words[own..]);
-        var (caFile, key) = (given.Errors.Count == 0 ? given.GetValue(CaOption) : null, Meant(variable("KV_API_KEY")));
+        var caFile = given.Errors.Count == 0 ? given.GetValue(CaOption) : null;
+        var key = Meant(variable("KV_API_KEY"));
         caFile ??= Meant(variable("KV_CA"));
         var saysHttps = host.StartsWith(Https, StringComparison.OrdinalIgnoreCase);
         exitCode = Program.Done;

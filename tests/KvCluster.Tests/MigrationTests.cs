@@ -24,7 +24,9 @@ public sealed class MigrationTests(ITestOutputHelper output) : IDisposable
     {
         output.WriteLine($"KV_TAKEOVER_SEED={Seed}");
         var chance = new Random(Seed);
-        var (kills, ends, isWhole) = (0, 0, false);
+        var kills = 0;
+        var ends = 0;
+        var isWhole = false;
         // It follows what a takeover takes on this machine, now.
         var longest = TimeSpan.FromSeconds(2);
         do

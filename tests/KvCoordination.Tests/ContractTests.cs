@@ -133,7 +133,8 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task A_loss_calls_the_latest_callback_once_and_the_lease_can_be_acquired_again()
     {
-        var (lease, replaced) = (NewLease(), new ConcurrentQueue<Exception>());
+        var lease = NewLease();
+        var replaced = new ConcurrentQueue<Exception>();
         Assert.True(await lease.Acquire(replaced.Enqueue));
         Assert.True(await lease.Acquire(_losses.Enqueue));
         Assert.True(await lease.Acquire());
@@ -155,7 +156,8 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task A_callback_may_use_the_lease_and_may_throw()
     {
-        var (lease, again) = (NewLease(), new TaskCompletionSource<Task<bool>>());
+        var lease = NewLease();
+        var again = new TaskCompletionSource<Task<bool>>();
         Assert.True(await lease.Acquire(_ =>
         {
             again.SetResult(lease.Acquire());
@@ -170,7 +172,9 @@ public sealed class ContractTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task A_callback_that_waits_for_the_lease_and_then_blocks_holds_up_no_call()
     {
-        var (lease, end, isAgain) = (NewLease(), new ManualResetEventSlim(), false);
+        var lease = NewLease();
+        var end = new ManualResetEventSlim();
+        var isAgain = false;
         Assert.True(await lease.Acquire(_ =>
         {
             isAgain = lease.Release().Result && lease.Acquire().Result;

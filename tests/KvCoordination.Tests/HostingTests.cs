@@ -22,7 +22,8 @@ public sealed class HostingTests(SharedRing ring)
     public async Task One_option_serves_a_singleton_a_shard_region_and_the_split_brain_resolver()
     {
         var lease = new AkkaKvLeaseOption { Nodes = [.. ring.Urls.Select(url => $"{url}")], Prefix = "${a} \"b\"/" };
-        var (runs, extractor) = (new Runs(), HashCodeMessageExtractor.Create(1, _ => "cart-1"));
+        var runs = new Runs();
+        var extractor = HashCodeMessageExtractor.Create(1, _ => "cart-1");
         var cart = new Runs().Of("cart", _ => null);
         using var host = new HostBuilder().ConfigureServices(services => services.AddAkka("shop", akka => akka
             .AddHocon(Quick, HoconAddMode.Prepend)

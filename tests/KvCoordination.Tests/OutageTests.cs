@@ -54,9 +54,8 @@ public sealed class OutageTests(SharedRing ring) : IAsyncLifetime
     [Fact]
     public async Task A_holder_that_is_cut_off_is_told_and_its_release_does_not_shorten_the_margin()
     {
-        var (lease, lost) = (
-            LeaseOf(_systems.Start(_link.Urls, "heartbeat-timeout = 120s, safety-margin = 115s")),
-            new TaskCompletionSource<Exception>());
+        var lease = LeaseOf(_systems.Start(_link.Urls, "heartbeat-timeout = 120s, safety-margin = 115s"));
+        var lost = new TaskCompletionSource<Exception>();
         Assert.True(await lease.Acquire(lost.SetResult));
 
         _link.Cut();

@@ -23,7 +23,8 @@ public sealed class CacheClockTests : IDisposable
     [MemberData(nameof(Clocks))]
     public async Task A_read_renews_a_sliding_entry_once(int ring, int reader, bool hasOlderNodes)
     {
-        (_store.Lead, _store.HasOlderNodes) = (Minutes(ring), hasOlderNodes);
+        _store.Lead = Minutes(ring);
+        _store.HasOlderNodes = hasOlderNodes;
         await Start(0).SetAsync("k", [1], new() { SlidingExpiration = Minutes(100) });
         _store.Lead += Minutes(50);
         var cache = Start(reader);
@@ -39,7 +40,8 @@ public sealed class CacheClockTests : IDisposable
     [MemberData(nameof(Clocks))]
     public async Task A_relative_expiration_lasts_as_long_for_every_reader(int ring, int reader, bool hasOlderNodes)
     {
-        (_store.Lead, _store.HasOlderNodes) = (Minutes(ring), hasOlderNodes);
+        _store.Lead = Minutes(ring);
+        _store.HasOlderNodes = hasOlderNodes;
         await Start(0).SetAsync("k", [1], For(100));
         _store.Lead += Minutes(99);
         var cache = Start(reader);
@@ -54,7 +56,8 @@ public sealed class CacheClockTests : IDisposable
     [MemberData(nameof(Clocks))]
     public async Task Sliding_stops_at_the_limit_of_the_writer(int ring, int reader, bool hasOlderNodes)
     {
-        (_store.Lead, _store.HasOlderNodes) = (Minutes(ring), hasOlderNodes);
+        _store.Lead = Minutes(ring);
+        _store.HasOlderNodes = hasOlderNodes;
         await Start(0).SetAsync("k", [1], For(200).SetSlidingExpiration(Minutes(100)));
 
         foreach (var left in new[] { 110, 80, 20 })
@@ -83,7 +86,8 @@ public sealed class CacheClockTests : IDisposable
     [Fact]
     public async Task A_failure_to_read_the_time_is_logged_and_fails_no_call()
     {
-        (_store.Lead, _store.RefusesPlainPuts) = (Minutes(1), true);
+        _store.Lead = Minutes(1);
+        _store.RefusesPlainPuts = true;
         var cache = Start(0);
 
         await cache.SetAsync("k", [1], For(100));
@@ -99,7 +103,8 @@ public sealed class CacheClockTests : IDisposable
     [InlineData("later", true)]
     public async Task A_first_set_with_a_wrong_clock_undoes_no_later_write(string? later, bool hasOlderNodes)
     {
-        (_store.Lead, _store.HasOlderNodes) = (Minutes(1), hasOlderNodes);
+        _store.Lead = Minutes(1);
+        _store.HasOlderNodes = hasOlderNodes;
         var other = Start(0);
         var writer = StartInterrupted(() =>
         {
@@ -130,8 +135,10 @@ public sealed class CacheClockTests : IDisposable
     [Fact]
     public async Task A_remove_through_older_nodes_does_not_take_a_corrected_entry_for_a_newer_one()
     {
-        (_store.Lead, _store.HasOlderNodes) = (Minutes(1), true);
-        var (client, deletes) = (_store.NewClient(), 0);
+        _store.Lead = Minutes(1);
+        _store.HasOlderNodes = true;
+        var client = _store.NewClient();
+        var deletes = 0;
         KvEntry? first = null;
         await StartInterrupted(() => first = _store.Find("cache/k")).SetAsync("k", [1], For(100));
         // Its read comes before the correction, and its conditional delete after it.

@@ -19,7 +19,8 @@ public sealed class CacheOrderTests : IDisposable
     public async Task Each_read_sees_the_write_before_it_although_nothing_is_awaited(bool knowsTimely)
     {
         Store.KnowsTimely = knowsTimely;
-        var (random, release) = (new Random(7), Store.HoldNextWrite());
+        var random = new Random(7);
+        var release = Store.HoldNextWrite();
         List<Task> writes = [_app.Write("first")];
         List<(string? Expected, Task<string?> Read)> reads = [("first", _app.Read())];
         string? last = null;
@@ -81,7 +82,8 @@ public sealed class CacheOrderTests : IDisposable
     [Fact]
     public async Task A_buffer_may_be_reused_while_its_write_waits()
     {
-        var (release, buffer) = (Store.HoldNextWrite(), new byte[] { 1 });
+        var release = Store.HoldNextWrite();
+        var buffer = new byte[] { 1 };
         var first = _app.Write("first");
         var second = ((IBufferDistributedCache)_app.Cache).SetAsync("k", new ReadOnlySequence<byte>(buffer), new());
         buffer[0] = 2;
@@ -142,7 +144,8 @@ public sealed class CacheOrderTests : IDisposable
     [InlineData(null)]
     public async Task Under_HybridCache_a_change_right_after_a_fill_holds(string? value)
     {
-        var (hybrid, release) = (_app.Services.GetRequiredService<HybridCache>(), Store.HoldNextWrite());
+        var hybrid = _app.Services.GetRequiredService<HybridCache>();
+        var release = Store.HoldNextWrite();
         await hybrid.GetOrCreateAsync("k", _ => new ValueTask<string>("old"));
         await Eventually.Holds(() => Store.Writes == 1, "the fill's write begins");
         var change = value is null ? hybrid.RemoveAsync("k") : hybrid.SetAsync("k", value);

@@ -35,7 +35,8 @@ public sealed class CacheTests : IDisposable
     [Fact]
     public void Buffers_hold_the_same_values_as_arrays()
     {
-        var (cache, read) = (Assert.IsAssignableFrom<IBufferDistributedCache>(Cache), new ArrayBufferWriter<byte>());
+        var cache = Assert.IsAssignableFrom<IBufferDistributedCache>(Cache);
+        var read = new ArrayBufferWriter<byte>();
         Assert.False(cache.TryGet("k", read));
         cache.Set("k", new ReadOnlySequence<byte>([0, 1, 2, 3], 1, 2), new());
         Assert.True(cache.TryGet("k", read));
@@ -76,7 +77,9 @@ public sealed class CacheTests : IDisposable
     [Fact]
     public async Task The_earlier_of_two_absolute_expirations_counts()
     {
-        var (soon, late, now) = (TimeSpan.FromHours(1), TimeSpan.FromHours(2), _app.Time.GetUtcNow());
+        var soon = TimeSpan.FromHours(1);
+        var late = TimeSpan.FromHours(2);
+        var now = _app.Time.GetUtcNow();
         await Cache.SetAsync(
             "a", [1], new() { AbsoluteExpiration = now + soon, AbsoluteExpirationRelativeToNow = late });
         await Cache.SetAsync(

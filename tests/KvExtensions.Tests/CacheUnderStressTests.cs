@@ -11,7 +11,8 @@ public sealed class CacheUnderStressTests(SharedRing ring)
         const int Calls = 500;
         using var app = new Application(ring.Configure, all => all.AddKvDistributedCache(SharedRing.NewPrefix()));
         await app.Cache.SetStringAsync("k", "v");
-        var (started, allHaveStarted) = (0, new TaskCompletionSource());
+        var started = 0;
+        var allHaveStarted = new TaskCompletionSource();
         app.Wire.Always = async (_, send) =>
         {
             await allHaveStarted.Task;

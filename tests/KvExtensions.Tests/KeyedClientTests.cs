@@ -8,7 +8,8 @@ public sealed class KeyedClientTests(SharedRing ring)
     [Fact]
     public async Task Cache_keys_and_health_check_can_use_a_keyed_client()
     {
-        var (services, prefix) = (new ServiceCollection(), SharedRing.NewPrefix());
+        var services = new ServiceCollection();
+        var prefix = SharedRing.NewPrefix();
         services.AddKeyedKvClient("second", ring.Configure);
         services.AddKvDistributedCache(options => (options.ClientKey, options.Prefix) = ("second", prefix));
         services.AddDataProtection().PersistKeysToKeyedKv("second", $"{prefix}keys");

@@ -95,7 +95,9 @@ public sealed class OutageTests
     {
         for (var round = 0; !_isOver; round++)
         {
-            var (writer, reader, key) = (shops[round % 2].Cache, shops[(round + 1) % 2].Cache, $"price/{round}");
+            var writer = shops[round % 2].Cache;
+            var reader = shops[(round + 1) % 2].Cache;
+            var key = $"price/{round}";
             await writer.SetAsync(key, round);
             Assert.Equal(round, await reader.GetOrCreateAsync(key, _ => new ValueTask<int>(-1), Shared));
             await reader.RemoveAsync(key);

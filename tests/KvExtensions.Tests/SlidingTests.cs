@@ -96,7 +96,8 @@ public sealed class SlidingTests : IDisposable
     [Fact]
     public async Task Sliding_stops_at_the_absolute_expiration()
     {
-        var (expiry, limit) = (TrackExpiry(), _app.Time.GetUtcNow() + Minutes(150));
+        var expiry = TrackExpiry();
+        var limit = _app.Time.GetUtcNow() + Minutes(150);
         await _app.Cache.SetAsync("k", [1], new() { SlidingExpiration = Minutes(100), AbsoluteExpiration = limit });
         foreach (var minutes in new[] { 60, 60, 29 })
         {
@@ -184,7 +185,8 @@ public sealed class SlidingTests : IDisposable
         DateTimeOffset expiry = default;
         _app.Wire.Always = async (request, send) =>
         {
-            var (answer, ttl) = (await send(), HttpUtility.ParseQueryString(request.RequestUri!.Query)["ttl"]);
+            var answer = await send();
+            var ttl = HttpUtility.ParseQueryString(request.RequestUri!.Query)["ttl"];
             if (answer.StatusCode is HttpStatusCode.Created or HttpStatusCode.NoContent)
                 expiry = _app.Time.GetUtcNow().AddMilliseconds(long.Parse(ttl!, CultureInfo.InvariantCulture));
             return answer;

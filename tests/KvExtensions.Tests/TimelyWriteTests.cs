@@ -76,7 +76,8 @@ public sealed class TimelyWriteTests : IDisposable
     [Fact]
     public async Task A_repeat_begins_where_the_window_of_the_lost_write_ends()
     {
-        var (lost, tags) = (_app.Wire.LoseNextWrite(), new List<string?>());
+        var lost = _app.Wire.LoseNextWrite();
+        var tags = new List<string?>();
         _app.Wire.Always = (request, send) =>
         {
             if (Interceptor.IsWrite(request))

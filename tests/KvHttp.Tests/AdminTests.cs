@@ -108,7 +108,8 @@ public sealed class AdminTests : IAsyncLifetime
     [InlineData("/v0/replicas?id=k")]
     public async Task A_node_that_stops_is_503_with_the_reason(string target)
     {
-        (_listener.Health.Ready, _listener.Health.Reason) = (false, "the node is stopping");
+        _listener.Health.Ready = false;
+        _listener.Health.Reason = "the node is stopping";
 
         var answer = await _listener.SendAsync("GET", target);
 

@@ -180,7 +180,8 @@ public sealed class BurstTests : IAsyncLifetime
     [InlineData(true, true, 201)]
     public async Task Late_answers_mean_overload_unless_they_are_of_one_key(bool isOneKey, bool isServed, int status)
     {
-        var (front, writes) = (_listener.Front, new List<Task<RawResponse>>());
+        var front = _listener.Front;
+        var writes = new List<Task<RawResponse>>();
         front.Answer = _ => null;
         while (writes.Count < 70)
         {

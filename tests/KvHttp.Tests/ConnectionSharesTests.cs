@@ -25,7 +25,8 @@ public sealed class ConnectionSharesTests : IDisposable
     [Fact]
     public void A_flood_replaces_its_own_idle_connection_but_not_that_of_a_small_client()
     {
-        var (modest, flood) = (Request("modest"), Requests("flood", Max - 1));
+        var modest = Request("modest");
+        var flood = Requests("flood", Max - 1);
         Idle([modest]);
         Assert.True(Request("flood").IsSpare);
 

@@ -47,8 +47,10 @@ internal sealed class Listener : IAsyncDisposable
         HttpSettings? settings = null, Func<NodeParts, NodeParts>? adapt = null, LogLevel level = LogLevel.Warning,
         Action<Routes>? mapMore = null)
     {
-        var (front, reporter) = (new ScriptedFront(), new ScriptedReporter());
-        var (health, log) = (new FakeHealth(), new RecordingLog(level));
+        var front = new ScriptedFront();
+        var reporter = new ScriptedReporter();
+        var health = new FakeHealth();
+        var log = new RecordingLog(level);
         settings ??= Settings;
         var node = new NodeParts
         {

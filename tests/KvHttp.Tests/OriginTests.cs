@@ -64,7 +64,9 @@ public sealed class OriginTests
     public void Reads_HTTPS_and_HTTP_1_0_pass_under_any_name(string method, string scheme, string protocol)
     {
         var request = Write(Rebound, Page);
-        (request.Method, request.Scheme, request.Protocol) = (method, scheme, protocol);
+        request.Method = method;
+        request.Scheme = scheme;
+        request.Protocol = protocol;
 
         Assert.False(IsRefused(request));
     }

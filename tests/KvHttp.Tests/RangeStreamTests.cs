@@ -46,7 +46,8 @@ public sealed class RangeStreamTests
     [Fact]
     public async Task A_client_that_reads_nothing_for_too_long_is_cut_off()
     {
-        var (range, time) = (new ScriptedRange(Forever()), new FakeTimeProvider());
+        var range = new ScriptedRange(Forever());
+        var time = new FakeTimeProvider();
         await using var listener =
             await StartAsync(range, Listener.Settings with { TimeProvider = time, MinDataRate = 0 });
         using var client = await listener.ConnectAsync();
@@ -143,12 +144,17 @@ public sealed class RangeStreamTests
     /// <summary>Waits until requests for chunks stop, and returns their number.</summary>
     private static async Task<int> StandstillAsync(ScriptedRange range)
     {
-        var (before, since) = (-1, DateTime.UtcNow);
+        var before = -1;
+        var since = DateTime.UtcNow;
         await Eventually.Holds(
             () =>
             {
                 if (before != range.Asked)
-                    (before, since) = (range.Asked, DateTime.UtcNow);
+                {
+                    before = range.Asked;
+                    since = DateTime.UtcNow;
+                }
+
                 return DateTime.UtcNow - since > TimeSpan.FromMilliseconds(500);
             },
             "the range stalls");

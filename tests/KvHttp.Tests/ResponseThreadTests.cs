@@ -10,7 +10,8 @@ public sealed class ResponseThreadTests
     [Fact]
     public async Task A_thread_that_writes_a_response_does_not_get_the_pipelined_requests_behind_it()
     {
-        var (health, lent) = (new WatchedHealth(), 0);
+        var health = new WatchedHealth();
+        var lent = 0;
         await using var listener = await Listener.StartAsync(adapt: node => node with
         {
             Health = health,

@@ -107,7 +107,8 @@ internal sealed class ScriptedFront
             }
 
             // A test may replace the script as soon as it sees the request.
-            var (request, script) = ((ClientRequest)message, front.Answer);
+            var request = (ClientRequest)message;
+            var script = front.Answer;
             front.Askers.Enqueue(Sender);
             front.Requests.Enqueue(request);
             var answer = script(request);

@@ -24,7 +24,8 @@ public sealed class HiddenKeysTests
     [Fact]
     public void A_hidden_key_tells_what_it_is_of()
     {
-        var (image, slot) = (HiddenKeys.Image(View, Highest), HiddenKeys.Slot(0x0102));
+        var image = HiddenKeys.Image(View, Highest);
+        var slot = HiddenKeys.Slot(0x0102);
 
         Assert.Equal((View, Highest), (HiddenKeys.ViewOf(image), HiddenKeys.SubjectOf(image)));
         Assert.Equal(0x0102, HiddenKeys.NumberOf(slot));

@@ -68,7 +68,9 @@ public sealed class ClusterRangeSpecs(SharedRing ring)
         var expected = new List<(string, string)>();
         for (var i = 0; i < 60; i++)
         {
-            var (key, isNew, isDeleted) = ($"missed{i:D2}", i % 3 == 0, i % 3 == 1);
+            var key = $"missed{i:D2}";
+            var isNew = i % 3 == 0;
+            var isDeleted = i % 3 == 1;
             if (!isNew)
                 Assert.True((await client.Put(key, "first", "ack=3")).IsSuccess, $"{key} was not put");
             var missed = await (isDeleted ? client.Delete(key, FirstTwo) : client.Put(key, "last", FirstTwo));

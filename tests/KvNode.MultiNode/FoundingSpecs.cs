@@ -101,7 +101,9 @@ public sealed class FoundingSpecs : IAsyncLifetime
     public async Task A_joiner_gets_no_ring_until_the_missing_founder_is_removed_which_may_then_join_too()
     {
         _founders = Add(2);
-        var (first, missing, joiner) = (_founders[0], _founders[1], _cluster.Add());
+        var first = _founders[0];
+        var missing = _founders[1];
+        var joiner = _cluster.Add();
         using var pbm = new Pbm();
         await Start(first, [$"kv.ring.join=\"{first.Address}\"", .. pbm.Settings]);
         await Assert.ThrowsAsync<IOException>(
@@ -171,7 +173,8 @@ public sealed class FoundingSpecs : IAsyncLifetime
 
     private static async Task Restore(TestNode node, string name)
     {
-        var (defaults, backup) = (NodeSettings.Read(ConfigLayers.Reference), $"{node.DataFolder}.{name}");
+        var defaults = NodeSettings.Read(ConfigLayers.Reference);
+        var backup = $"{node.DataFolder}.{name}";
         var progress = new CopyProgress(NullLogger.Instance, TimeProvider.System, () => false);
         await node.Stop();
         new BackupRun(node.DataFolder, backup, defaults.Storage, progress).Take(DateTimeOffset.UtcNow);

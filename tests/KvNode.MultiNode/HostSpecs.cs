@@ -24,7 +24,8 @@ public sealed class HostSpecs : IAsyncLifetime
     {
         var node = Node("a");
         await node.Start([node.Address], $"kv.http.port={FreePorts.Next()}");
-        var (remote, http) = (int.Parse(node.Address.Split(':')[1]), node.Host.HttpPort);
+        var remote = int.Parse(node.Address.Split(':')[1]);
+        var http = node.Host.HttpPort;
         var ended = node.Host.WhenEnded;
 
         await node.Stop();

@@ -55,7 +55,9 @@ public sealed class IdentitySpecs : IAsyncLifetime
         await Second.Join(First);
         await Repairs.AreTheRing(First, Second);
         await First.Fill(Keys);
-        var (emptied, other, identity) = (_cluster[lost], _cluster[1 - lost], (await First.Ring()).Identity);
+        var emptied = _cluster[lost];
+        var other = _cluster[1 - lost];
+        var identity = (await First.Ring()).Identity;
         await Task.WhenAll(First.Stop(), Second.Stop());
         Directory.Delete(emptied.DataFolder, recursive: true);
         await emptied.Start([], Repairs.Quick);

@@ -67,7 +67,8 @@ public sealed class NameSpecs
     public async Task Nodes_join_through_a_balancer_that_also_leads_to_themselves_and_to_a_dead_node()
     {
         await using var cluster = await TestCluster.Start(1);
-        var (joiners, turn) = (new[] { cluster.Add(), cluster.Add() }, -1);
+        var joiners = new[] { cluster.Add(), cluster.Add() };
+        var turn = -1;
         int[] ports = [joiners[0].ListenPort, joiners[1].ListenPort, FreePorts.Next(), FreePorts.Next()];
         using var balancer = new TcpProxy(
             () => new(ports.Append(cluster[0].ListenPort).ElementAt(Interlocked.Increment(ref turn) % 5)));

@@ -78,7 +78,8 @@ public sealed class PartitionSpecs : IAsyncLifetime
 
     private async Task MinorityFails()
     {
-        var (write, read) = (Alone.Client.Put("k", "alone", "timeout=500"), Alone.Client.Get("k", "timeout=500"));
+        var write = Alone.Client.Put("k", "alone", "timeout=500");
+        var read = Alone.Client.Get("k", "timeout=500");
 
         foreach (var answer in new[] { await write, await read })
         {

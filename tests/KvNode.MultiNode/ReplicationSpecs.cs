@@ -34,7 +34,8 @@ public sealed class ReplicationSpecs(SharedRing ring)
     {
         for (var i = 0; i < 12; i++)
         {
-            var (key, copies) = ($"placed{i}", 1 + (i % 2));
+            var key = $"placed{i}";
+            var copies = 1 + (i % 2);
             Assert.Equal(201, (int?)(await _cluster[i % 3].Client.Put(key, "v", $"ack=1&from={copies}")).Status);
 
             await HoldAlike(key, copies);

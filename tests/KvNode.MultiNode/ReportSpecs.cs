@@ -36,7 +36,8 @@ public sealed class ReportSpecs(SharedRing ring)
     [Fact]
     public async Task Three_nodes_what_the_replicas_of_a_key_hold_is_told_and_not_mended()
     {
-        var (asked, replicas) = (ring.Cluster[0], ring.Cluster.ReplicasOf("told", 3));
+        var asked = ring.Cluster[0];
+        var replicas = ring.Cluster.ReplicasOf("told", 3);
         Assert.True((await asked.Client.Put("told", "old", "ack=3&from=3")).IsSuccess);
         Assert.True((await asked.Client.Put("told", "newer", "ack=2&from=2")).IsSuccess);
 

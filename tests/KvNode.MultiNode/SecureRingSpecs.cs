@@ -86,7 +86,8 @@ public sealed class SecureRingSpecs : IAsyncLifetime
         await Task.WhenAll(All.Select(i => Start(i, Secure(i))));
         await Task.WhenAll(All.Select(i => ClusterOf(i, members: 3)));
         var cluster = await ClusterOf(0, members: 3);
-        var (old, next) = (_folders[0].Authority, new TestAuthority());
+        var old = _folders[0].Authority;
+        var next = new TestAuthority();
         using var done = new CancellationTokenSource();
         var loads = All.Select(i => Load(i, done.Token)).ToList();
 

@@ -84,7 +84,8 @@ public sealed class ZonedRingSpecs : IAsyncLifetime
 
     private static void BackUpAndRestore(TestNode node)
     {
-        var (settings, backup) = (NodeSettings.Read(ConfigLayers.Reference), $"{node.DataFolder}.backup");
+        var settings = NodeSettings.Read(ConfigLayers.Reference);
+        var backup = $"{node.DataFolder}.backup";
         var progress = new CopyProgress(NullLogger.Instance, TimeProvider.System, () => false);
         new BackupRun(node.DataFolder, backup, settings.Storage, progress).Take(DateTimeOffset.UtcNow);
         node.Empty();

@@ -14,7 +14,8 @@ internal sealed class Client : IDisposable
     {
         var handler = new SocketsHttpHandler { UseProxy = false };
         _http = new HttpClient(handler) { BaseAddress = url, Timeout = Programs.Patience };
-        (Url, _stop) = (url, programs.Stop);
+        Url = url;
+        _stop = programs.Stop;
         if (credentials is null)
             return;
         var trust = new X509ChainPolicy

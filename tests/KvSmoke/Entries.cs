@@ -39,7 +39,8 @@ internal sealed class Entries
     /// <summary>Leaves some entries in the state's files, and later changes to them only in the journal.</summary>
     public async Task WriteEveryKind(Node node)
     {
-        var (http, random) = (node.Http, new Random(0));
+        var http = node.Http;
+        var random = new Random(0);
         await Put(http, "empty", []);
         await Put(http, "all bytes", AllBytes);
         foreach (var key in Words.Concat(["replaced", "deleted before the flush", "deleted after the flush"]))
@@ -105,7 +106,8 @@ internal sealed class Entries
         foreach (var (key, value) in _unanswered.Where(write => keys.Contains(write.Key)))
             _values[key] = value;
         _unanswered = [];
-        var (missing, extra) = (_values.Keys.Except(keys).ToList(), keys.Except(_values.Keys).ToList());
+        var missing = _values.Keys.Except(keys).ToList();
+        var extra = keys.Except(_values.Keys).ToList();
         if (missing.Count + extra.Count > 0)
             throw new SmokeFailure($"{_values.Count} keys", $"{Some(missing)} missing, {Some(extra)} unexpected");
         foreach (var (key, value) in _values)

@@ -16,7 +16,8 @@ internal sealed class KeyBrowser : IAsyncDisposable
 
     public KeyBrowser(WatchedPage open, HttpClient other)
     {
-        (_open, Other) = (open, other);
+        _open = open;
+        Other = other;
         Page.Dialog += async (_, dialog) => await (Confirms ? dialog.AcceptAsync() : dialog.DismissAsync());
     }
 

@@ -13,7 +13,8 @@ public sealed class AccessTests
     {
         await using var node = new SecuredNode();
         using var other = new TestSecureFolder();
-        var (admin, most) = (node.Folder.AdminKey, node.Folder.AddKey("most", "monitor = true, write = [\"\"]"));
+        var admin = node.Folder.AdminKey;
+        var most = node.Folder.AddKey("most", "monitor = true, write = [\"\"]");
         await node.StartAsync();
 
         Says(0, "hi", await node.RunAsync(admin, "text echo hi"));
@@ -63,7 +64,8 @@ public sealed class AccessTests
     public async Task Only_the_commands_of_revoked_and_demoted_keys_end()
     {
         await using var node = new SecuredNode();
-        var (folder, limit) = (node.Folder, TimeSpan.FromSeconds(30));
+        var folder = node.Folder;
+        var limit = TimeSpan.FromSeconds(30);
         var (gone, demoted) = (folder.AddKey("gone", "admin = true"), folder.AddKey("demoted", "admin = yes"));
         await node.StartAsync();
         var (first, second) = (node.RunAsync(gone, "text count"), node.RunAsync(demoted, "text count"));

@@ -84,7 +84,8 @@ public sealed class RoleTests
     {
         NodeErrors.Expect(3004);
         await using var node = new SecuredNode();
-        var (folder, now) = (node.Folder, DateTimeOffset.UtcNow);
+        var folder = node.Folder;
+        var now = DateTimeOffset.UtcNow;
         await node.StartWholeAsync();
 
         var key = folder.AddKey("watcher", "monitor = true");

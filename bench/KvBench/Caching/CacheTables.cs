@@ -9,7 +9,8 @@ internal static class CacheTables
             "call", "calls/s", "p50 ms", "p99 ms", "client's us", "servers' us", "requests a call", "errors");
         foreach (var load in loads)
         {
-            var (tally, total) = (load.Tally, load.Tally.Total);
+            var tally = load.Tally;
+            var total = load.Tally.Total;
             table.AddRow(
                 load.Name, $"{total.Rate:N0}", $"{tally.Latency(50):F1}", $"{tally.Latency(99):F1}",
                 $"{total.GeneratorTime:N0}", $"{total.ServerTime:N0}", $"{load.RequestsPerCall:F2}", tally.Failed);

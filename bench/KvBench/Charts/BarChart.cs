@@ -17,7 +17,8 @@ internal static class BarChart
     /// <param name="sides">The names of a row's bars.</param>
     public static string Draw(string title, IReadOnlyList<string> sides, IReadOnlyList<Bars> all)
     {
-        var (groups, rowHeight) = (all.ToLookup(row => row.Heading), sides.Count * BarPitch + RowGap);
+        var groups = all.ToLookup(row => row.Heading);
+        var rowHeight = sides.Count * BarPitch + RowGap;
         var height = LegendHeight + groups.Count * HeadingHeight + all.Count * rowHeight;
         var chart = Svg.Image(title, height);
         chart.Add(Legend(sides));

@@ -50,7 +50,8 @@ internal sealed class ReplyHeaders
     private static int ReadInteger(ref ReadOnlySpan<byte> block, int bits)
     {
         var prefix = (1 << bits) - 1;
-        var (number, length) = (block[0] & prefix, 1);
+        var number = block[0] & prefix;
+        var length = 1;
         for (var goesOn = number == prefix; goesOn; length++)
         {
             number += (block[length] & 0x7f) << (7 * (length - 1));

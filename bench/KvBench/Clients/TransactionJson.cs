@@ -35,7 +35,8 @@ internal static class TransactionJson
 
     private static string PutOf(Account account)
     {
-        var (value, version) = (Convert.ToBase64String(account.ToPut().Value.Span), $"{account.Version:x16}");
+        var value = Convert.ToBase64String(account.ToPut().Value.Span);
+        var version = $"{account.Version:x16}";
         return $$"""{"op":"put","key":"{{account.Key}}","value":"{{value}}","ifMatch":"{{version}}"}""";
     }
 

@@ -49,7 +49,8 @@ internal static class ComparisonCommand
         var etcd = options.Add(new Option<bool>("--etcd"), "measure etcd even if there are variants");
         return () =>
         {
-            var (usual, ours) = (new RingOptions { Nodes = nodes() }, build());
+            var usual = new RingOptions { Nodes = nodes() };
+            var ours = build();
             List<Ring> others =
                 [.. variants().Select(set => new NodeRing(set, usual with { Settings = set.Split(';') }, ours))];
             if (baseline() is { } other)

@@ -31,7 +31,8 @@ internal sealed class ComparisonTables(ComparisonResult result)
     /// <summary>The ratio of the means. Its error pairs the samples of a round, which met the same machine.</summary>
     public static string Ratio(double[] ours, double[] theirs)
     {
-        var (ratio, rounds) = (ours.Sum() / theirs.Sum(), ours.Length);
+        var ratio = ours.Sum() / theirs.Sum();
+        var rounds = ours.Length;
         var squares = ours.Zip(theirs, (our, their) => Math.Pow(our - ratio * their, 2)).Sum();
         return rounds == 1
             ? $"{ratio:F2}"
@@ -45,7 +46,8 @@ internal sealed class ComparisonTables(ComparisonResult result)
 
     private static string[] Costs(LoadRun ours, LoadRun theirs)
     {
-        var (our, their) = (ours.Each(turn => turn.ServerTime), theirs.Each(turn => turn.ServerTime));
+        var our = ours.Each(turn => turn.ServerTime);
+        var their = theirs.Each(turn => turn.ServerTime);
         return
         [
             $"{Short(our.Average())} / {Short(their.Average())}", Ratio(our, their),

@@ -33,7 +33,9 @@ internal sealed record Fault(bool Hangs, bool HitsLeader)
             .. Enumerable.Range(0, ring.Size).Select(server =>
                 new ImpatientClient(ring, server, fallback: server == victim ? (victim + 1) % ring.Size : server)),
         ];
-        var (end, others, own) = (Strike(ring, victim, clients), new Tally(), new Tally());
+        var end = Strike(ring, victim, clients);
+        var others = new Tally();
+        var own = new Tally();
         await Task.WhenAll(
             puts.Over(clients.Except([clients[victim]]), seed: 0).Run(end, others),
             puts.Over([clients[victim]], seed: 1).Run(end, own));

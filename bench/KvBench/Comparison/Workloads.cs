@@ -10,7 +10,8 @@ internal static class Workloads
     public static OrderedDictionary<string, Workload> ByName(int keys)
     {
         var (small, records) = (new DataSet(keys), new DataSet(keys, 1_000, "user"));
-        var (own, large) = (small with { Prefix = "own" }, new DataSet(1_000, 100_000, "large"));
+        var own = small with { Prefix = "own" };
+        var large = new DataSet(1_000, 100_000, "large");
         return new()
         {
             ["put"] = small.Puts,

@@ -123,7 +123,8 @@ internal sealed class GrowthBenchmark(
         await EndWatch(Victim);
         await Task.Delay(LeadIn, end);
         ReadLogs(Named("before the kill"));
-        var (others, killed) = (ring.Members.Count - 1, DateTimeOffset.UtcNow);
+        var others = ring.Members.Count - 1;
+        var killed = DateTimeOffset.UtcNow;
         _isVictimDead = true;
         await Victim.Kill();
         while (Delays().Count < others && DateTimeOffset.UtcNow - killed < NoticeLimit)

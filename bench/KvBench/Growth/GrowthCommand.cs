@@ -14,11 +14,13 @@ internal static class GrowthCommand
         var window = options.Seconds(10, description: "length of each measurement");
         var puts = options.Number("--puts", "PUTs a second, while they are measured", 20);
         var pages = options.Number("--pages", "pages a second, while they are measured", 2);
-        var (build, settings) = (options.Build(), options.Settings());
+        var build = options.Build();
+        var settings = options.Settings();
         var chart = options.Add(new Option<string>("--chart"), "also draw the chart in this SVG file");
         return options.Runs(async () =>
         {
-            var (report, plan) = (new Report("growth"), new GrowthPlan(window(), puts(), pages()));
+            var report = new Report("growth");
+            var plan = new GrowthPlan(window(), puts(), pages());
             var figures = new GrowthFigures(report, sizes());
             report.Note(
                 "The nodes count no messages, so these are TCP packets with data between nodes; one may carry several "

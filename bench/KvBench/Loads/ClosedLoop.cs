@@ -24,7 +24,8 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
     /// <exception cref="TimeoutException">The store has stopped answering.</exception>
     public async Task Run(Task end, Tally tally)
     {
-        var (clock, before) = (Stopwatch.StartNew(), Environment.CpuUsage.TotalTime);
+        var clock = Stopwatch.StartNew();
+        var before = Environment.CpuUsage.TotalTime;
         var calling = Task.WhenAll(callers.Select((call, caller) => Repeat(caller, call, end, tally)));
         await end;
         await calling.WaitAsync(Timeout);
@@ -35,7 +36,8 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
 
     private static async Task Repeat(int caller, Func<ValueTask<Answer>> call, Task end, Tally tally)
     {
-        var (lastSuccess, inTime) = (Stopwatch.GetTimestamp(), 0);
+        var lastSuccess = Stopwatch.GetTimestamp();
+        var inTime = 0;
         while (!end.IsCompleted)
         {
             var sent = Stopwatch.GetTimestamp();

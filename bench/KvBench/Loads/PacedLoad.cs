@@ -69,7 +69,8 @@ internal sealed class PacedLoad(IEnumerable<IEnumerable<IStoreClient>> clients, 
 
     private Timeline Pace(double rate, Task end)
     {
-        var (start, done) = (_clock.Elapsed, new ConcurrentQueue<Exchange>());
+        var start = _clock.Elapsed;
+        var done = new ConcurrentQueue<Exchange>();
         for (var sent = 0; !end.IsCompleted; Thread.Sleep(1))
         {
             for (var due = (_clock.Elapsed - start).TotalSeconds * rate; sent < due; sent++)

@@ -43,7 +43,8 @@ internal sealed partial class RefillBenchmark(DataSet data, double rate, string[
     private static async Task<Refilled> Refill(NodeRing ring)
     {
         await ring.Wipe(2);
-        var (node, clock) = (ring.Nodes[2], Stopwatch.StartNew());
+        var node = ring.Nodes[2];
+        var clock = Stopwatch.StartNew();
         ring.Cluster.Launch(node);
         await Eventually.Holds(() => node.Process.Output.Contains("Listening on"), "the emptied node listening");
         using var http = new HttpClient { BaseAddress = node.Url };

@@ -29,7 +29,8 @@ internal static class RepairBenchmark
 
         async Task Round(string name)
         {
-            var (sent, used) = (LoopbackBytes(), ring.Processes.Select(node => node.Processor).ToList());
+            var sent = LoopbackBytes();
+            var used = ring.Processes.Select(node => node.Processor).ToList();
             var said = await ring.Command("repair");
             var processor = ring.Processes.Zip(used, (node, before) => node.Processor - before).Max();
             table.AddRow(name, (LoopbackBytes() - sent) / 1000, $"{processor.TotalSeconds:F2}", said);

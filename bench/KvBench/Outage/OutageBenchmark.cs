@@ -35,7 +35,8 @@ internal sealed class OutageBenchmark(Workload puts, TimeSpan length)
     /// <summary>If it takes too long, the table shows the hints that are left.</summary>
     private async Task Delivery(NodeRing ring)
     {
-        var (clock, limit) = (Stopwatch.StartNew(), 4 * length + TimeSpan.FromMinutes(1));
+        var clock = Stopwatch.StartNew();
+        var limit = 4 * length + TimeSpan.FromMinutes(1);
         while (await Hints(ring) > 0 && clock.Elapsed < limit)
             await Task.Delay(TimeSpan.FromMilliseconds(250));
     }

@@ -57,11 +57,15 @@ internal sealed class SickBenchmark(double rate)
     private async Task<object[]> Measure(NodeRing ring, Func<Node, Task, Task> suffer)
     {
         using var load = new PacedLoad(servers: 2, ring.Connect, DataSet.Usual.Mix("steady", puts: 0.5));
-        var (before, memoryBefore) = (await load.Run(rate, Healthy), Memory(ring));
-        var (sick, memory) = (await load.Run(rate, suffer(ring.Nodes[2], Task.Delay(Sick))), Memory(ring));
-        var (recovering, clock) = (load.Run(rate, Healthy), Stopwatch.StartNew());
+        var before = await load.Run(rate, Healthy);
+        var memoryBefore = Memory(ring);
+        var sick = await load.Run(rate, suffer(ring.Nodes[2], Task.Delay(Sick)));
+        var memory = Memory(ring);
+        var recovering = load.Run(rate, Healthy);
+        var clock = Stopwatch.StartNew();
         await ring.WaitUntilWhole();
-        var (used, after) = (clock.ElapsedMilliseconds, await recovering);
+        var used = clock.ElapsedMilliseconds;
+        var after = await recovering;
         await load.Finish();
         return
         [

@@ -141,7 +141,8 @@ internal sealed class LoggedRing(IReadOnlyList<Node> nodes, IEnumerable<string> 
     /// <returns>Whether it had to ask more than once.</returns>
     private async Task<bool> Until(Node node, string path, Func<string, string?> objection, CancellationToken end)
     {
-        var (silence, hasWaited) = (Stopwatch.StartNew(), false);
+        var silence = Stopwatch.StartNew();
+        var hasWaited = false;
         while (await Ask(node, path, objection) is { } reason)
         {
             if (!node.IsRunning)

@@ -54,7 +54,8 @@ internal sealed class RateChart(IReadOnlyList<RateRun> runs)
 
     private IEnumerable<XElement> Series(List<RateRun> series, int side, Func<int, int> xOf)
     {
-        var (colour, shift) = (Svg.ColourOf(side), 12 * side - 6 * (_rings.Count - 1));
+        var colour = Svg.ColourOf(side);
+        var shift = 12 * side - 6 * (_rings.Count - 1);
         foreach (var run in series.Where(run => !run.IsHeld))
             yield return Stroke($"M{xOf(run.Rate) + shift} {CrossY}m-4 -4l8 8m0 -8l-8 8", colour);
         foreach (var (percentile, dashes) in Curves)

@@ -10,7 +10,8 @@ internal static class RateCommand
         var options = new CommandOptions(
             new Command("rates", "p50 and p99 of GET and PUT at rising constant rates, beside etcd's"));
         var rates = options.Numbers("--rates", "requests a second", [500, 1_000, 2_000, 4_000, 8_000, 16_000]);
-        var (turn, rounds) = (options.Seconds(3), options.Rounds(4));
+        var turn = options.Seconds(3);
+        var rounds = options.Rounds(4);
         var warmUp = options.WarmUpLimit();
         var newRings = ComparisonCommand.Rings(options);
         var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");

@@ -27,7 +27,10 @@ internal sealed class NodeRing : Ring
         Cluster = new Cluster(options);
         _neighbourKey = Cluster.Secure?.AddKey("neighbour", "admin = true");
         foreach (var node in Nodes)
-            (node.Binary, node.UsesDefaults) = (build, true);
+        {
+            node.Binary = build;
+            node.UsesDefaults = true;
+        }
     }
 
     public Cluster Cluster { get; }

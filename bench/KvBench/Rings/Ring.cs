@@ -102,7 +102,9 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <returns>The CPU time that it took.</returns>
     public async Task<TimeSpan> Settle()
     {
-        var (before, used, clock) = (Processor, TimeSpan.Zero, Stopwatch.StartNew());
+        var before = Processor;
+        var used = TimeSpan.Zero;
+        var clock = Stopwatch.StartNew();
         while (clock.Elapsed < SettlingLimit && await ShareOfCore(Sample) >= QuietShare * size)
             used = Processor - before;
         return used;
@@ -111,7 +113,8 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <summary>How much of one core all servers use from now on, for this long.</summary>
     public async Task<double> ShareOfCore(TimeSpan length)
     {
-        var (before, clock) = (Processor, Stopwatch.StartNew());
+        var before = Processor;
+        var clock = Stopwatch.StartNew();
         await Task.Delay(length);
         return (Processor - before) / clock.Elapsed;
     }

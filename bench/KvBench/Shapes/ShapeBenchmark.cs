@@ -52,7 +52,8 @@ internal sealed class ShapeBenchmark(TimeSpan turn, int rounds)
             await ring.Measure(load, turn, subject);
         }
 
-        var (usual, total) = (reference.Total, subject.Total);
+        var usual = reference.Total;
+        var total = subject.Total;
         _table.AddRow(
             load.Title, ring.Size, load.Data?.ValueSize is > 0 and var size ? $"{size:N0}" : "6 to 9", load.Callers,
             $"{total.SustainedRate:N0}", $"{total.SustainedRate / usual.SustainedRate:F2}", $"{total.ServerTime:N0}",

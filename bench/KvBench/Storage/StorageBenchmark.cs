@@ -70,7 +70,8 @@ internal sealed class StorageBenchmark(int nodes, int connections, TimeSpan turn
             await ring.Measure(load with { Callers = connections }, turn, tally);
         }
 
-        var (best, rate) = (cached.Total.SustainedRate, tally.Total.SustainedRate);
+        var best = cached.Total.SustainedRate;
+        var rate = tally.Total.SustainedRate;
         _speeds.AddRow(
             $"{load.Data?.Count:N0}", load.Title, $"{best:N0}", $"{rate:N0}", $"{rate / best:F2}",
             $"{cached.Total.ServerTime:F0}", $"{tally.Total.ServerTime:F0}", $"{tally.Latency(50):F1}",
@@ -80,7 +81,9 @@ internal sealed class StorageBenchmark(int nodes, int connections, TimeSpan turn
     /// <summary>The files are measured after a stop, which flushes the memory to them.</summary>
     private async Task Restart(NodeRing ring, DataSet data)
     {
-        var (node, memory, live) = (ring.Nodes[0], ring.Mebibytes, data.LiveBytes() / 1e6);
+        var node = ring.Nodes[0];
+        var memory = ring.Mebibytes;
+        var live = data.LiveBytes() / 1e6;
         await node.Stop();
         var disk = new DirectoryInfo(node.DataFolder).EnumerateFiles("*", SearchOption.AllDirectories)
             .Sum(file => file.Length) / 1e6;

@@ -39,7 +39,8 @@ internal sealed record Bank(
     public async Task Audit(Ring ring)
     {
         var accounts = (await Insist(ring, new ReadAccounts([.. Keys]))).Accounts;
-        var (sum, expected) = (accounts.Sum(account => account.Balance), Accounts * OpeningBalance);
+        var sum = accounts.Sum(account => account.Balance);
+        var expected = Accounts * OpeningBalance;
         if (sum != expected)
             throw new InvalidOperationException($"{ring.Name}'s {Name} accounts total {sum:N0}, not {expected:N0}");
         if (accounts.All(account => account.Balance == OpeningBalance))
@@ -70,7 +71,9 @@ internal sealed record Bank(
     private Request Draw(int caller, Random random)
     {
         var (from, to) = Choose(caller, random);
-        var (payer, payee, amount) = (KeyOf(from), KeyOf(to), random.Next(1, 100));
+        var payer = KeyOf(from);
+        var payee = KeyOf(to);
+        var amount = random.Next(1, 100);
         return Adds ? new AddToAccounts(payer, payee, amount) : new Transfer(payer, payee, amount);
     }
 

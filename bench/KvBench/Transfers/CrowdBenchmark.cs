@@ -79,8 +79,10 @@ internal sealed class CrowdBenchmark(NodeRing ring, ComparisonOptions options)
     /// <summary>It neither has a lead-in nor finishes its transfers: each would wait for all of 200 callers.</summary>
     private async Task Turn(Side side)
     {
-        var (run, tally) = (side.Run, side.Run.Tally);
-        var (before, end) = (tally.SuccessesOfCallers.Sum(), Task.Delay(side.Length));
+        var run = side.Run;
+        var tally = side.Run.Tally;
+        var before = tally.SuccessesOfCallers.Sum();
+        var end = Task.Delay(side.Length);
         var load = run.Load with
         {
             Next = (caller, random) => (Transfer)run.Load.Next(caller, random) with { Until = end },

@@ -15,7 +15,8 @@ internal static class TransferCommand
             new Option<string[]>("--only") { AllowMultipleArgumentsPerToken = true }
                 .AcceptOnlyFromAmong([.. UsualParts, Bank.Lone.Name]),
             "measure these parts; 'lone', one caller's transfers, PUTs and GETs, runs only if it is named");
-        var (turn, rounds) = (options.Seconds(3), options.Rounds(3));
+        var turn = options.Seconds(3);
+        var rounds = options.Rounds(3);
         var warmUp = options.WarmUpLimit();
         var newRings = ComparisonCommand.Rings(options);
         return options.Runs(() =>

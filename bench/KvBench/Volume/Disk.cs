@@ -25,7 +25,8 @@ internal static class Disk
         var clock = Stopwatch.StartNew();
         while (true)
         {
-            var (since, before) = (clock.Elapsed, WrittenBy(nodes));
+            var since = clock.Elapsed;
+            var before = WrittenBy(nodes);
             await Task.Delay(Sample, end);
             if (WrittenBy(nodes) - before < QuietRate * Sample.TotalSeconds)
                 return since;

@@ -15,7 +15,8 @@ internal sealed class Filling(LoggedRing ring, Stock stock, string folder, Repor
     /// <param name="limit">After this long it makes do with the entries that it has written.</param>
     public async Task Run(long target, TimeSpan limit, CancellationToken end)
     {
-        var (clock, first) = (Stopwatch.StartNew(), stock.Count);
+        var clock = Stopwatch.StartNew();
+        var first = stock.Count;
         for (var tenth = 1; tenth <= 10 && clock.Elapsed < limit; tenth++)
         {
             if (target * tenth / 10 > stock.Count)
@@ -42,7 +43,8 @@ internal sealed class Filling(LoggedRing ring, Stock stock, string folder, Repor
             while (hasTime() && Interlocked.Increment(ref next) - 1 is var number && number < until)
                 await Store(client, stock.PutOf(number), tally, end);
         }));
-        var (seconds, written) = (clock.Elapsed.TotalSeconds, Math.Min(next, until) - stock.Count);
+        var seconds = clock.Elapsed.TotalSeconds;
+        var written = Math.Min(next, until) - stock.Count;
         stock.Count += written;
         stock.Save(folder);
         report.Set("filling", row, "s", $"{seconds:F0}");

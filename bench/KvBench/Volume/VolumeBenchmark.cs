@@ -51,7 +51,8 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
 
     private async Task Fill(CancellationToken end)
     {
-        var (first, written) = (stock.Count, Disk.WrittenBy(ring.Members));
+        var first = stock.Count;
+        var written = Disk.WrittenBy(ring.Members);
         await new Filling(ring, stock, plan.Folder, report).Run(plan.Entries, plan.Limit, end);
         Set("fill: entries; GB of keys and values", $"{stock.Count:N0}; {stock.Count * stock.EntrySize / 1e9:F2}");
         Set("fill: s of compactions afterwards", await Disk.UntilQuiet(ring.Members, end));
@@ -92,7 +93,8 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
         var place = Directory.CreateDirectory(Path.Combine(plan.Folder, "snapshot")).FullName;
         try
         {
-            var (urls, clock) = (string.Join(',', ring.Founders.Select(node => node.Url)), Stopwatch.StartNew());
+            var urls = string.Join(',', ring.Founders.Select(node => node.Url));
+            var clock = Stopwatch.StartNew();
             await Execute(
                 [ring.Spare.Binary, "snapshot", "save", place, "--prefix", plan.SnapshotPrefix, "--url", urls], end);
             Set($"snapshot of {plan.SnapshotPrefix}: s to save it and read it back", clock.Elapsed);
@@ -107,7 +109,8 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
     private async Task Join(CancellationToken end)
     {
         await Disk.UntilQuiet(ring.Members, end);
-        var (before, clock) = (ring.Founders.Select(node => Disk.WrittenBy([node])).ToList(), Stopwatch.StartNew());
+        var before = ring.Founders.Select(node => Disk.WrittenBy([node])).ToList();
+        var clock = Stopwatch.StartNew();
         try
         {
             Set("join: s until the node is ready", await TimeStart(ring.Spare, joins: true, end));

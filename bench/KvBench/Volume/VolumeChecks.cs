@@ -44,7 +44,8 @@ internal sealed class VolumeChecks(LoggedRing ring, NodeLogs logs, Stock stock, 
 
     private async Task Sample(string phase, string column, string query, CancellationToken end)
     {
-        var (tally, nodes) = (new Tally(), ring.Members.Where(node => node.IsRunning).ToList());
+        var tally = new Tally();
+        var nodes = ring.Members.Where(node => node.IsRunning).ToList();
         await Task.WhenAll(nodes.Select(async node =>
         {
             using var client = LoggedRing.ClientOf(node, query);

@@ -35,8 +35,10 @@ internal static class VolumeCommand
         return options.Runs(async () =>
         {
             using var temporary = new TestFolder();
-            var (report, folder) = (new Report("volume"), data()?.FullName ?? temporary.Path);
-            var (stock, logs) = (StockOf(folder, size()), new NodeLogs(report, prefix: ""));
+            var report = new Report("volume");
+            var folder = data()?.FullName ?? temporary.Path;
+            var stock = StockOf(folder, size());
+            var logs = new NodeLogs(report, prefix: "");
             string[] settings = [.. given().Concat(Unthrottled).DistinctBy(setting => setting.Split('=')[0])];
             report.Note($"Values have {stock.ValueSize:N0} bytes. Nodes run with `{string.Join("`, `", settings)}`.");
             var entries = Fitting(megabytes() * 1_000_000L, folder, report) / stock.EntrySize;

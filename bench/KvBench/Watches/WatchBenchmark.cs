@@ -59,7 +59,8 @@ internal sealed class WatchBenchmark(TimeSpan window, int writes, int idle)
 
     private async Task TimeWrites(HttpClient writing, HttpClient watching, WatchKind kind, int beside)
     {
-        var (key, times) = ($"timed/{Guid.NewGuid()}", new List<double>());
+        var key = $"timed/{Guid.NewGuid()}";
+        var times = new List<double>();
         await using var watcher = new Watcher(watching, kind, key);
         await watcher.Opened();
         while (times.Count < writes)
@@ -79,7 +80,8 @@ internal sealed class WatchBenchmark(TimeSpan window, int writes, int idle)
     private async Task<(double Percent, double Megabytes)[]> UsageOf(IEnumerable<ChildProcess> nodes)
     {
         await Task.Delay(Settling);
-        var (before, clock) = (nodes.Select(node => node.Processor).ToList(), Stopwatch.StartNew());
+        var before = nodes.Select(node => node.Processor).ToList();
+        var clock = Stopwatch.StartNew();
         await Task.Delay(window);
         return [.. nodes.Zip(before, (node, was) => (100 * (node.Processor - was) / clock.Elapsed, node.Memory / 1e6))];
     }

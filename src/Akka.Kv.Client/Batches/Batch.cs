@@ -45,14 +45,16 @@ internal sealed class Batch(Ring ring, string quorum)
 
     private static IEnumerable<List<BatchSlot>> ChunksOf(List<BatchSlot> wave)
     {
-        var (chunk, size) = (new List<BatchSlot>(), 0L);
+        var chunk = new List<BatchSlot>();
+        var size = 0L;
         foreach (var slot in wave)
         {
             var more = BatchFormat.SizeOf(slot.Operation);
             if (chunk.Count == MaxOperations || (chunk.Count > 0 && size + more > MaxSize))
             {
                 yield return chunk;
-                (chunk, size) = ([], 0);
+                chunk = [];
+                size = 0;
             }
 
             chunk.Add(slot);

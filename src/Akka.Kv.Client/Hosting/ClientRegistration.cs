@@ -44,7 +44,8 @@ internal sealed class ClientRegistration(string? key, Action<KvClientOptions, IS
 
     private KvClient Create(IServiceProvider provider)
     {
-        var (factory, name) = (provider.GetRequiredService<IHttpClientFactory>(), HttpName);
+        var factory = provider.GetRequiredService<IHttpClientFactory>();
+        var name = HttpName;
         return new(OptionsIn(provider), () => factory.CreateClient(name));
     }
 

@@ -22,7 +22,9 @@ internal sealed class Contender : IAsyncDisposable
     /// <param name="waits">False for a single try, whose position in line passes to the client's next one.</param>
     public Contender(Ring ring, string key, KvLeaseOptions? options, bool waits)
     {
-        (_ring, _options, _waits) = (ring, (options ?? new()).Checked(), waits);
+        _ring = ring;
+        _options = (options ?? new()).Checked();
+        _waits = waits;
         _record = new(_ring, Utf8.CheckKey(key), _options);
         _lookout = new(_ring, key);
         _cleanup = new(_ring, _record, _lookout);

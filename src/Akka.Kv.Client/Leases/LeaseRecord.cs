@@ -108,7 +108,8 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         for (var hasQueued = !isRenewal; ; hasQueued = false)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            var (startedAt, strays) = (ring.Clock.Now, _strays);
+            var startedAt = ring.Clock.Now;
+            var strays = _strays;
             var written = await WriteAsync(ring, Value, deadline, cutsWrite).ConfigureAwait(false);
             var took = ring.Clock.Now - startedAt;
             _latency = isRenewal ? Min(_latency, took) : took;
@@ -161,7 +162,12 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
         catch (KvOutcomeUnknownException)
         {
             if (_version is null)
-                (_strays, _straysUntil, _edition) = (_strays + 1, ring.Clock.Now + LongestDelay, _edition + 1);
+            {
+                _strays++;
+                _straysUntil = ring.Clock.Now + LongestDelay;
+                _edition++;
+            }
+
             await ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
             return null;
         }

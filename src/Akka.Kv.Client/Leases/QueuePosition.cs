@@ -60,7 +60,10 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
             if (_hasLeft || now < _keepsAt || !_note.IsCompleted)
                 return;
             if (_history is { Since: { } since, Entitlement: { } ttl })
-                (_note, _keepsAt) = (WriteAsync(since, ttl, _note), now + (WaitHistory.Beat / 2));
+            {
+                _note = WriteAsync(since, ttl, _note);
+                _keepsAt = now + (WaitHistory.Beat / 2);
+            }
         }
     }
 
@@ -69,7 +72,11 @@ internal sealed class QueuePosition(Ring ring, string key, string owner)
     {
         Task<KvVersion?> note;
         lock (_gate)
-            (note, _hasLeft) = (_note, true);
+        {
+            note = _note;
+            _hasLeft = true;
+        }
+
         if (await note.ConfigureAwait(false) is not { } version)
             return;
         try

@@ -13,7 +13,8 @@ internal sealed class Recent<TKey, TValue>(TimeSpan span) where TKey : notnull
         if (now - _turnedAt >= span)
         {
             _older = now - _turnedAt < 2 * span ? _newer : [];
-            (_newer, _turnedAt) = (new Dictionary<TKey, TValue>(), now);
+            _newer = new Dictionary<TKey, TValue>();
+            _turnedAt = now;
         }
 
         if (!_newer.TryGetValue(key, out var value))

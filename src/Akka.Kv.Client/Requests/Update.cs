@@ -35,7 +35,8 @@ internal sealed class Update(Ring ring, string key, Func<KvEntry?, byte[]?> chan
     private async Task<KvEntry?> TryPutAsync(
         KvEntry? current, byte[] value, DateTimeOffset? date, TimeSpan askedAt, CancellationToken cancellationToken)
     {
-        var (start, sentAt) = (ring.Clock.Now, ring.Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds());
+        var start = ring.Clock.Now;
+        var sentAt = ring.Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds();
         var kept = ttl is null ? current?.ExpiresAt?.ToUnixTimeMilliseconds() : null;
         // A node that ignores keepExpiry would store the value for ever without a ttl, or with one of 0.
         var life = kept is { } end

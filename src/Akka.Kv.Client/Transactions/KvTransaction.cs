@@ -23,8 +23,11 @@ public sealed class KvTransaction
 
     internal KvTransaction(
         Func<IEnumerable<KvOperation>, CancellationToken, Task<KvTransactionResult>> transact,
-        CancellationToken cancellationToken) =>
-        (_transact, _cancellationToken) = (transact, cancellationToken);
+        CancellationToken cancellationToken)
+    {
+        _transact = transact;
+        _cancellationToken = cancellationToken;
+    }
 
     /// <summary>Reads a key. Only the first read of a key that the function has not written needs a request.</summary>
     /// <returns>Null if it has no value. One that the function has put has the version 0, and no expiry.</returns>
@@ -47,7 +50,8 @@ public sealed class KvTransaction
         {
             ThrowIfOver();
             writes = _footprint.Ask(all);
-            (before, _lastRead) = (_lastRead, turn.Task);
+            before = _lastRead;
+            _lastRead = turn.Task;
         }
 
         try
@@ -98,7 +102,10 @@ public sealed class KvTransaction
         finally
         {
             lock (_lock)
-                (_hasEnded, isReading) = (true, !_lastRead.IsCompleted);
+            {
+                _hasEnded = true;
+                isReading = !_lastRead.IsCompleted;
+            }
         }
 
         if (_isStale)

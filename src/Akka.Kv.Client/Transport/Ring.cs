@@ -23,7 +23,8 @@ internal sealed class Ring : IDisposable
         ArgumentNullException.ThrowIfNull(options);
         if (options.Faults().ToList() is [_, ..] faults)
             throw new ArgumentException(string.Join(' ', faults));
-        (_options, _clients) = (options, clients);
+        _options = options;
+        _clients = clients;
         Timeouts = new(options.Timeout, options.AttemptTimeout, options.WatchIdleTimeout);
         Clock = new(options.TimeProvider);
         Log = log ?? options.LoggerFactory?.CreateLogger(PublicName) ?? NullLogger.Instance;

@@ -18,7 +18,8 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
     /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
     public async Task<View?> OpenAsync()
     {
-        var (end, unknown) = (ring.Clock.Now + retryTimeout, 0);
+        var end = ring.Clock.Now + retryTimeout;
+        var unknown = 0;
         for (var attempt = 1; ; attempt++)
         {
             var (id, failure) = await AskAsync().ConfigureAwait(false);

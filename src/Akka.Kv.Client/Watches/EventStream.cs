@@ -11,7 +11,8 @@ internal sealed class EventStream : IAsyncDisposable
 
     private EventStream(Node node, Stream body, CancellationToken cancellationToken)
     {
-        (_node, _cancellationToken) = (node, cancellationToken);
+        _node = node;
+        _cancellationToken = cancellationToken;
         _items = SseParser.Create(body, Parse).EnumerateAsync(cancellationToken).GetAsyncEnumerator(cancellationToken);
         End = new(FailureKind.NotApplied, $"{node} closed a watch.");
     }

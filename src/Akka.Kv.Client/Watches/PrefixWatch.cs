@@ -14,7 +14,8 @@ internal static class PrefixWatch
         {
             IsStream = true,
         };
-        var (isSynced, leaving) = (false, ring.Pin.Leaving);
+        var isSynced = false;
+        var leaving = ring.Pin.Leaving;
         while (true)
         {
             var answer = await reconnection.SendAsync(request, EventStream.Check, ended.Token).ConfigureAwait(false);

@@ -97,7 +97,8 @@ internal sealed partial class CacheWrites(
                 return true;
             if (CacheRecord.Parse(entry.Value) is not { } renewed || renewed.SetId != record.SetId)
                 return true;
-            (record, version) = (renewed, entry.Version);
+            record = renewed;
+            version = entry.Version;
         }
 
         return false;

@@ -90,7 +90,8 @@ internal sealed class KeyOrder
     {
         if (line.Running is not null || line.Reads > 0)
             return;
-        (line.Running, line.Waiting) = (line.Waiting, null);
+        line.Running = line.Waiting;
+        line.Waiting = null;
         if (line.Running is { } next)
             next.Turn.SetResult();
         else

@@ -41,7 +41,8 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
     /// <returns>False if the whole entry has to be sent.</returns>
     private async Task<bool> TryExtendAsync(string key, KvCondition unchanged, TimeSpan ttl)
     {
-        var (now, sentAt) = (clock.Now, clock.Elapsed);
+        var now = clock.Now;
+        var sentAt = clock.Elapsed;
         if (now < Volatile.Read(ref _putsUntil))
             return false;
         try
@@ -65,12 +66,14 @@ internal sealed partial class Renewals(IKvClient client, RingClock clock, ClockC
     private async Task WriteAsync(string key, KvEntry entry, CacheRecord record)
     {
         var now = clock.Now + (clock.SkewOf(record, entry) ?? 0);
-        var (renewed, unchanged) = (record.Lifetime.RenewedAt(now), KvCondition.Version(entry.Version));
+        var renewed = record.Lifetime.RenewedAt(now);
+        var unchanged = KvCondition.Version(entry.Version);
         var ttl = renewed.TtlAt(now);
         // The last renewal goes into the record: an estimate could fall short of the limit again and again.
         if (renewed.CanSlide && ttl is { } span && await TryExtendAsync(key, unchanged, span).ConfigureAwait(false))
             return;
-        var (bytes, sentAt) = ((record with { Lifetime = renewed }).ToBytes(), clock.Elapsed);
+        var bytes = (record with { Lifetime = renewed }).ToBytes();
+        var sentAt = clock.Elapsed;
         var result = await client.TryPutAsync(key, bytes, unchanged, ttl).ConfigureAwait(false);
         if (result is not { IsApplied: true, Version: { } version })
             return;

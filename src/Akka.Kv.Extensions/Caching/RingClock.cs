@@ -71,7 +71,8 @@ internal sealed class RingClock(TimeProvider application, TimeProvider machine)
     {
         if (entry.ExpiresAt?.ToUnixTimeMilliseconds() is not { } end)
             return recorded;
-        var (now, left) = (Now, recorded);
+        var now = Now;
+        var left = recorded;
         lock (_gate)
         {
             if (_renewal is var (at, lead) && now >= at && now - at <= window)

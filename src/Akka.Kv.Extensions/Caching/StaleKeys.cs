@@ -47,7 +47,11 @@ internal sealed class StaleKeys
     {
         _older.Remove(key);
         if (_recent.Count >= Generation)
-            (_older, _recent) = (_recent, new());
+        {
+            _older = _recent;
+            _recent = new();
+        }
+
         _recent[key] = writeId;
     }
 }

@@ -19,7 +19,8 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
             watch = new(source, _published, Publish);
-            (former, _watch) = (_watch, watch);
+            former = _watch;
+            _watch = watch;
         }
 
         former?.Dispose();
@@ -41,7 +42,12 @@ internal sealed class KvConfigurationProvider(KvConfigurationSource source) : Co
     {
         SettingsWatch? watch;
         lock (_gate)
-            (watch, _watch, _isDisposed) = (_watch, null, true);
+        {
+            watch = _watch;
+            _watch = null;
+            _isDisposed = true;
+        }
+
         watch?.Dispose();
     }
 

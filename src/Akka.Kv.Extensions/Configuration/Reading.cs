@@ -55,7 +55,8 @@ internal sealed class Reading
 
     private void AddRoot(KvEntry entry, Reading? last)
     {
-        var (key, text) = (entry.Key, JsonSettings.TextOf(entry.Value));
+        var key = entry.Key;
+        var text = JsonSettings.TextOf(entry.Value);
         if (!JsonSettings.IsFileName(key) && !MayBeDocument(text) && last?._documents.ContainsKey(key) != true)
             Faults.Add($"The key '{key}' is ignored: it has no name after the prefix, and holds no JSON object.");
         else if (AddDocument("", entry, last) is { } error)

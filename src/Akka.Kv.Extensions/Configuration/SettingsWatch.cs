@@ -90,7 +90,9 @@ internal sealed class SettingsWatch(
         foreach (var fault in reading.Faults.Except(_reportedFaults, StringComparer.Ordinal))
             source.Report(new(fault));
         ReportLoss(reading);
-        (_last, _reportedFaults, _reportedFailure) = (reading, reading.Faults, null);
+        _last = reading;
+        _reportedFaults = reading.Faults;
+        _reportedFailure = null;
         publish(this, reading);
         _first.TrySetResult(null);
     }

@@ -10,7 +10,8 @@ internal sealed class KvHealthCheck(IKvClient client, string probeKey) : IHealth
     public async Task<HealthCheckResult> CheckHealthAsync(
         HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var (reading, asking) = (TryReadAsync(cancellationToken), client.CheckNodesAsync(cancellationToken));
+        var reading = TryReadAsync(cancellationToken);
+        var asking = client.CheckNodesAsync(cancellationToken);
         await Task.WhenAll(reading, asking).ConfigureAwait(false);
         var nodes = await asking.ConfigureAwait(false);
         var data = nodes.ToDictionary(node => node.Node.AbsoluteUri, object (node) => node.Problem ?? "ready");

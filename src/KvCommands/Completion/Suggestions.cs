@@ -19,7 +19,8 @@ internal sealed record Suggestions(IReadOnlyList<string> Words, bool WantsFiles)
         if (allowsOptions && typed.Split('=', 2) is [var name, var value] && ValuedOption(parsed, name) is { } joined)
             return ValuesOf(joined, value);
 
-        var (command, given) = (parsed.CommandResult.Command, parsed.CommandResult.Tokens.Count);
+        var command = parsed.CommandResult.Command;
+        var given = parsed.CommandResult.Tokens.Count;
         if (allowsOptions && typed.StartsWith('-'))
             return Matching(NamesOf(command), typed, wantsFiles: false);
         var next = command.Arguments

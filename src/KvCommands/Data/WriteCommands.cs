@@ -97,7 +97,8 @@ internal static class WriteCommands
 
     private static async Task ExpireAsync(ParseResult parsed, KvClient client)
     {
-        var (key, text) = (Operands.CheckKey(parsed.GetRequiredValue(Key)), parsed.GetRequiredValue(NewTtl));
+        var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
+        var text = parsed.GetRequiredValue(NewTtl);
         TimeSpan? ttl = text.Trim() == Never ? null : Duration.Read("The duration", text, Duration.LongestTtl);
         var condition = ConditionOf(parsed);
         var result = await client.TryExpireAsync(key, ttl, condition);

@@ -23,7 +23,9 @@ internal sealed class PrefixDeleter(BulkCommand command, string prefix) : IProgr
 
     public async Task ListAsync()
     {
-        var (closed, asJson, count) = (ClosedPipe.WaitAsync(), AsJson, 0L);
+        var closed = ClosedPipe.WaitAsync();
+        var asJson = AsJson;
+        var count = 0L;
         using var output = new Output();
         using var leftOut = new LeftOutNodes(command.Client);
         await foreach (var entry in command.Client.ListKeysOfAllNodesAsync(prefix))

@@ -29,7 +29,9 @@ internal static class OperationInput
     private static KvOperation Operation(
         JsonMembers members, string key, KvCondition? condition, byte[]? value, TimeSpan? ttl)
     {
-        var (by, min, max) = (NumberIn(members, "by"), BoundIn(members, "min"), BoundIn(members, "max"));
+        var by = NumberIn(members, "by");
+        var min = BoundIn(members, "min");
+        var max = BoundIn(members, "max");
         return members.Text("op") switch
         {
             not ("check" or "get" or "put" or "delete" or "add") =>

@@ -14,8 +14,10 @@ internal static class TransactionText
     {
         if (result.FailedOperation is not { } index)
             return null;
-        var (operation, place) = (operations[index], $" of operations[{index}]");
-        var (key, condition) = (operation.Key, operation.Condition);
+        var operation = operations[index];
+        var place = $" of operations[{index}]";
+        var key = operation.Key;
+        var condition = operation.Condition;
         if (result.FoundCounter is { } counter)
         {
             var bound = operation.By < 0 ? $"min {operation.Min}" : $"max {operation.Max}";

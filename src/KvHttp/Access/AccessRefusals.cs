@@ -15,7 +15,9 @@ internal sealed class AccessRefusals
 
     public AccessRefusals(HttpSettings settings, Meter meter, ILogger log)
     {
-        (_settings, _log, _discards) = (settings, log, new DiscardPace(settings));
+        _settings = settings;
+        _log = log;
+        _discards = new DiscardPace(settings);
         _counter = new LoggedCounter(settings.TimeProvider, "unauthorized", "forbidden", "https-required");
         meter.CreateObservableCounter(
             "kv.access.refusals", _counter.Measure, "{request}",

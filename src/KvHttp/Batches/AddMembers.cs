@@ -17,7 +17,8 @@ internal readonly record struct AddMembers(long? By, long? Min, long? Max)
     /// <exception cref="BatchException">The fields do not suit the operation, or each other.</exception>
     public EntityOptions ApplyTo(in EntityOptions options, string? condition)
     {
-        var (isAdd, hasBounds) = (options.Operation == Operation.Add, (Min ?? Max) is not null);
+        var isAdd = options.Operation == Operation.Add;
+        var hasBounds = (Min ?? Max) is not null;
         if (isAdd != (By is not null))
             throw Fault("by", isAdd ? "an add needs an amount" : "only an add may have this field");
         if (isAdd && condition is not null)

@@ -117,9 +117,11 @@ internal class BatchParser(HttpSettings settings, EntityOptions common)
         {
             if (WhyFull(_operations.Count) is { } full)
                 throw new BatchException(full);
-            (_index, _member) = (_operations.Count, null);
+            _index = _operations.Count;
+            _member = null;
             _operations.Add(ReadOperation(ref json));
-            (_index, _member) = (null, Root);
+            _index = null;
+            _member = Root;
         }
 
         if (_operations.Count == 0 && !MayBeEmpty)

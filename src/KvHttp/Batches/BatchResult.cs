@@ -23,7 +23,8 @@ internal readonly record struct BatchResult(
 
     public static BatchResult Of(BatchOperation operation, ClientRequest request, ClientReply reply)
     {
-        var (key, status) = (request.Key, StatusOf.Reply(request, reply));
+        var key = request.Key;
+        var status = StatusOf.Reply(request, reply);
         return reply switch
         {
             Found { Entry.Tag: var tag } when operation.IfMatch?.Holds(tag) == false =>

@@ -110,7 +110,8 @@ internal sealed class BatchRun(
         running.Lease = admission.Memory.Lease();
         var cost = new Cost(admission.Lanes.BatchValues, Permits: 0, running.Lease, bytes);
         // Batches that hold values may be waiting for each other, so they give up before single requests do.
-        var (left, brief) = (LeftFor(running), running.Operation.Options.Timeout / 4);
+        var left = LeftFor(running);
+        var brief = running.Operation.Options.Timeout / 4;
         var wait = _holdsValues && brief < left ? brief : left;
         // Admission waits for half of what it is given.
         _ = AdmitAsync(running, cost, 2 * wait);

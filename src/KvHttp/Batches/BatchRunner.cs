@@ -65,7 +65,8 @@ internal sealed class BatchRunner : IBatchRunner
         try
         {
             Interlocked.Add(ref _operations, operations.Count);
-            var (exchange, expiry) = (Exchange.Of(context), BatchExpiry.In(context.Request.Headers)!.Value);
+            var exchange = Exchange.Of(context);
+            var expiry = BatchExpiry.In(context.Request.Headers)!.Value;
             using var run = new BatchRun(_settings, _gate, _admission, exchange, memory, expiry, _log)
             {
                 TimeLeft = turn.LeftOf(left),

@@ -20,7 +20,8 @@ internal sealed class BatchTurn(
     /// <summary>One operation may always run. On true, the caller must <see cref="End"/> it.</summary>
     public bool TryBegin(BatchOperation operation)
     {
-        var (cost, count) = (_running.Cost + operation.Work.Cost, _running.Count + 1);
+        var cost = _running.Cost + operation.Work.Cost;
+        var count = _running.Count + 1;
         if (_turn.TryGrowTo(cost, count) is { } grown)
             _turn = grown;
         else if (count > 1)

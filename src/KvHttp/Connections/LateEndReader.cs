@@ -40,7 +40,8 @@ internal sealed class LateEndReader(PipeReader inner) : PipeReader
 
     public override void AdvanceTo(SequencePosition consumed, SequencePosition examined)
     {
-        (_wantsMore, HasRest) = (examined.Equals(_end), !consumed.Equals(_end));
+        _wantsMore = examined.Equals(_end);
+        HasRest = !consumed.Equals(_end);
         inner.AdvanceTo(consumed, examined);
     }
 

@@ -49,7 +49,8 @@ internal sealed class DeletionRoute
 
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        var (prefix, quorum) = (KeyPrefix.Of(query.Prefix), Quorum.Majority(delete.Quorum.From));
+        var prefix = KeyPrefix.Of(query.Prefix);
+        var quorum = Quorum.Majority(delete.Quorum.From);
         var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, _settings.RangePageTimeout);
         return AnswerAsync(context, listing with { WaitsForAll = true }, delete);
     }

@@ -117,7 +117,11 @@ internal sealed class QueryReader
     private bool Check(int at, ParameterError? error)
     {
         if (error is not null && at < _errorPosition)
-            (Error, _errorPosition) = (error, at);
+        {
+            Error = error;
+            _errorPosition = at;
+        }
+
         return error is null;
     }
 }

@@ -27,7 +27,9 @@ internal sealed class RequestMeter
     /// <param name="time">The same provider that the exchanges and the recorder use.</param>
     public RequestMeter(TimeProvider time, TrafficRecorder traffic, Meter meter)
     {
-        (_time, _traffic, Load) = (time, traffic, traffic.Load);
+        _time = time;
+        _traffic = traffic;
+        Load = traffic.Load;
         _ofStore = Durations.Histogram(
             meter, "kv.request.duration", "Duration of a store request, from headers to response.");
         _ofHttp = Durations.Histogram(

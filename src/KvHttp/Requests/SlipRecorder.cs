@@ -15,7 +15,8 @@ internal sealed class SlipRecorder
 
     public SlipRecorder(TimeProvider time, Meter meter, ILogger log)
     {
-        (_counter, _log) = (new LoggedCounter(time, InQuery, InHeader, InBody), log);
+        _counter = new LoggedCounter(time, InQuery, InHeader, InBody);
+        _log = log;
         meter.CreateObservableCounter(
             "kv.requests.warned", _counter.Measure, "{request}", "HTTP requests with a Kv-Warning, by reason.");
     }
@@ -24,7 +25,8 @@ internal sealed class SlipRecorder
     {
         if (_counter.Add(reason) is not { } total)
             return;
-        var (request, client) = (context.Request, $"{context.Connection.RemoteIpAddress}");
+        var request = context.Request;
+        var client = $"{context.Connection.RemoteIpAddress}";
         HttpLog.Warned(_log, request.Method, request.Path.Value!, client, total, warning);
     }
 }

@@ -14,7 +14,8 @@ internal sealed class RingName(Func<ulong> identity)
     {
         get
         {
-            var (now, last) = (identity(), _last);
+            var now = identity();
+            var last = _last;
             return (last.Identity == now ? last : _last = new Formatted(now)).Text;
         }
     }

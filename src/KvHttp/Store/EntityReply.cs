@@ -100,8 +100,10 @@ internal static class EntityReply
     /// </summary>
     private static (string Tag, long Modified) AddValidators(HttpContext context, Version tag, DateTimeOffset time)
     {
-        var (now, headers) = (time.ToUnixTimeSeconds(), context.Response.Headers);
-        var (text, modified) = (EntityTag.Of(tag), Math.Min(tag.Milliseconds / 1000, now));
+        var now = time.ToUnixTimeSeconds();
+        var headers = context.Response.Headers;
+        var text = EntityTag.Of(tag);
+        var modified = Math.Min(tag.Milliseconds / 1000, now);
         headers.ETag = text;
         headers.Date = DateOf(now);
         headers.LastModified = DateOf(modified);

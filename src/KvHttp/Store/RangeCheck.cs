@@ -6,7 +6,8 @@ internal sealed class RangeCheck(HttpSettings settings)
     /// <returns>Null, or why the request is refused.</returns>
     public ProblemDocument? Check(HttpContext context, out RangeEntities? request, out RangeForm form)
     {
-        (request, form) = (null, RangeForm.Of(context.Request));
+        request = null;
+        form = RangeForm.Of(context.Request);
         if (RangeQuery.Parse(context.Request.QueryString.Value, form.IsJson, out var query) is { } malformed)
             return Problems.BadParameter(malformed);
         form = form with { HasSummary = query.WantsSummary, Encoding = query.Encoding };

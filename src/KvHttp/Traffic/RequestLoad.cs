@@ -16,7 +16,8 @@ internal static class RequestLoad
     /// <summary>Counts a request that has been answered, unless it is a watch or no store request.</summary>
     public static void AddAnswered(this LoadTap tap, HttpContext context, string? route)
     {
-        var (request, status) = (context.Request, context.Response.StatusCode);
+        var request = context.Request;
+        var status = context.Response.StatusCode;
         // A batch that was refused unread counts once, for its client.
         var isUnreadBatch =
             route is "/v0/batch" or "/v0/transaction" && status != 200 && !context.Items.ContainsKey(Counted);

@@ -45,7 +45,8 @@ public sealed class TrafficRecorder : ITraffic
 
     public RequestTally? Tally(TimeSpan slow)
     {
-        var (tally, limit) = (default(RequestTally), LatencyScale.BucketOf(slow));
+        var tally = default(RequestTally);
+        var limit = LatencyScale.BucketOf(slow);
         for (var bucket = 0; bucket < _latencies.Length; bucket++)
         {
             var count = Interlocked.Read(ref _latencies[bucket]);

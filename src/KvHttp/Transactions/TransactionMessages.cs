@@ -46,7 +46,8 @@ internal static class TransactionMessages
 
     private static BatchResult ResultOf(TransactionOperation operation, int index, Committed reply)
     {
-        var (key, entry) = (operation.Key, reply.Results[index]);
+        var key = operation.Key;
+        var entry = reply.Results[index];
         BatchResult result = operation.Verb switch
         {
             TransactionVerb.Check => new(key, 200, entry?.Tag),

@@ -11,7 +11,8 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 
     public ValueTask HandleAsync(HttpContext context)
     {
-        var (method, parameters) = (context.Request.Method, context.Request.QueryString.Value);
+        var method = context.Request.Method;
+        var parameters = context.Request.QueryString.Value;
         if (method is not ("POST" or "PUT" or "DELETE"))
             return context.RefuseAsync(Problems.MethodNotAllowed(method, "POST, PUT, DELETE"));
         if (ViewQuery.Parse(parameters, needsId: method is not "POST", settings.MaxTimeout, out var query) is { } error)

@@ -64,7 +64,9 @@ internal sealed class WatchRoute(
     private async Task PollAsync(HttpContext context, WatchQuery query, Version? seen, ReadPermit? permit)
     {
         var poll = new WatchKey(query.Key!, seen, query.Wait ?? settings.DefaultWatchWait, settings.WatchTimeout);
-        var (timeout, giveUp, lacked) = (poll.Wait + poll.Timeout, Exchange.Of(context).Slot.InputClosed, 0L);
+        var timeout = poll.Wait + poll.Timeout;
+        var giveUp = Exchange.Of(context).Slot.InputClosed;
+        var lacked = 0L;
         while (true)
         {
             using var watch = new OpenWatch(poll, front, admission.Memory, settings, log, permit, stopping, giveUp);
@@ -79,7 +81,9 @@ internal sealed class WatchRoute(
                 : await watch.FirstAsync(poll.Wait + poll.Timeout);
             if (!lease.MustRestart(reply) && await TryAnswerAsync(context, poll, watch, reply))
                 return;
-            (poll, giveUp, lacked) = (poll with { Wait = TimeSpan.Zero }, CancellationToken.None, lease.Lacked);
+            poll = poll with { Wait = TimeSpan.Zero };
+            giveUp = CancellationToken.None;
+            lacked = lease.Lacked;
         }
     }
 

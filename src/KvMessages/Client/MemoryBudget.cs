@@ -58,7 +58,8 @@ public sealed class MemoryBudget(long limit)
     /// </param>
     internal bool TryGrow(long from, long to, bool isSmall, bool leavesRoom)
     {
-        var (more, ceiling) = (to - from, isSmall ? limit : limit / 4 * 3 - (leavesRoom ? limit / 16 : 0));
+        var more = to - from;
+        var ceiling = isSmall ? limit : limit / 4 * 3 - (leavesRoom ? limit / 16 : 0);
         if (Shortage is not null)
             ceiling = IsUsedUp(Used + more > ceiling) ? 0 : long.MaxValue;
         for (var used = Used; used + more <= ceiling; used = Used)

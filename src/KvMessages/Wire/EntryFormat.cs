@@ -83,7 +83,8 @@ internal static class EntryFormat
     private static Span<byte> Reserve(scoped ref Span<byte> rest, byte tag, int length)
     {
         rest[0] = tag;
-        var (position, varint) = (1, length);
+        var position = 1;
+        var varint = length;
         for (; varint >= 0x80; varint >>= 7)
             rest[position++] = (byte)(varint | 0x80);
         rest[position++] = (byte)varint;

@@ -12,7 +12,8 @@ internal static class ForwardAnswerFormat
     public static byte[] Write(ForwardAnswered answer)
     {
         var proto = Map(answer.Reply);
-        (proto.Acks, proto.From) = (answer.Reply?.Acks ?? 0, answer.Reply?.From ?? 0);
+        proto.Acks = answer.Reply?.Acks ?? 0;
+        proto.From = answer.Reply?.From ?? 0;
         proto.Contested.Add(answer.Contested);
         return EntryFormat.Write([.. (answer.Reply as Committed)?.Results.OfType<Entry>() ?? []], proto);
     }

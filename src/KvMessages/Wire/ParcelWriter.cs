@@ -52,7 +52,8 @@ public sealed class ParcelWriter(uint run)
         _parcel.Taken = taken;
         var bytes = GC.AllocateUninitializedArray<byte>(Size);
         _parcel.WriteTo(bytes.AsSpan());
-        (_parcel, Size) = (new Proto.Parcel(), HeadSize);
+        _parcel = new Proto.Parcel();
+        Size = HeadSize;
         return new Parcel(bytes);
     }
 }

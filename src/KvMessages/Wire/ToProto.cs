@@ -119,9 +119,14 @@ internal static class ToProto
     public static Proto.PeerHello Map(PeerHello hello)
     {
         var proto = new Proto.PeerHello { Node = hello.Node, Incarnation = hello.Incarnation };
-        (proto.Own, proto.Seen) = (Map(hello.Own), Map(hello.Seen));
+        proto.Own = Map(hello.Own);
+        proto.Seen = Map(hello.Seen);
         if (hello.Answer is { } answer)
-            (proto.Answer, proto.HeldMs) = (Map(answer), (uint)hello.HeldFor);
+        {
+            proto.Answer = Map(answer);
+            proto.HeldMs = (uint)hello.HeldFor;
+        }
+
         if (hello.AskedAt is { } askedAt)
             proto.AskedAt = askedAt;
         return proto;
@@ -130,7 +135,9 @@ internal static class ToProto
     public static Proto.PeerAlive Map(PeerAlive alive)
     {
         var proto = new Proto.PeerAlive { Node = alive.Node, Incarnation = alive.Incarnation, Time = alive.Time };
-        (proto.Own, proto.Seen, proto.Faults) = (Map(alive.Own), Map(alive.Seen), (uint)alive.Faults);
+        proto.Own = Map(alive.Own);
+        proto.Seen = Map(alive.Seen);
+        proto.Faults = (uint)alive.Faults;
         if (alive.SentAt is { } sentAt)
             proto.SentAt = sentAt;
         if (alive.ForwardClock is { } clock)

@@ -104,7 +104,8 @@ internal static class TreeReplyFormat
         var keys = proto.Keys.Span;
         for (var i = 0; i < digests.Length; i++)
         {
-            var (key, isTombstone) = (Valid.Key(keys[..(int)proto.KeyLengths[i]]), proto.Sizes[i] == 0);
+            var key = Valid.Key(keys[..(int)proto.KeyLengths[i]]);
+            var isTombstone = proto.Sizes[i] == 0;
             var size = isTombstone ? 0 : (int)Count((int)(proto.Sizes[i] - 1));
             digests[i] = new EntryStamp(key, Valid.Version(proto.Versions[i]), isTombstone, size);
             keys = keys[key.Utf8.Length..];

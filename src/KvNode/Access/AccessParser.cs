@@ -33,7 +33,9 @@ internal sealed class AccessParser
     /// <exception cref="SettingsException">An entry is invalid.</exception>
     public List<AccessEntry> Entries()
     {
-        var (entries, names, hashes) = (new List<AccessEntry>(), new HashSet<string>(), new HashSet<string>());
+        var entries = new List<AccessEntry>();
+        var names = new HashSet<string>();
+        var hashes = new HashSet<string>();
         foreach (var field in _fields)
         {
             var entry = EntryOf(field);
@@ -78,7 +80,8 @@ internal sealed class AccessParser
             throw Fault(written, $"expected an entry such as {Example}");
         if (AccessFile.NameFault(written.Name) is { } fault)
             throw Fault(written, fault);
-        var (entry, seen) = (new AccessEntry(written.Name, ""), new HashSet<string>());
+        var entry = new AccessEntry(written.Name, "");
+        var seen = new HashSet<string>();
         foreach (var field in body.Fields)
         {
             entry = field.Name switch

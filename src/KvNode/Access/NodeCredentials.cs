@@ -27,7 +27,8 @@ internal sealed record NodeCredentials(ServedChain Chain, X509Certificate2Collec
     public static NodeCredentials Load(
         CertificateFiles files, string? peerHost, NodeCredentials? inUse, DateTimeOffset now)
     {
-        var (authorities, file) = (Pem.CertificatesIn(files.Authorities), files.Own.Certificate);
+        var authorities = Pem.CertificatesIn(files.Authorities);
+        var file = files.Own.Certificate;
         return files.Own.Open((own, intermediates) =>
         {
             // An intermediate may also be among the CAs.

@@ -11,7 +11,8 @@ internal static class Pem
     /// <exception cref="SettingsException">The file has no certificate, or a damaged one.</exception>
     public static X509Certificate2Collection CertificatesIn(SecureFile file)
     {
-        var (text, certificates) = (TextOf(file), new X509Certificate2Collection());
+        var text = TextOf(file);
+        var certificates = new X509Certificate2Collection();
         RequireWhole(file, text);
         try
         {

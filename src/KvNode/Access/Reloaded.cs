@@ -19,7 +19,8 @@ internal sealed class Reloaded<TFiles, TValue>
     /// <exception cref="SettingsException">The first files are bad, and there is no fallback.</exception>
     public Reloaded(Func<TFiles> read, Func<TFiles, TValue?, TValue> load, Func<string, TValue>? fallback = null)
     {
-        (_read, _load) = (read, load);
+        _read = read;
+        _load = load;
         _seen = _judged = read();
         try
         {
@@ -27,7 +28,8 @@ internal sealed class Reloaded<TFiles, TValue>
         }
         catch (SettingsException e) when (fallback is not null)
         {
-            (_value, IsStale) = (fallback(e.Message), true);
+            _value = fallback(e.Message);
+            IsStale = true;
         }
     }
 

@@ -17,7 +17,8 @@ internal sealed class NodeDescription(
 {
     public NodeReport Now()
     {
-        var (status, peers) = (node.Status, replication.Peers);
+        var status = node.Status;
+        var peers = replication.Peers;
         var (state, reason) = status.Condition;
         return new NodeReport
         {
@@ -70,7 +71,8 @@ internal sealed class NodeDescription(
 
     private StorageReport Storage()
     {
-        var (state, size) = (store.State, store.State.Table.Size);
+        var state = store.State;
+        var size = store.State.Table.Size;
         return new StorageReport(size.Rows, size.Bytes, state.Unflushed, memory(), store.Damage.Count)
         {
             FreeBytes = store.Space.Free,

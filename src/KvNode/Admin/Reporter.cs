@@ -78,7 +78,8 @@ internal sealed class Reporter(NodeContext node, AdminSettings settings, Replica
 
     private void Share(ClusterReport report, SharedReport form)
     {
-        (form.Last, form.LastAt) = (report, replication.Time.GetTimestamp());
+        form.Last = report;
+        form.LastAt = replication.Time.GetTimestamp();
         foreach (var asker in form.Askers)
             asker.Tell(report, Self);
         form.EndInquiry();

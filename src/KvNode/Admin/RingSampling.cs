@@ -19,7 +19,8 @@ internal sealed class RingSampling(IRemoting remoting, AdminSettings settings, R
         var peer = replication.Peers.FindOther(node);
         if (ClusterInquiry.ReasonNotToAsk(peer, settings) is { } reason)
             return NodeLoad.Without(node, reason);
-        var (reporter, timeout) = (remoting.Resolve(node, Reporter.Name), duration + settings.ReportTimeout + grace);
+        var reporter = remoting.Resolve(node, Reporter.Name);
+        var timeout = duration + settings.ReportTimeout + grace;
         try
         {
             var report = await reporter.Ask<NodeReport>(new DescribeNode { SampleFor = duration }, timeout, end);

@@ -10,8 +10,11 @@ internal sealed class Acceptors
     private readonly RingMember[] _nodes;
     private readonly (int[] Positions, int Needed)[] _groups;
 
-    private Acceptors(RingMember[] nodes, params (int[] Positions, int Needed)[] groups) =>
-        (_nodes, _groups) = (nodes, groups);
+    private Acceptors(RingMember[] nodes, params (int[] Positions, int Needed)[] groups)
+    {
+        _nodes = nodes;
+        _groups = groups;
+    }
 
     /// <summary>The owners come first, in the order of their preference list.</summary>
     public IReadOnlyList<RingMember> Nodes => _nodes;

@@ -104,7 +104,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// </summary>
     public BallotStep Decline()
     {
-        (_isDeclined, Attempt) = (true, Attempt.None);
+        _isDeclined = true;
+        Attempt = Attempt.None;
         return Lift(_basis);
     }
 
@@ -140,7 +141,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
             return Lift(basis);
         if (_isFirm && _fate == Fate.Dead && ConditionHolds())
         {
-            (_phase, Attempt) = (Phase.Writing, new Attempt(ballot, IsTraceable: true));
+            _phase = Phase.Writing;
+            Attempt = new Attempt(ballot, IsTraceable: true);
             return BallotStep.Write;
         }
 
@@ -149,7 +151,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
 
     private BallotStep Lift(Entry? basis)
     {
-        (_phase, Lifted) = (Phase.Lifting, basis?.Lift(ballot) ?? Entry.Tombstone(key, ballot));
+        _phase = Phase.Lifting;
+        Lifted = basis?.Lift(ballot) ?? Entry.Tombstone(key, ballot);
         Lifted = Amendment?.Invoke(Lifted) ?? Lifted;
         return BallotStep.Lift;
     }

@@ -41,7 +41,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     /// <returns>The client's answer if no ballot can be held; else null.</returns>
     public ClientReply? Prepare()
     {
-        var (ring, key) = (plan.Ring, plan.Request.Key);
+        var ring = plan.Ring;
+        var key = plan.Request.Key;
         var acceptors = Acceptors.Of(ring, key.Partition, plan.Replication, plan.IsClosing);
         // Unless a majority is up, a ballot would only leave promises that nobody can close.
         if (!acceptors.IsMajority(position => plan.WhyDown(acceptors.Nodes[position]) is null))

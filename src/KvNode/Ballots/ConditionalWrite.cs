@@ -214,7 +214,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     private void Decide()
     {
         var ballot = _ballots.Last!;
-        var (quorum, from) = (ballot.Quorum, ballot.Quorum.Acceptors.Owners.From);
+        var quorum = ballot.Quorum;
+        var from = ballot.Quorum.Acceptors.Owners.From;
         switch (_ballots.Next())
         {
             case BallotStep.WaitBriefly when !host.IsAlarmSet:

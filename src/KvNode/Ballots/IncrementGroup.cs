@@ -16,7 +16,9 @@ internal sealed class IncrementGroup
     /// that it fails as not applied. Its client may then repeat it, which an unknown outcome would forbid.</param>
     public IncrementGroup(KeyQueues queues, Turn leader, Entry? live, TimeSpan doneAt)
     {
-        (_queues, _leader, _members) = (queues, leader, queues.TakeIncrements(leader, doneAt));
+        _queues = queues;
+        _leader = leader;
+        _members = queues.TakeIncrements(leader, doneAt);
         _sums = new Sums(live, [.. _members.Select(member => (AddEntity)member.Request)]);
     }
 

@@ -89,7 +89,8 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
 
     private void Check(Watched watched)
     {
-        var (key, isDue) = (watched.Promise.Key, watched.Due <= Now);
+        var key = watched.Promise.Key;
+        var isDue = watched.Due <= Now;
         if (IsClaimed(watched))
             watched.ClaimedAt = Now;
         else if (isDue)
@@ -152,7 +153,8 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
 
     private bool IsAcceptorOf(int partition)
     {
-        var (ring, self) = (ballots.Replication.Ring, ballots.Replication.Peers.Self.Member);
+        var ring = ballots.Replication.Ring;
+        var self = ballots.Replication.Peers.Self.Member;
         return ring.Allows(RingLevel.Conditions) && ballots.IsWhole(ring, partition)
             && Acceptors.Of(ring, partition, ballots.Replication.Settings).Nodes.Contains(self);
     }

@@ -24,8 +24,11 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
 
     public RunningBallots(BallotPlan plan, ICoordinator coordinator)
     {
-        (_plan, _replication) = (plan, plan.Ballots.Replication);
-        (_coordinator, _self, _asks) = (coordinator, coordinator.Self, coordinator.Asks);
+        _plan = plan;
+        _replication = plan.Ballots.Replication;
+        _coordinator = coordinator;
+        _self = coordinator.Self;
+        _asks = coordinator.Asks;
         _write = new ConditionalWrite(plan, _replication.WriteClock, this);
         _alarm = new Alarm(_replication.Time, _self);
         _until = _clientUntil = plan.Unfinished?.Until ?? coordinator.Until;

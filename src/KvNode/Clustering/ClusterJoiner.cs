@@ -129,7 +129,9 @@ internal sealed class ClusterJoiner(
         var system = ClusterSystem.Start(
             node, settings, akka, ended => self.Tell(new SystemEnded(ended), ActorRefs.NoSender));
         system.Subscribe(self);
-        (_joining, _alone, _doubts) = (null, 0, 0);
+        _joining = null;
+        _alone = 0;
+        _doubts = 0;
         if (settings.Sharding)
         {
             region.StartAsync(system.Cluster).PipeTo(

@@ -171,7 +171,8 @@ internal static class CommandLine
         };
         command.SetAction(parsed =>
         {
-            var (files, streams) = (parsed.GetValue(Config) ?? [], parsed.InvocationConfiguration);
+            var files = parsed.GetValue(Config) ?? [];
+            var streams = parsed.InvocationConfiguration;
             string[] assignments = [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)];
             return parsed.GetValue(PrintConfig)
                 ? RunCommand.PrintConfigAsync(files, assignments, streams.Output, streams.Error)

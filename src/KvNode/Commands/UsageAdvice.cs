@@ -29,9 +29,14 @@ internal static class UsageAdvice
     /// <returns>The command that the first arguments name, and how many they are.</returns>
     public static (Command Command, int Depth) Follow(Command root, string[] arguments)
     {
-        var (command, depth) = (root, 0);
+        var command = root;
+        var depth = 0;
         while (command.Subcommands.FirstOrDefault(one => one.Name == arguments.ElementAtOrDefault(depth)) is { } next)
-            (command, depth) = (next, depth + 1);
+        {
+            command = next;
+            depth++;
+        }
+
         return (command, depth);
     }
 

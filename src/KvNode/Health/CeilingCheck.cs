@@ -16,7 +16,8 @@ internal sealed class CeilingCheck(HybridClock clock, TimeSpan deadline)
     {
         if (!History.OnTick())
             return;
-        (var before, _reached) = (_reached, clock.ReachedCeiling);
+        var before = _reached;
+        _reached = clock.ReachedCeiling;
         if (_reached is null || _reached > before)
             History.OnSucceeded(TimeSpan.Zero);
         else

@@ -59,14 +59,22 @@ internal sealed class ProbeHistory(TimeSpan deadline)
         _withoutSuccess += _isWaiting || _failure is not null ? 1 : 0;
         _trouble = Math.Min(_trouble + (isInDoubt ? 1 : 0), TicksToFault);
         if (_withoutSuccess >= TicksToFault)
-            (State, _succeededInRow, _inTimeInRow) = (StorageState.Failing, 0, 0);
+        {
+            State = StorageState.Failing;
+            _succeededInRow = 0;
+            _inTimeInRow = 0;
+        }
         else if (_trouble == TicksToFault && State == StorageState.Well)
-            (State, _inTimeInRow) = (StorageState.Slow, 0);
+        {
+            State = StorageState.Slow;
+            _inTimeInRow = 0;
+        }
 
         var isWell = State == StorageState.Well && _trouble == 0;
         if (_isWaiting || (isWell && _sinceProbe < TicksBetweenProbes))
             return false;
-        (_isWaiting, _sinceProbe) = (true, 0);
+        _isWaiting = true;
+        _sinceProbe = 0;
         return true;
     }
 
@@ -83,9 +91,14 @@ internal sealed class ProbeHistory(TimeSpan deadline)
         if (_succeededInRow >= ProbesToRecover)
             Cause = null;
         if (_inTimeInRow >= ProbesToRecover)
-            (State, _trouble) = (StorageState.Well, 0);
+        {
+            State = StorageState.Well;
+            _trouble = 0;
+        }
         else if (_succeededInRow >= ProbesToRecover && _wasLate && State == StorageState.Failing)
+        {
             State = StorageState.Slow;
+        }
     }
 
     public void OnFailed(string reason)

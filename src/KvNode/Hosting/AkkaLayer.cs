@@ -58,7 +58,8 @@ internal static class AkkaLayer
 
     private static string Plugin(NodeSettings settings)
     {
-        var (database, file) = (settings.Database, new FolderFiles(settings.DataFolder).Journal);
+        var database = settings.Database;
+        var file = new FolderFiles(settings.DataFolder).Journal;
         return database.IsPostgres
             ? $"provider-name = PostgreSQL.15, connection-string = {ConfigLayers.Quote(database.ConnectionString)}, "
                 + $"default.schema-name = {ConfigLayers.Quote(database.Schema)}"

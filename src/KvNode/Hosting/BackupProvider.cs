@@ -25,7 +25,8 @@ internal static class BackupProvider
 
         foreach (var key in Elsewhere)
         {
-            var (given, known) = (settings.Config.GetString(key, ""), ConfigLayers.Reference.GetString(key, ""));
+            var given = settings.Config.GetString(key, "");
+            var known = ConfigLayers.Reference.GetString(key, "");
             if (given != known)
             {
                 throw new SettingsException(

@@ -72,7 +72,8 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
             held.Add(folder.Files.StateLock);
         if (held.IsEmpty)
             return;
-        var (history, id) = (folder is null ? null : new HistoryFile(folder.Files.History), table.Id);
+        var history = folder is null ? null : new HistoryFile(folder.Files.History);
+        var id = table.Id;
         node.System.ActorOf(
             FolderMonitor.Props(node, held, progress, end => history?.RequireJournalUpTo(id, end)), FolderMonitor.Name);
     }

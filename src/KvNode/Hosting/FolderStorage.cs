@@ -171,7 +171,8 @@ internal sealed class FolderStorage : INodeStorage
 
     private RocksTable OpenState(bool mustExist)
     {
-        var (folder, storage) = (_folder.Files.State, _settings.Storage);
+        var folder = _folder.Files.State;
+        var storage = _settings.Storage;
         return RocksTable.Open(
             new RocksSettings(folder, storage.MemtableSize, storage.PageCache, storage.CheckBelow, mustExist)
             {

@@ -19,7 +19,8 @@ public sealed class NodeHost : IAsyncDisposable
     internal NodeHost(
         NodeContext node, IActorRef front, Coordinators coordinators, KvHttpServer? http, Replication replication)
     {
-        (System, Status) = (node.System, node.Status);
+        System = node.System;
+        Status = node.Status;
         Front = front;
         Coordinators = coordinators;
         _http = http;

@@ -63,7 +63,8 @@ public sealed class HostLogger : UntypedActor
     /// <summary>Akka restarts it at once, and logs that. The pause keeps a broken log from taking a core.</summary>
     protected override void PostRestart(Exception reason)
     {
-        var (self, target) = (Self, LogTarget.Of(Context.System));
+        var self = Self;
+        var target = LogTarget.Of(Context.System);
         Context.System.Scheduler.Advanced.ScheduleOnce(PauseAfterFailure, () => self.Tell(target, self));
     }
 

@@ -76,12 +76,17 @@ internal sealed class LineQueue : IDisposable
         var start = time.GetTimestamp();
         lock (_lines)
         {
-            var (seen, deadline) = (_batches, maxPause);
+            var seen = _batches;
+            var deadline = maxPause;
             while (_bytes > 0)
             {
                 var elapsed = time.GetElapsedTime(start);
                 if (seen != _batches)
-                    (seen, deadline) = (_batches, elapsed + maxPause);
+                {
+                    seen = _batches;
+                    deadline = elapsed + maxPause;
+                }
+
                 var left = (deadline < limit ? deadline : limit) - elapsed;
                 if (left <= TimeSpan.Zero)
                     return false;

@@ -17,7 +17,9 @@ internal sealed class Format2Check
     /// <param name="place">The table's location, for error messages.</param>
     public Format2Check(FlushMark checkpoint, string table, string place)
     {
-        (_checkpoint, _table, _place) = (checkpoint, table, place);
+        _checkpoint = checkpoint;
+        _table = table;
+        _place = place;
         _events.Begin(checkpoint.SequenceNr);
     }
 

@@ -21,7 +21,8 @@ internal sealed class Format2Journal : UntypedPersistentActor
     /// <param name="read">Completes with the events, or fails if they cannot be read.</param>
     public Format2Journal(FlushMark checkpoint, string table, string place, TaskCompletionSource<Format2Events> read)
     {
-        (_table, _read) = (table, read);
+        _table = table;
+        _read = read;
         _check = new Format2Check(checkpoint, table, place);
         PersistenceId = $"replica-{checkpoint.Partition}";
     }

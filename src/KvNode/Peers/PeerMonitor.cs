@@ -168,7 +168,8 @@ internal sealed class PeerMonitor(
     private void Poll()
     {
         _polls.BeginPoll();
-        var (reports, due) = (_plan.DueCommitReports(), _plan.Due(Now));
+        var reports = _plan.DueCommitReports();
+        var due = _plan.Due(Now);
         var isIdle = settled.Task.IsCompleted && reports.Count == 0 && _plan.IsSettled(Now);
         peers.Self.FadeReads();
         _liveness.BeginPoll();

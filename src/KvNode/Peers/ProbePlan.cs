@@ -19,10 +19,13 @@ internal sealed class ProbePlan(PeerSettings settings, PeerTable peers, IRollbac
     /// <summary>The peers whose probes are due. Those that are late or down take turns.</summary>
     public HashSet<Peer> Due(TimeSpan now)
     {
-        var (due, repeats) = (new HashSet<Peer>(), new List<Peer>());
+        var due = new HashSet<Peer>();
+        var repeats = new List<Peer>();
         foreach (var peer in peers.Others)
         {
-            var (silence, awaitsProbe, own) = (peer.Silence, peer.AwaitsProbe, detector.OwnFor(peer.Member.Address));
+            var silence = peer.Silence;
+            var awaitsProbe = peer.AwaitsProbe;
+            var own = detector.OwnFor(peer.Member.Address);
             if (!Of(peer).IsDue(now, silence, awaitsProbe, own))
                 continue;
             if (Of(peer).WouldRepeat(now, silence, awaitsProbe, own))

@@ -47,7 +47,9 @@ internal sealed class ProbeSchedule(PeerSettings settings)
     {
         if (Unanswered(now, silence) is null)
             _firstUnanswered = now;
-        (LastExchange, Reported, _isPeerProbing) = (now, progress, false);
+        LastExchange = now;
+        Reported = progress;
+        _isPeerProbing = false;
     }
 
     /// <summary>A probe by the peer has told all that an answer would.</summary>

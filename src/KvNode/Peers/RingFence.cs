@@ -25,7 +25,9 @@ internal sealed class RingFence(
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        var (request, asker, ring) = ((ReplicaRequest)message, sender!, peers.Ring);
+        var request = (ReplicaRequest)message;
+        var asker = sender!;
+        var ring = peers.Ring;
         if (request is ForwardTransaction)
         {
             // It is for a coordinator, not a replica. Only its target can tell whether a copy of it is running.

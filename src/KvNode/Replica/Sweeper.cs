@@ -59,7 +59,9 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     private void Begin(long upTo)
     {
         _isSweeping = true;
-        (_upTo, _last, _fault) = (upTo, null, null);
+        _upTo = upTo;
+        _last = null;
+        _fault = null;
         SetReceiveTimeout(AnswerTimeout);
         TombstonePage();
     }

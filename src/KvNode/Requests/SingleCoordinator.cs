@@ -6,8 +6,11 @@ internal abstract class SingleCoordinator : UntypedActor, ICoordinator
     private readonly IScheduler _scheduler = Context.System.Scheduler;
     private ICancelable? _timer;
 
-    protected SingleCoordinator(ClientRequest request, Replication replication) =>
-        (Asks, Until) = (new ReplicaAsks(Context, replication, request), Now + request.Timeout);
+    protected SingleCoordinator(ClientRequest request, Replication replication)
+    {
+        Asks = new ReplicaAsks(Context, replication, request);
+        Until = Now + request.Timeout;
+    }
 
     public ReplicaAsks Asks { get; }
 

@@ -38,7 +38,8 @@ internal static class RingDifference
 
     private static string? DescribeZone(RingNode? former, RingNode node)
     {
-        var (serving, target) = (node.Zones.Serving.Name, node.Zones.Target);
+        var serving = node.Zones.Serving.Name;
+        var target = node.Zones.Target;
         if (serving != former?.Zones.Serving.Name)
             return $"{node.Address} is now in zone {serving}";
         if (target == former?.Zones.Target)

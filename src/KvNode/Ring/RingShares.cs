@@ -29,7 +29,8 @@ internal static class RingShares
             return null;
         var judged = copies == RingCopies.All ? RingCopies.Usual : copies;
         var shares = Of(placement, judged);
-        var (fullest, mean) = (placement.Members.MaxBy(member => shares[member])!, shares.Values.Average());
+        var fullest = placement.Members.MaxBy(member => shares[member])!;
+        var mean = shares.Values.Average();
         return shares[fullest] > 2 * mean
             ? $"with these zones and {judged} copies, {fullest} (zone {placement.ZoneOf(fullest)}) holds "
                 + $"{shares[fullest]} of {Key.Partitions} partitions, more than twice the mean of {mean:F0}"

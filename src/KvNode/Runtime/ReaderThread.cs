@@ -59,7 +59,8 @@ internal sealed class ReaderThread
 
         void Serve()
         {
-            (_current, _clean) = (this, ExecutionContext.Capture());
+            _current = this;
+            _clean = ExecutionContext.Capture();
             var loop = read();
             FinishTurn();
             reading.SetResult(loop);
@@ -71,7 +72,8 @@ internal sealed class ReaderThread
     {
         while (_waiting.TryDequeue(out var work))
             ExecutionContext.Run(_clean!, static work => ((IThreadPoolWorkItem)work!).Execute(), work);
-        (_taken, _resting) = (0, Math.Max(0, _resting - 1));
+        _taken = 0;
+        _resting = Math.Max(0, _resting - 1);
     }
 
     private bool TryTake(IThreadPoolWorkItem work)

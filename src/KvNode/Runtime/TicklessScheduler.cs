@@ -172,7 +172,9 @@ internal sealed class TicklessScheduler : SchedulerBase, IDateTimeOffsetNowTimeP
 
         public Telling(ICanTell receiver, object message, IActorRef? sender, ICancelable? cancelable)
         {
-            (_receiver, _message, _sender) = (receiver, message, sender);
+            _receiver = receiver;
+            _message = message;
+            _sender = sender;
             if (cancelable is not null)
                 _onCancel = cancelable.Token.UnsafeRegister(static self => ((Telling)self!)._receiver = null, this);
         }

@@ -8,7 +8,8 @@ internal static class AntiEntropyMetrics
 {
     public static void AddTo(NodeContext node, RepairReadings repairs, HybridClock clock)
     {
-        var (meter, status) = (node.Meter, repairs.Status);
+        var meter = node.Meter;
+        var status = repairs.Status;
         meter.CreateObservableCounter(
             "kv.repair.copied_entries", () => status.Copied, "{entry}",
             "Entries copied by this node's repairs, refills and moves.");

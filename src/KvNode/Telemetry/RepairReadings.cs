@@ -50,7 +50,8 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
 
     public RestoreReport? Restore()
     {
-        var (loss, copies) = (repair.Restore.UnacceptedLoss(repair.Ring.State!), FormerCopies());
+        var loss = repair.Restore.UnacceptedLoss(repair.Ring.State!);
+        var copies = FormerCopies();
         return loss is null && copies is null
             ? null
             : new RestoreReport(loss?.Partitions ?? 0, loss?.Missing ?? []) { FormerCopies = copies };
@@ -58,7 +59,8 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
 
     public AntiEntropyReport AntiEntropy()
     {
-        var (status, oldest) = (repair.Status, repair.Marks.Sheet.Marks.Min(mark => mark.RepairedAt));
+        var status = repair.Status;
+        var oldest = repair.Marks.Sheet.Marks.Min(mark => mark.RepairedAt);
         return new AntiEntropyReport(status.Copied, status.Bytes, status.Purged, oldest > 0 ? oldest : null)
         {
             UnsettledTombstones = status.UnsettledTombstones is > 0 and var unsettled ? unsettled : null,
@@ -68,7 +70,8 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
     /// <summary>Only in the run that founds the ring: the operator may have meant to change the number.</summary>
     private string? FormerCopies()
     {
-        var (ring, self) = (repair.Ring.State!, repair.Self.Address);
+        var ring = repair.Ring.State!;
+        var self = repair.Self.Address;
         return repair.Restore.Record?.Backup?.Share is { Copies: var former }
             && ring.Header.Copies is { Turn: 0, Wanted: var copies } && copies != former
             && RestoreRules.IsFounding(ring, self)

@@ -39,6 +39,7 @@ internal sealed class StepBatch(BallotContext ballots, ActorGroup actors, int ma
     private void Close()
     {
         _coordinator?.Tell(new BatchCoordinator.Close(), ActorRefs.NoSender);
-        (_coordinator, _steps) = (null, 0);
+        _coordinator = null;
+        _steps = 0;
     }
 }

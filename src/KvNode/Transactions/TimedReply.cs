@@ -11,7 +11,8 @@ internal sealed class TimedReply : ReplyRef
 
     public TimedReply(ActorSystem system, TimeSpan timeout, Action<object> then)
     {
-        (_guardian, _then) = (((ExtendedActorSystem)system).Guardian, then);
+        _guardian = ((ExtendedActorSystem)system).Guardian;
+        _then = then;
         _timer = system.Scheduler.ScheduleTellOnceCancelable(timeout, this, Deadline.Passed, ActorRefs.NoSender);
     }
 

@@ -76,7 +76,8 @@ internal sealed class TransactionRunner(TransactionContext transactions)
         List<QueuedTransaction> overdue = [];
         Change(() =>
         {
-            (_isTicking, overdue) = (false, _queue.TakeOverdue(Now));
+            _isTicking = false;
+            overdue = _queue.TakeOverdue(Now);
             return true;
         });
         overdue.ForEach(transaction => transaction.AnswerQueuedTooLong(transactions.Steps.Quorum));

@@ -28,7 +28,8 @@ internal sealed class SignalRelay(Process child)
         // A console of Windows tells all its programs.
         if (OperatingSystem.IsWindows() || child.HasExited)
             return;
-        var (foreground, group) = (ForegroundGroup(), GroupOf(child.Id));
+        var foreground = ForegroundGroup();
+        var group = GroupOf(child.Id);
         var facts = new TerminalFacts(
             IsChildInForeground: foreground == group,
             HasClosed: _hadTerminal && foreground is null,

@@ -20,7 +20,8 @@ internal sealed class UnixFamily(string mark, Lineage? lineage) : IProcessFamily
 
     public IReadOnlyList<int> Look()
     {
-        var (adopter, all) = (Adopter, Candidates());
+        var adopter = Adopter;
+        var all = Candidates();
         if (adopter is { } parent)
             all.AddRange(ProcFolder.HiddenChildrenOf(parent));
         var heirs = lineage is null ? [] : Sharing(lineage.Handle, all);

@@ -12,7 +12,8 @@ public sealed class ExpiryChangeTests(SharedRing ring)
     [InlineData(true)]
     public async Task The_expiry_and_the_version_change_and_the_value_stays(bool byDefaultBody)
     {
-        var (key, kv) = ($"expire/{byDefaultBody}", byDefaultBody ? new ReleasedDecorator(_kv) : (IKvClient)_kv);
+        var key = $"expire/{byDefaultBody}";
+        var kv = byDefaultBody ? new ReleasedDecorator(_kv) : (IKvClient)_kv;
         Assert.Equal(new KvWriteResult(false, null), await kv.TryExpireAsync(key, Day));
         var put = await _kv.PutAsync(key, "v");
 

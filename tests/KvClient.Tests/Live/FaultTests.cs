@@ -51,7 +51,8 @@ public sealed class FaultTests(SharedRing ring, ITestOutputHelper output)
     [Fact]
     public async Task Watches_a_listing_and_a_lease_outlive_the_node_that_served_them()
     {
-        var (doomed, direct) = (ring.Cluster[2], ring.Client);
+        var doomed = ring.Cluster[2];
+        var direct = ring.Client;
         var steering = new Steering { To = doomed.Url };
         using var http = new HttpClient(steering);
         using var kv = new KvClient(ring.Options(), http);

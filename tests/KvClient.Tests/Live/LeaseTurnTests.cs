@@ -28,7 +28,9 @@ public sealed class LeaseTurnTests(SharedRing ring)
     {
         using var http = new HttpClient(new Distance(TimeSpan.FromMilliseconds(roundTrip)));
         using var distant = new KvClient(ring.Options(), http);
-        var (tokens, holders, isOver) = (new List<ulong>(), 0, false);
+        var tokens = new List<ulong>();
+        var holders = 0;
+        var isOver = false;
         var working = Task.WhenAll(Enumerable.Range(0, workers).Select(_ => Work()));
         await Eventually.Holds(() => tokens.Count > 2, "the workers take turns");
 

@@ -8,7 +8,9 @@ public sealed class NullValueTests
     public async Task A_null_value_is_refused_and_an_empty_one_is_stored()
     {
         await using var node = await KvTestNode.StartAsync(new KvTestNodeOptions { NodeAssembly = KvNodeBinary.Path });
-        var (kv, bytes, text) = (node.Client, (byte[])null!, (string)null!);
+        var kv = node.Client;
+        var bytes = (byte[])null!;
+        var text = (string)null!;
         Func<object>[] calls =
         [
             () => kv.PutAsync("k", null!), () => ((IKvClient)kv).PutAsync("k", bytes),

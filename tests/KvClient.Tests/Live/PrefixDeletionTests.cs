@@ -8,7 +8,8 @@ public sealed class PrefixDeletionTests(SharedRing ring)
     [InlineData(true)]
     public async Task All_pages_of_a_prefix_go_and_its_neighbours_stay(bool isOwnClient)
     {
-        var (kv, folder) = (ring.Client, $"doomed-{isOwnClient}/");
+        var kv = ring.Client;
+        var folder = $"doomed-{isOwnClient}/";
         var prefix = folder + "a&b=+%\0é";
         string[] neighbours = [prefix[..^1], folder + "a&b=+%\0ê"];
         string[] doomed = [prefix, prefix + "\U0010FFFF", .. Enumerable.Range(0, 1100).Select(i => prefix + i)];

@@ -9,7 +9,8 @@ public sealed class SecureTests
     {
         using var secure = new TestSecureFolder();
         using var other = new TestSecureFolder();
-        var (shopKey, port) = (secure.AddKey("shop", "write = [\"shop/\"]"), FreePorts.Next());
+        var shopKey = secure.AddKey("shop", "write = [\"shop/\"]");
+        var port = FreePorts.Next();
         using var cluster = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
         using var shop = Connect(secure.CaFile, shopKey);
 
@@ -29,7 +30,8 @@ public sealed class SecureTests
         KvClient Connect(string? authority, string key)
         {
             var options = Clients.OptionsFor([$"https://127.0.0.1:{port}"]);
-            (options.CertificateAuthorityFile, options.ApiKey) = (authority, key);
+            options.CertificateAuthorityFile = authority;
+            options.ApiKey = key;
             return new(options);
         }
     }

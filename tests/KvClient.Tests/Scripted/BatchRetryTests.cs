@@ -49,7 +49,8 @@ public sealed class BatchRetryTests
     [Fact]
     public async Task A_request_that_a_busy_node_refuses_outlasts_its_timeout_while_others_are_served()
     {
-        var (time, refusals) = (new SkippingClock(timer => timer.State is Task) { HasRealTimeouts = true }, 0);
+        var time = new SkippingClock(timer => timer.State is Task) { HasRealTimeouts = true };
+        var refusals = 0;
         using SemaphoreSlim firstTurn = new(1), secondTurn = new(0);
         // The two requests take turns. The first is served a key at a time, and the second refused 30 times.
         using var node = new ScriptedNode(request =>

@@ -94,7 +94,8 @@ public sealed class BurstTests
     private KvClient ClientOf(int places, ScriptedNode node)
     {
         var options = Clients.OptionsFor(node);
-        (options.MaxRequestsPerNode, options.TimeProvider) = (places, _time);
+        options.MaxRequestsPerNode = places;
+        options.TimeProvider = _time;
         return new(options);
     }
 }

@@ -128,7 +128,8 @@ public sealed class CrowdTests
     private KvClient ClientOf(int places, params ScriptedNode[] nodes)
     {
         var options = Clients.OptionsFor(nodes);
-        (options.MaxRequestsPerNode, options.TimeProvider) = (places, _time);
+        options.MaxRequestsPerNode = places;
+        options.TimeProvider = _time;
         return new(options);
     }
 }

@@ -65,7 +65,8 @@ public sealed class FailoverTests
     public async Task A_silent_node_holds_a_call_until_its_deadline(bool writes, Type expected)
     {
         using var node = new ScriptedNode(Reply.Silence);
-        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        var time = new FakeTimeProvider();
+        var options = Clients.OptionsFor(node);
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         Task call = writes ? kv.PutAsync("k", "v") : kv.GetAsync("k");

@@ -84,7 +84,8 @@ public sealed class OneRingTests
     public async Task A_short_run_of_answers_from_another_ring_does_not_move_the_client_however_long_it_takes()
     {
         using var balancer = NodeOf("aa", Reply.Created(1));
-        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(balancer));
+        var time = new FakeTimeProvider();
+        var options = Clients.OptionsFor(balancer);
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         await kv.PutAsync("k", "v");

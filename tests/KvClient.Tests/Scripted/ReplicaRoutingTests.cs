@@ -142,7 +142,9 @@ public sealed class ReplicaRoutingTests : IDisposable
     private KvClient Client(string? zone, params int[] nodes)
     {
         var options = Clients.OptionsFor((nodes is [] ? Enumerable.Range(0, 6) : nodes).Select(n => $"http://node{n}"));
-        (options.PreferReplicas, options.Zone, options.TimeProvider) = (true, zone, _time);
+        options.PreferReplicas = true;
+        options.Zone = zone;
+        options.TimeProvider = _time;
         return new(options, _http);
     }
 
@@ -174,7 +176,8 @@ public sealed class ReplicaRoutingTests : IDisposable
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
-            var (node, path) = (request.RequestUri!.Host[^1] - '0', request.RequestUri.AbsolutePath);
+            var node = request.RequestUri!.Host[^1] - '0';
+            var path = request.RequestUri.AbsolutePath;
             Requests.Enqueue((node, path));
             var (status, body) = Down.Contains(node) ? (503, Reply.ProblemJson(503, "unavailable", "not-applied"))
                 : path == "/v0/ring" ? Lookup(node)

@@ -89,7 +89,8 @@ public sealed class TransactionConflictTests
     private KvClient ClientOf(ScriptedNode node)
     {
         var options = Clients.OptionsFor(node);
-        (options.Timeout, options.TimeProvider) = (TimeSpan.FromSeconds(3), _time);
+        options.Timeout = TimeSpan.FromSeconds(3);
+        options.TimeProvider = _time;
         return new(options);
     }
 }

@@ -200,7 +200,8 @@ public sealed class UnsentWriteTests
         .AddKvClient(options =>
         {
             options.WithNodes("http://node");
-            (options.Timeout, options.AttemptTimeout) = (Clients.Patience, Clients.Patience / 2);
+            options.Timeout = Clients.Patience;
+            options.AttemptTimeout = Clients.Patience / 2;
             options.TimeProvider = _time;
         })
         .AddHttpMessageHandler(() => handler).ConfigurePrimaryHttpMessageHandler(() => sender)

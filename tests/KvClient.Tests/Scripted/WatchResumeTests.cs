@@ -29,7 +29,8 @@ public sealed class WatchResumeTests
     public async Task A_silent_stream_is_replaced()
     {
         using var node = new ScriptedNode(Reply.Events(Reset + Synced("one")), Reply.Events(Delete));
-        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        var time = new FakeTimeProvider();
+        var options = Clients.OptionsFor(node);
         options.TimeProvider = time;
         options.AttemptTimeout = options.Timeout = TimeSpan.FromDays(1);
         using var kv = new KvClient(options);
@@ -59,7 +60,8 @@ public sealed class WatchResumeTests
     {
         var outage = Reply.Problem(503, "unavailable", headers: "Retry-After: 61\r\n");
         using var node = new ScriptedNode(outage, Reply.Value("a", 1), outage, Reply.Value("b", 2));
-        var (time, options) = (new FakeTimeProvider(), Clients.OptionsFor(node));
+        var time = new FakeTimeProvider();
+        var options = Clients.OptionsFor(node);
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         await Assert.ThrowsAsync<KvUnavailableException>(() => kv.WatchAsync("k").FirstAsync().AsTask());

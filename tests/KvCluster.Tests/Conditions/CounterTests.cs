@@ -12,7 +12,8 @@ public sealed class CounterTests(SharedRing ring, ITestOutputHelper output)
     [Fact, Needs(Need.Time)]
     public async Task Compare_and_set_and_increments_lose_and_double_nothing_while_nodes_are_killed_and_paused()
     {
-        var (replicas, clock) = (await ring.Cluster.ReplicasOf(CounterLoad.Key), Stopwatch.StartNew());
+        var replicas = await ring.Cluster.ReplicasOf(CounterLoad.Key);
+        var clock = Stopwatch.StartNew();
         var length = TimeSpan.FromSeconds(LongRun.Number("KV_COUNTER_SECONDS", 0));
         var key = await KeyOn(replicas[0], replicas[1]);
         await using var load = new CounterLoad(ring.Clients, clients: 16);

@@ -28,7 +28,8 @@ internal sealed record JournalEvent(string Journal, long SequenceNr, IReadOnlyLi
     /// <summary>Takes a field of bytes from the front.</summary>
     private static Span<byte> Field(ref Span<byte> message)
     {
-        var (position, length) = (1, 0);
+        var position = 1;
+        var length = 0;
         for (var shift = 0; ; shift += 7)
         {
             var octet = message[position++];

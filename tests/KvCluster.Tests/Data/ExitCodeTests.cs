@@ -102,7 +102,8 @@ public sealed class ExitCodeTests : IDisposable
     public async Task A_secured_ring_needs_its_authority_and_a_key_with_the_role()
     {
         using var secure = new TestSecureFolder();
-        var (writer, port) = (secure.AddKey("app", """read = ["a/"], write = ["a/"]"""), FreePorts.Next());
+        var writer = secure.AddKey("app", """read = ["a/"], write = ["a/"]""");
+        var port = FreePorts.Next();
         using var ring = await Cluster.Start(1, "--secure", secure.Path, "--https-port", $"{port}");
         using var shell = new Shell(new Uri($"https://localhost:{port}"));
 

@@ -9,7 +9,8 @@ public sealed class PauseTests(DefaultRing ring)
     [Fact]
     public async Task Nobody_waits_for_a_paused_node_and_it_takes_part_again_when_it_resumes()
     {
-        var (paused, history) = (ring.Cluster[4], new History());
+        var paused = ring.Cluster[4];
+        var history = new History();
         await using var load = DefaultRing.LoadThrough(ring.Cluster.Nodes.Except([paused]), history, "pause/");
         await load.WaitForProgress(500, Eventually.Patience);
 
@@ -31,7 +32,8 @@ public sealed class PauseTests(DefaultRing ring)
     /// <summary>Until the load has gone on both before and after the peers have noticed.</summary>
     private async Task<(long Start, long End)> WhilePaused(Node node, LoadDriver load)
     {
-        var (start, logged) = (Clock.Now, ring.Cluster[0].Process.Output.Length);
+        var start = Clock.Now;
+        var logged = ring.Cluster[0].Process.Output.Length;
         node.Pause();
         try
         {

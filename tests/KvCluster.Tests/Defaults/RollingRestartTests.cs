@@ -6,7 +6,8 @@ public sealed class RollingRestartTests(DefaultRing ring)
     [Fact]
     public async Task A_rolling_restart_under_load_fails_no_request_through_another_node()
     {
-        var (history, absences) = (new History(), new List<Absence>());
+        var history = new History();
+        var absences = new List<Absence>();
         await using var load = DefaultRing.LoadThrough(ring.Cluster.Nodes, history, "rolling/");
 
         foreach (var (index, node) in ring.Cluster.Nodes.Index())

@@ -20,7 +20,8 @@ internal sealed class Trial : IDisposable
 
     public Trial(Row row, ITestOutputHelper output)
     {
-        (_row, _output) = (row, output);
+        _row = row;
+        _output = output;
         _struck = [.. _ring.Nodes.TakeLast(row.Struck)];
         _client = new KvClient(Witness.Url);
         _fault = row.Prepare(_struck);

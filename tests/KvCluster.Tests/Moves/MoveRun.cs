@@ -74,7 +74,8 @@ internal sealed class MoveRun(MovingCluster cluster, Ballast ballast, Random cha
 
     private async Task Replace()
     {
-        var (dead, spare) = (Any(), cluster.Nodes.Except(cluster.Running).First());
+        var dead = Any();
+        var spare = cluster.Nodes.Except(cluster.Running).First();
         await cluster.Destroy(dead);
         await cluster.Command("replace", MovingCluster.AddressOf(dead), MovingCluster.AddressOf(spare));
         cluster.Join(spare);

@@ -45,7 +45,8 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
     public async Task Restart(LoadDriver load, int index, string build)
     {
         await LargeValue.Write(cluster[index]);
-        var (node, stopped) = (cluster[index], Clock.Now);
+        var node = cluster[index];
+        var stopped = Clock.Now;
         await node.Stop();
         AssertUntroubled(node);
         foreach (var other in cluster.Nodes.Where(other => other != node))

@@ -19,7 +19,8 @@ public sealed partial class UpgradeTests : IDisposable
     {
         var released = new ReleasedBuild(ReleasedBuild.BeforeLevels);
         await using var load = await _upgrade.StartUnderLoad(released);
-        var (former, today) = (released.Node, KvNodeBinary.Path);
+        var former = released.Node;
+        var today = KvNodeBinary.Path;
 
         // Two nodes are upgraded, the third restarts as it is, and the first goes back and forth.
         foreach (var (node, build) in new[] { (0, today), (1, today), (2, former), (0, former), (0, today) })
@@ -53,7 +54,8 @@ public sealed partial class UpgradeTests : IDisposable
         using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await using var counter = new CounterLoad([first, last], clients: 2);
         await counter.WaitForProgress(5);
-        var (identity, today) = (IdentityOf(_cluster[0]), KvNodeBinary.Path);
+        var identity = IdentityOf(_cluster[0]);
+        var today = KvNodeBinary.Path;
 
         foreach (var (node, build) in new[] { (0, today), (1, today), (0, released.Node), (2, today), (0, today) })
         {
@@ -89,7 +91,8 @@ public sealed partial class UpgradeTests : IDisposable
         await LargeValuesGoToBlobFiles(_cluster[0]);
         using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await using var counter = new CounterLoad([first, last], clients: 2);
-        var (identity, today) = (IdentityOf(_cluster[0]), KvNodeBinary.Path);
+        var identity = IdentityOf(_cluster[0]);
+        var today = KvNodeBinary.Path;
 
         foreach (var (node, build) in new[] { (0, today), (1, today), (2, today), (0, released.Node) })
         {
@@ -141,7 +144,8 @@ public sealed partial class UpgradeTests : IDisposable
         var bank = new Bank("bank/", Accounts: 8);
         await bank.Open(first);
         await using var transfers = new BankLoad(bank, [first, last], clients: 2, auditors: 1);
-        var (identity, today) = (IdentityOf(_cluster[0]), KvNodeBinary.Path);
+        var identity = IdentityOf(_cluster[0]);
+        var today = KvNodeBinary.Path;
 
         foreach (var (node, build) in new[] { (0, today), (1, today), (2, today), (0, released.Node) })
         {

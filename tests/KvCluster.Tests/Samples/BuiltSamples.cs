@@ -59,7 +59,8 @@ public sealed class BuiltSamples : IAsyncLifetime
     private static async Task Cache(string sample, string packagesOf)
     {
         using var folder = new TestFolder();
-        var (file, project) = (Path.Combine(folder.Path, "Cache.csproj"), Load(sample));
+        var file = Path.Combine(folder.Path, "Cache.csproj");
+        var project = Load(sample);
         project.Descendants("ItemGroup").Single().ReplaceNodes(Load(packagesOf).Descendants("PackageReference")
             .Where(package => !package.Attribute("Include")!.Value.StartsWith("Akka.Kv", StringComparison.Ordinal)));
         project.Save(file);

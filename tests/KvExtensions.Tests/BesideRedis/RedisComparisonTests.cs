@@ -92,7 +92,8 @@ public sealed class RedisComparisonTests(SharedRing ring, ITestOutputHelper outp
             var bursts = await Task.WhenAll(
                 Burst.Send((IBufferDistributedCache)cache, Script.Keys[key], calls, skew),
                 Burst.Send(redis, Script.Keys[key], calls, TimeSpan.Zero));
-            var (ofOurs, ofRedis) = (ourModel.Follow(bursts[0]), redisModel.Follow(bursts[1]));
+            var ofOurs = ourModel.Follow(bursts[0]);
+            var ofRedis = redisModel.Follow(bursts[1]);
             var isOursRight = Judge("Akka.Kv", bursts[0], ofOurs, history);
             var isRedisRight = Judge("Redis", bursts[1], ofRedis, history);
             Assert.True(isOursRight && isRedisRight, history.ToString());

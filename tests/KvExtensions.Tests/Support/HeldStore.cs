@@ -29,7 +29,8 @@ public class HeldStore : DispatchProxy
     /// <summary>Holds back the next write, but no later one.</summary>
     public TaskCompletionSource HoldNextWrite()
     {
-        var (release, calls) = (new TaskCompletionSource(), 0);
+        var release = new TaskCompletionSource();
+        var calls = 0;
         BeforeWrite = _ => Interlocked.Increment(ref calls) == 1 ? release.Task : Task.CompletedTask;
         return release;
     }

@@ -12,7 +12,8 @@ internal sealed class SlowLink : IDisposable
 
     public SlowLink(SharedRing ring, int bytesPerSecond)
     {
-        (_ring, _bytesPerSecond) = (ring, bytesPerSecond);
+        _ring = ring;
+        _bytesPerSecond = bytesPerSecond;
         _proxy = new(() => new Route(ring.Urls[0].Port) { ToServer = Upload, ToCaller = Carry });
     }
 

@@ -20,7 +20,8 @@ public sealed class GeneratedConditionTests
             history[spoilt] = Spoil(history[spoilt], chance);
             if (history.TrueForAll(operation => operation.Condition is null))
                 continue;
-            var (isRight, objections) = (new EveryOrder(history).HasOne(), HistoryChecker.Objections(history));
+            var isRight = new EveryOrder(history).HasOne();
+            var objections = HistoryChecker.Objections(history);
             var story = $"seed {seed}:\n{string.Join('\n', [.. history.Select(Line), .. objections])}";
             Assert.True(!isRight || objections is [], story);
             Assert.True(isRight || objections is not [] || history.Exists(IsUnknown), story);
@@ -49,7 +50,8 @@ public sealed class GeneratedConditionTests
 
     private static Operation Spoil(Operation operation, Random chance)
     {
-        var (tag, shift) = ((ulong)chance.Next(1, 8), chance.Next(-6, 7));
+        var tag = (ulong)chance.Next(1, 8);
+        var shift = chance.Next(-6, 7);
         return chance.Next(3) switch
         {
             0 when operation.IsWrite => operation with

@@ -138,7 +138,8 @@ public sealed class CounterTests
             NewExpiry = new(At: 50),
             ExpiresAt = 50,
         };
-        var (put, read) = (Put(1, "8", 1), Get(3, "8", 2) with { ExpiresAt = 50 });
+        var put = Put(1, "8", 1);
+        var read = Get(3, "8", 2) with { ExpiresAt = 50 };
 
         Right(put, change, read);
         Right(put, change with { Outcome = Outcome.Unknown, Version = null, ExpiresAt = null }, read);

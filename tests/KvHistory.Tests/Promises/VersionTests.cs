@@ -12,7 +12,8 @@ public sealed class VersionTests
     [Fact]
     public void Two_values_of_one_version_are_found()
     {
-        var (put, get) = (Put("a", 0, 1) with { Version = 1 }, Get("b", 2, 3) with { Version = 1 });
+        var put = Put("a", 0, 1) with { Version = 1 };
+        var get = Get("b", 2, 3) with { Version = 1 };
         Assert.Equal(
             [$"version 0000000000000001 is used twice: {put}; {get}"], UniqueVersions.Objections([put, get], []));
     }

@@ -126,7 +126,8 @@ public sealed class WatchTests
 
     private static List<string> Objections(params HistoryEntry[] history)
     {
-        var (operations, notices) = (history.OfType<Operation>().ToList(), history.OfType<WatchNotice>().ToList());
+        var operations = history.OfType<Operation>().ToList();
+        var notices = history.OfType<WatchNotice>().ToList();
         var reads = new WatchReads(operations, from: 3).Of(notices);
         return
         [

@@ -92,8 +92,10 @@ internal sealed class TagChain
     /// <summary>The hidden writes that may be between this state and the next, also after one another.</summary>
     private IEnumerable<Operation> HiddenAfter(int index)
     {
-        var (state, next) = (_states[index], _states.ElementAtOrDefault(index + 1));
-        var (reached, waiting) = (new Queue<Operation>(), new List<Operation>());
+        var state = _states[index];
+        var next = _states.ElementAtOrDefault(index + 1);
+        var reached = new Queue<Operation>();
+        var waiting = new List<Operation>();
         foreach (var write in _hidden.TakeWhile(write => next is null || write.Start <= next.ReachedBy))
         {
             if (state.MaySatisfy(write))

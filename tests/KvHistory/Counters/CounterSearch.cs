@@ -15,7 +15,8 @@ internal sealed class CounterSearch(IReadOnlyList<Operation> operations)
     public string? Objection(int maxSteps)
     {
         var furthest = new Position(Done: 0, CounterState.Empty);
-        var (waiting, seen) = (new Stack<Position>([furthest]), new HashSet<Position>());
+        var waiting = new Stack<Position>([furthest]);
+        var seen = new HashSet<Position>();
         while (seen.Count <= maxSteps && waiting.TryPop(out var position))
         {
             if (!seen.Add(position))
@@ -37,7 +38,8 @@ internal sealed class CounterSearch(IReadOnlyList<Operation> operations)
     /// <summary>The likeliest come first.</summary>
     private List<Position> After(Position position)
     {
-        var (first, next) = (position.FirstLeft, new List<Position>());
+        var first = position.FirstLeft;
+        var next = new List<Position>();
         var hidden = new HiddenWrites(_open, _settled[first].End);
         for (var index = first; index < _settled.Length; index++)
         {

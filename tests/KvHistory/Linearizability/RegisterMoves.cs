@@ -64,7 +64,8 @@ internal sealed class RegisterMoves(PendingCalls pending)
     /// <summary>One write of the value takes effect, and the reads in flight that see it.</summary>
     private Configuration WithWrite(Configuration before, int value)
     {
-        var (done, used) = (before.Done, before.Used);
+        var done = before.Done;
+        var used = before.Used;
         if (FirstToReturn(before, value) is { } write)
             done |= 1UL << write;
         else

@@ -12,7 +12,9 @@ public static class Shrinker
     public static Shrunk<T> Minimize<T>(
         IReadOnlyList<T> elements, Func<IReadOnlyList<T>, bool> stillFails, int maxRuns)
     {
-        var (left, chunks, runs) = (elements, 2, 0);
+        var left = elements;
+        var chunks = 2;
+        var runs = 0;
         while (left.Count > 0)
         {
             chunks = Math.Min(chunks, left.Count);
@@ -24,7 +26,9 @@ public static class Shrinker
                 runs++;
                 if (!stillFails(candidate))
                     continue;
-                (left, chunks, found) = (candidate, next, true);
+                left = candidate;
+                chunks = next;
+                found = true;
                 break;
             }
 

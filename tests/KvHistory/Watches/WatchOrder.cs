@@ -27,7 +27,8 @@ public static class WatchOrder
             {
                 if (read.Version < value?.Version || (read.Version == value?.Version && deletion is not null))
                     yield return $"a watcher got {read} after {deletion ?? value}";
-                (value, deletion) = (read, null);
+                value = read;
+                deletion = null;
             }
             else if (value is not null && !read.MayMiss(value))
             {

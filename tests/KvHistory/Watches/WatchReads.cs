@@ -47,7 +47,8 @@ public sealed class WatchReads
     /// <summary>A stream's key is read again only after a reset, or if an operation on it has ended since.</summary>
     private IEnumerable<Operation> OfCopy(IEnumerable<WatchNotice> notices)
     {
-        var (copy, judged) = (new WatchCopy(), long.MinValue);
+        var copy = new WatchCopy();
+        var judged = long.MinValue;
         foreach (var notice in notices)
         {
             copy.Apply(notice);

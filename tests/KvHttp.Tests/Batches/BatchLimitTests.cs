@@ -227,7 +227,8 @@ public sealed class BatchLimitTests
     /// <summary>Leaves requests unanswered until the returned action is called.</summary>
     private static Action Hold(Listener listener)
     {
-        var (front, store) = (listener.Front, listener.Front.Answer);
+        var front = listener.Front;
+        var store = listener.Front.Answer;
         front.Answer = _ => null;
         return () =>
         {

@@ -65,7 +65,8 @@ public sealed class SpellingTests
 
         static long Allocated()
         {
-            var (query, before) = (default(EntityQuery), GC.GetAllocatedBytesForCurrentThread());
+            var query = default(EntityQuery);
+            var before = GC.GetAllocatedBytesForCurrentThread();
             QueryText.ReadAll("ttl=60s&timeout=500&keepExpiry=1&replicas=2/3", ref query);
             query.IgnoredBeyond(EntityParameters.OfPut);
             return GC.GetAllocatedBytesForCurrentThread() - before;

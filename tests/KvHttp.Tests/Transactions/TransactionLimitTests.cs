@@ -113,7 +113,8 @@ public sealed class TransactionLimitTests : IAsyncLifetime
     /// <summary>Sends a request this many times, and waits until the front has all. It answers none of them.</summary>
     private async Task HoldAsync<T>(int count, string request)
     {
-        var (front, store) = (_listener.Front, _listener.Front.Answer);
+        var front = _listener.Front;
+        var store = _listener.Front.Answer;
         front.Answer = one => one is T ? null : store(one);
         for (var i = 0; i < count; i++)
         {

@@ -46,7 +46,8 @@ public sealed class ViewRankTests : IAsyncLifetime
     [Fact]
     public async Task A_crowd_of_lower_ranks_waits_while_an_admin_is_served()
     {
-        var (front, store) = (_listener.Front, _listener.Front.Answer);
+        var front = _listener.Front;
+        var store = _listener.Front.Answer;
         front.Answer = request => request is OpenView { Rank: ViewRank.Admin } ? store(request) : null;
         var crowd = Enumerable.Range(0, 6).Select(index => OpenAsync(index < 3 ? "reader" : "all")).ToList();
         await Eventually.Holds(() => front.Requests.Count == 4, "two requests of each rank have started");

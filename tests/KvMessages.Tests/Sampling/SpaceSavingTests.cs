@@ -62,7 +62,8 @@ public sealed class SpaceSavingTests
     [Fact]
     public void Counts_without_a_request_add_to_a_row_but_take_none()
     {
-        var (sketch, refusal) = (new SpaceSaving(1), new LoadCounts(Reads: 0, Writes: 0, Refused: 1, Bytes: 0));
+        var sketch = new SpaceSaving(1);
+        var refusal = new LoadCounts(Reads: 0, Writes: 0, Refused: 1, Bytes: 0);
         sketch.Add(NameOf(1), Read);
         sketch.Add(NameOf(1), refusal);
         sketch.Add(NameOf(2), refusal);

@@ -11,7 +11,8 @@ public sealed class ForwardFormatTests
     [Fact]
     public void The_fullest_transaction_and_its_answer_stay_within_their_reckoned_size()
     {
-        var (highest, sum) = (new Version(ulong.MaxValue), Encoding.ASCII.GetBytes("-9223372036854775808"));
+        var highest = new Version(ulong.MaxValue);
+        var sum = Encoding.ASCII.GetBytes("-9223372036854775808");
         var indexes = Enumerable.Range(0, TransactionRequest.MaxOperations).ToList();
         var operations = indexes.ConvertAll(index => new TransactionOperation(TransactionVerb.Add, Key.Of($"{index}"))
         {

@@ -42,7 +42,8 @@ public sealed class GoldenTests
     {
         for (var i = 0; i < Math.Max(golden.Length, written.Length); i++)
         {
-            var (expected, actual) = (golden.ElementAtOrDefault(i), written.ElementAtOrDefault(i));
+            var expected = golden.ElementAtOrDefault(i);
+            var actual = written.ElementAtOrDefault(i);
             Assert.True(expected == actual, $"the wire format changed: {file}, line {i + 1}\n- {expected}\n+ {actual}");
         }
     }

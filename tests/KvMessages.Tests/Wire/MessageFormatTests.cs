@@ -231,7 +231,8 @@ public sealed class MessageFormatTests
     [InlineData(-3_000, 0)]
     public void A_deadline_travels_as_the_time_that_is_left(double left, int arrives)
     {
-        var (sender, receiver) = (TimeSpan.FromHours(1), TimeSpan.FromDays(20));
+        var sender = TimeSpan.FromHours(1);
+        var receiver = TimeSpan.FromDays(20);
         var sent = new ReadReplica(Key.Of("k")) { Deadline = sender + TimeSpan.FromMilliseconds(left) };
 
         var received = (ReadReplica)MessageFormat.Read(MessageFormat.Write(sent, sender), "R", receiver);

@@ -53,7 +53,8 @@ public sealed class ChartZoneSpecs : IDisposable
         var chart = await Chart.Render(Enabled, FromNode);
         var role = chart.All<V1ClusterRole>("ClusterRole").Single();
         var binding = chart.All<V1ClusterRoleBinding>("ClusterRoleBinding").Single();
-        var (rule, subject) = (role.Rules.Single(), binding.Subjects.Single());
+        var rule = role.Rules.Single();
+        var subject = binding.Subjects.Single();
         var token = chart.Pod.Volumes.Single(volume => volume.Projected is not null).Name;
 
         Assert.Equal(("get", "nodes"), (rule.Verbs.Single(), rule.Resources.Single()));

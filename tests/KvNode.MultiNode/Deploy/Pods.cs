@@ -95,7 +95,8 @@ internal sealed class Pods(SandboxHost host, Chart chart)
     /// <summary>Each file is a link through <c>..data</c>, which one rename points at the new files.</summary>
     private async Task Project(string folder, V1ProjectedVolumeSource volume)
     {
-        var (next, mode) = ($"..{Path.GetRandomFileName()}", Convert.ToString(volume.DefaultMode!.Value, 8));
+        var next = $"..{Path.GetRandomFileName()}";
+        var mode = Convert.ToString(volume.DefaultMode!.Value, 8);
         Directory.CreateDirectory(Path.Combine(folder, next));
         foreach (var secret in volume.Sources.Select(source => source.Secret))
         {

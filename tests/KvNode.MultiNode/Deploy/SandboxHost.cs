@@ -34,7 +34,8 @@ internal sealed class SandboxHost : IAsyncDisposable
 
     public async Task<Sandbox> Start(SandboxSpec spec)
     {
-        var (address, space) = ($"192.0.2.{_spaces.Count}", await NetworkNamespace.Create());
+        var address = $"192.0.2.{_spaces.Count}";
+        var space = await NetworkNamespace.Create();
         _spaces.Add(space);
         await Hub.Configure($"link add to{address} up master switch type veth peer name wire netns {space.Name}");
         await space.Configure($"address add {address}/24 dev wire", "link set wire up", "link set lo up");

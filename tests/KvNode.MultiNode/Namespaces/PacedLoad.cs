@@ -52,7 +52,9 @@ internal sealed class PacedLoad : IAsyncDisposable
 
     private async Task Send(int node, OperationKind kind, string key, string? value)
     {
-        var (client, start, isRead) = (_nodes[node].Client, Now, kind == OperationKind.Get);
+        var client = _nodes[node].Client;
+        var start = Now;
+        var isRead = kind == OperationKind.Get;
         var answer = await (isRead ? client.Get(key) : value is null ? client.Delete(key) : client.Put(key, value));
         _history.Add(new Operation
         {

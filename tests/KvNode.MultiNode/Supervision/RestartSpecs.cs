@@ -108,7 +108,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
 
     private async Task DeliversHints()
     {
-        var (counters, away) = (((HintBuffer)Node.Host.Replication.Hints!).Counters, ring.Cluster[2]);
+        var counters = ((HintBuffer)Node.Host.Replication.Hints!).Counters;
+        var away = ring.Cluster[2];
         await away.Stop();
         await Succeeds(() => Node.Client.Put(Plain, "missed"));
         await Eventually.Holds(() => counters.PendingFor(away.Address).Count > 0, "a hint is stored");

@@ -15,7 +15,8 @@ internal sealed class DetourTransport : Transport, IDisposable
     public DetourTransport(ActorSystem system, Config config)
     {
         (System, Config, _sockets) = (system, config, new SocketTransport(system, config));
-        (SchemeIdentifier, MaximumPayloadBytes) = (_sockets.SchemeIdentifier, _sockets.MaximumPayloadBytes);
+        SchemeIdentifier = _sockets.SchemeIdentifier;
+        MaximumPayloadBytes = _sockets.MaximumPayloadBytes;
     }
 
     public override bool IsResponsibleFor(Address remote) => true;

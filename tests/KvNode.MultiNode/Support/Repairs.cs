@@ -64,7 +64,8 @@ internal static class Repairs
 
     private static async Task<string> Describe(TestNode node)
     {
-        var (host, ring) = (node.Host, node.Host.Replication.Ring);
+        var host = node.Host;
+        var ring = node.Host.Replication.Ring;
         var stage = ring.Former is not null ? "catching up" : ring.Next is not null ? "copying" : "at rest";
         var peers = host.Replication.Peers.Others.Select(peer => $"{peer.Member.Address} {peer.Condition}");
         return $"{node.Address}: version {ring.Version:x16}, {stage}, {await Progress(node, ring.Version)}\n"

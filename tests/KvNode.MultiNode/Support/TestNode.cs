@@ -64,7 +64,8 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
     {
         await Host.StopAsync();
         Client.Dispose();
-        (_host, _client) = (null, null);
+        _host = null;
+        _client = null;
     }
 
     public async ValueTask DisposeAsync()

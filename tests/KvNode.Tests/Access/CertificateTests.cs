@@ -111,7 +111,8 @@ public sealed class CertificateTests : IDisposable
     [InlineData(100, 67.5)]
     public void Expiry_is_logged_daily_and_never_before_the_last_quarter(int ahead, double firstDay)
     {
-        var (log, certificate) = (new FakeLogger(), Load().Certificate);
+        var log = new FakeLogger();
+        var certificate = Load().Certificate;
         var reminder = new ExpiryReminder(TimeSpan.FromDays(ahead), log);
 
         reminder.Check(certificate, Start.AddDays(firstDay - 0.1));

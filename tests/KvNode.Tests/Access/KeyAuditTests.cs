@@ -11,7 +11,8 @@ public sealed class KeyAuditTests
     public void Each_change_of_an_API_key_is_recorded_once_and_only_by_its_name()
     {
         using var folder = new TestSecureFolder();
-        var (log, time) = (new FakeLogger(), TimeProvider.System);
+        var log = new FakeLogger();
+        var time = TimeProvider.System;
         var access = NodeAccess.Load(AccessSettings.Default with { Folder = folder.Path }, "localhost", time)!;
         new KeyAudit(access, log, time).Start();
 

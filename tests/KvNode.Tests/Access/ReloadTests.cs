@@ -24,7 +24,9 @@ public sealed class ReloadTests : IDisposable
     [Fact]
     public void A_certificate_waits_for_its_key_and_is_logged_once()
     {
-        var (old, next, changes) = (InUse, Issue(), 0);
+        var old = InUse;
+        var next = Issue();
+        var changes = 0;
         _access.Changed += () => changes++;
 
         _folder.Write("node.pem", next.Certificate);
@@ -106,7 +108,8 @@ public sealed class ReloadTests : IDisposable
     [Fact, OnlyOn(Systems.Unix)]
     public void A_mounted_Secret_is_followed_when_its_link_is_swapped()
     {
-        var (mount, next) = (_folder.FileOf("mount"), Issue());
+        var mount = _folder.FileOf("mount");
+        var next = Issue();
         Mount("..1", Issue());
         foreach (var name in new[] { "ca.crt", "tls.crt", "tls.key" })
             File.CreateSymbolicLink($"{mount}/{name}", $"..data/{name}");

@@ -130,7 +130,8 @@ public sealed class RenewalTests : IDisposable
     [Fact]
     public void Issuers_that_are_unused_or_renewed_do_not_count_for_the_expiry()
     {
-        var (old, renewed) = ((Root with { LastDay = 10 }).Pem(), Root.Pem());
+        var old = (Root with { LastDay = 10 }).Pem();
+        var renewed = Root.Pem();
         var unused = (Root with { Key = Draft.NewKey(), LastDay = 5 }).Pem();
         var (expired, future) = (Root with { FirstDay = -9, LastDay = -1 }, Root with { FirstDay = 5 });
         Write(Good with { Issuer = Issuer with { LastDay = 20 } }, appended: Issuer.Pem() + old);

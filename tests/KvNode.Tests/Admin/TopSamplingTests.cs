@@ -87,7 +87,9 @@ public sealed class TopSamplingTests : ActorTest
     [Fact]
     public async Task All_nodes_are_asked_at_once_and_one_that_is_older_or_gone_is_named()
     {
-        var (stage, own, older) = (new Stage(this), CreateTestProbe(), CreateTestProbe());
+        var stage = new Stage(this);
+        var own = CreateTestProbe();
+        var older = CreateTestProbe();
         stage.Peers.FindOther("c:1")!.Lost("connection refused");
         var probes = new Dictionary<string, TestProbe> { ["a:1"] = own, ["b:1"] = older };
         var sample = new LoadSample(Read, Ranking.Empty, Ranking.Empty);

@@ -61,7 +61,8 @@ public sealed class ZoneChecksTests
     [Fact]
     public void Taking_out_the_third_zone_gets_a_warning()
     {
-        var (ring, configured) = (Applied("x x y y z"), new Dictionary<string, string?>());
+        var ring = Applied("x x y y z");
+        var configured = new Dictionary<string, string?>();
 
         Assert.Empty(ZoneNotes.OfChange(ring.Copying(new TakeOut("a:1")), configured));
         Assert.Empty(ZoneNotes.OfChange(ring.Copying(new ReplaceNode("e:1", "f:1", IsDead: true)), configured));

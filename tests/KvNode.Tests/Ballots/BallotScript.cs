@@ -191,7 +191,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     private void RingAlarm()
     {
-        (Now, _alarm) = (Assert.NotNull(_alarm), null);
+        Now = Assert.NotNull(_alarm);
+        _alarm = null;
         Write.OnAlarm();
     }
 

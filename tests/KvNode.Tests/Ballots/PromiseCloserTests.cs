@@ -108,7 +108,8 @@ public sealed class PromiseCloserTests : BallotTest
 
     private void Start(bool isWhole)
     {
-        var (ballots, partition) = (Ballots with { IsWhole = (_, _) => isWhole }, TestActor);
+        var ballots = Ballots with { IsWhole = (_, _) => isWhole };
+        var partition = TestActor;
         Func<int, IActorRef> partitions = _ => partition;
         Sys.ActorOf(Props.Create(() => new PromiseCloser(ballots, partitions)));
     }

@@ -26,7 +26,8 @@ public sealed class RemotingLinesTests
     [InlineData("Shutting down remote daemon.", false)]
     public void Only_the_address_is_logged_of_the_start_and_stop_unless_a_line_is_a_warning(string text, bool isLogged)
     {
-        var (source, type) = ("remoting (akka://kv)", typeof(DummyClassForStringSources));
+        var source = "remoting (akka://kv)";
+        var type = typeof(DummyClassForStringSources);
 
         Assert.Equal(isLogged, _lines.TryAdmit(new Info(null, source, type, text)));
         Assert.True(new RemotingLines().TryAdmit(Of(source, type, text)));

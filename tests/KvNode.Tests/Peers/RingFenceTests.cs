@@ -50,9 +50,12 @@ public sealed class RingFenceTests : ActorTest
     [Fact]
     public void No_intent_or_hidden_key_gets_to_a_replica_until_the_ring_allows_transactions()
     {
-        var (asker, gossiper, peers) = (CreateTestProbe(), CreateTestProbe(), new Stage(this).Peers);
+        var asker = CreateTestProbe();
+        var gossiper = CreateTestProbe();
+        var peers = new Stage(this).Peers;
         var fence = new RingFence(peers, gossiper.Ref, _ => false, _ => TestActor) { Refusal = (_, _) => null };
-        var (version, slot) = (new Version(1), HiddenKeys.Slot(0));
+        var version = new Version(1);
+        var slot = HiddenKeys.Slot(0);
         var locked = Entry.Tombstone(Read.Key, version).WithIntent(new Intent(0, version, version));
         ReplicaRequest[] requests =
         [
@@ -78,7 +81,8 @@ public sealed class RingFenceTests : ActorTest
     [Fact]
     public void An_isolated_node_serves_itself_and_tells_peers_to_retry()
     {
-        var (gossiper, other) = (CreateTestProbe(), new FarAsker(CreateTestProbe()));
+        var gossiper = CreateTestProbe();
+        var other = new FarAsker(CreateTestProbe());
         var isApart = true;
         var fence = Fence(gossiper.Ref, _ => isApart);
         var read = Read with { Ring = Stage.First.Version };

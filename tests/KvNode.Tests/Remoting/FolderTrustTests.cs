@@ -86,7 +86,8 @@ public sealed class FolderTrustTests : TlsTransportTest
     public async Task Only_listed_names_are_nodes(string allowed, string named, string claimed, bool isNode)
     {
         var own = new NodeCredentials(Node(Root), [], [Root]);
-        var (caller, callee) = (Trust(Node(Root, named)), new FolderTrust(() => own, new([allowed])));
+        var caller = Trust(Node(Root, named));
+        var callee = new FolderTrust(() => own, new([allowed]));
 
         await (isNode ? Connect(caller, callee, claimed) : Refused(caller, callee, claimed));
 
@@ -102,14 +103,16 @@ public sealed class FolderTrustTests : TlsTransportTest
     {
         NodeCredentials near = new(Node(Root), [], [Root]), far = near;
         var (caller, callee) = await Connect(new FolderTrust(() => near, AnyName), new FolderTrust(() => far, AnyName));
-        var (old, next) = (Root, Other);
+        var old = Root;
+        var next = Other;
 
         for (var round = 0; round < 5; round++, (old, next) = (next, old))
         {
             var session = callee.Connection.Tls!.Stream;
             near = far = new(Node(next), [], [old, next]);
             var dropped = new NodeCredentials(near.Certificate, [], [next]);
-            (near, far) = (atCaller ? dropped : near, atCallee ? dropped : far);
+            near = atCaller ? dropped : near;
+            far = atCallee ? dropped : far;
             do
                 await Task.WhenAll(SendAcrossReview(caller, callee), SendAcrossReview(callee, caller));
             while (callee.Connection.Tls.Stream == session);

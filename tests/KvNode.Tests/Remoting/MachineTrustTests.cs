@@ -67,7 +67,9 @@ public sealed class MachineTrustTests : TlsTransportTest
     [Fact]
     public async Task An_old_and_a_new_shared_certificate_trust_each_other_when_listed()
     {
-        var (old, next, file) = (Node(null, days: -1), Node(null), Path.Combine(_folder, "shared.pem"));
+        var old = Node(null, days: -1);
+        var next = Node(null);
+        var file = Path.Combine(_folder, "shared.pem");
         await File.WriteAllLinesAsync(file, [old.ExportCertificatePem(), next.ExportCertificatePem()]);
         var listed = $"{TlsKeys.Shared} = {ConfigLayers.Quote(file)}";
 

@@ -18,7 +18,8 @@ public sealed class NameResolverTests
     public async Task A_hanging_lookup_takes_one_thread_outside_the_pool_and_holds_up_no_dial()
     {
         await Resolve();
-        var (release, onPool) = (new TaskCompletionSource<IPAddress[]>(), new List<bool>());
+        var release = new TaskCompletionSource<IPAddress[]>();
+        var onPool = new List<bool>();
         _answer = () =>
         {
             lock (onPool)

@@ -17,7 +17,8 @@ public sealed class ReceiptTests() : ActorTest(ConfigLayers.Reference)
         using var transport = new SocketTransport(Sys, ConfigurationFactory.ParseString(
             "hostname = 127.0.0.1, port = 0, reader-threads = 1, max-pending-handshakes = 1"));
         var (address, incoming) = await transport.Listen();
-        var (connections, received) = (new Events<InboundAssociation>(), new Events<IHandleEvent>());
+        var connections = new Events<InboundAssociation>();
+        var received = new Events<IHandleEvent>();
         incoming.SetResult(connections);
         using var caller = new TcpClient(address.Host!, address.Port!.Value);
         var stream = caller.GetStream();

@@ -23,7 +23,8 @@ public abstract class PartitionTest : ActorTest
         : base(config)
     {
         Late = new LateRequests(Time);
-        var (node, settings) = (TestNode.In(Sys), KvNode.Tests.Storage.Samples.Settings);
+        var node = TestNode.In(Sys);
+        var settings = KvNode.Tests.Storage.Samples.Settings;
         var recovered = new TaskCompletionSource();
         Journal = Sys.ActorOf(Props.Create(() =>
             new Journal(node, State, Promises, settings, _progress, recovered, Time)));

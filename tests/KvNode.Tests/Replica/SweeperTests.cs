@@ -143,7 +143,9 @@ public sealed class SweeperTests : ActorTest
             Storage = defaults.Storage with { SweepInterval = TimeSpan.FromMilliseconds(50), SweepBatch = batch },
             Clock = defaults.Clock with { MaxDrift = TimeSpan.FromMilliseconds(Grace) },
         };
-        var (table, partitions, clock) = (_table, _partitions.Ref, _clock);
+        var table = _table;
+        var partitions = _partitions.Ref;
+        var clock = _clock;
         return Sys.ActorOf(Props.Create(() => new Sweeper(table, partitions, settings.Storage, clock)));
     }
 

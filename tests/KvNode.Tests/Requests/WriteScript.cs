@@ -93,7 +93,8 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
         }
 
         _transcript.AddReceiver(replica);
-        (_round, LastSent) = (round, request);
+        _round = round;
+        LastSent = request;
     }
 
     public void Answer(ClientReply reply) => _transcript.Add(reply);

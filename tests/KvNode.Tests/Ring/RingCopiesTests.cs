@@ -29,7 +29,8 @@ public sealed class RingCopiesTests
     [Fact]
     public void The_switch_seals_the_old_quorums_and_the_end_starts_a_cleanup()
     {
-        var (copying, switched) = (One.Copying(new SetCopies(3)), One.Switched(new SetCopies(3)));
+        var copying = One.Copying(new SetCopies(3));
+        var switched = One.Switched(new SetCopies(3));
         var moved = RingMove.Advance(switched);
 
         Assert.True(HashRing.Of(copying).HasPlacesOf(HashRing.Of(One)));

@@ -41,7 +41,8 @@ public sealed class ZoneMergeTests
 
     private static IEnumerable<(RingState Before, RingState After, RingState Finished)> Run(int seed)
     {
-        var (random, finished) = (new Random(seed), Unzoned(4));
+        var random = new Random(seed);
+        var finished = Unzoned(4);
         RingState[] rings = [finished, finished, finished];
         for (var round = 0; round < 12; round++)
         {

@@ -61,7 +61,8 @@ public sealed class ReaderThreadTests
     [Fact]
     public async Task Work_that_never_ends_moves_to_the_pool()
     {
-        var (onReader, moved) = (0, new TaskCompletionSource());
+        var onReader = 0;
+        var moved = new TaskCompletionSource();
 
         await OnReader(Step);
 

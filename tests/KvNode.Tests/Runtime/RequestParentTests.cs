@@ -56,7 +56,8 @@ public sealed class RequestParentTests : ActorTest
     public void A_child_that_fails_is_logged_and_stopped_and_the_others_go_on()
     {
         Sys.EventStream.Subscribe(TestActor, typeof(Error));
-        var (failing, other) = (Watch(Spawn()), Spawn());
+        var failing = Watch(Spawn());
+        var other = Spawn();
 
         failing.Tell("fail", TestActor);
 

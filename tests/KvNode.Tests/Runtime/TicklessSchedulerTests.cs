@@ -35,7 +35,8 @@ public sealed class TicklessSchedulerTests()
     [Fact]
     public void A_repeated_job_runs_until_it_is_cancelled()
     {
-        var (runs, cancel) = (0, new Cancelable(Scheduler));
+        var runs = 0;
+        var cancel = new Cancelable(Scheduler);
         Scheduler.Advanced.ScheduleRepeatedly(TimeSpan.Zero, TimeSpan.FromMilliseconds(1), Run, cancel);
 
         ExpectMsg(3);
@@ -94,7 +95,8 @@ public sealed class TicklessSchedulerTests()
     [Fact]
     public void Disposal_runs_the_waiting_jobs_once_and_refuses_new_ones()
     {
-        var (scheduler, ran) = (new TicklessScheduler(Sys.Settings.Config, Log), new ConcurrentQueue<string>());
+        var scheduler = new TicklessScheduler(Sys.Settings.Config, Log);
+        var ran = new ConcurrentQueue<string>();
         var advanced = ((IScheduler)scheduler).Advanced;
         advanced.ScheduleOnce(Late, () => ran.Enqueue("once"));
         advanced.ScheduleRepeatedly(Late, Late, () => ran.Enqueue("repeated"));

@@ -32,7 +32,8 @@ public sealed class AddTests : StoryTest
     [Fact]
     public void Only_the_add_that_creates_a_counter_sets_its_expiry()
     {
-        var (add, began) = (Add("c", 2) with { TimeToLive = 1000 }, Ring.ExpiryTime);
+        var add = Add("c", 2) with { TimeToLive = 1000 };
+        var began = Ring.ExpiryTime;
         Together(Request(add), Request(add with { TimeToLive = 5000 })).Finish();
         Ring.Now += TimeSpan.FromMilliseconds(500);
         Assert.Equal(("c=6", began + 1000), (Begin(add).Finish(), Ring.Row(add.Key)!.ExpiresAt));

@@ -21,7 +21,8 @@ public sealed class InterleavingTests
                 Assert.Fail($"seed {seed}: {string.Join('\n', objections)}\n{string.Join('\n', history)}");
             Assert.True(history[^1].IsAcknowledged, $"seed {seed}: keys hang after the faults: {history[^1]}");
             committed += history.Count(call => call.Kind == CallKind.Transaction && call.IsAcknowledged && call.Writes);
-            (sharedGroups, pivots) = (sharedGroups + run.SharedGroups, pivots + run.Pivots);
+            sharedGroups += run.SharedGroups;
+            pivots += run.Pivots;
         }
 
         Assert.True(committed > 2 * Seeds, $"only {committed} transactions have committed");

@@ -9,7 +9,8 @@ public sealed class TransactionTests : ViewStoryTest
     [Fact]
     public void Each_operation_has_its_result()
     {
-        var (tag, expiry) = (TagOf("b"), Ring.ExpiryTime + 500);
+        var tag = TagOf("b");
+        var expiry = Ring.ExpiryTime + 500;
 
         var results = ReplyOf<Committed>(
             Begin(Get("b"), Get("absent"), Delete("a"), Put("c", "1") with { TimeToLive = 500 })).Results;

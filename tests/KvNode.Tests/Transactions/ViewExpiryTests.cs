@@ -14,7 +14,8 @@ public sealed class ViewExpiryTests : ViewStoryTest
     [InlineData(null)]
     public void A_key_that_a_transaction_prolongs_stays_listed_as_it_was_before(long? timeToLive)
     {
-        var (before, view) = (Ring.Row(Key.Of("a"))!, Open());
+        var before = Ring.Row(Key.Of("a"))!;
+        var view = Open();
         Begin(Put("a", "1") with { TimeToLive = timeToLive }, Put("b", "1")).Finish();
 
         Ring.Now += Life;

@@ -12,7 +12,8 @@ public sealed class ViewPageTests : ViewStoryTest
     public void Pages_of_any_limit_make_up_the_cut(int limit)
     {
         Begin(Put("c", "0"), Put("d", "0"), Put("dd", "0"), Put("h", "0"), Put("i", "0")).Finish();
-        var (cut, view) = (LocalRows, Open());
+        var cut = LocalRows;
+        var view = Open();
         Begin(Delete("b"), Delete("c"), Delete("dd"), Put("h", "1"), Delete("i")).Finish();
         Begin(Put("aa", "1"), Put("e", "1"), Put("f", "1"), Put("g", "1")).After("commit");
 
@@ -35,7 +36,8 @@ public sealed class ViewPageTests : ViewStoryTest
     public void A_page_without_values_has_the_sizes_and_tags_of_the_cut()
     {
         Write("b", "four");
-        var (tag, request) = (TagOf("a"), Listing(Open()));
+        var tag = TagOf("a");
+        var request = Listing(Open());
         Begin(Put("a", "much longer")).Finish();
         request = request with { Listing = request.Listing! with { KeysOnly = true, WantsSizes = true } };
 

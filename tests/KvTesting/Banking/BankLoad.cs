@@ -113,7 +113,8 @@ public sealed class BankLoad : IAsyncDisposable
 
     private Task RunClient(int client)
     {
-        var (chance, serial) = (new Random(client), 0);
+        var chance = new Random(client);
+        var serial = 0;
         return Repeat(async () =>
         {
             if (IsThrough(client))

@@ -22,7 +22,8 @@ public sealed class WatchCopy
     public void Apply(SseItem<string> item)
     {
         var data = JsonNode.Parse(item.Data)!;
-        (LastId, IsSynced) = (item.EventId ?? LastId, item.EventType == "synced");
+        LastId = item.EventId ?? LastId;
+        IsSynced = item.EventType == "synced";
         switch (item.EventType)
         {
             case "reset":

@@ -40,7 +40,8 @@ public sealed class TcpProxy : IDisposable
         using var server = new TcpClient();
         server.NoDelay = caller.NoDelay = true;
         await server.ConnectAsync(IPAddress.Loopback, route.Port, end);
-        var (near, far) = (caller.GetStream(), server.GetStream());
+        var near = caller.GetStream();
+        var far = server.GetStream();
         await await Task.WhenAny(
             Pass(near, far, route.ToServer, route.Delay, end), Pass(far, near, route.ToCaller, route.Delay, end));
     }

@@ -23,7 +23,8 @@ public sealed class PostgresServer : IDisposable
 
     private PostgresServer(string folder, string[] options)
     {
-        (_folder, _options) = (folder, options);
+        _folder = folder;
+        _options = options;
         Start();
     }
 

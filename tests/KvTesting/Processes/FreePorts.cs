@@ -51,7 +51,8 @@ public static class FreePorts
             if (TryBind(first, SocketType.Dgram) is { } claim)
             {
                 Claims.Add(claim);
-                (_next, _blockEnd) = (first, first + BlockSize);
+                _next = first;
+                _blockEnd = first + BlockSize;
                 return;
             }
         }

@@ -24,8 +24,10 @@ public abstract class RingFixture : IAsyncLifetime
     public void Configure(KvClientOptions options)
     {
         options.WithNodes(Urls.Select(url => url.AbsoluteUri));
-        (options.ApiKey, options.CertificateAuthorityFile) = (Cluster.Secure?.AdminKey, Cluster.Secure?.CaFile);
-        (options.Timeout, options.AttemptTimeout) = (Eventually.Patience, Eventually.Patience / 2);
+        options.ApiKey = Cluster.Secure?.AdminKey;
+        options.CertificateAuthorityFile = Cluster.Secure?.CaFile;
+        options.Timeout = Eventually.Patience;
+        options.AttemptTimeout = Eventually.Patience / 2;
     }
 
     public KvClientOptions Options()

@@ -30,7 +30,8 @@ public static class TestCertificate
     public static X509Certificate2 Node(
         X509Certificate2? issuer, string host = "127.0.0.1", int days = 1, bool isClient = true, bool isServer = true)
     {
-        var (names, usages) = (new SubjectAlternativeNameBuilder(), new OidCollection());
+        var names = new SubjectAlternativeNameBuilder();
+        var usages = new OidCollection();
         if (IPAddress.TryParse(host, out var address))
             names.AddIpAddress(address);
         else

@@ -74,7 +74,8 @@ internal sealed class SecuredNode : IAsyncDisposable
 
     public static async Task<(int ExitCode, string Output)> PbmAsync(string? key, string line)
     {
-        var (options, output) = (Read(key, $"--timeout 30 {line}"), new StringWriter { NewLine = "\n" });
+        var options = Read(key, $"--timeout 30 {line}");
+        var output = new StringWriter { NewLine = "\n" };
         using var client = new NodeClient(options, output, output);
         return (await client.RunAsync(options.Command), output.ToString().TrimEnd());
     }

@@ -154,7 +154,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         // Only the key tells a health check's read from a cache's. Other calls keep their order.
         var group = deadline.IsFastRead ? key?.Text : null;
-        var (entering, left) = (lane.EnterAsync(group ?? "", leaving.Token), Left);
+        var entering = lane.EnterAsync(group ?? "", leaving.Token);
+        var left = Left;
         do
         {
             await WaitAsync(entering, CancellationToken.None);
@@ -186,7 +187,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     {
         Count++;
         Tracing.Attempting(Activity.Current, node);
-        var (sentAt, time) = (ring.Clock.Now, TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks)));
+        var sentAt = ring.Clock.Now;
+        var time = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
         try
         {
             var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)

@@ -11,7 +11,9 @@ internal sealed class ConnectionStream : Stream
 
     private ConnectionStream(Stream inner, Exchange opener)
     {
-        (_inner, _last, _all) = (inner, opener, opener.Connections);
+        _inner = inner;
+        _last = opener;
+        _all = opener.Connections;
         _all.Add(this);
     }
 

@@ -18,7 +18,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
     {
         using var timer = new CancellationTokenSource(timeout, clock.Provider);
         using var link = cancellationToken.UnsafeRegister(source => ((CancellationTokenSource)source!).Cancel(), timer);
-        var (sentAt, write) = (clock.Now, request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null);
+        var sentAt = clock.Now;
+        var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
         var exchange = Exchange.Current = new(node, write, _connections);
         using var message = MessageFor(node, request, write);
         var http = clients();

@@ -16,7 +16,8 @@ internal sealed class ReplicaRouter(Ring ring, string? zone)
 
     public void LookUpIfDue()
     {
-        var (now, due) = (ring.Clock.Now.Ticks, Volatile.Read(ref _lookupAt));
+        var now = ring.Clock.Now.Ticks;
+        var due = Volatile.Read(ref _lookupAt);
         if (now < due || ring.Closed.IsCancellationRequested
             || Interlocked.CompareExchange(ref _lookupAt, now + LookupInterval.Ticks, due) != due)
             return;

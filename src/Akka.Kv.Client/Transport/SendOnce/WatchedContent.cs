@@ -8,7 +8,8 @@ internal sealed class WatchedContent : HttpContent
 
     public WatchedContent(HttpContent inner, WriteTicket ticket)
     {
-        (_inner, _ticket) = (inner, ticket);
+        _inner = inner;
+        _ticket = ticket;
         foreach (var (name, values) in inner.Headers.NonValidated)
             Headers.TryAddWithoutValidation(name, values);
     }

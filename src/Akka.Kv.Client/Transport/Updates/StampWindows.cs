@@ -75,7 +75,11 @@ internal sealed class StampWindows
         {
             // The ring accepts no version that far ahead: its time was set back.
             if (time <= window.After)
-                (_floor, _reading) = (0, null);
+            {
+                _floor = 0;
+                _reading = null;
+            }
+
             Read(time, now);
         }
     }

@@ -24,7 +24,8 @@ internal static class ExportCommand
 
     private static async Task RunAsync(BulkCommand command)
     {
-        var (parsed, path) = (command.Parsed, command.PathOf(Target));
+        var parsed = command.Parsed;
+        var path = command.PathOf(Target);
         var isCsv = path?.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) == true;
         var start = new ExportState(
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),

@@ -14,7 +14,9 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
     public async Task<long> RunAsync(KvClient client, IAsyncEnumerable<KvEntry> entries)
     {
         var state = target.Start;
-        var (after, count, highest) = (state.After, state.Entries, state.HighestVersion);
+        var after = state.After;
+        var count = state.Entries;
+        var highest = state.HighestVersion;
         using var leftOut = new LeftOutNodes(client, state.LeftOut);
         using var writer = EntryWriter.For(state.Format);
         if (state.Length == 0)
@@ -22,7 +24,8 @@ internal sealed class Exporter(IExportTarget target, Progress progress)
         await foreach (var entry in entries)
         {
             writer.Write(entry);
-            (after, count) = (entry.Key, count + 1);
+            after = entry.Key;
+            count++;
             if (entry.Version > highest)
                 highest = entry.Version;
             if (writer.Lines.Length >= BlockSize)

@@ -11,7 +11,9 @@ internal sealed class FileTarget : IExportTarget
 
     private FileTarget(string path, ExportState start, TimeProvider time)
     {
-        (_path, Start, _state) = (path, start, new(path + ".export-state", time));
+        _path = path;
+        Start = start;
+        _state = new(path + ".export-state", time);
         // The lock keeps out a second export, so nothing may be cut off before it is held.
         _partial = new(path + PartialSuffix, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, bufferSize: 0);
     }

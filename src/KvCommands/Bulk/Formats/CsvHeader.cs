@@ -21,10 +21,14 @@ internal sealed class CsvHeader
 
     private CsvHeader(int line, string delimiter, string[] cells)
     {
-        (Line, Delimiter, _cells) = (line, delimiter, cells);
+        Line = line;
+        Delimiter = delimiter;
+        _cells = cells;
         _names = [.. cells.Select(cell => Cells.Name(cell).Trim('"'))];
-        (_key, _value) = (Array.IndexOf(_names, "key"), Array.IndexOf(_names, "value"));
-        (_expiry, _encoding) = (Array.IndexOf(_names, "expiresat"), Array.IndexOf(_names, "encoding"));
+        _key = Array.IndexOf(_names, "key");
+        _value = Array.IndexOf(_names, "value");
+        _expiry = Array.IndexOf(_names, "expiresat");
+        _encoding = Array.IndexOf(_names, "encoding");
         _isPadded = cells.Any(IsPadded);
     }
 

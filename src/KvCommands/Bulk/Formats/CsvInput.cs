@@ -29,7 +29,9 @@ internal sealed class CsvInput(InputText text, Action<string> note) : TextReader
         });
         for (_line = header.Line + 1; parser.Read(); (_rowSize, _quoteProblem) = (0, null))
         {
-            var (location, row, raw) = (new Location(_line), parser.Record!, parser.RawRecord);
+            var location = new Location(_line);
+            var row = parser.Record!;
+            var raw = parser.RawRecord;
             var lines = LinesIn(raw);
             _line += lines;
             if (_quoteProblem is { } problem)

@@ -49,7 +49,12 @@ internal abstract class EntryWriter : IDisposable
             var (key, value) = (entry.Key, text ?? Convert.ToBase64String(entry.Value));
             var encoding = text is null ? "base64" : "";
             if (PercentText.IsNeededFor(key) || PercentText.IsNeededFor(value))
-                (key, value, encoding) = (PercentText.Encode(key), PercentText.Encode(value), $"percent {encoding}");
+            {
+                key = PercentText.Encode(key);
+                value = PercentText.Encode(value);
+                encoding = $"percent {encoding}";
+            }
+
             WriteRow(key, value, entry.ExpiresAt is { } time ? Cells.Time(time) : "", encoding.TrimEnd());
         }
 

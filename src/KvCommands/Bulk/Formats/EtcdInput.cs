@@ -40,7 +40,8 @@ internal static class EtcdInput
         var (hasKeys, hasValues) = (false, false);
         foreach (var item in json.Entries(Parse))
         {
-            (hasKeys, hasValues) = (hasKeys || item.Problem is null, hasValues || item.Value.Length > 0);
+            hasKeys = hasKeys || item.Problem is null;
+            hasValues = hasValues || item.Value.Length > 0;
             yield return item;
         }
 

@@ -21,7 +21,9 @@ internal sealed class InputText : TextReader
     /// <exception cref="InvalidDataException">The input is no text.</exception>
     public InputText(Stream stream, Encoding? chosen, int maxRecordSize, Stream? copy = null)
     {
-        (_stream, _copy, MaxRecordSize) = (stream, copy, maxRecordSize);
+        _stream = stream;
+        _copy = copy;
+        MaxRecordSize = maxRecordSize;
         TooLong = $"It is longer than {MaxRecordSize:N0} characters. If that is right, raise --max-line-size.";
         var count = stream.ReadAtLeast(_bytes, BlockSize, throwOnEndOfStream: false);
         _encoding = InputEncoding.Detect(_bytes.AsSpan(0, count), chosen);
@@ -84,7 +86,8 @@ internal sealed class InputText : TextReader
             var part = end < 0 ? text : text[..end];
             if ((start?.Length ?? 0) + part.Length > MaxRecordSize)
             {
-                (_start, isWhole) = (_start + part.Length, false);
+                _start += part.Length;
+                isWhole = false;
                 return "";
             }
 

@@ -61,12 +61,14 @@ internal sealed class JsonStream(InputText text)
                     continue;
                 }
 
-                var (type, line) = (reader.TokenType, LineAt(reader.TokenStartIndex));
+                var type = reader.TokenType;
+                var line = LineAt(reader.TokenStartIndex);
                 var name = type == JsonTokenType.PropertyName ? Encoding.UTF8.GetString(reader.ValueSpan) : null;
                 JsonElement? value = null;
                 if (wholeValue && type != JsonTokenType.EndArray && !JsonElement.TryParseValue(ref reader, out value))
                     continue;
-                (_line, _state) = (LineAt(reader.BytesConsumed), reader.CurrentState);
+                _line = LineAt(reader.BytesConsumed);
+                _state = reader.CurrentState;
                 _start += (int)reader.BytesConsumed;
                 return (type, name, value ?? default, line);
             }
@@ -92,7 +94,9 @@ internal sealed class JsonStream(InputText text)
         var size = wanted + Encoding.UTF8.GetMaxByteCount(_chars.Length);
         var target = size > _bytes.Length ? new byte[size] : _bytes;
         _bytes.AsSpan(_start, held).CopyTo(target);
-        (_bytes, _start, _end) = (target, 0, held);
+        _bytes = target;
+        _start = 0;
+        _end = held;
         while (_end < wanted && !_hasEnded)
         {
             var count = text.Read(_chars);

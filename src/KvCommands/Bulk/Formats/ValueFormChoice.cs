@@ -27,7 +27,10 @@ internal sealed class ValueFormChoice(IEnumerable<JsonMembers> preview, Action<s
         if (!HasVersion(line) && !IsSummary(line))
             return ValueForm.Text;
         if (!_hasPreviewed)
-            (_form, _hasPreviewed) = (Previewed(), true);
+        {
+            _form = Previewed();
+            _hasPreviewed = true;
+        }
 
         var proven = ProvenBy(line);
         _form ??= proven;

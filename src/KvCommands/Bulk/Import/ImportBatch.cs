@@ -66,7 +66,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <exception cref="KvException">Some of the entries may not be written.</exception>
     public async Task WriteAsync(KvClient client)
     {
-        var (answeredAt, unanswered) = (time.GetTimestamp(), 0);
+        var answeredAt = time.GetTimestamp();
+        var unanswered = 0;
         for (var open = _lines.Values.ToList(); ;)
         {
             var now = time.GetUtcNow();
@@ -82,7 +83,11 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             var failure = results.FirstOrDefault(result => result.Outcome == KvOutcome.Failed && !IsTooLarge(result));
             unanswered++;
             if (results.Any(result => result.Outcome != KvOutcome.Unknown))
-                (answeredAt, unanswered) = (time.GetTimestamp(), 0);
+            {
+                answeredAt = time.GetTimestamp();
+                unanswered = 0;
+            }
+
             // The first round may have spent all that time on refusals.
             if (failure is not null || (unanswered > 1 && time.GetElapsedTime(answeredAt) >= settings.Timeout))
                 throw _unknown.Values.FirstOrDefault() ?? failure!.Error!;
@@ -126,7 +131,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         else if (result.Outcome != KvOutcome.Failed)
         {
             var written = result.Outcome == KvOutcome.ConditionFailed ? 0 : settings.NoOverwrite ? 1 : lines.Count;
-            (Tally.Written, Tally.Kept) = (Tally.Written + written, Tally.Kept + lines.Count - written);
+            Tally.Written += written;
+            Tally.Kept += lines.Count - written;
             if (written > 0 && item.Loss is { } loss)
                 Tally.Lose(loss);
             _unknown.Remove(item.Key);

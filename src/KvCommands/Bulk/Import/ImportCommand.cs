@@ -62,7 +62,9 @@ internal static class ImportCommand
 
     private static async Task RunAsync(BulkCommand command)
     {
-        var (parsed, progress, path) = (command.Parsed, command.Progress, command.PathOf(Source));
+        var parsed = command.Parsed;
+        var progress = command.Progress;
+        var path = command.PathOf(Source);
         var settings = new ImportSettings(
             Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix"),
             parsed.GetValue(NoOverwrite), parsed.GetValue(SkipBadLines), parsed.GetValue(AssumeStopped))

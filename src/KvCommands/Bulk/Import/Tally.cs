@@ -33,8 +33,12 @@ internal sealed class Tally
 
     public void Add(Tally other)
     {
-        (Written, Kept, Expired) = (Written + other.Written, Kept + other.Kept, Expired + other.Expired);
-        (OtherPrefix, Bad, Repeated) = (OtherPrefix + other.OtherPrefix, Bad + other.Bad, Repeated + other.Repeated);
+        Written += other.Written;
+        Kept += other.Kept;
+        Expired += other.Expired;
+        OtherPrefix += other.OtherPrefix;
+        Bad += other.Bad;
+        Repeated += other.Repeated;
         Created += other.Created;
         foreach (var (loss, count) in other._losses)
             Lose(loss, count);

@@ -90,7 +90,8 @@ internal sealed class MoveNotes(RingState before, RingState after, ClusterReport
 
     private string? OnCopies()
     {
-        var (had, nodes) = (before.Present.Count(node => node.IsWanted), after.Present.Count(node => node.IsWanted));
+        var had = before.Present.Count(node => node.IsWanted);
+        var nodes = after.Present.Count(node => node.IsWanted);
         if (Copies != RingCopies.All)
         {
             return nodes < before.Members.Length && nodes < Copies

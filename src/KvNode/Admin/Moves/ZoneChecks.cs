@@ -7,7 +7,8 @@ internal static class ZoneChecks
     {
         if (!placement.IsZoned)
             return [];
-        var (balance, failure) = (OnBalance(placement, Loners(placement)), OnFailure(placement));
+        var balance = OnBalance(placement, Loners(placement));
+        var failure = OnFailure(placement);
         return new[] { balance, failure }.OfType<string>().DefaultIfEmpty(OnSpread(placement)).OfType<string>();
     }
 

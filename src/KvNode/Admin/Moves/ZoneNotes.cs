@@ -57,7 +57,8 @@ internal static class ZoneNotes
 
     private static string? OnDifference(MemberReport member)
     {
-        var (configured, applied) = (member.Report!.Zone, member.NextZone ?? member.Zone);
+        var configured = member.Report!.Zone;
+        var applied = member.NextZone ?? member.Zone;
         if (configured == applied)
             return null;
         return configured is null

@@ -91,7 +91,8 @@ internal sealed class CommandTree
 
     private static string FaultOf(ParseResult given)
     {
-        var (command, unknown) = (given.CommandResult.Command, given.UnmatchedTokens.FirstOrDefault());
+        var command = given.CommandResult.Command;
+        var unknown = given.UnmatchedTokens.FirstOrDefault();
         if (command.Subcommands.Count == 0)
             return string.Join('\n', given.Errors.Select(error => error.Message));
         var known = string.Join(", ", command.Subcommands.Select(one => one.Name).Order(StringComparer.Ordinal));

@@ -93,7 +93,8 @@ internal static class MoveTables
 
     private static string Progress(TransferReport[] all, bool withTime)
     {
-        var (partitions, left) = (all.Sum(one => one.Partitions), TimeOf(all.Max(one => one.TimeLeftMs)));
+        var partitions = all.Sum(one => one.Partitions);
+        var left = TimeOf(all.Max(one => one.TimeLeftMs));
         return (partitions > 0 ? $", {100 * all.Sum(one => one.PartitionsDone) / partitions} %" : "")
             + (withTime && left is not null ? $", {left} left" : "");
     }

@@ -53,14 +53,16 @@ internal sealed class NodeCommand : Command
     /// <param name="unless">A switch with which it does change something, and needs the role admin.</param>
     public NodeCommand ForMonitors(Option<bool>? unless = null)
     {
-        (_role, _changes) = (Role.Monitor, unless);
+        _role = Role.Monitor;
+        _changes = unless;
         return this;
     }
 
     /// <param name="key">The only key that the command reports on. The command must refuse an invalid one.</param>
     public NodeCommand ForReadersOf(Operand key)
     {
-        (_role, _readKey) = (Role.Read, key);
+        _role = Role.Read;
+        _readKey = key;
         return this;
     }
 

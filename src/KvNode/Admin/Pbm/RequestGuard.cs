@@ -18,7 +18,8 @@ internal sealed class RequestGuard(IEnumerable<string> names)
     /// <summary>Null = the request is good.</summary>
     public (int Status, string Reason)? Refusal(HttpContext context)
     {
-        var (request, host) = (context.Request, context.Request.Host.Host);
+        var request = context.Request;
+        var host = context.Request.Host.Host;
         if (request.Headers.Origin.Count > 0)
             return (StatusCodes.Status403Forbidden, "commands from web pages are not allowed");
         if (!_names.Contains(host) && !IsAddress(host, context.Connection.LocalIpAddress))

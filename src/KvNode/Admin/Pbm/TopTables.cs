@@ -18,7 +18,8 @@ internal static class TopTables
 
     public static string Text(TopReport top)
     {
-        var (total, seconds) = (top.Total, top.Seconds);
+        var total = top.Total;
+        var seconds = top.Seconds;
         List<string> parts =
         [
             $"Sampled {top.Sampled.Count()} of {top.Answers.Count} nodes for {seconds} s: "

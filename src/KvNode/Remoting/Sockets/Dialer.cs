@@ -27,7 +27,8 @@ internal sealed class Dialer(PeerTls? tls, ILoggingAdapter log, bool isAnyNode =
         if (!isAnyNode)
             tls?.Trust.Expect(host);
         using var race = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        var (untried, attempts) = (new Queue<IPAddress>(addresses), new List<Task<Dialed>>());
+        var untried = new Queue<IPAddress>(addresses);
+        var attempts = new List<Task<Dialed>>();
         while (true)
         {
             if (untried.TryDequeue(out var address))

@@ -119,7 +119,8 @@ internal sealed class SocketConnection : AssociationHandle
     private async Task RunAsync()
     {
         using var timeout = new CancellationTokenSource();
-        var (reading, sending) = (ListenAsync(), SendAsync(timeout.Token));
+        var reading = ListenAsync();
+        var sending = SendAsync(timeout.Token);
         try
         {
             // Neither loop is of any use without the other, whatever has ended it.

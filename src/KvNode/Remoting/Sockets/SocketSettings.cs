@@ -53,7 +53,8 @@ internal sealed class SocketSettings(Config config)
     /// <param name="port">The port that was bound.</param>
     public Address AddressOf(string protocol, string system, int port)
     {
-        var (host, publicPort) = (config.GetString("public-hostname", ""), config.GetInt("public-port", 0));
+        var host = config.GetString("public-hostname", "");
+        var publicPort = config.GetInt("public-port", 0);
         if (host.Length == 0)
             host = _host;
         // Akka.NET addresses are URLs, so an IPv6 address needs brackets.

@@ -42,10 +42,13 @@ internal sealed class SocketTransport : Transport, IDisposable
     {
         if (tls is null && config.GetBoolean("enable-ssl"))
             throw new ConfigurationException($"{TlsKeys.Path} must name a file for this transport");
-        (System, Config, _tls) = (system, config, tls);
+        System = system;
+        Config = config;
+        _tls = tls;
         _log = Akka.Event.Logging.GetLogger(system, typeof(SocketTransport));
         _settings = new SocketSettings(config);
-        (_names, _dialer) = (new NameResolver(lookUp, _log), new Dialer(_tls, _log));
+        _names = new NameResolver(lookUp, _log);
+        _dialer = new Dialer(_tls, _log);
         _pending = new PendingHandshakes(_settings.MaxPendingHandshakes);
         _open = new ConnectionSet(_settings.ReaderThreads);
         SchemeIdentifier = SchemeOf(_tls);
@@ -98,7 +101,8 @@ internal sealed class SocketTransport : Transport, IDisposable
     /// <param name="port">The port to dial.</param>
     public async Task<AssociationHandle> AssociateAsync(Address remoteAddress, int port)
     {
-        var (host, peer) = (remoteAddress.Host!, Handshake.NameOf(remoteAddress));
+        var host = remoteAddress.Host!;
+        var peer = Handshake.NameOf(remoteAddress);
         using var timeout = new CancellationTokenSource(_settings.ConnectionTimeout);
         Socket? socket = null;
         try

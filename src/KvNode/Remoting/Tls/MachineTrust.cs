@@ -26,7 +26,9 @@ internal sealed class MachineTrust : IPeerTrust
     /// <exception cref="ConfigurationException">The certificate cannot be used.</exception>
     public MachineTrust(Config config, DateTimeOffset now, X509Certificate2Collection? authorities = null)
     {
-        (_files, _names, _authorities) = (new PfxFiles(config), PeerNames.Of(config), authorities);
+        _files = new PfxFiles(config);
+        _names = PeerNames.Of(config);
+        _authorities = authorities;
         _trustsAll = config.GetBoolean(TlsKeys.SuppressValidation);
         _checksHost = config.GetBoolean(TlsKeys.ValidateHost, true);
         if (!_trustsAll)

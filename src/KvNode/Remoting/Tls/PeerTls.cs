@@ -114,7 +114,8 @@ internal sealed class PeerTls(IPeerTrust trust) : Setup
     private async Task<PeerCertificate> ExchangeCertificatesAsync(
         SslStream stream, Party peer, CancellationToken cancellation)
     {
-        var (presented, isAnonymous) = (default(PeerCertificate), false);
+        var presented = default(PeerCertificate);
+        var isAnonymous = false;
         try
         {
             await (peer.IsCaller

@@ -78,9 +78,15 @@ internal sealed class TlsConnection(PeerTls tls, Stream socket, PeerTls.Party pe
             await ended.WaitAsync(cancellation);
         }
 
-        var (old, next) = (_session, await tls.HandshakeAsync(socket, _peer, cancellation));
+        var old = _session;
+        var next = await tls.HandshakeAsync(socket, _peer, cancellation);
         lock (_lock)
-            (_session, _request, _withdrawnAt) = (next, null, null);
+        {
+            _session = next;
+            _request = null;
+            _withdrawnAt = null;
+        }
+
         _sending.Release();
         await old.Stream.DisposeAsync();
         _peer.Log.Info(RemotingEvents.SessionRenewed, _peer.Host);

@@ -23,11 +23,16 @@ internal sealed class PromisedBallots(Version bound, int capacity)
     public void Add(Key key, Version ballot)
     {
         if (_keys is null)
-            (_keys, _ballots) = (new ulong[capacity], new Version[capacity]);
+        {
+            _keys = new ulong[capacity];
+            _ballots = new Version[capacity];
+        }
+
         var index = IndexOf(key);
         if (index < 0)
         {
-            (index, _next) = (_next, (_next + 1) % capacity);
+            index = _next;
+            _next = (_next + 1) % capacity;
             if (_ballots[index] > bound)
             {
                 RarePaths.Note(RarePath.BallotEvicted);

@@ -85,7 +85,8 @@ internal sealed class KeyTransfer(Replication replication, ClientRequest request
 
     private void Begin(int step, HashRing placement, params Quorum[] needed)
     {
-        (_step, _tally) = (step, new TransferTally(needed));
+        _step = step;
+        _tally = new TransferTally(needed);
         _asked = placement.Owners(request.Key.Partition, _tally.Replicas);
     }
 

@@ -142,7 +142,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     private void OnTimer(TimeSpan due)
     {
         var now = Now is var clock && clock > due ? clock : due;
-        (_timerDue, _nextDue) = (Never, Never);
+        _timerDue = Never;
+        _nextDue = Never;
         for (var index = 0; index < _slots.Count; index++)
         {
             if (_slots[index] is not { Scheduled: { } scheduled } slot)
@@ -187,7 +188,8 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
                 node.Actor.Tell(new NodeAsk.Abandoned(_abandoned), _self);
         }
 
-        (_abandoned, _isSendDue) = (null, false);
+        _abandoned = null;
+        _isSendDue = false;
     }
 
     private void EndTurn()
@@ -204,7 +206,9 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         {
             // The timer of an ended read's hedge would wake the batch for nothing.
             _timer?.Cancel();
-            (_timer, _timerDue, _nextDue) = (null, Never, Never);
+            _timer = null;
+            _timerDue = Never;
+            _nextDue = Never;
         }
         else if (_nextDue < _timerDue)
         {
@@ -242,7 +246,9 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
         public Slot(BatchCoordinator batch, BatchPlan plan, int index)
         {
             var request = plan.RequestAt(index);
-            (_batch, _index, Until) = (batch, index, batch._takenAt + request.Timeout);
+            _batch = batch;
+            _index = index;
+            Until = batch._takenAt + request.Timeout;
             Asks = new ReplicaAsks(batch._system, this, plan.Replication, request) { AskInBatch = Ask };
             Request = plan.Prepare(index, this);
         }

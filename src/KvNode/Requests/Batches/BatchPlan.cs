@@ -22,7 +22,8 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
         : this(replication, (write, coordinator) =>
             new RunningWrite(new WritePlan(write.Request, write.ReplyTo, replication, finishByBallot), coordinator))
     {
-        (_countSharers, IsClosed) = (countSharers, true);
+        _countSharers = countSharers;
+        IsClosed = true;
         _requests.Capacity = requests.Count;
         foreach (var one in requests)
         {
@@ -37,8 +38,11 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     /// Plans a batch that begins empty. Its coordinator runs each <see cref="BatchedRequest"/> that it is sent, until
     /// it gets <see cref="BatchCoordinator.Close"/>.
     /// </summary>
-    public BatchPlan(Replication replication, Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite) =>
-        (Replication, _prepareWrite) = (replication, prepareWrite);
+    public BatchPlan(Replication replication, Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite)
+    {
+        Replication = replication;
+        _prepareWrite = prepareWrite;
+    }
 
     public Replication Replication { get; }
 

@@ -48,7 +48,8 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
         if (!_isCoordinatorReady || _answers is null)
             return;
         Context.Parent.Tell(new Answers(_answers), _self);
-        (_answers, _isCoordinatorReady) = (null, false);
+        _answers = null;
+        _isCoordinatorReady = false;
     }
 
     protected override void PostStop() => GiveUp(static _ => true);

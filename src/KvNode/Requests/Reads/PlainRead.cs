@@ -183,7 +183,8 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     /// <summary>One timer: for the next hedge while there is somebody left to ask, then for the deadline.</summary>
     private void Schedule()
     {
-        var (now, hedge) = (host.Now, HedgeAfter());
+        var now = host.Now;
+        var hedge = HedgeAfter();
         if (MayHedge && hedge < _read.Deadline - now)
             host.ScheduleHedge(now + hedge);
         else

@@ -64,7 +64,8 @@ internal static class ReadOrder
     {
         if (ReferenceEquals(left, self) || ReferenceEquals(right, self))
             return ReferenceEquals(left, self);
-        var (leftIsUp, rightIsUp) = (left.State == HealthState.Closed, right.State == HealthState.Closed);
+        var leftIsUp = left.State == HealthState.Closed;
+        var rightIsUp = right.State == HealthState.Closed;
         return leftIsUp == rightIsUp ? left.ExpectedRead * Margin < right.ExpectedRead : leftIsUp;
     }
 

@@ -13,7 +13,8 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
 
     public RunningRead(ReadPlan plan, ICoordinator coordinator)
     {
-        (_plan, _coordinator) = (plan, coordinator);
+        _plan = plan;
+        _coordinator = coordinator;
         _read = new PlainRead(plan, this, coordinator.Until);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.read", ActivityKind.Internal);
     }
@@ -70,7 +71,9 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
     /// <summary>The final reply is no older than what this read has heard.</summary>
     private void Resolve(Stored met)
     {
-        var (replyTo, self, heard) = (_plan.ReplyTo, _coordinator.Self, _plan.Directed is null ? null : OutcomeOf(met));
+        var replyTo = _plan.ReplyTo;
+        var self = _coordinator.Self;
+        var heard = _plan.Directed is null ? null : OutcomeOf(met);
         _plan.Replication.Intents.Finish(
             _plan.Request, met, _coordinator.Until,
             reply => replyTo.Tell(heard is null ? reply : heard with { Reply = reply }, self));

@@ -226,7 +226,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private void Replace(Entry entry)
     {
         var replica = _quorum.Replaceable;
-        (_replacement, _quorum) = (entry, _quorum.Replacing());
+        _replacement = entry;
+        _quorum = _quorum.Replacing();
         var request = new ReplaceReplica(entry, _entry!.Version) { Ring = plan.RingVersion, Deadline = _until };
         host.Ask(_quorum.Round, replica, request);
     }
@@ -234,7 +235,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>The previous version is dead.</summary>
     private void BeginRound(Entry restamped)
     {
-        (_entry, _quorum) = (restamped, _quorum.NextRound());
+        _entry = restamped;
+        _quorum = _quorum.NextRound();
         AskAll();
     }
 
@@ -251,7 +253,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
             return false;
         host.FinishByBallot(_entry!.Version, isTraceable: _status != VersionStatus.Pinned, _until);
         // It leaves no hints, which would count as shown.
-        (Stage, _entry) = (WriteStage.Done, null);
+        Stage = WriteStage.Done;
+        _entry = null;
         return true;
     }
 

@@ -13,7 +13,8 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
 
     public RunningWrite(WritePlan plan, ICoordinator coordinator)
     {
-        (_plan, _coordinator) = (plan, coordinator);
+        _plan = plan;
+        _coordinator = coordinator;
         _write = new PlainWrite(plan, plan.Replication.WriteClock, this);
         _span = Spans.BeginUnder(plan.Request.Span, "kv.write", ActivityKind.Internal);
     }

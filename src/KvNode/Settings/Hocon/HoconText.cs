@@ -11,8 +11,11 @@ internal sealed class HoconText
 
     /// <param name="comments">Whether there may be comments in it.</param>
     /// <exception cref="SettingsException">The text is not valid HOCON.</exception>
-    public HoconText(ConfigSource source, bool comments = true) =>
-        (_source, _fields) = (source, new HoconParser(source, new Scanner(source, comments).Scan()).Parse());
+    public HoconText(ConfigSource source, bool comments = true)
+    {
+        _source = source;
+        _fields = new HoconParser(source, new Scanner(source, comments).Scan()).Parse();
+    }
 
     /// <summary>Merges the text over the weaker layers.</summary>
     /// <param name="defaults">

@@ -104,7 +104,8 @@ internal sealed class CacheShard(int size, VersionTable? versions)
             versions?.Set(entry.Key, entry.Version);
 
         var key = entry.Key.Utf8.Span;
-        var (tag, length) = ((uint)entry.Key.Hash, key.Length + EntryCodec.SizeOf(entry));
+        var tag = (uint)entry.Key.Hash;
+        var length = key.Length + EntryCodec.SizeOf(entry);
         if (entry.IsPurge || length > Math.Min(EntryCache.Largest, _log.Length))
         {
             Remove(entry.Key);

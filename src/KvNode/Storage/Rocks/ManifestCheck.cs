@@ -52,7 +52,8 @@ internal static class ManifestCheck
     {
         for (var offset = 0; offset + HeaderSize <= block.Length;)
         {
-            var (length, type) = (BinaryPrimitives.ReadUInt16LittleEndian(block[(offset + 4)..]), block[offset + 6]);
+            var length = BinaryPrimitives.ReadUInt16LittleEndian(block[(offset + 4)..]);
+            var type = block[offset + 6];
             if (type is (>= 5 and <= 8) or 11 or 131)
                 return offset;
             // RocksDB takes this for unwritten space, and skips the rest of the block.

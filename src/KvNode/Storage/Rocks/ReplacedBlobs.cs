@@ -34,7 +34,11 @@ internal sealed class ReplacedBlobs(RocksDatabase database)
     {
         KeySample sample;
         lock (_lock)
-            (sample, _written) = (_written, new KeySample());
+        {
+            sample = _written;
+            _written = new KeySample();
+        }
+
         return database.Number("rocksdb.num-blob-files") == 0 ? 0 : sample.Weight * sample.Keys.Sum(BlobSizeOf);
     }
 

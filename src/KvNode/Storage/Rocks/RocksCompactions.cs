@@ -44,7 +44,8 @@ internal sealed class RocksCompactions(RocksDatabase database)
     {
         if (stop.IsCancellationRequested)
             return false;
-        var (errors, enabled) = (database.Number("rocksdb.background-errors"), Interlocked.Read(ref _enabled));
+        var errors = database.Number("rocksdb.background-errors");
+        var enabled = Interlocked.Read(ref _enabled);
         database.Change(handles =>
         {
             var isStopped = false;

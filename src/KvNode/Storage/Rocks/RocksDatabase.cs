@@ -31,7 +31,9 @@ internal sealed class RocksDatabase : IDisposable
     /// <exception cref="EntryTableException">It cannot be opened.</exception>
     public RocksDatabase(RocksSettings settings)
     {
-        (Place, _held, _isReadOnly) = (settings.Folder, settings.Held, settings.IsReadOnly);
+        Place = settings.Folder;
+        _held = settings.Held;
+        _isReadOnly = settings.IsReadOnly;
         _errors = new BackgroundErrors(Place, RetryFlush, settings.Log);
         _writes = new RocksWrites(_errors, () => CompactionBacklog);
         Native.Instance.rocksdb_flushoptions_set_allow_write_stall(_retry.Handle, 1);
@@ -45,7 +47,8 @@ internal sealed class RocksDatabase : IDisposable
             }
 
             DiskSync.CreateFolder(settings.Folder);
-            var (options, families) = (RocksOptions.Of(settings), RocksOptions.Families(settings));
+            var options = RocksOptions.Of(settings);
+            var families = RocksOptions.Families(settings);
             _errors.ListenTo(options);
             var folder = settings.IsReadOnly ? settings.Frozen?.Make() ?? settings.Folder : settings.Folder;
             ManifestCheck.ThrowIfEndless(folder, Place);

@@ -31,7 +31,8 @@ internal sealed class RocksMeta
         _database = database;
         if (Text(IdKey) is { } id && Text(JournalKey) is { } journal)
         {
-            (Id, _journal) = (id, journal);
+            Id = id;
+            _journal = journal;
             Lost = LostRanges.Read(Text(LostKey) ?? "");
             if (database.Get(RocksFamily.Meta, BlobsKey) is { Length: sizeof(long) } blobs)
                 _collectedBlobs = BinaryPrimitives.ReadInt64BigEndian(blobs);
@@ -44,7 +45,8 @@ internal sealed class RocksMeta
             return;
         }
 
-        (Id, _journal) = (NewName(), "");
+        Id = NewName();
+        _journal = "";
         using var batch = new RocksBatch(_database);
         batch.Put(RocksFamily.Meta, IdKey, Encoding.ASCII.GetBytes(Id));
         BeginJournal(batch);

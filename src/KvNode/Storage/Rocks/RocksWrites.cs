@@ -18,7 +18,8 @@ internal sealed class RocksWrites
 
     public RocksWrites(BackgroundErrors errors, Func<long> backlog)
     {
-        (_errors, _backlog) = (errors, backlog);
+        _errors = errors;
+        _backlog = backlog;
         Native.Instance.rocksdb_writeoptions_set_no_slowdown(_atOnce.Handle, 1);
     }
 

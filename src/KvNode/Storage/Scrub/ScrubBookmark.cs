@@ -36,7 +36,8 @@ internal sealed class ScrubBookmark(IScrubStore? store, TimeProvider time, ILogg
     {
         if (time.GetElapsedTime(_savedAt) < (_pause ??= _pauses.Next()))
             return;
-        (_savedAt, _pause) = (time.GetTimestamp(), null);
+        _savedAt = time.GetTimestamp();
+        _pause = null;
         try
         {
             store?.Save($"{Convert.ToHexStringLower(position.Utf8.Span)}\n");

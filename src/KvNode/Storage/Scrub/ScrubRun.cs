@@ -49,7 +49,8 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow, Key? af
     /// <exception cref="EntryTableException">The table cannot be read; the page can be tried again.</exception>
     public long Step(IEntryReader reader)
     {
-        var (before, hadWrapped) = (Bytes, _hasWrapped);
+        var before = Bytes;
+        var hadWrapped = _hasWrapped;
         using var cursor = reader.Scan(_last ?? First, null);
         // A page ends with a good row, where the next one can begin.
         while (!IsDone && _hasWrapped == hadWrapped && (Bytes - before < maxBytes || _spots > 0))
@@ -95,9 +96,15 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow, Key? af
     private void ReachEnd()
     {
         if (_began is null || _hasWrapped)
+        {
             IsDone = true;
+        }
         else
-            (_last, _spots, _hasWrapped) = (null, 0, true);
+        {
+            _last = null;
+            _spots = 0;
+            _hasWrapped = true;
+        }
     }
 
     private void CountDamage(long spots)

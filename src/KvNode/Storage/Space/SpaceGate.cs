@@ -44,7 +44,8 @@ internal sealed class SpaceGate(IShortages? shortages = null)
     /// <returns>Null if it may.</returns>
     public string? Refusal(ReplicaRequest request, Entry entry)
     {
-        var (reading, size) = (_reading, entry.Value.Length);
+        var reading = _reading;
+        var size = entry.Value.Length;
         if (!SpaceThreshold.Admits(reading.Level, request))
             return reading.Refusal;
         if (shortages is not null && !SpaceThreshold.Admits(NothingFree.Level, request)

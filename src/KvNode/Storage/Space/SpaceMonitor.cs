@@ -98,7 +98,8 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
 
     private void Publish(SpaceReading reading)
     {
-        var (freeMiB, neededMiB) = (reading.Free >> 20, reading.Threshold.ResumeAt >> 20);
+        var freeMiB = reading.Free >> 20;
+        var neededMiB = reading.Threshold.ResumeAt >> 20;
         if (reading.Refusal is not null && gate.Reading.Refusal is null)
             _log.Warning(StorageEvents.DiskLow, freeMiB, neededMiB);
         else if (reading.Refusal is null && gate.Reading.Refusal is not null)
@@ -124,7 +125,8 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
 
     private void Provide(SpaceReading reading)
     {
-        (_compacted, gate.IsDeleteWanted) = (null, false);
+        _compacted = null;
+        gate.IsDeleteWanted = false;
         SetAutomatic(true);
         if (reading.Threshold.NeedsBallast(reading.Free) && disk.Ballast < reading.Threshold.Ballast)
             disk.KeepBallast(reading.Threshold.Ballast);
@@ -140,8 +142,10 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
         var isDue = _compacted != gate.Deletes && (level == SpaceLevel.Low || gate.IsDeleteWanted);
         if (!isDue || _isCompacting || Timers.IsTimerActive(nameof(CompactionPause)))
             return;
-        var (self, stop) = (Self, _stopping.Token);
-        (_isCompacting, _compacted) = (true, gate.Deletes);
+        var self = Self;
+        var stop = _stopping.Token;
+        _isCompacting = true;
+        _compacted = gate.Deletes;
         BackgroundThread.Start("reclaim", nice: 0, () => self.Tell(Compact(stop), ActorRefs.NoSender));
     }
 

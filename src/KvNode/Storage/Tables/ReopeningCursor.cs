@@ -9,8 +9,12 @@ internal sealed class ReopeningCursor : ISeekingCursor
     /// <summary>Null after the end.</summary>
     private IEntryCursor? _rows;
 
-    private ReopeningCursor(IEntryReader reader, IEntryCursor rows, Key? end) =>
-        (_reader, _rows, _end) = (reader, rows, end);
+    private ReopeningCursor(IEntryReader reader, IEntryCursor rows, Key? end)
+    {
+        _reader = reader;
+        _rows = rows;
+        _end = end;
+    }
 
     /// <summary>As <see cref="IEntryReader.Scan"/>. A cursor that can seek is returned as it is.</summary>
     public static ISeekingCursor Scan(IEntryReader reader, Key from, Key? to)

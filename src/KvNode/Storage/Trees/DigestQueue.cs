@@ -46,7 +46,8 @@ internal sealed class DigestQueue
         var last = new PackedDigests();
         foreach (var digest in _filling.Sorted())
             last.Add(digest);
-        (_filling, _shrinkAt) = (last, Math.Max(Many, 2 * last.Count));
+        _filling = last;
+        _shrinkAt = Math.Max(Many, 2 * last.Count);
     }
 
     private void FoldTaken(Action<ArraySegment<EntryStamp>> fold, int batchSize)

@@ -12,7 +12,8 @@ internal static class DigestScan
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
     public static (EntryStamp[] Digests, Key? Next) Read(IEntryTable table, Key from, int limit)
     {
-        var (digests, bytes) = (new List<EntryStamp>(), 0L);
+        var digests = new List<EntryStamp>();
+        var bytes = 0L;
         using var reader = table.OpenScanner();
         using var rows = reader.Scan(from, to: null);
         while (NextReadable(rows) is { } entry)
@@ -30,7 +31,8 @@ internal static class DigestScan
     /// <exception cref="EntryTableException">The table cannot be read.</exception>
     public static List<Key> Damaged(IEntryTable table, IEnumerable<Key> keys)
     {
-        var (damaged, found) = (new List<Key>(), new Entry?[1]);
+        var damaged = new List<Key>();
+        var found = new Entry?[1];
         using var reader = table.OpenReader();
         foreach (var key in keys)
         {

@@ -30,7 +30,8 @@ internal sealed class TombstoneCensus
     /// <param name="totals">The present counts of a branch.</param>
     public TombstoneCensus(long step, Func<int, TreeRoot> totals)
     {
-        (_step, _totals) = (step, totals);
+        _step = step;
+        _totals = totals;
         for (var branch = 0; branch < Branches; branch++)
             _tallies[branch] = totals(branch).Tombstones == 0 ? Tally.Empty(Version.None) : null;
     }
@@ -56,10 +57,12 @@ internal sealed class TombstoneCensus
             _backlog += count;
         }
 
-        var (due, mayGo) = (new List<BranchRun>(), 0L);
+        var due = new List<BranchRun>();
+        var mayGo = 0L;
         for (var branch = 0; branch < Branches; branch++)
         {
-            var (tally, below) = (_tallies[branch], settled[branch / TreeBranch.PerTree]);
+            var tally = _tallies[branch];
+            var below = settled[branch / TreeBranch.PerTree];
             if (tally is { Old: 0 } known && known.Oldest >= below)
                 continue;
             Extend(due, branch, below);
@@ -73,12 +76,14 @@ internal sealed class TombstoneCensus
     /// <param name="digests">All of the run, with no fold in between. If the listing throws, nothing changes.</param>
     public List<EntryStamp> Recount(BranchRun run, IEnumerable<EntryStamp> digests)
     {
-        var (old, uncounted) = (new List<EntryStamp>(), new Dictionary<long, long>());
+        var old = new List<EntryStamp>();
+        var uncounted = new Dictionary<long, long>();
         var tallies = new Tally?[run.Last - run.First + 1];
         Array.Fill(tallies, Tally.Empty(run.Below));
         foreach (var digest in digests.Where(digest => digest.IsTombstone))
         {
-            var (branch, start) = (TreeBranch.NumberOf(digest.Key.Hash), StepOf(digest.Version));
+            var branch = TreeBranch.NumberOf(digest.Key.Hash);
+            var start = StepOf(digest.Version);
             tallies[branch - run.First] = tallies[branch - run.First]?.With(digest.Version, 1);
             if (_tallies[branch] is null)
                 uncounted[start] = uncounted.GetValueOrDefault(start) + 1;

@@ -37,7 +37,9 @@ internal sealed class ForwardTarget(TransactionContext transactions) : ReplyRef
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        var (forward, origin, now) = ((ForwardTransaction)message, sender!, transactions.Forwarder.Now);
+        var forward = (ForwardTransaction)message;
+        var origin = sender!;
+        var now = transactions.Forwarder.Now;
         Arrival arrival;
         lock (_lock)
             arrival = _arrivals.Note(forward, now);
@@ -63,7 +65,8 @@ internal sealed class ForwardTarget(TransactionContext transactions) : ReplyRef
 
     private bool TryRun(ForwardTransaction forward, IActorRef origin, TimeSpan now)
     {
-        var (quorum, memory) = (transactions.Steps.Quorum, _node.ClientMemory.Lease());
+        var quorum = transactions.Steps.Quorum;
+        var memory = _node.ClientMemory.Lease();
         var request = new TransactionRequest(forward.Operations, quorum, forward.Until - now)
         {
             Given = default(Quorum),

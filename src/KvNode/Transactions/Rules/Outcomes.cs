@@ -55,7 +55,8 @@ internal sealed class Outcomes(Registers registers)
 
     private async Task<Outcome> AwaitAsync(Intent intent, MaxDelay maxDelay)
     {
-        var (slot, began) = (HiddenKeys.Slot(intent.Slot), _host.Now);
+        var slot = HiddenKeys.Slot(intent.Slot);
+        var began = _host.Now;
         // The quickest read counts, since one that was held up would extend the wait eightfold.
         TimeSpan? quickest = null;
         try
@@ -67,7 +68,8 @@ internal sealed class Outcomes(Registers registers)
                 var record = await registers.ReadAsync(slot);
                 if (record?.Tag != intent.Id)
                     return Outcome.Of(intent, Commit.In(record));
-                var (roundTrip, left) = (_host.Now - askedAt, registers.TimeLeft);
+                var roundTrip = _host.Now - askedAt;
+                var left = registers.TimeLeft;
                 quickest = quickest < roundTrip ? quickest : roundTrip;
                 var isYoung = maxDelay != MaxDelay.None && _host.Now - began < LeastWait(quickest.Value);
                 // An abort takes two round trips. With less time left, it would not finish, and only delay the commit.

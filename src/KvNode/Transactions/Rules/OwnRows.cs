@@ -20,7 +20,8 @@ internal sealed class OwnRows((Key Start, Key End) range, Registers registers)
         var reply = await host.AskOwnAsync(scan with { KeysOnly = true, WantsSizes = true });
         if (reply is not ScannedPage page)
             throw registers.Failure(((ReplicaFailed)reply).Reason);
-        (_after, HasMore) = (page.Next, page.Next is not null);
+        _after = page.Next;
+        HasMore = page.Next is not null;
         return [.. page.Entries.Select((entry, i) => (entry, page.Sizes![i])).Where(row => host.Owns(row.entry.Key))];
     }
 }

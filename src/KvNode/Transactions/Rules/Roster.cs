@@ -23,7 +23,9 @@ internal sealed class Roster
 
     public Roster(IReadOnlyList<QueuedTransaction> group, IProcedureHost host)
     {
-        (_group, _host, _present) = (group, host, [.. group]);
+        _group = group;
+        _host = host;
+        _present = [.. group];
         Until = group.Max(transaction => transaction.Until);
         foreach (var operation in group.SelectMany(transaction => transaction.Operations))
         {
@@ -204,7 +206,8 @@ internal sealed class Roster
         if (mayBeCommitted && InCommit.Contains(transaction))
         {
             var (needed, from) = _host.Quorum;
-            var (acks, reason) = (Math.Min(failure.Reply.Acks, needed - 1), $"{context}: {failure.Message}");
+            var acks = Math.Min(failure.Reply.Acks, needed - 1);
+            var reason = $"{context}: {failure.Message}";
             Answer(transaction, new NotEnoughReplicas(needed, acks, from, OutcomeUnknown: true, reason));
         }
         else if (isLate || !IsShared)

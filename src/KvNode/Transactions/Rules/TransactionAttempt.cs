@@ -79,7 +79,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         // reopening has failed, that is safe only if the attempt has certainly not committed.
         if (_intent is { } intent && (id is not null || !MayBeCommitted))
         {
-            var (locked, aborted) = (roster.AllKeys.Where(key => key.MayHaveIntent), Outcome.Aborted(intent));
+            var locked = roster.AllKeys.Where(key => key.MayHaveIntent);
+            var aborted = Outcome.Aborted(intent);
             await TryAsync(() => Fork.WhenAll(locked.Select(key => MayBeCommitted && key.IsVerified
                 ? cleanup.SettleUnlessGoneAsync(key.Key, aborted)
                 : cleanup.SettleAsync(key.Key, aborted))));
@@ -208,7 +209,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         // A writer whose deadline has passed over the images has been told that it is not applied.
         if (draft.Writers.Any(transaction => transaction.IsAnswered))
             return false;
-        (roster.Doing, roster.InCommit) = ("committing", draft.Writers);
+        roster.Doing = "committing";
+        roster.InCommit = draft.Writers;
         var commit = new Commit(_intent!.Id, draft.Entries);
         var reply = await new Slot(_intent.Slot, registers).CommitAsync(commit);
         if (reply is ConditionFailed)

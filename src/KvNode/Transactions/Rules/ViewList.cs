@@ -18,7 +18,8 @@ internal sealed record ViewList(IReadOnlyList<View> Open)
         var open = new List<View>();
         while (!rest.IsEmpty)
         {
-            var (id, expiresAt) = (new Version(Fields.TakeNumber(ref rest)), (long)Fields.TakeNumber(ref rest));
+            var id = new Version(Fields.TakeNumber(ref rest));
+            var expiresAt = (long)Fields.TakeNumber(ref rest);
             var prefix = Fields.Take(ref rest);
             open.Add(new View(id, expiresAt, KeyPrefix.Of(prefix.IsEmpty ? null : Key.FromUtf8(prefix.Span))));
         }

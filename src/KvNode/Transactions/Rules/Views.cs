@@ -65,7 +65,8 @@ internal sealed class Views(Registers registers)
 
     private async Task<ClientReply> OpenAsync(OpenView request)
     {
-        var (now, expiry) = (_host.Clock.ExpiryTime, NewExpiry);
+        var now = _host.Clock.ExpiryTime;
+        var expiry = NewExpiry;
         // Any earlier ballot may have added its view. A later one that finds none takes a new id, since an id that has
         // been in the list may have left images.
         var tried = new List<Version>();

@@ -112,7 +112,8 @@ public sealed class PartitionPromiseTests : PartitionTest
     [Fact]
     public void An_entry_below_a_promise_is_not_replaced_even_if_nobody_has_read_it()
     {
-        var (state, promise) = (new ReplicaState(Version.None), Entry.Promise(Key, V(10)));
+        var state = new ReplicaState(Version.None);
+        var promise = Entry.Promise(Key, V(10));
         state.Begin(promise, isShown: false);
         state.End(promise);
 

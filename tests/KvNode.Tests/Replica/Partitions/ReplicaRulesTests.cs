@@ -80,7 +80,8 @@ public sealed class ReplicaRulesTests
     [Fact]
     public void A_version_that_does_not_rise_is_a_bug_and_leaves_the_key_usable()
     {
-        var (rules, stored) = (Rules(), Stored(5, 0, 0));
+        var rules = Rules();
+        var stored = Stored(5, 0, 0);
 
         Assert.Throws<InvalidOperationException>(() => rules.Replace(new ReplaceReplica(Value(4), V(5)), stored));
         Assert.Throws<InvalidOperationException>(() => rules.Restamp(Key, Value(5), stored));
@@ -99,7 +100,8 @@ public sealed class ReplicaRulesTests
     [Fact]
     public void A_key_stays_absent_if_a_ballot_found_no_row_or_lifts_the_absence_that_is_stored()
     {
-        var (deleted, intent) = (Entry.Tombstone(Key, V(5)), new Intent(0, V(1), V(1)));
+        var deleted = Entry.Tombstone(Key, V(5));
+        var intent = new Intent(0, V(1), V(1));
         var lift = new WriteReplica(deleted.Lift(V(8)).WithIntent(intent), IsWriteBack: true) { MustHold = true };
 
         Assert.Equal(KeyLookup.Full, Rules().LookupFor(lift, default));

@@ -44,13 +44,16 @@ public sealed class CacheGrowthTests
     public void No_former_entry_or_version_of_a_key_returns_while_it_grows(int size)
     {
         var shard = new CacheShard(size, new VersionTable(size / 4));
-        var (first, chance) = (shard.BytesInUse, new Random(size));
-        var (newest, owners) = (new Dictionary<Key, Entry>(), new Dictionary<Version, Key>());
+        var first = shard.BytesInUse;
+        var chance = new Random(size);
+        var newest = new Dictionary<Key, Entry>();
+        var owners = new Dictionary<Version, Key>();
         for (var i = 1; i <= 200_000; i++)
         {
             // Few keys at first, so that the log has wrapped around before it grows.
             var keys = Math.Max(200, i - 30_000);
-            var (key, asked) = ($"k{chance.Next(keys)}", Key.Of($"k{chance.Next(keys)}"));
+            var key = $"k{chance.Next(keys)}";
+            var asked = Key.Of($"k{chance.Next(keys)}");
             var entry = chance.Next(10) == 0 ? Samples.Purge(key, i) : Samples.Put(key, i, size: chance.Next(100));
             newest[entry.Key] = entry;
             owners[entry.Version] = entry.Key;

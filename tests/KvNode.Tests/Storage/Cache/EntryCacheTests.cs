@@ -60,7 +60,9 @@ public sealed class EntryCacheTests
     [InlineData(1_000_000)]
     public void Whatever_was_written_the_newest_entry_of_a_key_is_found_or_none(int limit)
     {
-        var (cache, newest, random) = (new EntryCache(limit), new Dictionary<Key, Entry>(), new Random(limit));
+        var cache = new EntryCache(limit);
+        var newest = new Dictionary<Key, Entry>();
+        var random = new Random(limit);
         var hits = 0;
         for (var version = 1ul; version <= 20_000; version++)
         {

@@ -37,8 +37,10 @@ public sealed class VersionCacheTests
     [InlineData(100_000)]
     public void Of_the_versions_of_a_key_only_that_of_its_present_value_is_found(int size)
     {
-        var (cache, random) = (new EntryCache(limit: 1, size), new Random(size));
-        var (newest, keys) = (new Dictionary<Key, Entry>(), new Dictionary<Version, Key>());
+        var cache = new EntryCache(limit: 1, size);
+        var random = new Random(size);
+        var newest = new Dictionary<Key, Entry>();
+        var keys = new Dictionary<Version, Key>();
         // Twins have the same tag, and one key has the tag of an unused slot.
         Key[] pool = [.. Enumerable.Range(0, 300_000).Select(i => Key.Of($"k{i}"))
             .Where((key, i) => i < 200 || (ushort)(key.Hash >> 40) < 3)];

@@ -62,7 +62,8 @@ public sealed class BlobTests : IDisposable
     [InlineData(true)]
     public async Task Overwrites_leave_less_than_twice_the_live_data(bool restarts)
     {
-        var (chance, newest) = (new Random(1), new Dictionary<Key, Entry>());
+        var chance = new Random(1);
+        var newest = new Dictionary<Key, Entry>();
         var table = _folder.Open();
         Write(table, Enumerable.Range(0, Rows)).ForEach(entry => newest[entry.Key] = entry);
         for (var round = 0; round < 12; round++)
@@ -91,7 +92,8 @@ public sealed class BlobTests : IDisposable
         _folder.Fill(Rows, Size);
         using var table = _folder.Open();
         table.DropReplaced(CancellationToken.None);
-        var (keys, version) = (Filled().Select(entry => entry.Key), Version.Of(Rows + 1, 0, 0));
+        var keys = Filled().Select(entry => entry.Key);
+        var version = Version.Of(Rows + 1, 0, 0);
 
         table.Apply(
             [.. keys.Select(key => deletes ? Entry.Tombstone(key, version) : Entry.Put(key, version, new byte[1]))], 2);

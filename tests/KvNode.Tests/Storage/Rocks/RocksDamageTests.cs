@@ -145,7 +145,8 @@ public sealed class RocksDamageTests : IDisposable
         long last;
         using (var table = _folder.Open())
         {
-            (id, last) = (table.Id, table.Mark.SequenceNr);
+            id = table.Id;
+            last = table.Mark.SequenceNr;
             var stop = Assert.Throws<TableStoppedException>(() =>
             {
                 // Files with the same keys are merged when there are four of them.

@@ -24,7 +24,8 @@ internal sealed class RocksFolder : IDisposable
     {
         while (true)
         {
-            var (copy, files) = (new RocksFolder(), Files());
+            var copy = new RocksFolder();
+            var files = Files();
             Directory.CreateDirectory(copy.State);
             try
             {
@@ -113,7 +114,8 @@ internal sealed class RocksFolder : IDisposable
     {
         using var reader = table.OpenReader();
         using var cursor = reader.Scan(RocksTable.FirstKey, null);
-        var (rows, damages) = (new List<Entry>(), 0);
+        var rows = new List<Entry>();
+        var damages = 0;
         while (true)
         {
             try

@@ -21,7 +21,8 @@ public sealed class ScrubBookmarkTests : ActorTest
     [Fact]
     public void It_is_saved_soon_after_a_start_and_then_once_a_minute()
     {
-        var (bookmark, saved) = (Open(), new List<Key?>());
+        var bookmark = Open();
+        var saved = new List<Key?>();
         for (var second = 1; second <= 200; second++)
         {
             _time.Milliseconds += 1_000;

@@ -36,7 +36,8 @@ public sealed class ScrubPacingTests
         {
             var pacing = new ScrubPacing(Rate);
             var moments = new List<(double Time, long Read)>();
-            var (now, read) = (0.0, 0L);
+            var now = 0.0;
+            var read = 0L;
             foreach (var (bytes, took, late) in steps)
             {
                 moments.Add((now, read));

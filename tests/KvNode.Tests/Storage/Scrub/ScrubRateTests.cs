@@ -64,7 +64,8 @@ public sealed class ScrubRateTests : ActorTest
         var rows = Enumerable.Range(0, 6).Select(i => Good($"k{i}", size: Page));
         var table = new ScriptedTable([.. rows, Damaged("z", "z")]);
         var settings = Samples.Settings with { ScrubRate = Page / 4 };
-        var (damage, folder) = (new KnownDamage(), Directory.CreateTempSubdirectory("kv-scrub-"));
+        var damage = new KnownDamage();
+        var folder = Directory.CreateTempSubdirectory("kv-scrub-");
         var store = new ScrubFile(Path.Combine(folder.FullName, "scrub"));
         for (var start = 0; start < 4; start++)
         {

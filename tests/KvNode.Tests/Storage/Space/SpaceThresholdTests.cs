@@ -31,7 +31,8 @@ public sealed class SpaceThresholdTests
     [Fact]
     public void Open_slots_and_the_list_of_views_never_stop_but_commits_and_images_do()
     {
-        var (slot, image) = (HiddenKeys.Slot(3), HiddenKeys.Image(Value.Version, Value.Key));
+        var slot = HiddenKeys.Slot(3);
+        var image = HiddenKeys.Image(Value.Version, Value.Key);
 
         Assert.Equal(SpaceLevel.Critical, LastLevelForAll(Entry.Put(slot, Value.Version, Array.Empty<byte>())));
         Assert.Equal(SpaceLevel.Critical, LastLevelForAll(Entry.Put(HiddenKeys.Views, Value.Version, Value.Value)));

@@ -43,7 +43,8 @@ public sealed class IndexCostTests(ITestOutputHelper output)
 
     private static string Write(RocksTable table, DirectState? state, int start, int count)
     {
-        var (began, applying) = (Environment.CpuUsage.TotalTime, new Stopwatch());
+        var began = Environment.CpuUsage.TotalTime;
+        var applying = new Stopwatch();
         for (var first = start; first < start + count; first += Group)
         {
             Entry[] group =

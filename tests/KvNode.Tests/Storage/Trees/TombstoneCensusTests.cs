@@ -116,12 +116,14 @@ public sealed class TombstoneCensusTests
     [Fact]
     public void Counts_and_collections_agree_with_a_scan_whatever_is_written()
     {
-        var (random, rows) = (new Random(1), new Dictionary<string, Entry>());
+        var random = new Random(1);
+        var rows = new Dictionary<string, Entry>();
         for (var now = 100; now < 500; now += Step)
         {
             for (var write = 0; write < 500; write++)
             {
-                var (key, version) = ($"{random.Next(3_000)}", now - random.Next(80));
+                var key = $"{random.Next(3_000)}";
+                var version = now - random.Next(80);
                 rows[key] = random.Next(3) == 0 ? Put(key, version) : Tombstone(key, version);
                 _index.Enqueue([rows[key]]);
             }
@@ -132,7 +134,8 @@ public sealed class TombstoneCensusTests
             Assert.Equal(old.Order(), Collect(cutoff, settled).Order());
             old.ForEach(key => rows.Remove(key));
 
-            var (survey, left) = (Survey(cutoff, settled), (long)TombstonesBelow(cutoff).Count);
+            var survey = Survey(cutoff, settled);
+            var left = (long)TombstonesBelow(cutoff).Count;
             Assert.Equal((0, left, left), (survey.Due.Count, survey.Backlog, survey.Unsettled));
         }
 

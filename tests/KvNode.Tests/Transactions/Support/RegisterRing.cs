@@ -55,7 +55,8 @@ internal sealed class RegisterRing : IWriteClock
     /// <summary>Carries out a request for one key, and answers as to a step.</summary>
     public ClientReply Apply(ClientRequest request)
     {
-        var (key, held) = (request.Key, Row(request.Key));
+        var key = request.Key;
+        var held = Row(request.Key);
         if (request is GetEntity || (request.Condition is not null && held?.Intent is not null))
             return new Stored(held, Majority.Ack, Majority.From);
         var tag = held?.IsLiveAt(ExpiryTime) == true ? held.Tag : (Version?)null;

@@ -87,7 +87,8 @@ internal sealed class MemberCommands(MoveSources sources)
     {
         var joiners = await sources.ProbeAsync(coming, end);
         var cluster = await sources.DescribeAsync(end);
-        var (ring, settings) = (sources.Ring, sources.ReplicationSettings);
+        var ring = sources.Ring;
+        var settings = sources.ReplicationSettings;
         var guards = sources.GuardsOf(ring, cluster, settings.ConfiguredCopies);
         var change = decide(guards, cluster);
         var after = sources.Preview(ring.State!, change);

@@ -27,14 +27,16 @@ internal sealed class MoveCommands(MoveSources sources)
 
     private async IAsyncEnumerable<Answer> WatchAsync(ParseResult given, [EnumeratorCancellation] CancellationToken end)
     {
-        var (cluster, told) = (await sources.DescribeAsync(end), "");
+        var cluster = await sources.DescribeAsync(end);
+        var told = "";
         while (given.GetValue(_wait) && !cluster.IsAtRest())
         {
             var progress = MoveTables.Summary(cluster, withTime: false);
             if (progress != told && NodeCommand.JsonIn(given) is null)
                 yield return new Answer(MoveTables.Summary(cluster));
             await sources.PauseAsync(end);
-            (cluster, told) = (await DescribeAgainAsync(end), progress);
+            cluster = await DescribeAgainAsync(end);
+            told = progress;
         }
 
         yield return new Answer(

@@ -25,8 +25,10 @@ internal sealed class PlanCommand(MoveSources sources)
 
     private async Task<Answer> PlanAsync(ParseResult given, CancellationToken end)
     {
-        var (roots, cluster) = (await sources.SurveyAsync(end), await sources.DescribeAsync(end));
-        var (ring, copies) = (roots.Ring, roots.CopiesIn(roots.Ring));
+        var roots = await sources.SurveyAsync(end);
+        var cluster = await sources.DescribeAsync(end);
+        var ring = roots.Ring;
+        var copies = roots.CopiesIn(roots.Ring);
         if (given.GetValue(_zones) && sources.GuardsOf(ring, cluster, copies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
         var zones = ZonesIn(given, ring.State!, cluster);

@@ -35,10 +35,13 @@ internal sealed class ZonesCommand(MoveSources sources)
     private async Task<Answer> ApplyAsync(bool isForced, CancellationToken end)
     {
         var cluster = await sources.DescribeAsync(end);
-        var (ring, settings, zones) = (sources.Ring, sources.ReplicationSettings, cluster.ZonesByNode());
+        var ring = sources.Ring;
+        var settings = sources.ReplicationSettings;
+        var zones = cluster.ZonesByNode();
         if (sources.GuardsOf(ring, cluster, settings.ConfiguredCopies).WhyNotApplyZones() is { } refusal)
             throw new CommandFailedException(refusal);
-        var (before, change) = (ring.State!, ConfiguredZones.ToChange(zones));
+        var before = ring.State!;
+        var change = ConfiguredZones.ToChange(zones);
         var after = sources.Preview(before, change);
         if (after.Version == before.Version)
             return Report(["No change: the ring already has these zones"]);
