@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Google.Protobuf;
+using KvMessages.Wire.Proto;
 using KvNode.Remoting.Tls;
 
 namespace KvNode.Remoting.Sockets;
@@ -13,14 +14,9 @@ namespace KvNode.Remoting.Sockets;
 /// <param name="Target">Whom the caller has dialled; empty in an answer, and from an earlier release.</param>
 internal sealed record Handshake(string System, string Node, string Target)
 {
-    /// <summary>Our addition to the frame. Akka.NET skips fields that it does not know.</summary>
-    private const int TargetField = 1000;
-
-    private const int InstructionField = 2;
-    private const int CommandField = 1, InfoField = 2;
-    private const int OriginField = 1;
-    private const int SystemField = 1, HostField = 2, PortField = 3, ProtocolField = 4;
     private const int Associate = 1;
+
+    private static readonly MessageParser<HandshakeFrame> Parser = HandshakeFrame.Parser.WithDiscardUnknownFields(true);
 
     public string Host => Node[..Node.LastIndexOf(':')];
 
@@ -35,11 +31,11 @@ internal sealed record Handshake(string System, string Node, string Target)
     {
         try
         {
-            var origin = BytesAt(BytesAt(BytesAt(frame, InstructionField), InfoField), OriginField);
-            var host = BytesAt(origin, HostField).ToStringUtf8();
-            var port = Seek(origin, PortField, WireFormat.WireType.Varint)?.ReadUInt32();
-            return NodeAddress.Parse($"{host}:{port}") is { } node
-                ? new(BytesAt(origin, SystemField).ToStringUtf8(), node, BytesAt(frame, TargetField).ToStringUtf8())
+            var parsed = Parser.ParseFrom(frame);
+            if (parsed.Instruction?.Info?.Origin is not { HasPort: true } origin)
+                return null;
+            return NodeAddress.Parse($"{origin.Host}:{origin.Port}") is { } node
+                ? new(origin.System, node, parsed.Target)
                 : null;
         }
         catch (InvalidProtocolBufferException)
@@ -51,17 +47,20 @@ internal sealed record Handshake(string System, string Node, string Target)
     /// <summary>A handshake that only names its sender, for a connection that ends afterwards.</summary>
     public static ByteString From(Address sender)
     {
-        byte[] origin =
-        [
-            .. Field(SystemField, sender.System), .. Field(HostField, sender.Host!),
-            .. Field(PortField, sender.Port!.Value), .. Field(ProtocolField, $"akka.{sender.Protocol}"),
-        ];
-        byte[] instruction = [.. Field(CommandField, Associate), .. Field(InfoField, Field(OriginField, origin))];
-        return ByteString.CopyFrom(Field(InstructionField, instruction));
+        var origin = new HandshakeOrigin
+        {
+            System = sender.System,
+            Host = sender.Host!,
+            Port = (uint)sender.Port!.Value,
+            Protocol = $"akka.{sender.Protocol}",
+        };
+        var instruction = new HandshakeInstruction { Command = Associate, Info = new() { Origin = origin } };
+        return new HandshakeFrame { Instruction = instruction }.ToByteString();
     }
 
+    /// <summary>Appends the field, so that the bytes which Akka.NET has written stay as they are.</summary>
     public static ByteString WithTarget(ByteString frame, string target) =>
-        ByteString.CopyFrom([.. frame.Span, .. Field(TargetField, target)]);
+        ByteString.CopyFrom([.. frame.Span, .. new HandshakeFrame { Target = target }.ToByteArray()]);
 
     /// <summary>Reads one frame and not a byte more.</summary>
     /// <exception cref="IOException">The connection has ended, or speaks another protocol.</exception>
@@ -83,40 +82,5 @@ internal sealed record Handshake(string System, string Node, string Target)
         BinaryPrimitives.WriteInt32LittleEndian(bytes, frame.Length);
         frame.CopyTo(bytes, sizeof(int));
         return stream.WriteAsync(bytes, cancellation);
-    }
-
-    private static ByteString BytesAt(ByteString message, int field) =>
-        Seek(message, field, WireFormat.WireType.LengthDelimited)?.ReadBytes() ?? ByteString.Empty;
-
-    private static CodedInputStream? Seek(ByteString message, int field, WireFormat.WireType type)
-    {
-        var input = message.CreateCodedInput();
-        for (var tag = input.ReadTag(); tag != 0; tag = input.ReadTag())
-        {
-            if (tag == WireFormat.MakeTag(field, type))
-                return input;
-            input.SkipLastField();
-        }
-
-        return null;
-    }
-
-    private static byte[] Field(int field, int value) =>
-        Field(field, WireFormat.WireType.Varint, output => output.WriteInt32(value));
-
-    private static byte[] Field(int field, string value) =>
-        Field(field, WireFormat.WireType.LengthDelimited, output => output.WriteString(value));
-
-    private static byte[] Field(int field, byte[] value) =>
-        Field(field, WireFormat.WireType.LengthDelimited, output => output.WriteBytes(ByteString.CopyFrom(value)));
-
-    private static byte[] Field(int field, WireFormat.WireType type, Action<CodedOutputStream> writeValue)
-    {
-        using var bytes = new MemoryStream();
-        using var output = new CodedOutputStream(bytes, bufferSize: 256);
-        output.WriteTag(field, type);
-        writeValue(output);
-        output.Flush();
-        return bytes.ToArray();
     }
 }
