@@ -11,36 +11,55 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
 
     private int _limit = slots.Count;
     private int _seenProgress = progress.Served;
+    private Failure? _lastFailure;
 
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
     public async Task<KvException?> RunAsync(CancellationToken cancellationToken)
     {
         var call = new Call(ring, ring.NewDeadline(), key: null, cancellationToken);
-        Failure? last = null;
-        while (slots.Where(slot => slot.Result is null).Take(_limit).ToList() is [_, ..] sent)
+        while (slots.Exists(slot => slot.Result is null))
         {
-            if (await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent))
-                .ConfigureAwait(false) is not var (node, (results, failure)))
-                return call.Unavailable(last);
-            if (failure is { Status: HttpStatusCode.RequestEntityTooLarge } && sent.Count > 1)
-            {
-                _limit = (sent.Count + 1) / 2;
-                continue;
-            }
-
-            if (failure is { Kind: FailureKind.Refused, Status: not HttpStatusCode.RequestEntityTooLarge })
-                return failure.AsRefusal();
-            if (failure is null)
-                failure = Apply(sent, results);
-            else
-                sent.ForEach(slot => slot.Failed(failure));
-            if (HasProgressed(sent, failure))
-                call.RenewDeadline();
-            if (failure is { Kind: not FailureKind.Refused })
-                call.Failed(node, last = failure);
+            var unanswered = slots.Where(slot => slot.Result is null).Take(_limit).ToList();
+            if (await SendAsync(call, unanswered).ConfigureAwait(false) is { } error)
+                return error;
         }
 
         return null;
+    }
+
+    /// <returns>The error that ends the chunk; null if it can go on.</returns>
+    private async Task<KvException?> SendAsync(Call call, List<BatchSlot> sent)
+    {
+        var outcome = await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent))
+            .ConfigureAwait(false);
+        if (outcome is null)
+            return call.Unavailable(_lastFailure);
+
+        var (asked, attempt) = outcome.Value;
+        var isTooLarge = attempt.Failure?.Status == HttpStatusCode.RequestEntityTooLarge;
+        if (attempt.Failure is { Kind: FailureKind.Refused } refusal && !isTooLarge)
+            return refusal.AsRefusal();
+
+        if (isTooLarge && sent.Count > 1)
+            _limit = (sent.Count + 1) / 2;
+        else
+            Record(call, asked, sent, attempt);
+        return null;
+    }
+
+    /// <summary>Gives the slots their outcomes, and tells the call of progress and of the node's failure.</summary>
+    private void Record(Call call, Node node, List<BatchSlot> sent, Attempt<Attempt<KvResult?>[]> attempt)
+    {
+        if (attempt.Failure is { } ofRequest)
+            sent.ForEach(slot => slot.Failed(ofRequest));
+        var failure = attempt.Failure ?? Apply(sent, attempt.Value);
+        if (HasProgressed(sent, failure))
+            call.RenewDeadline();
+        if (failure is { Kind: not FailureKind.Refused })
+        {
+            _lastFailure = failure;
+            call.Failed(node, failure);
+        }
     }
 
     private bool HasProgressed(List<BatchSlot> sent, Failure? failure)
