@@ -6,41 +6,32 @@ namespace KvHttp.Tests.OpenApi;
 /// <summary>Makes a real listener give any answer that the API's description names.</summary>
 internal static class Provocation
 {
-    public static async Task<RawResponse> ProvokeAsync(string method, string path, string status, string problem)
+    /// <summary>The front's reply that leads to each problem type.</summary>
+    private static readonly Dictionary<string, Func<ClientRequest, object?>> Replies = new()
     {
-        if (problem is "unauthorized" or "forbidden" or "https-required")
-            return await ProvokeRefusalAsync(method, path, problem);
-        if (problem == "origin-not-allowed")
-            return await ProvokeRebindingAsync(method, path);
-        if ((method, path) is ("DELETE", "/v0/keys"))
-            return await DeletionProvocation.ProvokeAsync(SettingsFor(problem), problem, HeadersFor(status, problem));
-        if (path is "/v0/batch" or "/v0/transaction" && problem != "other-ring")
-            return await BatchProvocation.ProvokeAsync(SettingsFor(problem), path, problem);
-        if (path == "/v0/view")
-            return await ProvokeViewAsync(method, problem);
-        await using var listener = await Listener.StartAsync(SettingsFor(problem));
-        if (path is "/v0/entities" or "/v0/keys")
-            listener.Front.Answer = _ => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3);
-        else if (status is "200" or "202" or "204" or "304" or "412")
-            await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000", "v");
-        if (problem != "no-report")
-            listener.Reporter.Answer = Report;
-        if ((path, status) is ("/v0/watch", "304"))
-            listener.Front.Answer = _ => new Unchanged();
-        if (status == "201")
-            listener.Front.Answer = _ => new Written(new(1), 2, 3) { ExpiresAt = 1 };
-        Prepare(listener, problem);
+        ["unavailable"] = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1)),
+        ["not-a-counter"] = request => RefuseAdd(request, AddRefusal.NotANumber),
+        ["counter-overflow"] = request => RefuseAdd(request, AddRefusal.Overflow),
+        ["counter-out-of-bounds"] = request => RefuseAdd(request, AddRefusal.OutOfBounds),
+        ["view-not-needed"] = _ => new ViewNotNeeded(),
+        ["view-closed"] = _ => new ViewClosed(),
+        ["results-too-large"] = _ => new ResultsTooLarge(5 << 20),
+        ["not-implemented"] = _ => new Unsupported("the storage of node-b cannot keep tags"),
+        ["not-enough-replicas"] = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: true, "node-b is down"),
+    };
 
-        var target = path
-            + (problem == "bad-parameter" ? "?limit=0&quorum=x&brief=2" : "?id=k&start=k&seen=0000000000000001");
-        var body = method == "PUT" && problem is not ("length-required" or "value-too-large")
-            && problem != "transfer-encoding-unsupported" ? "v" : null;
-        if (method == "PATCH" && (status is "204" or "404" or "412" || problem == "bad-condition"))
-            target = $"{path}?id=k&ttl=1";
-        else if (method == "PATCH")
-            (target, body) = (target + "&add=1&ttl=1", problem == "body-unsupported" ? "1" : null);
-        return await listener.SendAsync(method, target, body, HeadersFor(status, problem));
-    }
+    public static Task<RawResponse> ProvokeAsync(string method, string path, string status, string problem) =>
+        (method, path, problem) switch
+        {
+            (_, _, "unauthorized" or "forbidden" or "https-required") => ProvokeRefusalAsync(method, path, problem),
+            (_, _, "origin-not-allowed") => ProvokeRebindingAsync(method, path),
+            ("DELETE", "/v0/keys", _) =>
+                DeletionProvocation.ProvokeAsync(SettingsFor(problem), problem, HeadersFor(status, problem)),
+            (_, "/v0/batch" or "/v0/transaction", not "other-ring") =>
+                BatchProvocation.ProvokeAsync(SettingsFor(problem), path, problem),
+            (_, "/v0/view", _) => ProvokeViewAsync(method, problem),
+            _ => ProvokeOrdinaryAsync(method, path, status, problem),
+        };
 
     /// <param name="problem">A problem type that does not depend on the route.</param>
     public static async Task<RawResponse> ProvokeAsync(string problem)
@@ -60,6 +51,21 @@ internal static class Provocation
             _ => Listener.Request("GET", "/v0/entity?id=k"),
         });
         return await client.ReadAsync();
+    }
+
+    private static async Task<RawResponse> ProvokeOrdinaryAsync(
+        string method, string path, string status, string problem)
+    {
+        await using var listener = await Listener.StartAsync(SettingsFor(problem));
+        if (ReplyFor(path, status) is { } reply)
+            listener.Front.Answer = _ => reply;
+        else if (status is "200" or "202" or "204" or "304" or "412")
+            await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000", "v");
+        if (problem != "no-report")
+            listener.Reporter.Answer = Report;
+        Prepare(listener, problem);
+        return await listener.SendAsync(
+            method, path + QueryFor(method, status, problem), BodyFor(method, problem), HeadersFor(status, problem));
     }
 
     private static async Task<RawResponse> ProvokeViewAsync(string method, string problem)
@@ -101,6 +107,8 @@ internal static class Provocation
 
     public static void Prepare(Listener listener, string problem)
     {
+        if (Replies.TryGetValue(problem, out var reply))
+            listener.Front.Answer = reply;
         switch (problem)
         {
             case "not-ready":
@@ -111,33 +119,6 @@ internal static class Provocation
                 listener.Health.Live = false;
                 listener.Health.Reason = "the journal cannot be written";
                 break;
-            case "unavailable":
-                listener.Front.Answer = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1));
-                break;
-            case "not-a-counter":
-                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.NotANumber);
-                break;
-            case "counter-overflow":
-                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.Overflow);
-                break;
-            case "counter-out-of-bounds":
-                listener.Front.Answer = request => RefuseAdd(request, AddRefusal.OutOfBounds);
-                break;
-            case "view-not-needed":
-                listener.Front.Answer = _ => new ViewNotNeeded();
-                break;
-            case "view-closed":
-                listener.Front.Answer = _ => new ViewClosed();
-                break;
-            case "results-too-large":
-                listener.Front.Answer = _ => new ResultsTooLarge(5 << 20);
-                break;
-            case "not-implemented":
-                listener.Front.Answer = _ => new Unsupported("the storage of node-b cannot keep tags");
-                break;
-            case "not-enough-replicas":
-                listener.Front.Answer = _ => new NotEnoughReplicas(2, 1, 3, OutcomeUnknown: true, "node-b is down");
-                break;
         }
     }
 
@@ -145,6 +126,30 @@ internal static class Provocation
         request is TransactionRequest { Operations: var all }
             ? new TransactionNotAdded(all.TakeWhile(one => one.Verb != TransactionVerb.Add).Count(), new(reason, 2, 3))
             : new NotAdded(reason, 2, 3);
+
+    /// <returns>Null if the front answers from its stored values.</returns>
+    private static object? ReplyFor(string path, string status) => (path, status) switch
+    {
+        ("/v0/entities" or "/v0/keys", _) => new RangeChunk([], IsLast: true, ActorRefs.Nobody, 3, 3),
+        ("/v0/watch", "304") => new Unchanged(),
+        (_, "201") => new Written(new(1), 2, 3) { ExpiresAt = 1 },
+        _ => null,
+    };
+
+    private static string QueryFor(string method, string status, string problem) => (method, status, problem) switch
+    {
+        (_, _, "bad-parameter") => "?limit=0&quorum=x&brief=2",
+        ("PATCH", "204" or "404" or "412", _) or ("PATCH", _, "bad-condition") => "?id=k&ttl=1",
+        ("PATCH", _, _) => "?id=k&start=k&seen=0000000000000001&add=1&ttl=1",
+        _ => "?id=k&start=k&seen=0000000000000001",
+    };
+
+    private static string? BodyFor(string method, string problem) => (method, problem) switch
+    {
+        ("PUT", not ("length-required" or "value-too-large" or "transfer-encoding-unsupported")) => "v",
+        ("PATCH", "body-unsupported") => "1",
+        _ => null,
+    };
 
     private static string[] HeadersFor(string status, string problem) => (status, problem) switch
     {
