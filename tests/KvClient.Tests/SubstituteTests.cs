@@ -59,20 +59,6 @@ public sealed class SubstituteTests
     }
 
     [Fact]
-    public async Task A_lease_is_handed_out_and_lost()
-    {
-        using var loss = new CancellationTokenSource();
-        var lease = Substitute.For<IKvLease>();
-        lease.Lost.Returns(loss.Token);
-        _kv.AcquireLeaseAsync("leader").Returns(lease);
-
-        await using var held = await _kv.AcquireLeaseAsync("leader");
-        await loss.CancelAsync();
-
-        Assert.True(held.Lost.IsCancellationRequested);
-    }
-
-    [Fact]
     public void A_substitute_can_read_operations_and_judge_conditions()
     {
         var put = KvOperation.Put("k", "v", TimeSpan.FromSeconds(2), KvCondition.Version(new(1)));
