@@ -1,0 +1,45 @@
+namespace KvHttp.Tests.Store;
+
+public sealed class TimeToLiveTests
+{
+    private const long Now = 1_700_000_000_123;
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("&ttl=0", null)]
+    [InlineData("&ttl=1", Now + 1)]
+    [InlineData("&ttl=86400000", Now + 86_400_000)]
+    [InlineData("&ttl=9223372036854775807", null)]
+    public async Task A_ttl_becomes_an_absolute_time_and_one_that_overflows_never_expires(string query, long? expiresAt)
+    {
+        var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeMilliseconds(Now));
+        await using var listener = await Listener.StartAsync(Listener.Settings with { TimeProvider = clock });
+
+        await listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v");
+
+        Assert.Equal(expiresAt, listener.OnlyRequest<PutEntity>().ExpiresAt);
+    }
+
+    [Theory]
+    [InlineData("", null)]
+    [InlineData("&ttl=0", null)]
+    [InlineData("&ttl=600000", 600_000L)]
+    public async Task The_coordinator_also_gets_the_ttl_itself(string query, long? timeToLive)
+    {
+        await using var listener = await Listener.StartAsync();
+
+        await listener.SendAsync("PUT", "/v0/entity?id=k" + query, "v");
+
+        Assert.Equal(timeToLive, listener.OnlyRequest<PutEntity>().TimeToLive);
+    }
+
+    [Theory]
+    [InlineData("GET", 404)]
+    [InlineData("DELETE", 202)]
+    public async Task Other_methods_ignore_the_ttl(string method, int status)
+    {
+        await using var listener = await Listener.StartAsync();
+
+        Assert.Equal(status, (await listener.SendAsync(method, "/v0/entity?id=k&ttl=5")).Status);
+    }
+}
