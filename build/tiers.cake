@@ -27,6 +27,7 @@ static class Tiers
         ["KvClient.Tests"] = !InGate & !Filter.Name(".Live."),
         ["KvCommands.Tests"] = !InGate,
         ["Pbm.Tests"] = !InGate,
+        ["KvManual.Tests"] = !InGate,
         ["KvMessages.Tests"] = !InGate,
         ["KvPlatform.Tests"] = !InGate,
         ["KvAspire.Tests"] = !InGate,

@@ -1,16 +1,14 @@
 using KvNode.Admin.Pbm.Palettes;
 using KvNode.Commands;
 using KvNode.Settings;
+using Pbm;
 
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
-/// <summary>
-/// Keeps the generated pages of the manual current. They are checked in this project because it sees the internals of
-/// both programs.
-/// </summary>
+/// <summary>Keeps the generated pages of the manual current.</summary>
 public sealed class GeneratedPageTests
 {
-    private const string Regenerate = "KV_GOLDEN=write dotnet test tests/Pbm.Tests -c Release --filter GeneratedPage";
+    private const string Regenerate = "KV_GOLDEN=write dotnet test tests/KvManual.Tests -c Release";
     private const string Marker = "<!-- The rest of this page is generated from the code: see CONTRIBUTING.md. -->";
 
     [Fact]

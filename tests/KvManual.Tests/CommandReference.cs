@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Completions;
 using System.CommandLine.Help;
 
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
 /// <summary>Describes commands with their arguments and options, in the words of their <c>--help</c>.</summary>
 internal static class CommandReference

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
 /// <summary>The blocks of a generated page.</summary>
 internal static class Markdown

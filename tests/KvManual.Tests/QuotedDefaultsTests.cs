@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using KvNode.Settings;
 
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
 /// <summary>The prose quotes a default as "2 s (`kv.some.key`)" or as "`kv.some.key` (2 s)".</summary>
 public sealed class QuotedDefaultsTests

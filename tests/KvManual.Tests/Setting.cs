@@ -1,4 +1,4 @@
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
 /// <summary>A key of reference.conf, with the comment above it.</summary>
 /// <param name="Comment">Keys on consecutive lines share one.</param>

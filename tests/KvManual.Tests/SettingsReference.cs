@@ -1,4 +1,4 @@
-namespace Pbm.Tests.Manual;
+namespace KvManual.Tests;
 
 /// <summary>Lists settings in the order of reference.conf, and the variables that set them.</summary>
 internal static class SettingsReference
