@@ -22,7 +22,10 @@ string[] onlyCompute =
 
 // The longest first.
 string[] withRings =
-    ["KvCluster.Tests", "KvNode.MultiNode", BrowserTests, "KvClient.Tests", "KvCoordination.Tests", "KvExtensions.Tests"];
+[
+    "KvCluster.Tests", "KvNode.MultiNode", "KvDeploy.Tests", BrowserTests, "KvClient.Tests", "KvCoordination.Tests",
+    "KvExtensions.Tests",
+];
 
 var isPublished = false;
 

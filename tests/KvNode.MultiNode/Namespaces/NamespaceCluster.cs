@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using KvNode.Clustering.Sharding;
 using KvNode.Ring;
+using KvTesting.Network;
 
 namespace KvNode.MultiNode.Namespaces;
 

@@ -2,7 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The chart as a dependency of the application chart that <c>helm create shop</c> makes.</summary>
 [Needs(Need.Helm)]

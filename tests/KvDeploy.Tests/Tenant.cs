@@ -3,7 +3,7 @@ using CliWrap.Buffered;
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>One test's namespace on the <see cref="ControlPlane"/>, and an operator's shell for it.</summary>
 internal sealed class Tenant(ControlPlane plane) : IDisposable

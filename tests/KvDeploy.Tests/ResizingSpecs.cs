@@ -2,7 +2,7 @@ using CliWrap.Exceptions;
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>What the chart makes of fewer replicas and larger volumes, where it sees what is installed.</summary>
 [Needs(Need.Kubernetes), Collection(nameof(ControlPlane))]

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit.Abstractions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Grows and shrinks zoned rings of pods, with the commands of docs/operate/kubernetes.md.</summary>
 [Needs(Need.Sandboxes, Need.Curl, Need.ShellTools, Need.Helm)]

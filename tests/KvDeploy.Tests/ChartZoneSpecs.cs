@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The chart's scripts run in a folder, against a mock API server and a node that prints its zone.</summary>
 [Needs(Need.Helm, Need.Curl, Need.ShellTools)]

@@ -1,4 +1,4 @@
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 [CollectionDefinition(nameof(ControlPlane))]
 public sealed class ControlPlaneDefinition : ICollectionFixture<ControlPlane>;

@@ -3,10 +3,10 @@ using CliWrap;
 using CliWrap.Buffered;
 using KvTesting.Platform;
 
-namespace KvNode.MultiNode.Namespaces;
+namespace KvTesting.Network;
 
 /// <summary>A Linux network namespace: interfaces, ports and firewall rules that the machine does not see.</summary>
-internal sealed class NetworkNamespace : IAsyncDisposable
+public sealed class NetworkNamespace : IAsyncDisposable
 {
     private NetworkNamespace()
     {

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using CliWrap;
 using CliWrap.Buffered;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The Compose file as <c>docker-compose config</c> renders it.</summary>
 internal static class Compose

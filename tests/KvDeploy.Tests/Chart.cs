@@ -4,7 +4,7 @@ using CliWrap.Buffered;
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The chart as <c>helm template</c> renders it, for the release "kv" in the namespace "store".</summary>
 internal sealed class Chart(string yaml)

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit.Abstractions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Follows docs/operate/security.md in an empty folder. A sandbox has its ports to itself.</summary>
 [Needs(Need.Sandboxes, Need.Curl, Need.ShellTools)]

@@ -3,7 +3,7 @@ using CliWrap.Buffered;
 using CliWrap.Exceptions;
 using k8s;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>What the chart tells a node about founding. <see cref="ContainerSpecs"/> shows what nodes do.</summary>
 [Needs(Need.Helm, Need.ShellTools)]

@@ -1,6 +1,6 @@
 using Xunit.Abstractions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Runs what the files in <c>deploy/</c> say, and the procedures of docs/operate/kubernetes.md.</summary>
 /// <remarks>Starting pods takes most of the time, so procedures follow each other on one ring.</remarks>

@@ -3,7 +3,7 @@ using k8s;
 using k8s.Autorest;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>
 /// Stands in for a tenant's kubelets, and for a provisioner of volumes that stay in one zone. They work while a test

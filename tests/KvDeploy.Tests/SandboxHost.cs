@@ -1,8 +1,8 @@
 using System.Text;
 using CliWrap;
-using KvNode.MultiNode.Namespaces;
+using KvTesting.Network;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The network, names and volumes of sandboxes. Each start gets a new address; no packet can leave.</summary>
 internal sealed class SandboxHost : IAsyncDisposable

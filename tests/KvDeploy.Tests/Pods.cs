@@ -1,7 +1,7 @@
 using CliWrap;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Starts, probes and deletes the pods of a rendered chart, as a kubelet would.</summary>
 internal sealed class Pods(SandboxHost host, Chart chart)

@@ -2,7 +2,7 @@ using CliWrap;
 using CliWrap.Buffered;
 using Xunit.Abstractions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Runs the secured chart and Compose file, on files made as the manual says.</summary>
 [Needs(Need.Sandboxes, Need.Curl, Need.ShellTools)]

@@ -2,7 +2,7 @@ using CliWrap.Exceptions;
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The chart's CronJob as it is rendered. <see cref="SecureContainerSpecs"/> runs it.</summary>
 [Needs(Need.Helm)]

@@ -1,7 +1,7 @@
-using KvNode.MultiNode.Namespaces;
+using KvTesting.Network;
 using KvTesting.Platform;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>
 /// Stands in for a container of the <see cref="Image"/>: process 1 of its own namespaces, without capabilities, on a

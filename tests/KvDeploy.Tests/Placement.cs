@@ -1,6 +1,6 @@
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Where a tenant's pods were at one moment.</summary>
 internal sealed class Placement(IList<V1Pod> pods, Machines machines)

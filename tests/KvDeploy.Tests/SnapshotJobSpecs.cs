@@ -1,7 +1,7 @@
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>The Jobs that Kubernetes' own controller and the manual's commands make of the chart's CronJob.</summary>
 [Needs(Need.Kubernetes), Collection(nameof(ControlPlane))]

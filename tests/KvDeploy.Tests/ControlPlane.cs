@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using k8s;
 using KvTesting.Secure;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Kubernetes' own API server, scheduler and some of its controllers, on the loopback interface.</summary>
 public sealed class ControlPlane : IAsyncLifetime

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>What the Dockerfile says, with this machine's system and this build in place of its layers.</summary>
 internal static class Image

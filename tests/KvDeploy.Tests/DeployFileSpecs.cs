@@ -3,8 +3,9 @@ using CliWrap.Buffered;
 using CliWrap.Exceptions;
 using k8s;
 using k8s.Models;
+using KvNode.Settings;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Checks the files in <c>deploy/</c> with their own tools. None of these commands needs a server.</summary>
 public sealed class DeployFileSpecs

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Takes commands from the pages under <c>docs/</c>, so that tests run what readers copy.</summary>
 internal static class Manual

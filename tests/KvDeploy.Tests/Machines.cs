@@ -1,7 +1,7 @@
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>A tenant's Nodes, changed as a cloud would. Each change returns once the scheduler has seen it.</summary>
 internal sealed class Machines(Tenant tenant)

@@ -1,7 +1,7 @@
 using k8s;
 using k8s.Models;
 
-namespace KvNode.MultiNode.Deploy;
+namespace KvDeploy.Tests;
 
 /// <summary>Where Kubernetes' own scheduler puts the pods of a zoned release.</summary>
 [Needs(Need.Kubernetes), Collection(nameof(ControlPlane))]
