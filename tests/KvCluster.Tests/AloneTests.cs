@@ -10,7 +10,7 @@ public class AloneTests
         using var cluster = Cluster.Of(3);
         cluster.Launch(cluster[0], "--set", "kv.peers.silent-after=1h");
         await cluster[0].WaitUntilReady();
-        using var client = new KvClient(cluster[0].Url);
+        using var client = new RawClient(cluster[0].Url);
 
         var alone = await client.Put("k", "v", "ack=1&from=3");
         var read = await client.Get("k", "ack=1&from=3");
@@ -32,7 +32,7 @@ public class AloneTests
     public async Task A_killed_owner_makes_a_request_that_needs_it_fail_at_once_and_not_at_the_deadline()
     {
         using var cluster = await Cluster.Start(2, "--set", "kv.peers.silent-after=1h");
-        using var client = new KvClient(cluster[0].Url);
+        using var client = new RawClient(cluster[0].Url);
         Assert.Equal(201, (int?)(await client.Put("k", "v", "ack=2&from=2")).Status);
         await cluster[1].Kill();
 

@@ -19,7 +19,7 @@ public sealed class AuditLogTests
             """;
         using var ring = new ChildProcess(
             ["-c", script, KvNodeBinary.Path, .. BusyMachine.Arguments], program: "bash", folder: folder.Path);
-        using var client = new KvClient(new Uri($"http://127.0.0.1:{port}"));
+        using var client = new RawClient(new Uri($"http://127.0.0.1:{port}"));
         await Eventually.Holds(
             () => client.Transact(new { op = "delete", key = "user/10" }), answer => answer.IsSuccess,
             "the ring takes transactions", Shell.Limit, everyMs: 100);

@@ -34,7 +34,7 @@ public sealed class BackupTests : IDisposable
         restored.Launch(restored.Address, "--restore", At("backup"));
         await restored.WaitUntilReady();
         Assert.Empty(await Objections(history, began, restored));
-        using var client = new KvClient(restored.Url);
+        using var client = new RawClient(restored.Url);
         Assert.Equal(201, (int?)(await client.Put("after", "the restore")).Status);
         Assert.Equal("the restore", (await client.Get("after")).Body);
     }
@@ -82,7 +82,7 @@ public sealed class BackupTests : IDisposable
                 ? operation with { Outcome = Outcome.Unknown }
                 : operation)
             .Where(operation => operation.IsWrite).ToList();
-        using var client = new KvClient(restored.Url);
+        using var client = new RawClient(restored.Url);
         foreach (var key in seen.Select(operation => operation.Key).Distinct().ToList())
         {
             var start = Clock.Now;

@@ -60,7 +60,7 @@ public sealed class CommandLineTests(SharedRing ring)
         var released = Path.Combine(Repository.Root, "tests", "KvNode.Tests", "Settings", "Released");
         using var cluster = await Cluster.Start(
             1, "--config", Path.Combine(released, "reference.conf"), "--config", Path.Combine(released, "cmd.conf"));
-        using var client = new KvClient(cluster[0].Url);
+        using var client = new RawClient(cluster[0].Url);
 
         Assert.Equal(201, (int?)(await client.Put("k", "v")).Status);
         Assert.Equal("v", (await client.Get("k")).Body);

@@ -63,7 +63,7 @@ public class HintTests
 
     private static async Task Fill(Node node, int keys)
     {
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         foreach (var some in Enumerable.Range(0, keys).Chunk(50))
         {
             var answers = await Task.WhenAll(some.Select(i => client.Put($"k{i}", $"v{i}")));
@@ -74,7 +74,7 @@ public class HintTests
     /// <summary>New keys, one after the other; returns how many were acknowledged.</summary>
     private async Task<int> Write(Node node, int writer, CancellationToken stop)
     {
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         var count = 0;
         for (var i = 0; !stop.IsCancellationRequested; i++)
         {

@@ -31,7 +31,8 @@ public sealed class PackageTests(Packages packages) : IDisposable
         await Says(local, "Ctrl+C stops all");
         Assert.True(File.Exists(Path.Combine(_folder.Path, "data", "node3", "format")), local.Output);
 
-        KvClient[] nodes = [.. Enumerable.Range(_port, 3).Select(p => new KvClient(new Uri($"http://127.0.0.1:{p}")))];
+        RawClient[] nodes =
+            [.. Enumerable.Range(_port, 3).Select(p => new RawClient(new Uri($"http://127.0.0.1:{p}")))];
         Assert.Equal(201, (int?)(await nodes[0].Put("k", "v")).Status);
         foreach (var node in nodes)
             Assert.Equal("v", (await node.Get("k")).Body);

@@ -64,7 +64,7 @@ public sealed class PostgresRestartTests : IDisposable
 
     private async Task WaitUntilEachNodeWrites()
     {
-        using var client = new KvClient(_cluster[0].Url);
+        using var client = new RawClient(_cluster[0].Url);
         await Eventually.Holds(
             () => client.Put("probe", "v", "ack=3"), answer => answer.IsSuccess, "all nodes write",
             Eventually.Patience, everyMs: 50);

@@ -56,7 +56,7 @@ public class RangeKillTests
 
     private static async Task Fill(Node node, string round)
     {
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         foreach (var some in Enumerable.Range(0, Keys).Chunk(Batch))
         {
             await Task.WhenAll(some.Select(i => Eventually.Holds(

@@ -7,7 +7,7 @@ public class RestartTests
     {
         using var cluster = await Cluster.Start(
             1, "--set", "kv.shutdown.drain-timeout=1h", "--set", "kv.shutdown.flush-timeout=1h");
-        using var client = new KvClient(cluster[0].Url);
+        using var client = new RawClient(cluster[0].Url);
         Assert.Equal(201, (int?)(await client.Put("k", "v")).Status);
 
         await cluster[0].Stop();

@@ -63,7 +63,7 @@ internal sealed class SandboxHost : IAsyncDisposable
 
     public void DeleteVolume(string name) => Directory.Delete(Path.Combine(_folder.Path, name), recursive: true);
 
-    public KvClient ClientOf(Sandbox box) => new(new Uri($"http://{box.Address}:8080"), Hub.Connect);
+    public RawClient ClientOf(Sandbox box) => new(new Uri($"http://{box.Address}:8080"), Hub.Connect);
 
     /// <summary>Whether a GET succeeds on a new connection.</summary>
     public async Task<bool> Answers(Sandbox box, int port, string path)

@@ -62,7 +62,7 @@ public sealed class ClusterRangeSpecs(SharedRing ring)
 
     /// <summary>The third replica of each key misses its creation, its overwrite or its deletion.</summary>
     /// <returns>What is there then.</returns>
-    private static async Task<List<(string, string)>> MissWrites(KvClient client)
+    private static async Task<List<(string, string)>> MissWrites(RawClient client)
     {
         const string FirstTwo = "ack=2&from=2";
         var expected = new List<(string, string)>();

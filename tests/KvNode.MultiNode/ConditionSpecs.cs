@@ -129,7 +129,7 @@ public sealed class ConditionSpecs(SharedRing ring) : IAsyncLifetime
     private static async Task LiveAndDie(string key, IReadOnlyList<TestNode> nodes)
     {
         var turn = 0;
-        KvClient Next() => nodes[turn++ % nodes.Count].Client;
+        RawClient Next() => nodes[turn++ % nodes.Count].Client;
 
         Assert.Null((await Is(412, Next().PutIf(Present, key, "no"))).Version);
         var created = await Is(201, Next().PutIf(Absent, key, "created"));

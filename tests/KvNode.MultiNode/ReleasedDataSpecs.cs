@@ -123,7 +123,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
 
     private async Task AssertTagsHold(Dictionary<string, string> tags)
     {
-        using var client = new KvClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
+        using var client = new RawClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
         foreach (var (key, tag) in tags)
         {
             Assert.Equal($"If-Match: {tag}", (await client.Get(key)).IfMatch);
@@ -141,7 +141,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         var expected = await ReadRing();
         var (key, value) = expected[0];
         expected[0] = ("a", value);
-        using var client = new KvClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
+        using var client = new RawClient(new Uri($"http://127.0.0.1:{_nodes[0].HttpPort}"));
         var bytes = Encoding.UTF8.GetBytes(value);
         object[] rename = [new { op = "delete", key }, new { op = "put", key = "a", value = bytes }];
 

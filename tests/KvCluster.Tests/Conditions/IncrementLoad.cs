@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using Akka.Kv.Client;
-using Client = Akka.Kv.Client.KvClient;
 
 namespace KvCluster.Tests.Conditions;
 
@@ -75,7 +74,7 @@ internal sealed class IncrementLoad : IAsyncDisposable
             options.Nodes.Add(only);
         }
 
-        using var kv = new Client(options);
+        using var kv = new KvClient(options);
         while (!_isStopping)
         {
             var (page, place) = Math.DivRem(Interlocked.Increment(ref _lastFlag), FlagsPerKey);
@@ -89,7 +88,7 @@ internal sealed class IncrementLoad : IAsyncDisposable
         }
     }
 
-    private async Task Flip(Client kv, Flag flag)
+    private async Task Flip(KvClient kv, Flag flag)
     {
         try
         {

@@ -8,10 +8,10 @@ namespace KvCluster.Tests.Conditions;
 public sealed class SharedRing : RingFixture, ICollectionFixture<SharedRing>
 {
     public SharedRing()
-        : base(new RingOptions { JoinsCluster = false }) => Clients = [.. Urls.Select(url => new KvClient(url))];
+        : base(new RingOptions { JoinsCluster = false }) => Clients = [.. Urls.Select(url => new RawClient(url))];
 
     /// <summary>One for each node. They neither retry nor fail over.</summary>
-    public IReadOnlyList<KvClient> Clients { get; }
+    public IReadOnlyList<RawClient> Clients { get; }
 
     /// <summary>
     /// The first transaction raises the ring's level, and is slow on a cold node. No test should depend on whether

@@ -23,7 +23,7 @@ public sealed class PauseTests(DefaultRing ring)
         var slowest = history.Operations.Where(one => one.End > start && one.Start < end)
             .MaxBy(one => one.End - one.Start)!;
         Assert.True(slowest.End - slowest.Start < Waiting.Ticks, $"paused at {start}, and waited for: {slowest}");
-        using var client = new KvClient(paused.Url);
+        using var client = new RawClient(paused.Url);
         await Eventually.Holds(
             () => client.Put("resumed", "v", "ack=5&from=5"), put => put.IsSuccess, "a write to all nodes",
             Eventually.Soon);

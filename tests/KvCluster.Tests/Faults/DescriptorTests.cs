@@ -10,7 +10,7 @@ public sealed class DescriptorTests
         using var node = new Node("node", Path.Combine(folder.Path, "data"));
         node.Launch(node.Address);
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         Assert.True((await client.Call(HttpMethod.Get, "/health/ready")).IsSuccess);
 
         await LimitFiles(node, 3);

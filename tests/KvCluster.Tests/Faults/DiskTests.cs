@@ -18,7 +18,7 @@ public sealed class DiskTests
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         Launch(node);
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         await Eventually.Holds(
             () => client.Put("before", "v"), answer => answer.IsSuccess, "a write is taken", Limit);
 
@@ -45,7 +45,7 @@ public sealed class DiskTests
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         node.Launch($"127.0.0.1:{node.RemotePort}", "--set", "kv.storage.memtable-size=4MiB");
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         await Eventually.Holds(
             () => client.PutIf("If-None-Match: *", "kept", "v"), put => put.IsSuccess, "conditions work", Limit);
         var count = 0;
@@ -79,7 +79,7 @@ public sealed class DiskTests
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         Launch(node);
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         var keys = Enumerable.Range(0, 300).Select(i => $"before{i}").ToList();
         foreach (var key in keys)
             await Eventually.Holds(() => client.Put(key, key), answer => answer.IsSuccess, $"{key} is written", Limit);
@@ -112,7 +112,7 @@ public sealed class DiskTests
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         node.Launch(node.Address, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.min-free-space=0"]);
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
 
         disk.Fill();
         await Eventually.Holds(
@@ -169,7 +169,7 @@ public sealed class DiskTests
     }
 
     /// <returns>The keys of those that were acknowledged.</returns>
-    private static async Task<List<string>> WriteUntilRefused(KvClient client)
+    private static async Task<List<string>> WriteUntilRefused(RawClient client)
     {
         var acknowledged = new List<string>();
         var refusal = await Eventually.Holds(

@@ -13,7 +13,7 @@ public sealed class InodeTests
         using var node = new Node("node", Path.Combine(disk.Path, "data"));
         node.Launch(node.Address, "--set", "kv.storage.memtable-size=4MiB");
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
 
         disk.UseUpInodes();
 

@@ -48,7 +48,7 @@ public sealed class SyncTests
         NodeErrors.Expect(5, 2405);
         using var cluster = await Cluster.Start(1, "--set", "kv.storage.durability=async");
         var node = cluster[0];
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
 
         using (await SyncFault.Begin(node.Process.Id, Path.Combine(node.DataFolder, "journal.db-wal"), count: 1))
         {
@@ -113,7 +113,7 @@ public sealed class SyncTests
             }
         }
 
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         await Eventually.Holds(() => client.Put("after", "v"), answer => answer.IsSuccess, "writes go on", Limit);
         await load.WaitForProgress(300, Limit);
         await node.Kill();

@@ -12,9 +12,9 @@ public sealed class UnreadLogTests : IDisposable
 
     private readonly TestFolder _folder = new();
     private readonly int _port = FreePorts.NextTen();
-    private readonly KvClient _client;
+    private readonly RawClient _client;
 
-    public UnreadLogTests() => _client = new KvClient(new Uri($"http://127.0.0.1:{_port}"));
+    public UnreadLogTests() => _client = new RawClient(new Uri($"http://127.0.0.1:{_port}"));
 
     public void Dispose()
     {

@@ -15,7 +15,7 @@ public sealed class VanishedFolderTests
         using var node = new Node("node", folder.Path);
         node.Launch(node.Address);
         await node.WaitUntilReady();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         await Eventually.Holds(() => client.Put("key0", "v"), put => put.IsSuccess, "a write is taken", Limit);
         var writing = WriteUntilExit(node, client);
 
@@ -39,7 +39,7 @@ public sealed class VanishedFolderTests
             Assert.Equal(HttpStatusCode.OK, (await client.Get(key)).Status);
     }
 
-    private static async Task<List<string>> WriteUntilExit(Node node, KvClient client)
+    private static async Task<List<string>> WriteUntilExit(Node node, RawClient client)
     {
         List<string> acknowledged = ["key0"];
         while (node.IsRunning)

@@ -29,7 +29,7 @@ public sealed class SlowHardwareTests
     /// <summary>The fastest of several writes, since a node's first write is slow on any hardware.</summary>
     private static async Task<TimeSpan> FastestWrite(Node node)
     {
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         var writes = new List<Answer>();
         foreach (var key in (string[])["a", "b", "c"])
         {

@@ -54,7 +54,7 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
     {
         await _ring.StartStopped();
         await WriteThroughEachNode();
-        using var client = new KvClient(_ring[0].Url);
+        using var client = new RawClient(_ring[0].Url);
         using var end = new CancellationTokenSource();
 
         _ring.SlowDisks(TimeSpan.FromMilliseconds(300));
@@ -106,14 +106,14 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
     {
         foreach (var node in _ring.Nodes)
         {
-            using var client = new KvClient(node.Url);
+            using var client = new RawClient(node.Url);
             await Eventually.Holds(async () => (await client.Put("k", "v", "ack=3")).IsSuccess, $"{node.Name} writes");
         }
     }
 
     private async Task Call(int caller, CancellationToken end)
     {
-        using var client = new KvClient(_ring[caller % _ring.Nodes.Count].Url);
+        using var client = new RawClient(_ring[caller % _ring.Nodes.Count].Url);
         while (!end.IsCancellationRequested)
         {
             Count(await client.Put($"k{caller}", Value));
@@ -127,7 +127,7 @@ public sealed class OverloadTests(ITestOutputHelper output) : IDisposable
     private static async Task<string?> ProbeUntil(Task end, Node node)
     {
         var clock = Stopwatch.StartNew();
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         using var period = new PeriodicTimer(TimeSpan.FromMilliseconds(250));
         while (!end.IsCompleted && await period.WaitForNextTickAsync())
         {

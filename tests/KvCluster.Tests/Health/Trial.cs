@@ -16,14 +16,14 @@ internal sealed class Trial : IDisposable
     private readonly ITestOutputHelper _output;
     private readonly Fault _fault;
     private readonly Node[] _struck;
-    private readonly KvClient _client;
+    private readonly RawClient _client;
 
     public Trial(Row row, ITestOutputHelper output)
     {
         _row = row;
         _output = output;
         _struck = [.. _ring.Nodes.TakeLast(row.Struck)];
-        _client = new KvClient(Witness.Url);
+        _client = new RawClient(Witness.Url);
         _fault = row.Prepare(_struck);
         NodeErrors.Expect(_fault.Errors);
     }

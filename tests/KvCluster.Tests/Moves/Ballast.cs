@@ -14,7 +14,7 @@ internal sealed class Ballast(int megabytes)
 
     public async Task Write(Node node)
     {
-        using var client = new KvClient(node.Url);
+        using var client = new RawClient(node.Url);
         await Parallel.ForAsync(0, _keys, new ParallelOptions { MaxDegreeOfParallelism = 32 }, async (key, _) =>
             await Eventually.Holds(
                 () => client.Put($"{Prefix}{key}", ValueOf(key)), answer => answer.IsSuccess, "a write",

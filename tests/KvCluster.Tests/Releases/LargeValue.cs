@@ -10,7 +10,7 @@ internal static class LargeValue
 
     public static async Task Write(Node through)
     {
-        using var client = new KvClient(through.Url);
+        using var client = new RawClient(through.Url);
         await Eventually.Holds(
             () => client.Put(Key, Value, AllReplicas), put => put.IsSuccess, "all replicas take a large value",
             Eventually.Patience);
@@ -18,7 +18,7 @@ internal static class LargeValue
 
     public static async Task Read(Node through)
     {
-        using var client = new KvClient(through.Url);
+        using var client = new RawClient(through.Url);
         await Eventually.Holds(
             () => client.Get(Key, AllReplicas), get => get.Body == Value, "all replicas read the large value",
             Eventually.Patience);

@@ -20,12 +20,12 @@ public sealed class MixedBankTests : IDisposable
     private readonly Cluster _cluster = new(new RingOptions { JoinsCluster = false });
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly ITestOutputHelper _output;
-    private readonly KvClient[] _nodes;
+    private readonly RawClient[] _nodes;
 
     public MixedBankTests(ITestOutputHelper output)
     {
         _output = output;
-        _nodes = [.. _cluster.Nodes.Select(node => new KvClient(node.Url))];
+        _nodes = [.. _cluster.Nodes.Select(node => new RawClient(node.Url))];
     }
 
     public void Dispose()

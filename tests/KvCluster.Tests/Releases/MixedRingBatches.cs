@@ -7,7 +7,7 @@ internal static class MixedRingBatches
 {
     public static async Task Check(Node upgraded, Node former)
     {
-        using var client = new KvClient(former.Url);
+        using var client = new RawClient(former.Url);
         Assert.True((await client.Put("batch-read", "hi")).IsSuccess);
         Assert.EndsWith(":no-such-route", (string?)(await Post(former))["type"]);
 

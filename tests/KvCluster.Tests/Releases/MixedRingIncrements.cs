@@ -1,5 +1,4 @@
 using Akka.Kv.Client;
-using Client = Akka.Kv.Client.KvClient;
 
 namespace KvCluster.Tests.Releases;
 
@@ -8,7 +7,7 @@ internal static class MixedRingIncrements
 {
     public static async Task Check(Node upgraded, Node former)
     {
-        using Client both = ClientOf(upgraded, former), old = ClientOf(former);
+        using KvClient both = ClientOf(upgraded, former), old = ClientOf(former);
         // These keys begin at different nodes.
         foreach (var key in (string[])["a", "c"])
         {
@@ -20,7 +19,7 @@ internal static class MixedRingIncrements
         }
     }
 
-    private static Client ClientOf(params Node[] nodes) => new(
+    private static KvClient ClientOf(params Node[] nodes) => new(
         new KvClientOptions { Timeout = Eventually.Patience, AttemptTimeout = Eventually.Patience / 2 }
             .WithNodes(nodes.Select(node => node.Url.AbsoluteUri)));
 }

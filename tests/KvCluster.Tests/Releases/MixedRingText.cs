@@ -9,7 +9,7 @@ internal static class MixedRingText
     /// <param name="route"><c>batch</c> or <c>transaction</c>.</param>
     public static async Task NeedsAnUpgradedNode(string route, Node upgraded, Node former)
     {
-        using KvClient today = new(upgraded.Url), old = new(former.Url);
+        using RawClient today = new(upgraded.Url), old = new(former.Url);
         var key = $"text-in-{route}";
         object[] operations = [new { op = "put", key, text = "1000" }];
 
@@ -21,7 +21,7 @@ internal static class MixedRingText
             Eventually.Patience);
         Assert.Equal("1000", await TransactionCalls.Expect(200, () => old.Get(key)));
 
-        Task<Answer> Post(KvClient node) =>
+        Task<Answer> Post(RawClient node) =>
             node.Call(HttpMethod.Post, $"/v0/{route}", JsonContent.Create(new { operations }));
     }
 }

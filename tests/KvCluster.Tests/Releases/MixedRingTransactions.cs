@@ -10,7 +10,7 @@ internal static class MixedRingTransactions
 
     public static async Task WritesAreRefused(Node upgraded, Node former)
     {
-        using var client = new KvClient(upgraded.Url);
+        using var client = new RawClient(upgraded.Url);
         var refusal = await Eventually.Holds(
             () => client.Transact(Write),
             answer => answer.Body.Contains($"an earlier release runs on {former.Address}"),
@@ -23,7 +23,7 @@ internal static class MixedRingTransactions
     /// <param name="key">Is its own value.</param>
     public static async Task ReadsWork(Node upgraded, string key)
     {
-        using var client = new KvClient(upgraded.Url);
+        using var client = new RawClient(upgraded.Url);
         var read = await Served(() => client.Transact(new { op = "get", key }));
         Assert.Equal(HttpStatusCode.OK, read.Status);
         Assert.Contains(Convert.ToBase64String(System.Text.Encoding.UTF8.GetBytes(key)), read.Body);
@@ -35,7 +35,7 @@ internal static class MixedRingTransactions
 
     public static async Task WritesWork(Node through)
     {
-        using var client = new KvClient(through.Url);
+        using var client = new RawClient(through.Url);
         Assert.Equal(HttpStatusCode.OK, (await Served(() => client.Transact(Write))).Status);
         Assert.Equal("v", (await client.Get("transacted")).Body);
     }
@@ -43,7 +43,7 @@ internal static class MixedRingTransactions
     /// <param name="former">A node of 1.1.0-alpha.0.1421, which has transactions but no add in them.</param>
     public static async Task AddsNeedAnUpgradedNode(Node upgraded, Node former)
     {
-        using KvClient today = new(upgraded.Url), old = new(former.Url);
+        using RawClient today = new(upgraded.Url), old = new(former.Url);
         object[] order = [TransactionCalls.Put("ordered", "v"), new { op = "add", key = "sold", by = 1 }];
 
         var refusal = await TransactionCalls.Expect(400, () => old.Transact(order));

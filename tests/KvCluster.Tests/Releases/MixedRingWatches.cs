@@ -17,7 +17,7 @@ internal static class MixedRingWatches
     public static async Task SeeWrite(Node watched, Node through, string prefix)
     {
         using var watcher = new Watcher(prefix);
-        using var writer = new KvClient(through.Url);
+        using var writer = new RawClient(through.Url);
         await watcher.Connect(watched.Url);
         Assert.Equal("", await watcher.Synced());
 
@@ -29,7 +29,7 @@ internal static class MixedRingWatches
     public static async Task WorkWithTwoUpgraded(Node upgraded, Node former)
     {
         using var watcher = new Watcher("watched/");
-        using KvClient poller = new(upgraded.Url), writer = new(former.Url);
+        using RawClient poller = new(upgraded.Url), writer = new(former.Url);
         var poll = poller.Poll("watched/a", seen: null);
         await watcher.Connect(upgraded.Url);
         Assert.Equal("", await watcher.Synced());

@@ -35,7 +35,7 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
             !operation.IsAcknowledged && !_absences.Exists(absence => absence.Explains(operation)));
         foreach (var node in cluster.Nodes)
         {
-            using var client = new KvClient(node.Url);
+            using var client = new RawClient(node.Url);
             foreach (var key in Kept)
                 Assert.Equal(key, (await client.Get(key)).Body);
             AssertUntroubled(node);
@@ -70,7 +70,7 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
 
     private async Task Keep(Node through)
     {
-        using var client = new KvClient(through.Url);
+        using var client = new RawClient(through.Url);
         foreach (var options in new[] { "", "ttl=3600000" })
         {
             var key = $"kept{Kept.Count}";

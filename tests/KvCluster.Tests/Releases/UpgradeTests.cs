@@ -51,7 +51,7 @@ public sealed partial class UpgradeTests : IDisposable
     {
         var released = new ReleasedBuild(ReleasedBuild.BeforeZones);
         await using var load = await _upgrade.StartUnderLoad(released);
-        using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
+        using RawClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await using var counter = new CounterLoad([first, last], clients: 2);
         await counter.WaitForProgress(5);
         var identity = IdentityOf(_cluster[0]);
@@ -89,7 +89,7 @@ public sealed partial class UpgradeTests : IDisposable
         await using var load = await _upgrade.StartUnderLoad(released);
         await ZonesAreApplied();
         await LargeValuesGoToBlobFiles(_cluster[0]);
-        using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
+        using RawClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await using var counter = new CounterLoad([first, last], clients: 2);
         var identity = IdentityOf(_cluster[0]);
         var today = KvNodeBinary.Path;
@@ -139,7 +139,7 @@ public sealed partial class UpgradeTests : IDisposable
     private async Task UpgradeBankAndTakeFirstNodeBack(ReleasedBuild released)
     {
         await using var load = await _upgrade.StartUnderLoad(released);
-        using KvClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
+        using RawClient first = new(_cluster[0].Url), last = new(_cluster[2].Url);
         await MixedRingTransactions.WritesWork(_cluster[0]);
         var bank = new Bank("bank/", Accounts: 8);
         await bank.Open(first);

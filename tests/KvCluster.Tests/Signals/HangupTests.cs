@@ -49,7 +49,7 @@ public sealed class HangupTests
     public async Task A_node_that_logs_to_a_closed_terminal_serves_and_stops_cleanly()
     {
         using var terminal = new Terminal($"(trap : HUP; {Command("run")}; echo exit $? > result); :");
-        using var client = new KvClient(new Uri($"http://127.0.0.1:{_port}"));
+        using var client = new RawClient(new Uri($"http://127.0.0.1:{_port}"));
         await Shows(() => terminal.Screen, "Ready at");
 
         await terminal.Close();
@@ -75,7 +75,7 @@ public sealed class HangupTests
     public async Task Under_nohup_a_local_cluster_outlives_its_terminal()
     {
         using var terminal = new Terminal($"nohup {Command("local --nodes 1")} & echo $! > id; wait");
-        using var client = new KvClient(new Uri($"http://127.0.0.1:{_port}"));
+        using var client = new RawClient(new Uri($"http://127.0.0.1:{_port}"));
         await Shows(() => terminal.Read("nohup.out"), Welcome);
 
         await terminal.Close();

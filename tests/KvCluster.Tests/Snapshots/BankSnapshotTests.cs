@@ -40,7 +40,7 @@ public sealed class BankSnapshotTests(SharedRing ring) : IDisposable
         await load.StopAndCheck();
 
         using var other = await Cluster.Start(1);
-        using var restored = new KvClient(other[0].Url);
+        using var restored = new RawClient(other[0].Url);
         Assert.DoesNotContain("earlier release", await _kv.Succeed(
             $"snapshot restore place --url {other[0].Url} --timeout 1m"));
         Assert.Empty(before.Except(await bank.Reconcile(restored)));

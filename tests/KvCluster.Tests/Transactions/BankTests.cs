@@ -28,13 +28,13 @@ public sealed class BankTests : IDisposable
 
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private readonly ITestOutputHelper _output;
-    private readonly KvClient[] _nodes;
+    private readonly RawClient[] _nodes;
     private BankLoad _load = null!;
 
     public BankTests(ITestOutputHelper output)
     {
         _output = output;
-        _nodes = [.. _cluster.Nodes.Select(node => new KvClient(node.Url))];
+        _nodes = [.. _cluster.Nodes.Select(node => new RawClient(node.Url))];
     }
 
     public void Dispose()

@@ -42,7 +42,7 @@ public sealed class HiddenKeyTests(SharedRing ring)
     }
 
     /// <summary>Checks the hidden keys that exist when it begins, and those that change afterwards.</summary>
-    private async Task AssertWatchHidesThem(KvClient node)
+    private async Task AssertWatchHidesThem(RawClient node)
     {
         using var watcher = new Watcher("");
         await watcher.Connect(ring.Urls[1]);

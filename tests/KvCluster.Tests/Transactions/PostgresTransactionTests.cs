@@ -11,8 +11,8 @@ public sealed class PostgresTransactionTests
     {
         var settings = PostgresTests.ConfiguredFor(PostgresServer.Shared);
         using var cluster = await Cluster.Start(2, settings);
-        using var first = new KvClient(cluster[0].Url);
-        using var second = new KvClient(cluster[1].Url);
+        using var first = new RawClient(cluster[0].Url);
+        using var second = new RawClient(cluster[1].Url);
         await first.Commit(Put("p/a", "1"), Put("p/b", "2"));
         var view = await second.OpenView("p/");
         await first.Commit(Delete("p/a"), Put("p/b", "3"), Put("p/c", "4"));
@@ -21,7 +21,7 @@ public sealed class PostgresTransactionTests
         await Task.WhenAll(cluster.Nodes.Select(node => node.Kill()));
         await cluster.StartStopped(settings);
 
-        foreach (var node in (KvClient[])[first, second])
+        foreach (var node in (RawClient[])[first, second])
             Assert.Equal("v", await Expect(200, () => node.Get("k", "ack=2&from=2")));
         Assert.Empty(Directory.EnumerateFiles(cluster[0].DataFolder, "journal.db*"));
         Assert.Equal(["b=3", "c=4"], await second.Under(prefix: "p/"));

@@ -28,23 +28,23 @@ internal static class TransactionCalls
     }
 
     /// <returns>The results.</returns>
-    public static async Task<JsonArray> Commit(this KvClient node, params IEnumerable<object> operations) =>
+    public static async Task<JsonArray> Commit(this RawClient node, params IEnumerable<object> operations) =>
         JsonNode.Parse(await Expect(200, () => node.Transact(operations)))!["results"]!.AsArray();
 
     /// <summary>Only once the ring has written a transaction.</summary>
     /// <returns>Its id.</returns>
-    public static async Task<string> OpenView(this KvClient node, string prefix)
+    public static async Task<string> OpenView(this RawClient node, string prefix)
     {
         var body = await Expect(
             201, () => node.Call(HttpMethod.Post, $"/v0/view?prefix={Uri.EscapeDataString(prefix)}"));
         return (string)JsonNode.Parse(body)!["view"]!;
     }
 
-    public static Task CloseView(this KvClient node, string view) =>
+    public static Task CloseView(this RawClient node, string view) =>
         Expect(204, () => node.Call(HttpMethod.Delete, $"/v0/view?id={view}"));
 
     /// <returns>The entries as <c>a=1</c>, with the prefix cut off their keys.</returns>
-    public static async Task<IEnumerable<string>> Under(this KvClient node, string prefix, string? view = null) =>
+    public static async Task<IEnumerable<string>> Under(this RawClient node, string prefix, string? view = null) =>
         (await node.List(prefix, view is null ? "" : $"view={view}"))
         .ConvertAll(entry => $"{((string)entry["key"]!)[prefix.Length..]}={ValueOf(entry)}");
 }

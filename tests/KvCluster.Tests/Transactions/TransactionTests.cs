@@ -7,9 +7,9 @@ public sealed class TransactionTests(SharedRing ring)
 {
     private const int MaxValueSize = 1 << 20;
 
-    private KvClient First => ring.Clients[0];
+    private RawClient First => ring.Clients[0];
 
-    private KvClient Second => ring.Clients[1];
+    private RawClient Second => ring.Clients[1];
 
     [Fact]
     public async Task A_node_that_holds_none_of_the_keys_applies_all_operations_or_none()

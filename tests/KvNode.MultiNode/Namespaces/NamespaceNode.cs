@@ -12,7 +12,7 @@ internal sealed class NamespaceNode(NetworkNamespace space, string[] arguments) 
 
     public NetworkNamespace Space => space;
 
-    public KvClient Client { get; } = new(new Uri("http://127.0.0.1:8080"), space.Connect);
+    public RawClient Client { get; } = new(new Uri("http://127.0.0.1:8080"), space.Connect);
 
     public ChildProcess Process { get; } =
         new(["netns", "exec", space.Name, "dotnet", KvNodeBinary.Path, "run", .. arguments], program: "ip");

@@ -7,7 +7,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 {
     private readonly int _listenPort = relay?.Target ?? FreePorts.Next();
     private NodeHost? _host;
-    private KvClient? _client;
+    private RawClient? _client;
 
     /// <summary>Its name in the ring.</summary>
     public string Address => $"127.0.0.1:{relay?.Port ?? _listenPort}";
@@ -26,7 +26,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
 
     public Uri Url => new($"http://127.0.0.1:{Host.HttpPort}");
 
-    public KvClient Client => _client ?? throw new InvalidOperationException($"{Address} does not run");
+    public RawClient Client => _client ?? throw new InvalidOperationException($"{Address} does not run");
 
     /// <param name="ring">Empty for a ring of this node alone, under any address.</param>
     /// <param name="more">Further settings, as on the command line.</param>
@@ -57,7 +57,7 @@ internal sealed class TestNode(string dataFolder, TimeSpan clockOffset, Relay? r
         ];
         var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
         _host = await NodeHost.StartAsync(settings, Loggers, new ShiftedTime(ClockOffset));
-        _client = new KvClient(Url);
+        _client = new RawClient(Url);
     }
 
     public async Task Stop()

@@ -204,7 +204,7 @@ public sealed class LevelTests : IDisposable
 
     private static async Task<Answer> Transact(NodeHost node)
     {
-        using var client = new KvClient(UrlOf(node));
+        using var client = new RawClient(UrlOf(node));
         var put = new { op = "put", key = "k", value = "v"u8.ToArray() };
         return await Eventually.Holds(
             () => client.Transact(put), answer => !answer.IsUnserved, "a transaction is served", Eventually.Patience);

@@ -23,7 +23,7 @@ public sealed record Bank(string Prefix, int Accounts)
     public string KeyOf(int account) => $"{Prefix}account/{account:000}";
 
     /// <summary>Conditionally, so that an attempt with an unknown outcome cannot reset the accounts later.</summary>
-    public async Task Open(KvClient node)
+    public async Task Open(RawClient node)
     {
         var puts = Numbers.Select(number =>
             new { op = "put", key = KeyOf(number), value = Encode(OpeningBalance), ifNoneMatch = "*" });
@@ -34,7 +34,7 @@ public sealed record Bank(string Prefix, int Accounts)
 
     /// <summary>Reads both accounts, and writes them unless they have changed. It makes one attempt.</summary>
     /// <returns>The answer to the write; null if the read was not served.</returns>
-    public async Task<Answer?> Send(KvClient node, Transfer transfer)
+    public async Task<Answer?> Send(RawClient node, Transfer transfer)
     {
         if (await Read(node, [transfer.From, transfer.To]) is not [var payer, var payee])
             return null;
@@ -54,7 +54,7 @@ public sealed record Bank(string Prefix, int Accounts)
     }
 
     /// <summary>Transfers with two adds, unless that overdraws the payer. It makes one attempt.</summary>
-    public async Task<Answer> SendAsAdds(KvClient node, Transfer transfer)
+    public async Task<Answer> SendAsAdds(RawClient node, Transfer transfer)
     {
         var debit = new { op = "add", key = KeyOf(transfer.From), by = -transfer.Amount, min = 0 };
         var credit = new { op = "add", key = KeyOf(transfer.To), by = transfer.Amount };
@@ -67,7 +67,7 @@ public sealed record Bank(string Prefix, int Accounts)
 
     /// <summary>Reads all accounts in one transaction, and fails the test unless they add up.</summary>
     /// <returns>Null if the read was not served.</returns>
-    public async Task<Account[]?> Audit(KvClient node)
+    public async Task<Account[]?> Audit(RawClient node)
     {
         var accounts = await Read(node, Numbers);
         if (accounts is not null && accounts.Sum(account => account.Balance) != Accounts * OpeningBalance)
@@ -79,7 +79,7 @@ public sealed record Bank(string Prefix, int Accounts)
     /// Fails the test unless the balances are exactly what the receipts say. No client may be at work.
     /// </summary>
     /// <returns>The transfers that have applied.</returns>
-    public async Task<IReadOnlyList<Transfer>> Reconcile(KvClient node)
+    public async Task<IReadOnlyList<Transfer>> Reconcile(RawClient node)
     {
         // A transfer with an unknown outcome may still apply. Equal audits show that none did during the listing.
         while (true)
@@ -105,10 +105,10 @@ public sealed record Bank(string Prefix, int Accounts)
     private object[] ReceiptOf(Transfer transfer) =>
         KeepsReceipts ? [new { op = "put", key = Receipts + transfer.Id, value = Encode(transfer) }] : [];
 
-    private async Task<Account[]> AwaitAudit(KvClient node) =>
+    private async Task<Account[]> AwaitAudit(RawClient node) =>
         (await Eventually.Holds(() => Audit(node), read => read is not null, "an audit", Eventually.Patience))!;
 
-    private async Task<Account[]?> Read(KvClient node, IEnumerable<int> numbers)
+    private async Task<Account[]?> Read(RawClient node, IEnumerable<int> numbers)
     {
         var answer = await node.Transact(numbers.Select(number => new { op = "get", key = KeyOf(number) }));
         if (answer.IsUnserved)

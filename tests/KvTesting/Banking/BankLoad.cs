@@ -8,7 +8,7 @@ public sealed class BankLoad : IAsyncDisposable
     private static readonly TimeSpan Limit = 2 * Eventually.Patience;
 
     private readonly Bank _bank;
-    private readonly IReadOnlyList<KvClient> _nodes;
+    private readonly IReadOnlyList<RawClient> _nodes;
     private readonly Func<int, bool>? _canAdd;
     private readonly int[] _transfersByClient;
     private readonly Pace _pace;
@@ -22,7 +22,7 @@ public sealed class BankLoad : IAsyncDisposable
     /// <param name="nodes">The clients are spread over them. Those of a node that is down wait for it.</param>
     /// <param name="canAdd">Whether the node with this index has adds now. Then half of its clients use them.</param>
     public BankLoad(
-        Bank bank, IReadOnlyList<KvClient> nodes, int clients, int auditors = 0, Func<int, bool>? canAdd = null)
+        Bank bank, IReadOnlyList<RawClient> nodes, int clients, int auditors = 0, Func<int, bool>? canAdd = null)
     {
         _bank = bank;
         _nodes = nodes;

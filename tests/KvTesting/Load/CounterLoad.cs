@@ -15,14 +15,14 @@ public sealed class CounterLoad : IAsyncDisposable
 
     private readonly ConcurrentDictionary<string, Increment> _increments = new();
     private readonly ConcurrentDictionary<(string Value, ulong Tag), bool> _shown = new();
-    private readonly IReadOnlyList<KvClient> _nodes;
+    private readonly IReadOnlyList<RawClient> _nodes;
     private readonly Pace _pace;
     private readonly Task[] _clients;
     private int _acknowledged;
     private volatile bool _isStopping;
 
     /// <param name="nodes">The clients are spread over them.</param>
-    public CounterLoad(IReadOnlyList<KvClient> nodes, int clients)
+    public CounterLoad(IReadOnlyList<RawClient> nodes, int clients)
     {
         (_nodes, _pace) = (nodes, new Pace(clients));
         _clients = [.. Enumerable.Range(0, clients).Select(client => Task.Run(() => Run(client)))];
@@ -97,7 +97,7 @@ public sealed class CounterLoad : IAsyncDisposable
         }
     }
 
-    private async Task Write(KvClient node, Answer read, string id)
+    private async Task Write(RawClient node, Answer read, string id)
     {
         var basis = read.IsSuccess ? read.Body : null;
         if (basis is not null)

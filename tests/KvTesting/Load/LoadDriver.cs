@@ -13,7 +13,7 @@ public sealed class LoadDriver : IAsyncDisposable
     private const int Doublings = 3;
 
     private readonly History _history;
-    private readonly KvClient[] _clients;
+    private readonly RawClient[] _clients;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task[] _workers;
     private readonly (int Ack, int From)? _quorum;
@@ -32,7 +32,7 @@ public sealed class LoadDriver : IAsyncDisposable
         _prefix = prefix;
         _keysPerWorker = keysPerWorker;
         _pace = new Pace(workers);
-        _clients = [.. nodes.Select(node => new KvClient(node))];
+        _clients = [.. nodes.Select(node => new RawClient(node))];
         _workers = [.. Enumerable.Range(0, workers).Select(i => Task.Run(() => Work(i, new Random(seed * 1000 + i))))];
     }
 

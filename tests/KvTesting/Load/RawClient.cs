@@ -8,7 +8,7 @@ namespace KvTesting.Load;
 
 /// <summary>A client over HTTP that knows nothing of the store but its documented API.</summary>
 /// <param name="connect">Makes the connections; null = as usual.</param>
-public sealed class KvClient(
+public sealed class RawClient(
     Uri node, Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Stream>>? connect = null) : IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectCallback = connect })
