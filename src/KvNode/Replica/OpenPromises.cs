@@ -9,6 +9,9 @@ namespace KvNode.Replica;
 /// </summary>
 internal sealed class OpenPromises
 {
+    /// <summary>The <see cref="OpenPromise.SequenceNr"/> of a promise that the journal lacks.</summary>
+    private const long NoEvent = long.MaxValue;
+
     private readonly Lock _lock = new();
     private readonly Dictionary<Key, OpenPromise> _open = [];
     private volatile int _count;
@@ -26,6 +29,10 @@ internal sealed class OpenPromises
                 return [.. _open.Values];
         }
     }
+
+    /// <summary>The promises that the journal has to repeat since <see cref="ForgetEvents"/>.</summary>
+    public IReadOnlyList<Entry> Unjournaled =>
+        [.. All.Where(open => open.SequenceNr == NoEvent).Select(open => Entry.Promise(open.Key, open.Ballot))];
 
     /// <summary>The key's open promise; null = it has none.</summary>
     public OpenPromise? Of(Key key)
@@ -62,6 +69,16 @@ internal sealed class OpenPromises
 
         if (isFirst)
             Opened?.Invoke(this, EventArgs.Empty);
+    }
+
+    /// <summary>The journal was replaced, so the next start would find none of the promises.</summary>
+    public void ForgetEvents()
+    {
+        lock (_lock)
+        {
+            foreach (var promise in _open.Values.ToList())
+                _open[promise.Key] = promise with { SequenceNr = NoEvent };
+        }
     }
 
     /// <summary>Forgets a promise on which no quorum counts any more, unless a newer one has taken its place.</summary>

@@ -175,8 +175,9 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
                 _progress.Opened();
                 Context.Parent.Tell(new LogRecovered(_replayed), Self);
                 // JIT compilation slows the first write of a process, so do it now, while no client is waiting.
-                PersistAsync(new EntryGroup([]), _ =>
+                PersistAsync(new EntryGroup(_promises.Unjournaled), first =>
                 {
+                    _promises.Record(first.Entries, LastSequenceNr);
                     _progress.Committed(PersistenceId, LastSequenceNr, isSynced: !_mayLoseItsEnd);
                     Context.Parent.Tell(new LogWritten(LastSequenceNr), Self);
                 });
@@ -189,6 +190,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
             // Sequence numbers must not be reused: the state would skip new events as already applied.
             Log.Warning(ReplicaEvents.JournalCutShort, LastSequenceNr, _state.Mark.SequenceNr);
             _state.BeginJournal(LastSequenceNr);
+            _promises.ForgetEvents();
             if (_state.Mark.Journal == PersistenceId)
                 _progress.LostAfter(LastSequenceNr);
             Context.Parent.Tell(new LogReplaced(), Self);

@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Tests.Storage;
@@ -39,4 +40,33 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
         flushing.Set();
         AwaitCondition(() => _state.Flushed > 0);
     }
+
+    [Fact]
+    public void The_new_log_repeats_the_open_promises_of_the_old_one()
+    {
+        var promise = Entry.Promise(Key.Of("k"), Version.Of(5, 0, 0));
+        var old = Open(new OpenPromises());
+        ExpectMsg<LogRecovered>();
+        ExpectMsg<LogWritten>();
+        old.Tell(new EntryGroup([promise]), TestActor);
+        var end = ExpectMsg<GroupCommitted>().SequenceNr;
+        for (var number = 1; number <= end + Lost; number++)
+            _state.Apply([], number);
+        var afterPowerLoss = new OpenPromises();
+        Open(afterPowerLoss);
+        ExpectMsg<LogReplaced>();
+        Open(afterPowerLoss);
+        ExpectMsg<LogRecovered>();
+        var first = ExpectMsg<LogWritten>().SequenceNr;
+
+        var afterRestart = new OpenPromises();
+        Open(afterRestart);
+        ExpectMsg<LogRecovered>();
+
+        Assert.Equal(promise.Version, afterRestart.Of(promise.Key)?.Ballot);
+        Assert.Equal(first, afterPowerLoss.Of(promise.Key)?.SequenceNr);
+    }
+
+    private IActorRef Open(OpenPromises promises) =>
+        ChildActorOf(Props.Create(() => new JournalLog(_state, promises, true, Storage.Samples.Progress())));
 }
