@@ -8,8 +8,8 @@ public sealed record RepairReplica(Entry Entry, Version Settled) : ReplicaReques
     public override Key Key => Entry.Key;
 
     /// <summary>
-    /// An owner was not compared, and may hold something newer. So may a damaged row, which must then stay: it fails
-    /// the reads that an older entry would answer wrongly. Earlier releases neither write nor read this.
+    /// An owner was not compared, and may hold something newer. So may a damaged row of unknown version, which must
+    /// then stay: it fails the reads that an older entry would answer wrongly. Earlier releases do not know this field.
     /// </summary>
     internal bool MayBeStale { get; init; }
 }

@@ -20,6 +20,9 @@ public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copie
 
     /// <summary>The content of the node's file <c>restore</c>; null if it has none, or was not asked.</summary>
     internal string? Restore { get; init; }
+
+    /// <summary>Some damaged rows of these partitions, in <see cref="EntryStamp.Order"/>.</summary>
+    internal IReadOnlyList<EntryStamp> Damaged { get; init; } = [];
 }
 
 /// <param name="Hashes">One for each of the <see cref="EntryStamp.Buckets"/>; 0 for an empty one.</param>

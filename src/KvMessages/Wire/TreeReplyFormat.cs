@@ -25,6 +25,7 @@ internal static class TreeReplyFormat
             HasMoved = roots.HasMoved,
             IsRestoring = roots.IsRestoring,
             Restore = roots.Restore ?? "",
+            Damaged = roots.Damaged.Count == 0 ? null : Write(new Stamps(roots.Damaged, IsLast: true)),
         };
         if (roots.Clients is { } clients)
             proto.Clients.Add([Count(clients.Requests), Count(clients.Slow)]);
@@ -52,6 +53,7 @@ internal static class TreeReplyFormat
             Clients = proto.Clients.Count == 0 ? null : TallyOf(proto.Clients),
             IsRestoring = proto.IsRestoring,
             Restore = proto.Restore.Length == 0 ? null : proto.Restore,
+            Damaged = proto.Damaged is null ? [] : Read(proto.Damaged).Entries,
         };
     }
 

@@ -87,6 +87,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             repair.State.Highest, HasMoved(roots.Ring))
         {
             Clients = repair.Node.Status.Traffic.Tally(repair.Settings.SlowRequest),
+            Damaged = roots.Partitions.Count == 0 ? [] : Damaged(roots.Partitions),
             IsRestoring = repair.Restore.IsMerging(repair.Ring),
             Restore = roots.WantsRestore ? repair.Restore.Record?.ToString() : null,
         },
@@ -105,6 +106,13 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
         IsWhole: repair.Marks.IsWhole(repair.Ring, partition),
         Mark: repair.Marks.Of(partition),
         Root: repair.State.Index.Root(partition));
+
+    /// <summary>At most half a page of digests, which leaves room in the frame for the roots.</summary>
+    private EntryStamp[] Damaged(IReadOnlyList<int> partitions)
+    {
+        long room = repair.Node.Limits.StampPage / 2;
+        return [.. repair.State.Index.Damaged(partitions).TakeWhile(digest => (room -= Throttle.SizeOf(digest)) >= 0)];
+    }
 
     private MarksRaised Raise(RaiseMarks request)
     {

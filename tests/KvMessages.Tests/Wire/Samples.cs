@@ -139,6 +139,7 @@ internal static class Samples
         ["Changes.gap"] = new Changes([], new(9, 0)) { IsGap = true },
         ["Roots"] = new Roots([new(new TreeRoot(Ring, 3, 2, 1), Mark, true), default], 1_024, Version, HasMoved: true),
         ["Roots.clients"] = new Roots([], 3, Version.None, HasMoved: false) { Clients = new RequestTally(300, 0) },
+        ["Roots.damaged"] = new Roots([], 3, Version.None, HasMoved: false) { Damaged = [EntryStamp.Of(Value)] },
         ["Roots.nothing"] = new Roots([], 3, Version.None, HasMoved: false),
         ["Leaves"] = new Leaves([Ring, .. new ulong[254], 1]),
         ["Leaves.empty"] = new Leaves(new ulong[256]),

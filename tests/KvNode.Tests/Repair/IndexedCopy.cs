@@ -10,15 +10,18 @@ namespace KvNode.Tests.Repair;
 internal sealed class IndexedCopy
 {
     private readonly Dictionary<Key, Entry> _rows = [];
-    private readonly DigestIndex _index = new(new MemoryDigests(), new MemoryTable());
+    private readonly DigestIndex _index;
 
     public IndexedCopy(IReadOnlyList<Entry> entries)
     {
+        _index = new DigestIndex(new MemoryDigests(), Table);
         Assert.True(_index.Build(rows: 1));
         Apply(entries);
     }
 
     public TreeRoot Root => _index.Root(0);
+
+    public IReadOnlyList<EntryStamp> Damaged => _index.Damaged([0]);
 
     /// <summary>The requests for hashes and digests.</summary>
     public List<TreeRequest> Asked { get; } = [];
@@ -37,6 +40,9 @@ internal sealed class IndexedCopy
     /// <summary>Runs before each request for hashes or digests is answered.</summary>
     public Action? Meanwhile { get; set; }
 
+    /// <summary>Tells the index which row is damaged.</summary>
+    private MemoryTable Table { get; } = new();
+
     /// <summary>The first keys of partition 0 among those of eight letters.</summary>
     public static Key[] Keys(int count)
     {
@@ -54,10 +60,20 @@ internal sealed class IndexedCopy
 
     public EntryStamp? DigestOf(Key key) => _rows.TryGetValue(key, out var row) ? EntryStamp.Of(row) : null;
 
+    /// <summary>Damages the row until it is written again, and reports that as a scrub does.</summary>
+    public IndexedCopy WithDamaged(Key key)
+    {
+        Table.Damaged = key;
+        _index.Suspect(key);
+        return this;
+    }
+
     public void Apply(IReadOnlyList<Entry> entries)
     {
         foreach (var entry in entries)
         {
+            if (entry.Key.Equals(Table.Damaged))
+                Table.Damaged = null;
             if (entry.IsPurge)
                 _rows.Remove(entry.Key);
             else
@@ -71,6 +87,8 @@ internal sealed class IndexedCopy
     {
         switch (request)
         {
+            case ReadReplica read when read.Key.Equals(Table.Damaged):
+                return new ReplicaFailed("the row is damaged");
             case ReadReplica read:
                 return new Held(_rows.GetValueOrDefault(read.Key));
             case RepairReplica repair:
@@ -97,7 +115,7 @@ internal sealed class IndexedCopy
         return TreeServer.Page(_index, isOld ? digests with { Parts = null } : digests, NodeLimits.Default.StampPage);
     }
 
-    private T OverTheWire<T>(T message)
+    public T OverTheWire<T>(T message)
         where T : class
     {
         var bytes = MessageFormat.Write(message);

@@ -12,7 +12,7 @@ namespace KvNode.Tests.Repair;
 
 public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
 {
-    /// <summary>A and B have acknowledged version 2, and A's row has left its index because it is damaged.</summary>
+    /// <summary>A and B have acknowledged version 2, and A's row was damaged before its index was built.</summary>
     [Theory]
     [InlineData("up", 2, false)]
     [InlineData("down", 1, true)]
@@ -23,15 +23,42 @@ public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
         Serve(stage.ProbeOf("a:1"), new IndexedCopy([]), "up");
         Serve(stage.ProbeOf("b:1"), new IndexedCopy([Put(2)]), b);
         Serve(stage.ProbeOf("c:1"), new IndexedCopy([Put(1)]), "up");
-        var repair = new RepairContext(
-            TestNode.In(Sys), new RepairSettings(), stage.Replication, new MemoryState(),
-            new GcWatermarks(store: null, 0, stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
 
-        await new RepairRound(repair).RunAsync([0]);
+        await RepairAsync(stage);
 
         var sent = stage.ProbeOf("a:1").FishForMessage<RepairReplica>(_ => true);
         Assert.Equal((Put(version), mayBeStale), (sent.Entry, sent.MayBeStale));
     }
+
+    [Theory]
+    [InlineData("up", 2, true)]
+    [InlineData("up", 3, true)]
+    [InlineData("up", 1, false)]
+    [InlineData("down", 2, false)]
+    public async Task A_damaged_row_is_healed_by_its_own_entry_or_a_newer_one(string b, int version, bool isHealed)
+    {
+        var stage = new Stage(this);
+        var damaged = new IndexedCopy([Put(2)]).WithDamaged(Put(2).Key);
+        Serve(stage.ProbeOf("a:1"), damaged, "up");
+        Serve(stage.ProbeOf("b:1"), new IndexedCopy([Put(version)]), b);
+        Serve(stage.ProbeOf("c:1"), new IndexedCopy([Put(1)]), "up");
+
+        var outcome = await RepairAsync(stage);
+
+        Assert.Equal(isHealed, damaged.Damaged.Count == 0);
+        Assert.Equal(isHealed, outcome.Fault is null);
+    }
+
+    private Task<RepairOutcome> RepairAsync(Stage stage)
+    {
+        var repair = new RepairContext(
+            TestNode.In(Sys), new RepairSettings(), stage.Replication, new MemoryState(),
+            new GcWatermarks(store: null, 0, stage.Peers.Self.Member, JournalBarrier.OfSyncedCommits), Restores.None);
+        return new RepairRound(repair).RunAsync([0]);
+    }
+
+    private static Roots RootsOf(IndexedCopy copy, bool isWhole) => copy.OverTheWire(
+        new Roots([new(copy.Root, default, isWhole)], 3, Version.None, HasMoved: true) { Damaged = copy.Damaged });
 
     private static Entry Put(int time) => Entry.Put(IndexedCopy.Keys(1)[0], Version.Of(time, 0, 0), new byte[1]);
 
@@ -41,7 +68,7 @@ public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
             var reply = request switch
             {
                 _ when condition == "down" => new ReplicaFailed("down"),
-                ReadRoots => new Roots([new(copy.Root, default, IsWhole: condition == "up")], 3, Version.None, true),
+                ReadRoots => RootsOf(copy, isWhole: condition == "up"),
                 RaiseMarks => new MarksRaised(),
                 _ => copy.Answer(request),
             };

@@ -80,7 +80,7 @@ internal sealed class PartitionReplica : UntypedActor
             asker.Tell(new ReplicaFailed("the replica has stopped"), Self);
     }
 
-    /// <param name="isDamaged">Whether a load of the key's row has just found it damaged.</param>
+    /// <param name="isDamaged">Whether a load has just found the row damaged, and lets the request replace it.</param>
     private void Serve(ReplicaRequest request, IActorRef asker, bool isDamaged = false)
     {
         if (_store.Late.IsLate(request))
@@ -131,8 +131,14 @@ internal sealed class PartitionReplica : UntypedActor
         // In this order: a promise is closed only when the state has the entry that closes it.
         var promise = _store.Promises.Of(request.Key)?.Ballot ?? Version.None;
         var watermark = request is ReadReplica ? default : _watermarks(request.Key.Partition);
-        if (!TryFind(request, watermark, isDamaged, out var held))
-            return null;
+        if (!TryFind(request, watermark, out var held))
+        {
+            if (!isDamaged)
+                return null;
+            // The load has checked that the damaged row has the version which the purge names.
+            held = request is PurgeReplica named ? Entry.Tombstone(named.Key, named.Version) : null;
+        }
+
         var stored = new StoredKey(held, promise, watermark);
         return request switch
         {
@@ -151,14 +157,14 @@ internal sealed class PartitionReplica : UntypedActor
     private bool IsCached(ReplicaRequest request) => request is ReadReplica read
         && read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
 
-    private bool TryFind(ReplicaRequest request, RepairMark watermark, bool isDamaged, out Entry? held)
+    private bool TryFind(ReplicaRequest request, RepairMark watermark, out Entry? held)
     {
         held = null;
         return _rules.LookupFor(request, watermark) switch
         {
             KeyLookup.None => true,
             KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),
-            KeyLookup.Undamaged => _store.TryFindUndamaged(request.Key, out held) || isDamaged,
+            KeyLookup.Undamaged => _store.TryFindUndamaged(request.Key, out held),
             _ => _store.State.TryFind(request.Key, Version.None, out held),
         };
     }

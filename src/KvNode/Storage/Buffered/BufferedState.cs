@@ -82,7 +82,7 @@ internal sealed class BufferedState(
     public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
 
     public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
-        loaders.Load(new RowRequest(rows, request, asker, replica));
+        loaders.Load(new RowRequest(rows, request, asker, replica) { Index = Digests });
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {

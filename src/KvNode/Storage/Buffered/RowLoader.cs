@@ -1,6 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
 using Akka.Event;
-using KvMessages.Repair;
 
 namespace KvNode.Storage.Buffered;
 
@@ -105,8 +104,8 @@ internal sealed class RowLoader : UntypedActor
 
         if (fault is EntryDamagedException && _damaged.Count < MaxReports && _damaged.Add(request.Key))
             _log.Error(StorageEvents.LookupFailed, fault.Message);
-        if (fault is EntryDamagedException && request.Request is RepairReplica { MayBeStale: false })
-            request.ReturnDamaged();
+        if (fault is EntryDamagedException)
+            request.OnDamaged(fault.Message);
         else
             request.Fail(fault.Message);
     }

@@ -1,3 +1,6 @@
+using KvMessages.Repair;
+using KvNode.Storage.Trees;
+
 namespace KvNode.Storage.Buffered;
 
 /// <summary>
@@ -22,11 +25,25 @@ internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRe
     /// <summary>Whether the request returns without its row, because that is damaged.</summary>
     public bool IsDamaged { get; private set; }
 
-    /// <summary>Sends back a request that may overwrite a damaged row. Nothing is cached.</summary>
-    public void ReturnDamaged()
+    /// <summary>Knows what a damaged row held. Without it, every request for such a row fails.</summary>
+    public DigestIndex? Index { get; init; }
+
+    /// <summary>Sends the request back if it may replace its damaged row, or else fails it. Caches nothing.</summary>
+    public void OnDamaged(string reason)
     {
-        IsDamaged = true;
-        Return();
+        try
+        {
+            IsDamaged = Index is not null && MayReplaceDamage(Index);
+        }
+        catch (EntryTableException e)
+        {
+            reason = $"{reason}; {e.Message}";
+        }
+
+        if (IsDamaged)
+            Return();
+        else
+            Fail(reason);
     }
 
     /// <summary>Sends the request back to the replica.</summary>
@@ -47,4 +64,12 @@ internal sealed class RowRequest(RowCache rows, ReplicaRequest request, IActorRe
     }
 
     public void Dispose() => rows.Release(_row);
+
+    private bool MayReplaceDamage(DigestIndex index) => request switch
+    {
+        RepairReplica repair =>
+            index.DigestOf(Key) is { } held ? !held.Supersedes(EntryStamp.Of(repair.Entry)) : !repair.MayBeStale,
+        PurgeReplica purge => index.DigestOf(Key)?.Version == purge.Version,
+        _ => false,
+    };
 }

@@ -26,6 +26,9 @@ internal interface IEntryIndex
     /// <param name="depth">Above 0, the buckets are the numbers of <see cref="TreeParts"/> of that depth.</param>
     IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit, int depth = 0);
 
+    /// <summary>The digests of the first rows known to be damaged, in <see cref="EntryStamp.Order"/>.</summary>
+    IReadOnlyList<EntryStamp> Damaged(IReadOnlyList<int> partitions);
+
     /// <summary>Reads no digest. The first call begins to keep track of the tombstones' ages.</summary>
     /// <param name="step">How finely ages are counted; the same in every call.</param>
     /// <param name="cutoff">In Unix milliseconds, and a multiple of the step.</param>

@@ -14,8 +14,11 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
 {
     public static readonly Key FirstKey = Key.FromUtf8([0]);
 
-    /// <summary>The most damaged rows that wait to leave the index. The next scrub reports the others again.</summary>
+    /// <summary>The most damaged rows that wait for a repair. The next scrub reports the others again.</summary>
     private const int MaxSuspects = 10_000;
+
+    /// <summary>The most suspects that are read again for one request, while folds wait.</summary>
+    private const int CheckedAtOnce = 256;
 
     /// <summary>The digests that are hashed at a time, while folds wait.</summary>
     private const int HashedAtOnce = 2_048;
@@ -76,10 +79,28 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
     public IReadOnlyList<EntryStamp> OldTombstones(BranchRun run) =>
         Answer(() => Trees.Census?.Recount(run, DigestsOf(run)) ?? []);
 
+    public IReadOnlyList<EntryStamp> Damaged(IReadOnlyList<int> partitions)
+    {
+        Key[] keys = [.. _suspects.Keys.Where(key => partitions.Contains(key.Partition)).Order(EntryStamp.Order)];
+        return keys.Length == 0 ? [] : Answer(() => Recheck([.. keys.Take(CheckedAtOnce)]));
+    }
+
+    /// <summary>The digest of the key's last write; null if there is none. It does not wait for the build.</summary>
+    /// <exception cref="EntryTableException">The index cannot be read.</exception>
+    public EntryStamp? DigestOf(Key key)
+    {
+        lock (_gate)
+        {
+            store.Drain(Fold);
+            var digest = store.Find([DigestRow.Absent(key)])[0];
+            return digest.Version == Version.None ? null : digest;
+        }
+    }
+
     /// <inheritdoc cref="IDigestStore.Enqueue"/>
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
-    /// <summary>Notes that a row was found damaged. If it still is at the next request, it counts as absent.</summary>
+    /// <summary>Notes that a row was found damaged. Its digest stays, as the record of what the row held.</summary>
     public void Suspect(Key key)
     {
         if (_suspects.Count < MaxSuspects)
@@ -127,8 +148,6 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
             if (!_isBuilt)
                 throw NotBuilt();
             store.Drain(Fold);
-            if (!_suspects.IsEmpty)
-                DropDamaged();
             return read();
         }
     }
@@ -148,12 +167,14 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
         }
     }
 
-    private void DropDamaged()
+    /// <summary>Forgets the suspects that are intact by now, or have no digest, and returns the others.</summary>
+    private List<EntryStamp> Recheck(Key[] suspects)
     {
-        var keys = _suspects.Keys;
-        Fold(DigestScan.Damaged(table, keys).Select(DigestRow.Absent).ToArray());
-        foreach (var key in keys)
+        var damaged = DigestScan.Damaged(table, suspects).Select(DigestRow.Absent).Chunk(store.BatchSize)
+            .SelectMany(store.Find).Where(digest => digest.Version != Version.None).ToList();
+        foreach (var key in suspects.Except(damaged.Select(digest => digest.Key)))
             _suspects.TryRemove(key, out _);
+        return damaged;
     }
 
     private EntryTableException NotBuilt() => new($"the hash trees of {table.Place} are still being built");

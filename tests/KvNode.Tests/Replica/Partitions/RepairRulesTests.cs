@@ -111,6 +111,30 @@ public sealed class RepairRulesTests : PartitionTest
         Assert.Equal(Value(5), ExpectMsg<JournalWrite>().Entry);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_damaged_row_yields_to_a_repair_or_purge_of_its_version_but_to_no_older_one(bool isPurge)
+    {
+        var table = new MemoryTable();
+        var uncached = Samples.Settings with { EntryCache = 0 };
+        var state = BufferedStateStartup.Start(Sys, table, new KnownDamage(), uncached, () => { });
+        state.Apply([Value(5)], 1);
+        state.Flush();
+        table.Damaged = Key;
+        var store = TestStore.Of(state, journal: TestActor);
+        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+
+        replica.Tell(Request(4), TestActor);
+        ExpectMsg<ReplicaFailed>();
+        replica.Tell(Request(5), TestActor);
+
+        Assert.Equal(isPurge ? Entry.Purge(Key, V(5)) : Value(5), ExpectMsg<JournalWrite>().Entry);
+
+        ReplicaRequest Request(int version) =>
+            isPurge ? new PurgeReplica(Key, V(version)) : new RepairReplica(Value(version), Version.None);
+    }
+
     private static Version V(int version) => Version.Of(version, 0, 0);
 
     private static WriteReplica WriteBack(int version) => new(Value(version), IsWriteBack: true) { Ring = 1 };

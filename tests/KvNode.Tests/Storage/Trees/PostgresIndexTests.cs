@@ -1,4 +1,5 @@
 using KvMessages;
+using KvMessages.Repair;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Postgres;
@@ -71,16 +72,18 @@ public sealed class PostgresIndexTests : IDisposable
     }
 
     [Fact]
-    public void A_damaged_row_leaves_the_index_until_it_is_written_again()
+    public void A_damaged_row_keeps_its_digest_and_is_listed_until_it_is_written_again()
     {
         Execute("UPDATE entry SET checksum = 0 WHERE key = 'b'");
 
         IndexOf(_state).Suspect(Key.Of("a"));
         IndexOf(_state).Suspect(Key.Of("b"));
 
-        Assert.Equal(1, Count(_state));
-        _state.Apply([Put("b", 2)], 2);
+        int[] partitions = [Key.Of("a").Partition, Key.Of("b").Partition];
+        Assert.Equal([EntryStamp.Of(Put("b", 2))], _state.Index.Damaged(partitions));
         Assert.Equal(2, Count(_state));
+        _state.Apply([Put("b", 2)], 2);
+        Assert.Empty(_state.Index.Damaged(partitions));
     }
 
     [Fact]
