@@ -48,8 +48,12 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         SlowTransfer = settings.Memory.SlowTransfer,
     };
 
-    public static Hardware HardwareOf(Replication replication, CommitTimer commits) =>
-        new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond);
+    /// <summary>Adds what the admission must know of the running node.</summary>
+    public static HttpSettings InRing(HttpSettings http, Replication replication, CommitTimer commits) => http with
+    {
+        Hardware = () => new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond),
+        TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
+    };
 
     public IActorRef StartFront(Coordinators coordinators, RingGrace grace)
     {
@@ -186,7 +190,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
 
     private HttpSettings ServerSettings()
     {
-        var http = WithinMemory(Configured(settings), settings.Memory);
+        var http = WithinMemory(InRing(Configured(settings), replication, node.Commits), settings.Memory);
         return WithinDescriptors(http, DescriptorBudget.OfProcess) with
         {
             NodesInRing = () => replication.Ring.Members.Length,
@@ -195,8 +199,6 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
                 ? (RingVerdict.TextOf(outage), verdict.ServesNothing)
                 : null,
             IsWithdrawn = () => node.Status.IsWithdrawn,
-            Hardware = () => HardwareOf(replication, node.Commits),
-            TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
             DefaultFromInRing = () => settings.Replication.ReplicasIn(replication.Ring),
             Secure = Secure(),
             OwnNames = [settings.Host, http.Host, Environment.MachineName],

@@ -30,16 +30,20 @@ public sealed class OverloadTests
         new(Seed: 3) { Kind = FloodKind.Transactions, ValueSize = 16_000, UsesAllNodes = false }).Objections);
 
     [SimulatedFact]
+    public void A_flood_of_batches_leaves_room_for_others() => Assert.Empty(OverloadRun.Of(
+        new(Seed: 4) { Kind = FloodKind.Batches, Operations = 16, ValueSize = 16_000, Factor = 3 }).Objections);
+
+    [SimulatedFact]
     public void Large_transactions_on_slow_disks_keep_their_deadlines_and_cost_no_lease() =>
-        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 910_120)).Objections);
+        Assert.Empty(OverloadRun.Of(OfSingleWrites(seed: 910_120)).Objections);
 
     [SimulatedFact]
     public void A_short_lease_outlasts_large_values_on_slow_disks_behind_slow_links() =>
-        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 930_294)).Objections);
+        Assert.Empty(OverloadRun.Of(OfSingleWrites(seed: 930_294)).Objections);
 
     [SimulatedFact]
     public void The_cleanup_of_late_transactions_does_not_make_the_next_ones_late() =>
-        Assert.Empty(OverloadRun.Of(OverloadProfile.Of(seed: 950_069)).Objections);
+        Assert.Empty(OverloadRun.Of(OfSingleWrites(seed: 950_069)).Objections);
 
     [SimulatedFact]
     public void The_checks_object_to_windows_that_do_not_adapt()
@@ -51,4 +55,7 @@ public sealed class OverloadTests
         Assert.Contains("unknown outcomes", objections, StringComparison.Ordinal);
         Assert.Contains("of its writes", objections, StringComparison.Ordinal);
     }
+
+    private static OverloadPlan OfSingleWrites(ulong seed) =>
+        OverloadProfile.Of(seed, nodes: null, FloodKind.Plain, FloodKind.Conditional, FloodKind.Transactions);
 }

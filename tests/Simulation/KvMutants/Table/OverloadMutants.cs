@@ -27,5 +27,5 @@ internal static class OverloadMutants
     ];
 
     private static Mutant Flooded(string name, string wrong, Edit edit, string says) =>
-        new(name, wrong, edit) { Options = "--overload --nodes 3", Says = says, Limit = 15 };
+        new(name, wrong, edit) { Options = "--overload --nodes 3 --flood plain", Says = says, Limit = 15 };
 }

@@ -15,8 +15,11 @@ internal static class CommandLine
 
     private static readonly Option<bool> Overload = new("--overload")
     {
-        Description = "floods a ring with slow disks; only --nodes and --set change such a run",
+        Description = "floods a ring with slow disks; only --flood, --nodes and --set change such a run",
     };
+
+    private static readonly Option<FloodKind[]> Floods =
+        new("--flood") { Description = "the kinds of flood [default: all]", AllowMultipleArgumentsPerToken = true };
 
     private static readonly Option<bool> Health = new("--health")
     {
@@ -157,7 +160,7 @@ internal static class CommandLine
             Windows, Async, Ambushes,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
             SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
-            Overload, Health, Shrink, UntilObjection, Serve,
+            Overload, Floods, Health, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -184,7 +187,8 @@ internal static class CommandLine
             .Run(seeds.Length == 1 ? seeds.Select(RunSeed) : processes.Run(seeds));
 
         SeedReport RunSeed(ulong seed) => isOverload
-            ? runner.Run(OverloadProfile.Of(seed, parsed.GetValue(Nodes)) with { Set = parsed.GetValue(Set) ?? [] })
+            ? runner.Run(OverloadProfile.Of(seed, parsed.GetValue(Nodes), parsed.GetValue(Floods) ?? [])
+                with { Set = parsed.GetValue(Set) ?? [] })
             : runner.Run(PlanOf(parsed, seed));
 
         void ShrinkSeed(ulong seed) => ShrinkReport.Write(PlanOf(parsed, seed), Console.Out);

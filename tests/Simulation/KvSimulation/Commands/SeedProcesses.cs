@@ -10,7 +10,7 @@ namespace KvSimulation.Commands;
 /// <param name="arguments">Of a process that serves.</param>
 internal sealed class SeedProcesses(IReadOnlyList<string> arguments, int count) : IDisposable
 {
-    /// <summary>Then another process takes its place. Akka.Remote's thread-local caches keep old worlds.</summary>
+    /// <summary>Then another process takes its place, since libraries may keep old worlds.</summary>
     private const long MaxMemory = 2L << 30;
 
     private readonly List<Process> _processes = [];

@@ -42,7 +42,12 @@ internal sealed class SeedRunner(string? folder)
     public static void Serve(Func<ulong, SeedReport> run)
     {
         while (Console.In.ReadLine() is { } seed)
-            Console.WriteLine(JsonSerializer.Serialize(run(ulong.Parse(seed))));
+        {
+            // Akka.Remote's thread-local caches keep a world for as long as its thread lives.
+            var thread = new Thread(() => Console.WriteLine(JsonSerializer.Serialize(run(ulong.Parse(seed)))));
+            thread.Start();
+            thread.Join();
+        }
     }
 
     private StreamWriter? OpenLog(ulong seed)

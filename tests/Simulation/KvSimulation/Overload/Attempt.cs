@@ -9,8 +9,8 @@ internal sealed record Attempt(ClientRequest Request, ClientReply Reply, TimeSpa
 
     public Outcome Outcome => Reply switch
     {
-        Written or Committed or Found => Outcome.Acknowledged,
-        NotEnoughReplicas { OutcomeUnknown: true } => Outcome.Unknown,
+        Written or Committed or Found or NotFound => Outcome.Acknowledged,
+        NotEnoughReplicas { OutcomeUnknown: true } when Request is not GetEntity => Outcome.Unknown,
         _ => Outcome.Refused,
     };
 

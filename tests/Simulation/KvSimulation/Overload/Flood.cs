@@ -1,8 +1,10 @@
 namespace KvSimulation.Overload;
 
-/// <summary>The client that writes too much. Each attempt has new keys, so the data tells which were applied.</summary>
-internal sealed class Flood(SimulationWorld world, OverloadPlan plan, IReadOnlyList<Listener> listeners)
+/// <summary>The client that asks too much. Each operation of a batch is an attempt of its own.</summary>
+internal sealed class Flood(SimulationWorld world, OverloadPlan plan, FloodKeys keys, IReadOnlyList<Connection> nodes)
 {
+    public const string Client = "flood";
+
     private static readonly Quorum Majority = Quorum.Majority(OverloadPlan.Copies);
     private static readonly TimeSpan MeasuringTime = TimeSpan.FromSeconds(2);
 
@@ -12,7 +14,6 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, IReadOnlyL
     private readonly SimulationRandom _chance = world.Random("flood");
     private readonly byte[] _value = new byte[plan.ValueSize];
     private readonly List<Task> _requests = [];
-    private int _keys;
 
     public List<Attempt> Attempts { get; } = [];
 
@@ -20,59 +21,65 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, IReadOnlyL
     public Task Answered => Task.WhenAll(_requests);
 
     /// <summary>
-    /// Finds the writes a second without overload, by Little's law. The callers bypass admission, so that one which
+    /// Finds the requests a second without overload, by Little's law. The callers bypass admission, so that one which
     /// admits too little cannot lower the rate that it is held to.
     /// </summary>
     public double MeasureCapacity()
     {
         var (end, attempts) = (world.Now + MeasuringTime, new List<Attempt>());
-        var callers = Enumerable.Range(0, plan.Callers).Select(_ => DrawListener())
-            .Select(listener => listener.Begin(() => CallAsync(listener)));
+        var callers = Enumerable.Range(0, plan.Callers).Select(_ => DrawConnection())
+            .Select(node => node.Begin(() => CallAsync(node)));
         world.Await(Task.WhenAll(callers), OverloadRun.Patience);
         return attempts.Find(attempt => !attempt.IsSuccess) is { } failed
-            ? throw new SimulationException($"a write has failed without overload: {failed}")
+            ? throw new SimulationException($"a request has failed without overload: {failed}")
             : plan.Callers / attempts.Average(attempt => (attempt.End - attempt.Start).TotalSeconds);
 
-        async Task CallAsync(Listener listener)
+        async Task CallAsync(Connection node)
         {
             // They all begin at once, so the first answers may be late.
             while (world.Now < end)
-                attempts.Add(await listener.SendAsync(client: null, NextRequest() with { Timeout = 2 * plan.Timeout }));
+                attempts.Add(await node.SendAsync(client: null, NextRequest() with { Timeout = 2 * plan.Timeout }));
         }
     }
 
-    /// <summary>Begins so many requests a second, whether or not the earlier ones are answered.</summary>
+    /// <summary>Begins so many operations a second, whether or not the earlier ones are answered.</summary>
     public void Offer(double rate, TimeSpan until)
     {
         if (world.Now >= until)
             return;
-        var listener = DrawListener();
-        _requests.Add(listener.Begin(() => WriteAsync(listener, until)));
-        world.After(TimeSpan.FromSeconds((0.5 + _chance.NextDouble()) / rate), () => Offer(rate, until));
+        var node = DrawConnection();
+        _requests.Add(node.Begin(() => TryAsync(node, until)));
+        var pause = TimeSpan.FromSeconds(plan.Operations * (0.5 + _chance.NextDouble()) / rate);
+        world.After(pause, () => Offer(rate, until));
     }
 
-    private async Task WriteAsync(Listener listener, TimeSpan until)
+    private async Task TryAsync(Connection node, TimeSpan until)
     {
+        var left = plan.Operations;
         for (var tried = 1; world.Now < until; tried++)
         {
-            var attempt = await listener.SendAsync("flood", NextRequest());
-            Attempts.Add(attempt with { IsRetry = tried > 1 });
-            if (attempt.IsSuccess || tried == plan.Tries)
+            var attempts = plan.Kind == FloodKind.Batches
+                ? await node.SendBatchAsync(Client, [.. Enumerable.Range(0, left).Select(_ => NextRequest())])
+                : [await node.SendAsync(Client, NextRequest())];
+            Attempts.AddRange(attempts.Select(attempt => attempt with { IsRetry = tried > 1 }));
+            left = attempts.Count(attempt => !attempt.IsSuccess);
+            if (left == 0 || tried == plan.Tries)
                 return;
-            await listener.DelayAsync(_chance.Between(TimeSpan.Zero, LongestBackOff));
+            await node.DelayAsync(_chance.Between(TimeSpan.Zero, LongestBackOff));
         }
     }
 
-    private Listener DrawListener() => listeners[plan.UsesAllNodes ? _chance.Next(listeners.Count) : 0];
+    private Connection DrawConnection() => nodes[plan.UsesAllNodes ? _chance.Next(nodes.Count) : 0];
 
-    private ClientRequest NextRequest() => plan.Kind == FloodKind.Transactions
-        ? new TransactionRequest([NextPut(), NextPut()], Majority, plan.Timeout)
-        : new PutEntity(NextKey(), Majority, plan.Timeout, _value, ExpiresAt: null)
+    private ClientRequest NextRequest() => plan.Kind switch
+    {
+        FloodKind.Transactions => new TransactionRequest([NextPut(), NextPut()], Majority, plan.Timeout),
+        FloodKind.Reads => new GetEntity(keys.NextOfFlood(), Majority, plan.Timeout),
+        _ => new PutEntity(keys.NextOfFlood(), Majority, plan.Timeout, _value, ExpiresAt: null)
         {
             Condition = plan.Kind == FloodKind.Conditional ? Condition.Absent : null,
-        };
+        },
+    };
 
-    private TransactionOperation NextPut() => new(TransactionVerb.Put, NextKey()) { Value = _value };
-
-    private Key NextKey() => Key.Of($"flood/{_keys++}");
+    private TransactionOperation NextPut() => new(TransactionVerb.Put, keys.NextOfFlood()) { Value = _value };
 }

@@ -9,7 +9,10 @@ internal sealed class FloodSchedule
         var settled = start + plan.Timeout;
         Stall = plan.HasStall ? new Period(settled, settled + plan.Stall) : default;
         Excused = plan.HasStall ? Stall with { Until = Stall.Until + OverloadPlan.Recovery } : default;
-        var from = plan.HasStall ? Excused.Until : settled;
+        // The window of reads begins with much room, and only late answers shrink it.
+        if (plan.Kind == FloodKind.Reads)
+            Excused = new Period(start, settled + OverloadPlan.Recovery);
+        var from = Excused == default ? settled : Excused.Until;
         // Long enough to include one of the admission's measurements of the latency without load.
         // A slow ring needs a whole cycle of them, or a handful of writes and round trips would decide the verdict.
         var isSlow = capacity < 10 || plan.RoundTrip > TimeSpan.FromMilliseconds(100);
@@ -22,7 +25,7 @@ internal sealed class FloodSchedule
     /// <summary>Empty without a stall.</summary>
     public Period Stall { get; }
 
-    /// <summary>The stall and the recovery from it, in which writes may fail.</summary>
+    /// <summary>A stall or the start of a flood of reads, and the recovery. What needs a disk may then fail.</summary>
     public Period Excused { get; }
 
     /// <summary>The useful work is counted in this time.</summary>

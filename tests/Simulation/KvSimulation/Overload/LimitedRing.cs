@@ -11,7 +11,7 @@ namespace KvSimulation.Overload;
 internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, TextWriter? log)
 {
     private static readonly TimeSpan SlowSync = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LargestClockError = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan LargestClockError = TimeSpan.FromSeconds(2);
 
     private static readonly string[] Settings =
     [
@@ -24,7 +24,9 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
     private readonly Cluster _cluster =
         new(world, new RunOptions { Seed = plan.Seed, Nodes = plan.Nodes }, new History(), log);
 
-    public IReadOnlyList<Listener> Start()
+    public HashRing Placement => _cluster.Founded;
+
+    public IReadOnlyList<Connection> Start()
     {
         var (least, most) = world.Network.Conditions.Delay;
         var way = plan.RoundTrip / 2;
@@ -32,7 +34,7 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
         foreach (var machine in _cluster.Machines)
             Start(machine);
         return world.RunUntil(() => _cluster.Machines.All(IsFounded), OverloadRun.Patience)
-            ? [.. _cluster.Machines.Select(machine => new Listener(world, machine))]
+            ? [.. _cluster.Machines.Select(machine => new Connection(world, machine))]
             : throw new SimulationException("the ring has not started");
 
         static bool IsFounded(Machine machine) => machine.Node?.Replication.Ring.Copies is not null;
@@ -96,6 +98,8 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
         disk.SyncDelay = isSlow ? SlowSync : plan.Sync;
         disk.Throughput = new DiskThroughput(
             plan.BytesPerSecond / slowness, plan.PerEntry * slowness, group => ((EntryGroup)group).Entries.Count);
+        if (plan.Kind == FloodKind.Reads)
+            disk.Times = new DiskTimes { Read = (OverloadPlan.Lookup * slowness, OverloadPlan.Lookup * slowness) };
         machine.Hardware.Clock.Jump(_clocks.Between(-LargestClockError, LargestClockError));
         machine.Config = machine.Config with { Assignments = [.. Settings, .. plan.Set] };
         machine.Start();

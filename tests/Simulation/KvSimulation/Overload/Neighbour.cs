@@ -1,20 +1,22 @@
 namespace KvSimulation.Overload;
 
 /// <summary>A modest client of one node. It holds a lease, and sends small reads and writes without retries.</summary>
-internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, Listener listener)
+internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, FloodKeys keys, Connection node)
 {
     private static readonly Quorum Majority = Quorum.Majority(OverloadPlan.Copies);
     private static readonly TimeSpan Timeout = OverloadPlan.DefaultTimeout;
     private static readonly TimeSpan RequestInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RenewalInterval = TimeSpan.FromMilliseconds(500);
 
-    private readonly SimulationRandom _chance = world.Random($"neighbour {listener.Machine.Number}");
+    private readonly SimulationRandom _chance = world.Random($"neighbour {node.Machine.Number}");
     private readonly List<Key> _written = [];
-    private int _keys;
 
-    public string Name { get; } = $"neighbour-n{listener.Machine.Number}";
+    public string Name { get; } = $"neighbour-n{node.Machine.Number}";
 
     public List<Attempt> Reads { get; } = [];
+
+    /// <summary>Its reads of absent keys, which wait at the replicas behind a flood of reads.</summary>
+    public List<Attempt> Lookups { get; } = [];
 
     public List<Attempt> Writes { get; } = [];
 
@@ -25,15 +27,20 @@ internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, Listen
     private TimeSpan LeaseTime =>
         TimeSpan.FromSeconds(5) + (plan.HasStall ? plan.Stall + OverloadPlan.Recovery : TimeSpan.Zero);
 
-    public Task Begin(TimeSpan until) => listener.Begin(async () =>
+    /// <summary>Even the flood's own client must be served where it needs none of the flooded replicas.</summary>
+    private string Client => plan.Kind == FloodKind.FewKeys && node.Machine.Number == 0 ? Flood.Client : Name;
+
+    public Task Begin(TimeSpan until) => node.Begin(async () =>
     {
         List<Task> requests = [HoldLeaseAsync(until)];
         while (world.Now < until)
         {
             requests.Add(WriteAsync());
             if (_written.Count > 0)
-                requests.Add(ReadAsync(_written[_chance.Next(_written.Count)]));
-            await listener.DelayAsync(RequestInterval);
+                requests.Add(ReadAsync(_written[_chance.Next(_written.Count)], Reads));
+            if (plan.Kind == FloodKind.Reads)
+                requests.Add(ReadAsync(keys.NextAbsent(), Lookups));
+            await node.DelayAsync(RequestInterval);
         }
 
         await Task.WhenAll(requests);
@@ -43,24 +50,24 @@ internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, Listen
 
     private async Task WriteAsync()
     {
-        var attempt = await listener.SendAsync(Name, PutOf(Key.Of($"{Name}/{_keys++}")));
+        var attempt = await node.SendAsync(Client, PutOf(keys.NextOf(Name)));
         Writes.Add(attempt);
         if (attempt.IsSuccess)
             _written.Add(attempt.Request.Key);
     }
 
-    private async Task ReadAsync(Key key) =>
-        Reads.Add(await listener.SendAsync(Name, new GetEntity(key, Majority, Timeout)));
+    private async Task ReadAsync(Key key, List<Attempt> record) =>
+        record.Add(await node.SendAsync(Client, new GetEntity(key, Majority, Timeout)));
 
     /// <summary>A renewal needs a live value, so none succeeds once the lease has expired.</summary>
     private async Task HoldLeaseAsync(TimeSpan until)
     {
-        var (key, life) = (Key.Of($"{Name}/lease"), (long)LeaseTime.TotalMilliseconds);
-        Lease.Add(await listener.SendAsync(Name, PutOf(key) with { Condition = Condition.Absent, TimeToLive = life }));
+        var (key, life) = (keys.NextOf($"{Name}/lease"), (long)LeaseTime.TotalMilliseconds);
+        Lease.Add(await node.SendAsync(Client, PutOf(key) with { Condition = Condition.Absent, TimeToLive = life }));
         while (Lease[^1].Start < until + (Lease[^1].IsSuccess ? TimeSpan.Zero : LeaseTime))
         {
-            await listener.DelayAsync(RenewalInterval);
-            Lease.Add(await listener.SendAsync(Name, new ExpireEntity(key, Majority, Timeout) { TimeToLive = life }));
+            await node.DelayAsync(RenewalInterval);
+            Lease.Add(await node.SendAsync(Client, new ExpireEntity(key, Majority, Timeout) { TimeToLive = life }));
         }
     }
 }

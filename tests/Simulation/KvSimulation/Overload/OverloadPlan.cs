@@ -10,6 +10,9 @@ internal sealed record OverloadPlan(ulong Seed)
 
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(2);
 
+    /// <summary>What a disk needs to look a key up, in the runs with a flood of reads.</summary>
+    public static readonly TimeSpan Lookup = TimeSpan.FromMilliseconds(20);
+
     public int Nodes { get; init; } = 3;
 
     public double BytesPerSecond { get; init; } = 2e6;
@@ -27,6 +30,9 @@ internal sealed record OverloadPlan(ulong Seed)
     public FloodKind Kind { get; init; }
 
     public int ValueSize { get; init; } = 100_000;
+
+    /// <summary>The operations in each of the flood's requests: one, unless those are batches.</summary>
+    public int Operations { get; init; } = 1;
 
     /// <summary>False = the flood uses only the first node.</summary>
     public bool UsesAllNodes { get; init; } = true;
@@ -52,14 +58,17 @@ internal sealed record OverloadPlan(ulong Seed)
     {
         get
         {
+            if (Kind == FloodKind.Reads)
+                return (int)(FloodKeys.ReadPartitions * (0.25 + RoundTrip.TotalSeconds) / Lookup.TotalSeconds);
             var (values, entries, trips) = Kind switch
             {
-                FloodKind.Plain => (1, 1, ValueSize > MemoryBudget.SmallValue ? 2 : 1),
+                FloodKind.Transactions => (4, 8, 6),
                 FloodKind.Conditional => (1, 2, 2),
-                _ => (4, 8, 6),
+                _ => (1, 1, ValueSize > MemoryBudget.SmallValue ? 2 : 1),
             };
             var seconds = (values * ValueSize / BytesPerSecond) + (entries * PerEntry.TotalSeconds);
-            return (int)Math.Ceiling(Nodes * (0.25 + (trips * Trip.TotalSeconds)) / (Copies * seconds));
+            var disks = Kind == FloodKind.FewKeys ? Copies : Nodes;
+            return (int)Math.Ceiling(disks * (0.25 + (trips * Trip.TotalSeconds)) / (Copies * seconds));
         }
     }
 
@@ -67,7 +76,8 @@ internal sealed record OverloadPlan(ulong Seed)
 
     public override string ToString() =>
         $"{Nodes} nodes{(SlowNode is { } slow ? $" (n{slow} slow)" : "")}, {BytesPerSecond / 1e6} MB/s, "
-        + $"sync {Sync.TotalMilliseconds} ms, round trip {RoundTrip.TotalMilliseconds} ms; {Kind} of {ValueSize} B "
+        + $"sync {Sync.TotalMilliseconds} ms, round trip {RoundTrip.TotalMilliseconds} ms; "
+        + $"{Kind} of {(Operations > 1 ? $"{Operations} x " : "")}{ValueSize} B "
         + $"through {(UsesAllNodes ? "all" : "n0")}, load {Factor}, tries {Tries}, stall {Stall.TotalSeconds} s";
 }
 
@@ -78,4 +88,13 @@ internal enum FloodKind
 
     /// <summary>Each puts two keys.</summary>
     Transactions,
+
+    /// <summary>Batches of plain puts.</summary>
+    Batches,
+
+    /// <summary>Reads of absent keys, each of which needs a lookup on slow disks.</summary>
+    Reads,
+
+    /// <summary>Plain puts of a few keys that have the same replicas, in a larger ring.</summary>
+    FewKeys,
 }

@@ -15,7 +15,7 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
     private readonly LimitedRing _ring = new(world, plan, log);
     private readonly List<string> _objections = [];
     private readonly List<string> _notes = [plan.ToString()];
-    private readonly List<Attempt> _writes = [];
+    private readonly List<Attempt> _attempts = [];
     private readonly HashSet<string> _alarms = [];
 
     public static SeedReport Of(OverloadPlan plan, TextWriter? log = null, TextWriter? timeline = null)
@@ -47,34 +47,36 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
 
     private void Run()
     {
-        var listeners = _ring.Start();
+        var nodes = _ring.Start();
         // Admission acts at certain times of day, which must not always meet the same part of a flood.
         world.RunFor(world.Random("flood's start").Between(Settling, Settling + TimeSpan.FromSeconds(5)));
-        var flood = new Flood(world, plan, listeners);
+        var keys = new FloodKeys(plan, _ring.Placement);
+        var flood = new Flood(world, plan, keys, nodes);
         var capacity = flood.MeasureCapacity();
 
         var schedule = new FloodSchedule(plan, world.Now + Settling, capacity);
         var (start, end) = schedule.Whole;
-        Neighbour[] neighbours = [new(world, plan, listeners[0]), new(world, plan, listeners[^1])];
+        Neighbour[] neighbours = [new(world, plan, keys, nodes[0]), new(world, plan, keys, nodes[^1])];
         var neighboursDone = Task.WhenAll(neighbours.Select(neighbour => neighbour.Begin(end)));
         world.RunFor(start - world.Now);
         flood.Offer(plan.Factor * capacity, end);
         if (plan.HasStall)
             world.At(schedule.Stall.From.Ticks, _ring.Stall);
         while (world.Now < end)
-            Observe(flood, listeners, schedule);
+            Observe(flood, nodes, schedule);
         world.Await(Task.WhenAll(flood.Answered, neighboursDone), Patience);
         world.RunFor(Settling);
 
-        _writes.AddRange(flood.Attempts.Concat(neighbours.SelectMany(neighbour => neighbour.Writes)));
+        List<Attempt> modest = [.. neighbours.SelectMany(neighbour => neighbour.Writes)];
+        _attempts.AddRange(flood.Attempts.Concat(modest));
         var verdict = new OverloadVerdict(plan, schedule, _objections);
         verdict.JudgeFlood(flood.Attempts, capacity);
         Array.ForEach(neighbours, verdict.JudgeNeighbour);
         _notes.Add(string.Join("; ", verdict.Figures));
-        verdict.JudgeData(_writes, _ring.StoredKeys());
+        verdict.JudgeData(plan.Kind is FloodKind.Reads or FloodKind.FewKeys ? modest : _attempts, _ring.StoredKeys());
     }
 
-    private void Observe(Flood flood, IReadOnlyList<Listener> listeners, FloodSchedule schedule)
+    private void Observe(Flood flood, IReadOnlyList<Connection> nodes, FloodSchedule schedule)
     {
         var before = flood.Attempts.Count;
         world.RunFor(LookInterval);
@@ -83,10 +85,11 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
         if (timeline is null)
             return;
         var outcomes = flood.Attempts[before..].ToLookup(attempt => attempt.Outcome);
-        var windows = listeners.Select(listener => listener.Windows.Writes)
+        var windows = nodes.Select(node => node.Machine.Listener.Admission.Windows)
+            .Select(all => plan.Kind == FloodKind.Reads ? all.Reads : all.Writes)
             .Select(window => $"{window.Load >> 10}/{window.Size >> 10}");
         timeline.WriteLine($"{now}{(schedule.Stall.Contains(world.Now) ? " (stall)" : "")}: "
-            + $"{outcomes[Outcome.Acknowledged].Count()} written, {outcomes[Outcome.Refused].Count()} refused, "
+            + $"{outcomes[Outcome.Acknowledged].Count()} served, {outcomes[Outcome.Refused].Count()} refused, "
             + $"{outcomes[Outcome.Unknown].Count()} unknown; KiB {string.Join(' ', windows)}");
     }
 
@@ -96,18 +99,19 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
         faults.Add("Stall", plan.HasStall ? 1 : 0);
         faults.Add("SlowReplica", plan.SlowNode is null ? 0 : 1);
         reached.Add($"ring of {plan.Nodes} nodes");
-        reached.Add(_writes.CountBy(write => write.Outcome).ToDictionary(sum => $"{sum.Key} write", sum => sum.Value));
-        foreach (var write in _writes)
+        reached.Add($"flood: {plan.Kind}");
+        foreach (var attempt in _attempts)
         {
-            history.Add((ulong)write.End.Ticks);
-            history.Add((ulong)write.Outcome);
+            reached.Add($"{attempt.Outcome} {(attempt.Request is GetEntity ? "read" : "write")}");
+            history.Add((ulong)attempt.End.Ticks);
+            history.Add((ulong)attempt.Outcome);
         }
 
         return new SeedReport
         {
             Seed = plan.Seed,
             Objections = _objections,
-            Operations = _writes.Count,
+            Operations = _attempts.Count,
             Faults = faults.Counts,
             Reached = reached.Counts,
             Steps = world.Steps,

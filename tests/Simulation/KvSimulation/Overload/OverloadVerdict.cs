@@ -10,9 +10,11 @@ internal sealed class OverloadVerdict(OverloadPlan plan, FloodSchedule schedule,
     private const double MostUnknown = 0.02;
     private const double LeastServed = 0.95;
 
+    private static readonly TimeSpan MostDelay = TimeSpan.FromMilliseconds(100);
+
     public List<string> Figures { get; } = [];
 
-    /// <param name="capacity">The writes a second without overload.</param>
+    /// <param name="capacity">The operations a second without overload.</param>
     public void JudgeFlood(IReadOnlyList<Attempt> attempts, double capacity)
     {
         var due = Math.Min(1, plan.Factor) * capacity;
@@ -20,7 +22,7 @@ internal sealed class OverloadVerdict(OverloadPlan plan, FloodSchedule schedule,
         if (useful < LeastUseful)
         {
             objections.Add($"useful work {(plan.HasStall ? "after the stall" : "in the flood")} is {useful:P0} "
-                + $"of {due:F1} writes a second");
+                + $"of {due:F1} operations a second");
         }
 
         // Refused retries must not dilute the share.
@@ -37,6 +39,10 @@ internal sealed class OverloadVerdict(OverloadPlan plan, FloodSchedule schedule,
         var reads = JudgeShare(neighbour, "reads", [.. neighbour.Reads.Where(schedule.Whole.Overlaps)]);
         var writes = JudgeShare(neighbour, "writes", [.. neighbour.Writes.Concat(neighbour.Lease).Where(IsJudged)]);
         Figures.Add($"{neighbour.Name} reads {reads:P0}, writes {writes:P0}");
+        if (plan.Kind == FloodKind.Reads)
+            Figures[^1] += $", lookups {JudgeShare(neighbour, "lookups", neighbour.Lookups.FindAll(IsJudged)):P0}";
+        if (plan.Kind == FloodKind.FewKeys)
+            JudgeDelay(neighbour);
         if (!neighbour.Lease[^1].IsSuccess)
             objections.Add($"{neighbour.Name} has lost its lease: {neighbour.Lease[^1]}");
         if (neighbour.Reads.Find(read => read.Reply is NotFound) is { } missed)
@@ -57,6 +63,17 @@ internal sealed class OverloadVerdict(OverloadPlan plan, FloodSchedule schedule,
     }
 
     private bool IsJudged(Attempt write) => schedule.Whole.Overlaps(write) && !schedule.Excused.Overlaps(write);
+
+    /// <summary>The neighbour's majorities are not flooded, so it should hardly notice the flood.</summary>
+    private void JudgeDelay(Neighbour neighbour)
+    {
+        var times = neighbour.Writes.Where(IsJudged).Select(write => write.End - write.Start).Order().ToList();
+        var slow = times[(int)(LeastServed * times.Count)];
+        Figures[^1] += $", p95 {slow.TotalMilliseconds:F0} ms";
+        // A commit may have to wait for the one before.
+        if (slow > plan.RoundTrip + (2 * plan.Sync) + MostDelay)
+            objections.Add($"{neighbour.Name} has waited {slow.TotalMilliseconds:F0} ms for replicas without load");
+    }
 
     private double JudgeShare(Neighbour neighbour, string kind, List<Attempt> attempts)
     {

@@ -3,8 +3,10 @@ using KvNode;
 using KvNode.Hints;
 using KvNode.Membership;
 using KvNode.Requests;
+using KvNode.Settings;
 using KvNode.Watches;
 using KvSimulation.Health;
+using KvSimulation.Listening;
 
 namespace KvSimulation.Running;
 
@@ -92,6 +94,9 @@ internal sealed class Machine
     /// <summary>The node while it serves.</summary>
     public NodeHost? Node { get; private set; }
 
+    /// <summary>The listener of the last process that has served.</summary>
+    public Listener Listener { get; private set; } = null!;
+
     public bool IsUp => Node is not null;
 
     /// <summary>What the reads of each of its runs have asked beyond what they needed.</summary>
@@ -123,7 +128,7 @@ internal sealed class Machine
         (MaxDrift, Watch, Deadline) = (settings.Clock.MaxDrift, settings.Watch, settings.Replication.Deadline);
         var start =
             process.Begin(() => NodeHost.StartAsync(settings, _loggers, Hardware.TimeProvider));
-        Then(start, _ => OnStarted(process, start));
+        Then(start, _ => OnStarted(process, settings, start));
     }
 
     /// <summary>Ends the process, and starts it again after <paramref name="downFor"/>.</summary>
@@ -213,7 +218,7 @@ internal sealed class Machine
         return replies;
     }
 
-    private void OnStarted(SimulatedProcess process, Task<NodeHost> start)
+    private void OnStarted(SimulatedProcess process, NodeSettings settings, Task<NodeHost> start)
     {
         if (process.IsDead)
             return;
@@ -228,6 +233,7 @@ internal sealed class Machine
 
         (_failedStarts, StartFailure) = (0, null);
         (Node, ServesSince) = (start.Result, _world.Now);
+        Listener = new Listener(Node, settings);
         Extra.Add(Node.Replication.Extra);
         if (Node.Replication.Hints is HintBuffer hints)
             Hints.Add(hints.Counters);

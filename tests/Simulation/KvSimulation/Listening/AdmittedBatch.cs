@@ -1,0 +1,86 @@
+using Akka.Actor;
+using KvHttp.Batches;
+using KvHttp.Load;
+using KvHttp.Responses;
+using KvHttp.Settings;
+using KvHttp.Store;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace KvSimulation.Listening;
+
+/// <summary>
+/// Runs requests through the production <see cref="BatchRunner"/>. It stands between the runner and the front, and so
+/// has each reply when it is given, which leaves the checkers less leeway than one response.
+/// </summary>
+internal sealed class AdmittedBatch(
+    HttpSettings settings, Admission admission, IActorRef front, IReadOnlyList<ClientRequest> requests) : ReplyRef
+{
+    private readonly Dictionary<Key, TaskCompletionSource<ClientReply>> _replies = requests.ToDictionary(
+        request => request.Key,
+        _ => new TaskCompletionSource<ClientReply>(TaskCreationOptions.RunContinuationsAsynchronously));
+
+    protected override IActorRef Owner => front;
+
+    public Task<ClientReply>[] Begin(HttpContext context)
+    {
+        _ = RunAsync(context);
+        return [.. requests.Select(request => _replies[request.Key].Task)];
+    }
+
+    protected override void OnMessage(object message, IActorRef? sender)
+    {
+        var tapped = ((RequestBatch)message).Requests
+            .Select(sent => new BatchedRequest(sent.Request, new Tap(sent, _replies[sent.Request.Key])));
+        front.Tell(new RequestBatch([.. tapped]), sender);
+    }
+
+    /// <summary>The runner has refused the operation, or has given up on its coordinator.</summary>
+    private static ClientReply ReplyOf(ProblemDocument? problem) => problem switch
+    {
+        { Status: 503, RetryAfter: { } pause } => new Unavailable(problem.Detail, pause),
+        { Status: 504, Required: { } required, Asked: { } asked } =>
+            new NotEnoughReplicas(required, 0, asked, problem.Outcome != "not-applied", problem.Detail),
+        _ => throw new InvalidOperationException($"an operation has ended without a reply: {problem}"),
+    };
+
+    private async Task RunAsync(HttpContext context)
+    {
+        try
+        {
+            var gate = new EntityGate(settings, this, NullLogger.Instance) { FrontTakesBatches = true };
+            var runner = new BatchRunner(settings, gate, admission, RequestContexts.NoMeter, NullLogger.Instance);
+            using var memory = new BatchMemory(settings, admission.Memory);
+            var (results, refusal) =
+                await runner.RunAsync(context, [.. requests.Select(BatchOperations.Of)], memory, requests[0].Timeout);
+            foreach (var (index, request) in requests.Index())
+                End(request, refusal ?? results[index].Problem);
+        }
+        catch (Exception error)
+        {
+            UnexpectedErrors.Add($"a batch has failed: {error}");
+        }
+    }
+
+    private void End(ClientRequest request, ProblemDocument? problem)
+    {
+        if (_replies[request.Key] is { Task.IsCompleted: false } reply)
+            reply.SetResult(ReplyOf(problem));
+        else if (problem == Problems.Internal)
+            throw new InvalidOperationException($"the runner has failed on the reply to {request}");
+    }
+
+    private sealed class Tap(BatchedRequest sent, TaskCompletionSource<ClientReply> reply) : ReplyRef
+    {
+        protected override IActorRef Owner => sent.ReplyTo;
+
+        protected override void OnMessage(object message, IActorRef? sender)
+        {
+            if (message is Status.Failure failure)
+                reply.TrySetException(failure.Cause);
+            else if (message is ClientReply given && !sent.Request.Memory!.MustRestart(given))
+                reply.TrySetResult(given);
+            sent.ReplyTo.Tell(message, sender);
+        }
+    }
+}
