@@ -51,6 +51,8 @@ internal static class OverloadProfile
                 Nodes = nodes ?? Draw(7, 7, 9, 12),
                 BytesPerSecond = 2e6,
                 SlowNode = null,
+                // Over long links, rivals from many nodes miss their deadlines even without overload.
+                RoundTrip = plan.UsesAllNodes ? plan.RoundTrip / 20 : plan.RoundTrip,
                 ValueSize = Draw(8_000, 8_000, 40_000, 100_000),
             },
             _ => plan,
