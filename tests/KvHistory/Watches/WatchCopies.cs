@@ -11,11 +11,13 @@ public static class WatchCopies
     /// <summary>One for each answer or key that breaks the promise; none when all is well.</summary>
     /// <param name="notices">Notices of any watchers, in the order of their arrival.</param>
     /// <param name="atRest">One of each node, with its expired values. Nothing is written from then on.</param>
+    /// <param name="lost">Names the keys that may have gone back without a change; null = none.</param>
     public static IReadOnlyList<string> Objections(
-        IEnumerable<WatchNotice> notices, IReadOnlyList<ReplicaSnapshot> atRest) =>
-        [.. notices.GroupBy(notice => notice.Client).SelectMany(own => OfWatcher(own, atRest))];
+        IEnumerable<WatchNotice> notices, IReadOnlyList<ReplicaSnapshot> atRest, UnsyncedWrites? lost = null) =>
+        [.. notices.GroupBy(notice => notice.Client).SelectMany(own => OfWatcher(own, atRest, lost))];
 
-    private static IEnumerable<string> OfWatcher(IEnumerable<WatchNotice> own, IReadOnlyList<ReplicaSnapshot> atRest)
+    private static IEnumerable<string> OfWatcher(
+        IEnumerable<WatchNotice> own, IReadOnlyList<ReplicaSnapshot> atRest, UnsyncedWrites? lost)
     {
         var copy = new WatchCopy();
         foreach (var notice in own)
@@ -28,18 +30,19 @@ public static class WatchCopies
             foreach (var key in copy.Keys.Where(key => !notice.Concerns(key)))
                 yield return $"{notice} has {key}, which lies outside";
             var isFinal = notice.Since >= atRest.Max(snapshot => (long?)snapshot.At);
-            foreach (var difference in isFinal ? Differences(notice, copy, atRest) : [])
+            foreach (var difference in isFinal ? Differences(notice, copy, atRest, lost) : [])
                 yield return difference;
         }
     }
 
     private static IEnumerable<string> Differences(
-        WatchNotice synced, WatchCopy copy, IReadOnlyList<ReplicaSnapshot> atRest)
+        WatchNotice synced, WatchCopy copy, IReadOnlyList<ReplicaSnapshot> atRest, UnsyncedWrites? lost)
     {
         var values = atRest.SelectMany(snapshot => snapshot.Entries)
             .Where(held => held.Value.Value is not null && synced.Concerns(held.Key))
             .ToLookup(held => held.Key, held => held.Value);
         return copy.Keys.Union(values.Select(ofKey => ofKey.Key))
+            .Where(key => lost?.Concern(key) != true)
             .Where(key => copy[key] is { } item
                 ? !values[key].Any(entry => entry.Tag == item.Version)
                 : !values[key].All(entry => synced.Clocks.MayRuleOut(entry.ExpiresAt)))

@@ -14,7 +14,12 @@ public sealed class RarePathTests
 
     [SimulatedFact, Needs(Need.Time)]
     public void A_node_with_async_durability_replaces_a_journal_that_is_behind_its_state() => Reach(
-        ["async: journal replaced"], seed => Profile.Of(seed) with { AsyncDurability = true, Ambushes = true });
+        ["async: journal replaced"], seed => Profile.Of(seed) with { HasAsyncDurability = true, Ambushes = true });
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void Changing_members_with_async_durability_lose_only_unsynced_writes() => Reach(
+        ["async: unsynced entry lost", "async: acknowledged write excused"],
+        seed => MemberProfile.Of(seed) with { HasAsyncDurability = true, Ambushes = true });
 
     [SimulatedFact, Needs(Need.Time)]
     public void Flushes_land_late_and_are_lost_in_failovers() => Reach(
@@ -82,7 +87,7 @@ public sealed class RarePathTests
             Conditions = ConditionUse.Mixed,
             Transactions = true,
             Crowds = true,
-            AsyncDurability = true,
+            HasAsyncDurability = true,
             Ambushes = true,
             Length = TimeSpan.FromMinutes(5),
         });

@@ -79,7 +79,7 @@ internal static class CommandLine
         new("--windows") { Description = "whether some plain writes have a window [default: drawn]" };
 
     private static readonly Option<bool?> Async =
-        new("--async") { Description = "whether fixed members have async durability [default: drawn]" };
+        new("--async") { Description = "whether the nodes have async durability [default: drawn]" };
 
     private static readonly Option<bool?> Ambushes =
         new("--ambushes") { Description = "whether faults wait for forwards, writes and flushes [default: drawn]" };
@@ -243,7 +243,7 @@ internal static class CommandLine
             Increments = parsed.GetValue(Increments) ?? drawn.Increments,
             HasBatches = parsed.GetValue(Batches) ?? BatchPlanner.IsDrawn(seed),
             HasWindows = parsed.GetValue(Windows) ?? WindowPlanner.IsDrawn(seed),
-            AsyncDurability = parsed.GetValue(Async) ?? Profile.IsAsync(seed),
+            HasAsyncDurability = parsed.GetValue(Async) ?? Profile.IsAsync(seed),
             Ambushes = parsed.GetValue(Ambushes) ?? AmbushPlanner.IsDrawn(seed),
             Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
             Crowds = parsed.GetValue(Crowds) ?? CrowdPlanner.IsDrawn(seed),

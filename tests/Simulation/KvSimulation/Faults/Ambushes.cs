@@ -7,7 +7,7 @@ namespace KvSimulation.Faults;
 /// <summary>Turns an <see cref="Ambush"/> into an ordinary fault when its moment has come.</summary>
 internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
 {
-    /// <summary>A flush covers the whole journal only until the node's next commit.</summary>
+    /// <summary>A flushed state is ahead of its journal only until the next sync.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
     /// <param name="length">Of the fault, once it has begun.</param>

@@ -45,7 +45,7 @@ internal sealed class DataLosses(Cluster cluster)
             var share = FolderShare.Of(
                 machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value,
                 new SimulatedRestore(disk).Value);
-            Entry[] entries = [.. DurableEntries.Of(disk)];
+            Entry[] entries = [.. cluster.CommittedOn(machine)];
             var source = new RestoredBackup(machine.Address, lineage.Ring, share)
             {
                 HasTransactions = hasTransactions,

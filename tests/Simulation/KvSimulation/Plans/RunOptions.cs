@@ -57,10 +57,8 @@ internal sealed record RunOptions
 
     public bool HasWindows { get; init; }
 
-    public bool AsyncDurability { get; init; }
-
-    /// <summary>Whether <see cref="KvSimulation.Faults.JournalTails"/> applies, which knows nothing of moves.</summary>
-    public bool HasAsyncDurability => AsyncDurability && Members is null;
+    /// <summary>Unlike the same key in <see cref="Set"/>, it has the judges excuse the unsynced writes.</summary>
+    public bool HasAsyncDurability { get; init; }
 
     public bool Ambushes { get; init; }
 

@@ -26,6 +26,8 @@ internal sealed class WrongFolders(Cluster cluster, Fleet fleet, DataLosses loss
     /// <summary>The operator notices the mistake after a while, and gives the node its own folder back.</summary>
     private IEnumerable<string> Mount(Machine machine, DiskImage folder, string what, TimeSpan length)
     {
+        // Unmounting writes out what the node has not synced.
+        SimulatedStore.FileOf(machine.Hardware.Disk).Sync();
         var own = machine.Hardware.Disk.Image();
         fleet.Note($"n{machine.Number} starts on {what}");
         cluster.Rings.SetAside(machine);

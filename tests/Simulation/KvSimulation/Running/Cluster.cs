@@ -28,6 +28,7 @@ internal sealed class Cluster : IService
         _replies = new ReplyTally(this, options);
         _ways = world.Random("clients' ways");
         Cues = new Cues(world);
+        Tails = new JournalTails(world, Reached);
         Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
         var ring = addresses[..options.Nodes];
@@ -102,6 +103,8 @@ internal sealed class Cluster : IService
 
     public Cues Cues { get; }
 
+    public JournalTails Tails { get; }
+
     public ExpectedErrors Errors { get; } = new();
 
     /// <inheritdoc cref="NodeConfig.IsBuffered"/>
@@ -116,6 +119,10 @@ internal sealed class Cluster : IService
     public bool AllUp => Machines.All(machine => machine.IsUp || !machine.IsInUse);
 
     public Machine MachineAt(string address) => Machines.First(machine => machine.Address == address);
+
+    /// <summary>The entries that the machine's node has committed, whether or not it has synced them yet.</summary>
+    public IReadOnlyCollection<Entry> CommittedOn(Machine machine) =>
+        DurableEntries.Of(machine.Hardware.Disk, withUnsynced: _options.HasAsyncDurability);
 
     /// <summary>The nodes that a key belongs to.</summary>
     /// <param name="ring">Null = the first one.</param>
@@ -185,6 +192,8 @@ internal sealed class Cluster : IService
         machine.Hardware.Attach(new ReplicaDelays(machine.Hardware, Reached));
         if (HasBufferedTables)
             machine.Hardware.Attach(new SimulatedDatabase(machine, Reached));
+        if (_options.HasAsyncDurability)
+            Tails.Follow(machine);
     }
 
     private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)

@@ -42,10 +42,8 @@ internal sealed class DiskInspector
             Poll(machine);
     }
 
-    public ReplicaSnapshot SnapshotOf(Machine machine) => new(
-        machine.Number,
-        _world.Ticks,
-        DurableEntries.Of(machine.Hardware.Disk).ToDictionary(entry => KeyNames.Of(entry.Key), HeldEntry.Of));
+    /// <inheritdoc cref="Cluster.CommittedOn"/>
+    public ReplicaSnapshot SnapshotOf(Machine machine) => SnapshotWith(machine, _cluster.CommittedOn(machine));
 
     /// <summary>Counts the keys that had a tombstone, and are on no disk now.</summary>
     public int DroppedTombstones() => _snapshots.SelectMany(snapshot => snapshot.Entries)
@@ -69,5 +67,8 @@ internal sealed class DiskInspector
 
     private TimeSpan NextPause() => _moments.Between(TimeSpan.Zero, LongestPause);
 
-    private void Poll(Machine machine) => _snapshots.Add(SnapshotOf(machine));
+    private void Poll(Machine machine) => _snapshots.Add(SnapshotWith(machine, DurableEntries.Of(machine.Hardware.Disk)));
+
+    private ReplicaSnapshot SnapshotWith(Machine machine, IEnumerable<Entry> entries) =>
+        new(machine.Number, _world.Ticks, entries.ToDictionary(entry => KeyNames.Of(entry.Key), HeldEntry.Of));
 }

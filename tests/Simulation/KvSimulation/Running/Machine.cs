@@ -55,6 +55,8 @@ internal sealed class Machine
     /// <summary>Happens before <see cref="LosePower"/> takes anything from the disk.</summary>
     public event Action? LosingPower;
 
+    public UnsyncedLoss PowerLossTakes { get; set; } = UnsyncedLoss.Suffix;
+
     /// <summary>For its next start.</summary>
     public NodeConfig Config { get; set; }
 
@@ -139,12 +141,12 @@ internal sealed class Machine
         _world.After(downFor, StartUnlessRunning);
     }
 
-    /// <summary>As <see cref="Kill"/>, and what was written to the disk and not synced is lost in part.</summary>
+    /// <summary>As <see cref="Kill"/>, and what was written to the disk and not synced may be lost.</summary>
     public void LosePower(TimeSpan downFor)
     {
         LosingPower?.Invoke();
         // First: a process that ends before tells its peers.
-        Hardware.PowerOff(UnsyncedLoss.Suffix);
+        Hardware.PowerOff(PowerLossTakes);
         Kill(downFor);
     }
 

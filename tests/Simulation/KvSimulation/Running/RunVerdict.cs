@@ -24,10 +24,11 @@ internal sealed class RunVerdict(
     {
         // All clocks are right again.
         var now = cluster.Machines[0].Clock.Now;
-        var transactions = new TransactionJudge(history, fleet?.Setbacks ?? []);
+        var transactions = new TransactionJudge(history, fleet?.Setbacks ?? []) { TornFrom = cluster.Tails.TornFrom };
         var operations = transactions.Operations(options.Copies);
         var byClient = operations.ToLookup(operation => operation.Client);
         var notices = history.Entries.OfType<WatchNotice>().ToList();
+        var unsynced = cluster.Tails.ExcusesFor(operations);
         var judge = new Judge(
             [.. operations.Where(operation => operation.Client < options.AllClients)],
             [.. history.Entries.OfType<RangeRead>()],
@@ -45,7 +46,11 @@ internal sealed class RunVerdict(
             LastLoss = fleet?.LastLoss ?? 0,
             Emptied = fleet?.Emptied,
             Setbacks = transactions.Setbacks,
+            Unsynced = unsynced,
         };
-        return [.. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas)];
+        return
+        [
+            .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
+        ];
     }
 }

@@ -93,8 +93,6 @@ internal sealed class SimulationRun
     {
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
         injector.Refresh();
-        if (_plan.Options.HasAsyncDurability)
-            JournalTails.Guard(_cluster);
         Start();
         _operator?.Poll();
         injector.Plan(_plan.Faults);

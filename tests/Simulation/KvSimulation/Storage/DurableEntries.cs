@@ -1,5 +1,7 @@
 using KvMessages.Replica;
 using KvMessages.Wire;
+using KvNode.Storage;
+using KvNode.Storage.Journals;
 
 namespace KvSimulation.Storage;
 
@@ -10,12 +12,15 @@ namespace KvSimulation.Storage;
 internal static class DurableEntries
 {
     /// <summary>One of each key.</summary>
-    public static IReadOnlyCollection<Entry> Of(SimulatedDisk disk)
+    /// <param name="withUnsynced">Whether the journal's events count as soon as they are written.</param>
+    public static IReadOnlyCollection<Entry> Of(SimulatedDisk disk, bool withUnsynced = false)
     {
-        var journal = SimulatedStore.FileOf(disk).Durable;
-        var newest = new Dictionary<Key, Entry>(SimulatedState.FileOf(disk).Durable.Content.Rows);
+        var journal = withUnsynced ? SimulatedStore.FileOf(disk).State : SimulatedStore.FileOf(disk).Durable;
+        var state = SimulatedState.FileOf(disk).Durable.Content;
+        var newest = new Dictionary<Key, Entry>(state.Rows);
         foreach (var entry in SimulatedTable.FileOf(disk).Durable.Rows.Values.Concat(
-            journal.PersistenceIds.SelectMany(id => EventsOf(journal, id))))
+            journal.PersistenceIds.Where(id => !IsOvertaken(journal, id, state.Mark))
+                .SelectMany(id => EventsOf(journal, id))))
         {
             var winner = Entry.Merge(entry, newest.GetValueOrDefault(entry.Key))!;
             if (winner.IsPurge)
@@ -26,6 +31,11 @@ internal static class DurableEntries
 
         return newest.Values;
     }
+
+    /// <summary>A journal that ends before the state, or was replaced, may have rows that were purged since.</summary>
+    private static bool IsOvertaken(PersistedState journal, string id, JournalMark flushed) => id == flushed.Journal
+        ? journal.Highest(id) < flushed.SequenceNr
+        : JournalName.NumberOf(id, SimulatedState.Name) > 0;
 
     private static IEnumerable<Entry> EventsOf(PersistedState journal, string id) => journal
         .Events(id, 0, long.MaxValue, long.MaxValue)

@@ -1,5 +1,3 @@
-using KvSimulation.Storage;
-
 namespace KvSimulation.Transactions;
 
 /// <summary>What the disks hold at one moment, with intents and hidden keys. It reads each disk once at most.</summary>
@@ -9,7 +7,7 @@ internal sealed class DurableRows(Cluster cluster, Func<string, IReadOnlyList<in
     private readonly Dictionary<int, Dictionary<Key, Entry>> _disks = [];
 
     public static IEnumerable<(int Node, Entry Entry)> All(Cluster cluster) => cluster.InUse.SelectMany(
-        machine => DurableEntries.Of(machine.Hardware.Disk).Select(entry => (machine.Number, entry)));
+        machine => cluster.CommittedOn(machine).Select(entry => (machine.Number, entry)));
 
     /// <summary>Whether a majority of its key's owners holds exactly this entry.</summary>
     public bool IsFirm(Entry entry) => CopiesOf(entry.Key) is var copies
@@ -34,7 +32,7 @@ internal sealed class DurableRows(Cluster cluster, Func<string, IReadOnlyList<in
     private Dictionary<Key, Entry> RowsOf(int node)
     {
         if (!_disks.TryGetValue(node, out var rows))
-            _disks[node] = rows = DurableEntries.Of(cluster.Machines[node].Hardware.Disk).ToDictionary(row => row.Key);
+            _disks[node] = rows = cluster.CommittedOn(cluster.Machines[node]).ToDictionary(row => row.Key);
         return rows;
     }
 }

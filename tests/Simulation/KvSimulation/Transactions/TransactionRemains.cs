@@ -32,9 +32,9 @@ internal sealed class TransactionRemains(
                 throw new SimulationException($"after {Patience} of calm, {string.Join("; ", left.Take(5))}");
         }
 
-        // Each node syncs by its own timer, so a slot may be reopened on disk before its keys are settled there.
-        if (options.HasAsyncDurability)
-            world.RunFor(LookInterval + options.Latencies.Sync);
+        // A power failure may have taken the writes that settled a commit.
+        if (cluster.Tails.TornFrom < long.MaxValue)
+            return;
         var rows = new DurableRows(cluster, ownersOf);
         foreach (var written in _committed.Distinct().Where(rows.IsUnsettled))
             cluster.Answers.Object($"{written.Key}: the intent of {HeldEntry.Of(written)} has outlived its commit");

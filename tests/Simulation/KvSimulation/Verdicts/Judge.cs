@@ -41,6 +41,9 @@ internal sealed class Judge(
     /// <summary>The times at which an operator has given up writes, in their order.</summary>
     public IReadOnlyList<Setback> Setbacks { get; init; } = [];
 
+    /// <summary>What power failures have taken from nodes with <c>async</c> durability.</summary>
+    public UnsyncedWrites Unsynced { get; init; } = UnsyncedWrites.None;
+
     /// <summary>After the snapshots: a read and a conditional write of each key that has had those.</summary>
     public IReadOnlyList<Operation> LastWrites { get; init; } = [];
 
@@ -70,7 +73,8 @@ internal sealed class Judge(
             .. UniqueVersions.Objections(
                 [.. resolved, .. reads, .. LastWrites], snapshots.Concat(disks).Select(WithoutLostCommits), Emptied),
         ];
-        var (watched, since) = (Watched, long.MinValue);
+        load = Unsynced.Excuse(load);
+        var (watched, since) = (Unsynced.ExcuseWatched(Watched), long.MinValue);
         foreach (var setback in Setbacks)
         {
             objections.AddRange(
@@ -78,8 +82,8 @@ internal sealed class Judge(
             (load, watched, since) = (setback.After(load), setback.After(watched), setback.At);
         }
 
-        objections.AddRange(
-            OfAnswers([.. load, .. lastReads, .. LastWrites], watched, RangesBetween(since, long.MaxValue), snapshots));
+        var last = Unsynced.Excuse([.. lastReads, .. LastWrites]);
+        objections.AddRange(OfAnswers([.. load, .. last], watched, RangesBetween(since, long.MaxValue), snapshots));
         return [.. objections.Concat(OfEnd(load)).Distinct()];
     }
 
@@ -89,13 +93,14 @@ internal sealed class Judge(
     {
         IReadOnlyList<Operation> all = [.. asked, .. watched];
         IReadOnlyList<Operation> registers = [.. all.Where(IsOfRegister)];
+        IReadOnlyList<Operation> ordered = [.. registers.Where(Unsynced.IsOrdered)];
         IReadOnlyList<Operation> withRanges =
             [.. registers, .. read.SelectMany(range => range.Reads).Where(IsOfRegister)];
         return
         [
-            .. LinearizabilityChecker.Check(registers).Select(verdict => verdict.Message),
-            .. ConditionChecker.Objections(registers),
-            .. CounterChecker.Objections(all.Where(IsOfCounter)),
+            .. LinearizabilityChecker.Check(ordered).Select(verdict => verdict.Message),
+            .. ConditionChecker.Objections(ordered),
+            .. CounterChecker.Objections(all.Where(IsOfCounter).Where(Unsynced.IsOrdered)),
             .. StableTags.Objections(registers),
             .. VersionOrder.Objections(all),
             .. WatchOrder.Objections(watched, asked),
@@ -137,7 +142,8 @@ internal sealed class Judge(
     {
         Entries = snapshot.Entries.ToDictionary(
             row => row.Key,
-            row => Setbacks.Count > 0 && row.Value.Value is null && TransactionKeys.Contains(row.Key)
+            row => (Setbacks.Count > 0 || Unsynced.Concern(row.Key))
+                && row.Value.Value is null && TransactionKeys.Contains(row.Key)
                 ? row.Value with { LiftedFrom = null }
                 : row.Value),
     };

@@ -11,6 +11,9 @@ internal sealed class TransactionJudge(History history, IReadOnlyList<Setback> a
 {
     private readonly List<RecordedCall> _calls = [.. history.Entries.OfType<RecordedCall>()];
 
+    /// <inheritdoc cref="Faults.JournalTails.TornFrom"/>
+    public long TornFrom { get; init; } = long.MaxValue;
+
     /// <summary>A lost slot may take a part of a transaction with it, on any key.</summary>
     public IReadOnlyList<Setback> Setbacks =>
         [.. accepted.Select(one => one with { Concerns = key => TransactionKeys.Contains(key) || one.Concerns(key) })];
@@ -35,6 +38,8 @@ internal sealed class TransactionJudge(History history, IReadOnlyList<Setback> a
         var keys = calls.SelectMany(call => call.Parts).Select(part => part.Key).Distinct().ToList();
         calls.AddRange(history.Entries.OfType<RangeRead>().Where(range => range.IsCluster)
             .Select(range => CallProjections.CallOf(range, keys)));
+        calls.RemoveAll(call => call.Start >= TornFrom);
+        calls = calls.ConvertAll(call => call.End < TornFrom ? call : CallEras.Open(call));
         return
         [
             .. Imbalances(),
@@ -42,14 +47,15 @@ internal sealed class TransactionJudge(History history, IReadOnlyList<Setback> a
         ];
     }
 
-    /// <summary>A backup may hold the attempt of a commit that was given up afterwards.</summary>
+    /// <summary>A backup or a power failure may bring back the attempt of a commit that was given up.</summary>
     private bool MayComeBack(RecordedCall call) => call.Outcome == Outcome.Refused
-        && accepted.Any(setback => call.Start <= setback.BackTo && call.End >= setback.BackTo);
+        && (call.End >= TornFrom
+            || accepted.Any(setback => call.Start <= setback.BackTo && call.End >= setback.BackTo));
 
     /// <summary>An order of all calls says more; this is seen at a glance.</summary>
     private IEnumerable<string> Imbalances() =>
         from call in _calls
-        where call.IsAcknowledged && accepted.All(setback => call.End < setback.At)
+        where call.IsAcknowledged && call.End < TornFrom && accepted.All(setback => call.End < setback.At)
         let accounts = call.Parts.Where(part => !part.IsWrite && TransactionKeys.IsAccount(part.Key)).ToList()
         where accounts.Count == TransactionKeys.Accounts.Count
             && accounts.Sum(account => TransactionKeys.BalanceOf(account.Value)) != 0
