@@ -62,6 +62,17 @@ internal static class RepairMutants
             Limit = 40,
         },
         new(
+            "refill-recorded-before-the-sync",
+            "With async durability, watermarks vouch for entries and purges that a power failure can still take",
+            new Edit("src/KvNode/Replica/ReplicaStartup.cs", "progress.IsSynced || trySync()", "true"),
+            new Edit("src/KvNode/Replica/ReplicaStartup.cs", "Gate = new SyncGate(progress, answers, syncer),", ""))
+        {
+            ChangesMembers = true,
+            Options = Quick + " --async true --ambushes true --faults loss,power --set kv.repair.move-rate=32MiB "
+                + "--set kv.storage.flush-after-events=1000",
+            Limit = 100,
+        },
+        new(
             "old-hint-brings-deleted-back",
             "A replica takes a hint below its cutoff",
             new Edit(

@@ -10,6 +10,8 @@ internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
     /// <summary>A flushed state is ahead of its journal only until the next sync.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
 
+    private static readonly TimeSpan RefillLookInterval = TimeSpan.FromMilliseconds(30);
+
     /// <param name="length">Of the fault, once it has begun.</param>
     public void Begin(Ambush ambush, TimeSpan length, Action<Fault> inject)
     {
@@ -21,6 +23,9 @@ internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
                 break;
             case LostWrite loss:
                 cluster.Cues.Await<WriteReplica>(ambush.Patience, write => TryLose(write, loss, inject));
+                break;
+            case PowerLossAfterRefill:
+                AwaitRefill(world.Now + ambush.Patience, refilling: [], inject);
                 break;
             case PowerLossAfterFlush when !cluster.HasBufferedTables:
                 AwaitFlush(world.Now + ambush.Patience, inject);
@@ -53,6 +58,23 @@ internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
             return false;
         inject(new BadLink(loss.Receiver, loss.Sender, Loss: 1, Duplication: 0, Reordering: 0, TimeSpan.Zero));
         return true;
+    }
+
+    /// <param name="refilling">The machines that were not whole at the last look.</param>
+    private void AwaitRefill(TimeSpan until, List<Machine> refilling, Action<Fault> inject)
+    {
+        if (refilling.Find(machine => !machine.Hardware.Process.IsDead && cluster.Rings.IsWhole(machine)) is { } one)
+        {
+            cluster.Reached.Add("async: power loss after a refill");
+            inject(new PowerLoss([one.Number]));
+        }
+        else if (world.Now + RefillLookInterval < until)
+        {
+            var ring = cluster.Rings.Merged;
+            var lost = cluster.InUse.Where(machine => ring.Find(machine.Address) is { HasLostData: true })
+                .Where(machine => !cluster.Rings.IsWhole(machine)).ToList();
+            world.After(RefillLookInterval, () => AwaitRefill(until, lost, inject));
+        }
     }
 
     private void AwaitFlush(TimeSpan until, Action<Fault> inject)

@@ -28,3 +28,9 @@ internal sealed record PowerLossAfterFlush(TimeSpan Patience) : Ambush(FaultKind
 {
     public override string ToString() => "power loss after the next flush";
 }
+
+/// <summary>Strikes the next node that has just recorded the end of its refill.</summary>
+internal sealed record PowerLossAfterRefill(TimeSpan Patience) : Ambush(FaultKinds.Power, Patience)
+{
+    public override string ToString() => "power loss after the next refill";
+}

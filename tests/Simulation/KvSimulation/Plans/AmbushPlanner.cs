@@ -1,6 +1,6 @@
 namespace KvSimulation.Plans;
 
-/// <summary>Draws the faults that wait for a forward or for a flush.</summary>
+/// <summary>Draws the faults that wait for a forward, a flush or a refill.</summary>
 internal sealed class AmbushPlanner(RunOptions options)
 {
     /// <summary>The mean time between two ambushes of one sort, in those between other faults.</summary>
@@ -18,6 +18,9 @@ internal sealed class AmbushPlanner(RunOptions options)
     [
         .. options.HasCrowds ? Plan(left => new FaultAtForward(DrawKindAtForward(), left)) : [],
         .. options.HasAsyncDurability ? Plan(left => new PowerLossAfterFlush(left)) : [],
+        .. options is { HasAsyncDurability: true, Members: not null }
+            ? Plan(left => new PowerLossAfterRefill(left))
+            : [],
     ];
 
     /// <param name="draw">Is given the rest of the load, after which no fault may begin.</param>
