@@ -39,7 +39,8 @@ public interface INodeStorage : IDisposable
 
     /// <summary>
     /// Makes all commits of a custom journal plugin durable; the node syncs its own SQL journal itself. Called before
-    /// they are flushed to the entry table, and with <c>durability = async</c> every <c>sync-interval</c>.
+    /// they are flushed to the entry table, and with <c>durability = async</c> every <c>sync-interval</c> and
+    /// whenever a repair or a move relies on them. Calls never overlap.
     /// </summary>
     /// <exception cref="SyncFailedException">It is unknown which commits are durable.</exception>
     void SyncJournal()
