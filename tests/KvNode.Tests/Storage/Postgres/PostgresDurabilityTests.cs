@@ -1,3 +1,4 @@
+using KvNode.Repair.Rounds;
 using KvNode.Storage;
 using KvNode.Storage.Postgres;
 using KvTesting.Platform;
@@ -82,6 +83,10 @@ public sealed class PostgresDurabilityTests : IDisposable
 
             await node.Put("after");
             await Eventually.Holds(() => Sql($"SELECT count(*) FROM entry WHERE key = '{key}'") == "1", "a flush");
+            var repairer = node.Host.System.ActorSelection($"/user/{Repairer.Name}");
+            await Eventually.Holds(
+                async () => (await repairer.Ask<RepairOutcome>(new Repairer.Now(), Eventually.Patience)).Fault is null,
+                "the node vouches for its entries again");
         }
 
         await using var restarted = await Start("a");
