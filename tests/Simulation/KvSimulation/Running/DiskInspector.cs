@@ -67,7 +67,8 @@ internal sealed class DiskInspector
 
     private TimeSpan NextPause() => _moments.Between(TimeSpan.Zero, LongestPause);
 
-    private void Poll(Machine machine) => _snapshots.Add(SnapshotWith(machine, DurableEntries.Of(machine.Hardware.Disk)));
+    private void Poll(Machine machine) =>
+        _snapshots.Add(SnapshotWith(machine, DurableEntries.Of(machine.Hardware.Disk)));
 
     private ReplicaSnapshot SnapshotWith(Machine machine, IEnumerable<Entry> entries) =>
         new(machine.Number, _world.Ticks, entries.ToDictionary(entry => KeyNames.Of(entry.Key), HeldEntry.Of));

@@ -18,9 +18,12 @@ internal static class DurableEntries
         var journal = withUnsynced ? SimulatedStore.FileOf(disk).State : SimulatedStore.FileOf(disk).Durable;
         var state = SimulatedState.FileOf(disk).Durable.Content;
         var newest = new Dictionary<Key, Entry>(state.Rows);
-        foreach (var entry in SimulatedTable.FileOf(disk).Durable.Rows.Values.Concat(
-            journal.PersistenceIds.Where(id => !IsOvertaken(journal, id, state.Mark))
-                .SelectMany(id => EventsOf(journal, id))))
+        var table = SimulatedTable.FileOf(disk).Durable;
+        // A power failure may undo the trim of the migrated journals, which no start reads again.
+        var journals = table.Marks.Values.Any(mark => mark.SequenceNr == FlushMark.TakenOver)
+            ? journal.PersistenceIds.Where(id => id.StartsWith(JournalName.Prefix, StringComparison.Ordinal))
+            : journal.PersistenceIds.Where(id => !IsOvertaken(journal, id, state.Mark));
+        foreach (var entry in table.Rows.Values.Concat(journals.SelectMany(id => EventsOf(journal, id))))
         {
             var winner = Entry.Merge(entry, newest.GetValueOrDefault(entry.Key))!;
             if (winner.IsPurge)
