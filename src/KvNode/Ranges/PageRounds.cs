@@ -185,7 +185,7 @@ internal sealed class PageRounds
     private void LeaveBehind(int source, TimeSpan now)
     {
         if (!_wait.IsRecalled(source))
-            _plan.Own.Slow.GivenUp(MemberOf(source).Ordinal, _wait.Overdue(source, now), hasTimedOut: false, now);
+            _plan.Own.Slow.GivenUp(MemberOf(source).Ordinal, _wait.Overdue(source, now), now);
         _wait.LeaveBehind(source);
         _merge.LeaveOut(source);
     }
@@ -195,7 +195,7 @@ internal sealed class PageRounds
         // The wait for admission may have left the round so little time that missing it says nothing of the node.
         var overdue = _wait.Overdue(source, Now);
         if (overdue > _plan.Own.Settings.PageTimeout / 2)
-            _plan.Own.Slow.GivenUp(MemberOf(source).Ordinal, overdue, hasTimedOut: true, Now);
+            _plan.Own.Slow.TimedOut(MemberOf(source).Ordinal, overdue, _plan.Sources.Length, Now);
         Fail(source, Deadline.Explain(_plan.Request.Timeout));
     }
 

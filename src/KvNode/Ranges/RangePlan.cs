@@ -42,18 +42,26 @@ internal sealed class RangePlan(
         ? new[] { replication.Settings.SlowAfter / GraceDivisor, replication.Settings.Reads.HedgeAfterMax }.Max()
         : null;
 
+    /// <summary>
+    /// The allowance in which an unresponsive node can show that it has recovered. Every coordinator checks that for
+    /// itself, so they share one <c>slow-after</c>.
+    /// </summary>
+    private TimeSpan RecheckAllowance => replication.Settings.SlowAfter / Sources.Length;
+
     /// <summary>Whether the range begins without this source, provided that the others are enough.</summary>
-    public bool Skips(int source, TimeSpan now) => request.WaitsForAll
-        ? own.Slow.IsUnresponsive(Sources[source].Member.Ordinal, now)
-        : own.Slow.IsSick(Sources[source].Member.Ordinal, now);
+    public bool Skips(int source, TimeSpan now) =>
+        own.Slow.IsSick(OrdinalOf(source), now)
+        && (!request.WaitsForAll || own.Slow.IsUnresponsive(OrdinalOf(source), now));
 
     /// <summary>How long the source's page may be overdue before the range goes on without it.</summary>
     public TimeSpan AllowanceOf(int source, int round, TimeSpan now)
     {
         // After its first round, a stream has sent the header that names the nodes that are left out.
-        if (request.WaitsForAll || (request.Listing is null && round > 1))
+        if (request.Listing is null && round > 1)
             return request.Timeout;
-        var left = replication.Settings.SlowAfter - own.Slow.DelayOf(Sources[source].Member.Ordinal, now);
+        if (request.WaitsForAll)
+            return own.Slow.IsUnresponsive(OrdinalOf(source), now) ? RecheckAllowance : request.Timeout;
+        var left = replication.Settings.SlowAfter - own.Slow.DelayOf(OrdinalOf(source), now);
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }
 
@@ -79,4 +87,6 @@ internal sealed class RangePlan(
     public RangePlan Renewed() => new(request, replyTo, replication, own, replication.Ring);
 
     public ActorBase Produce() => new RangeCoordinator(this);
+
+    private int OrdinalOf(int source) => Sources[source].Member.Ordinal;
 }

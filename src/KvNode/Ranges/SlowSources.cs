@@ -7,6 +7,9 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class SlowSources
 {
+    /// <summary>Timeouts at one member take about a tenth of a long listing's time, at most.</summary>
+    private const int TimeoutSpacing = 10;
+
     /// <summary>A member that has recovered is left out for at most this long.</summary>
     private static readonly TimeSpan LongestSkip = TimeSpan.FromSeconds(10);
 
@@ -15,6 +18,7 @@ internal sealed class SlowSources
 
     private readonly Lock _lock = new();
     private readonly Dictionary<int, Delays> _delays = [];
+    private readonly Dictionary<int, TimeSpan> _unresponsiveUntil = [];
 
     /// <summary>The total time by which the member's pages have been overdue.</summary>
     public TimeSpan DelayOf(int member, TimeSpan now) => Find(member, now)?.Total ?? TimeSpan.Zero;
@@ -22,32 +26,48 @@ internal sealed class SlowSources
     /// <summary>Whether a range has lately given the member up.</summary>
     public bool IsSick(int member, TimeSpan now) => now < Find(member, now)?.SickUntil;
 
-    /// <summary>Whether the member has lately sent no page within a whole timeout.</summary>
-    public bool IsUnresponsive(int member, TimeSpan now) => now < Find(member, now)?.UnresponsiveUntil;
+    /// <summary>Whether the member has lately <see cref="TimedOut"/>, and has sent no page since.</summary>
+    public bool IsUnresponsive(int member, TimeSpan now)
+    {
+        lock (_lock)
+            return _unresponsiveUntil.TryGetValue(member, out var until) && now < until;
+    }
 
     /// <param name="overdue">Zero if the page was in time.</param>
     public void Answered(int member, TimeSpan overdue, TimeSpan now)
     {
         lock (_lock)
         {
+            _unresponsiveUntil.Remove(member);
             if (overdue > TimeSpan.Zero)
-                _delays[member] = With(member, overdue, now) with { UnresponsiveUntil = null };
+                _delays[member] = With(member, overdue, now);
             else
                 _delays.Remove(member);
         }
     }
 
     /// <summary>The member is then skipped for as long as its fault has lasted, so a short one is soon over.</summary>
-    /// <param name="hasTimedOut">See <see cref="IsUnresponsive"/>.</param>
-    public void GivenUp(int member, TimeSpan overdue, bool hasTimedOut, TimeSpan now)
+    public void GivenUp(int member, TimeSpan overdue, TimeSpan now)
     {
         lock (_lock)
         {
             var delays = With(member, overdue, now);
             var lasted = now - delays.Began;
-            var until = now + (lasted < LongestSkip ? lasted : LongestSkip);
-            _delays[member] =
-                delays with { SickUntil = until, UnresponsiveUntil = hasTimedOut ? until : delays.UnresponsiveUntil };
+            _delays[member] = delays with { SickUntil = now + (lasted < LongestSkip ? lasted : LongestSkip) };
+        }
+    }
+
+    /// <summary>
+    /// The member has sent no page within a whole timeout. A listing that takes the nodes in turn waits as long at each
+    /// of the others before it returns to this one, so a larger ring remembers the timeout for longer.
+    /// </summary>
+    /// <param name="nodes">The size of the ring.</param>
+    public void TimedOut(int member, TimeSpan overdue, int nodes, TimeSpan now)
+    {
+        lock (_lock)
+        {
+            GivenUp(member, overdue, now);
+            _unresponsiveUntil[member] = now + overdue * nodes * TimeoutSpacing;
         }
     }
 
@@ -70,7 +90,5 @@ internal sealed class SlowSources
         }
     }
 
-    private sealed record Delays(
-        TimeSpan Began, TimeSpan CountedUntil, TimeSpan Total,
-        TimeSpan? SickUntil = null, TimeSpan? UnresponsiveUntil = null);
+    private sealed record Delays(TimeSpan Began, TimeSpan CountedUntil, TimeSpan Total, TimeSpan? SickUntil = null);
 }

@@ -28,8 +28,8 @@ public sealed class SlowSourcesTests
     [InlineData(11_000, 21_000)]
     public void A_member_is_skipped_for_as_long_as_its_fault_has_lasted_and_at_most_ten_seconds(int again, int until)
     {
-        _slow.GivenUp(Member, At(1000), hasTimedOut: false, At(1000));
-        _slow.GivenUp(Member, At(0), hasTimedOut: false, At(again));
+        _slow.GivenUp(Member, At(1000), At(1000));
+        _slow.GivenUp(Member, At(0), At(again));
 
         Assert.Equal((true, false), (_slow.IsSick(Member, At(until - 1)), _slow.IsSick(Member, At(until))));
         Assert.False(_slow.IsUnresponsive(Member, At(again)));
@@ -38,7 +38,7 @@ public sealed class SlowSourcesTests
     [Fact]
     public void A_member_that_has_timed_out_is_unresponsive_until_any_answer()
     {
-        _slow.GivenUp(Member, At(5000), hasTimedOut: true, At(5000));
+        _slow.TimedOut(Member, At(5000), nodes: 3, At(5000));
         Assert.True(_slow.IsUnresponsive(Member, At(6000)));
 
         _slow.Answered(Member, At(300), At(6000));
