@@ -47,8 +47,14 @@ async function* pages<Page>(
   options: SendOptions,
 ): AsyncGenerator<Page> {
   let { query } = request;
+  let preferredNode: string | undefined;
+  const read: Request<unknown>['read'] = (response, node) => {
+    // A node that has left a slow one out remembers that, whereas each other node would first wait for the slow one.
+    preferredNode = response.headers.has('kv-left-out') ? node : undefined;
+    return response.json();
+  };
   for (;;) {
-    const answer = await ring.send({ ...request, path: '/v0/keys', query, read: (body) => body.json() }, options);
+    const answer = await ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
     yield answer as Page;
     const { next } = answer as { next?: string };
     if (next === undefined) return;

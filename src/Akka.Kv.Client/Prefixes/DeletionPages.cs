@@ -13,7 +13,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     private readonly TimeSpan _perAttempt = TimeSpan.FromTicks(Math.Min(
         2 * ring.Timeouts.Attempt.Ticks, ring.Timeouts.Call.Ticks));
 
-    private readonly HashSet<string> _leftOut = [];
+    private readonly LeftOutNodes _leftOut = new(ring);
 
     public async Task RunAsync()
     {
@@ -43,6 +43,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     private async Task<WireDeletion?> DeleteAsync(string? after)
     {
         var call = new Call(ring, ring.NewDeadline() with { PerAttempt = _perAttempt }, key: null, cancellationToken);
+        call.Prefer(_leftOut.PreferredNode);
         Failure? last = null;
         while (true)
         {
@@ -85,7 +86,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     private WireDeletion Read(Answer answer)
     {
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
-        ring.ReportLeftOut(answer, _leftOut, LogLevel.Warning);
+        _leftOut.Note(answer, LogLevel.Warning);
         return JsonSerializer.Deserialize(answer.Body, Wire.Default.WireDeletion)
             ?? throw new InvalidDataException("The page is null");
     }

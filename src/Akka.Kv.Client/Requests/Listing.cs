@@ -13,7 +13,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
     /// <summary>Lasts longer than the 5 s for which a node waits for another's page by default.</summary>
     private const long LongAttemptTicks = 7 * TimeSpan.TicksPerSecond;
 
-    private readonly HashSet<string> _leftOut = [];
+    private readonly LeftOutNodes _leftOut = new(ring);
     private ListingForm<T> _form = form;
 
     /// <summary>The most that a node allows by default. One with a lower limit gets its own page size.</summary>
@@ -78,10 +78,10 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
             + $"&{_form.Query}{_limit}{(view is null ? "" : $"&view={view}")}"
             + (WaitsForAll ? "&waitForAll=1" : "");
+        var request = new Request(HttpMethod.Get, target) { PreferredNode = _leftOut.PreferredNode };
         try
         {
-            var (entries, next) = await ring
-                .SendAsync(new(HttpMethod.Get, target), PageIn, NewDeadline(), cancellationToken)
+            var (entries, next) = await ring.SendAsync(request, PageIn, NewDeadline(), cancellationToken)
                 .ConfigureAwait(false);
             if (entries is not null)
                 return (entries, next);
@@ -95,13 +95,9 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         return await PageAsync(after, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>A longer attempt still leaves half of the call's time for another node.</summary>
-    private Deadline NewDeadline()
-    {
-        var deadline = ring.NewDeadline();
-        var longer = TimeSpan.FromTicks(Math.Min(LongAttemptTicks, ring.Timeouts.Call.Ticks / 2));
-        return WaitsForAll && longer > deadline.PerAttempt ? deadline with { PerAttempt = longer } : deadline;
-    }
+    /// <summary>With a shorter attempt, one hung disk would make every node seem to hang.</summary>
+    private Deadline NewDeadline() =>
+        ring.NewDeadline() with { MinAttempt = TimeSpan.FromTicks(WaitsForAll ? LongAttemptTicks : 0) };
 
     private (T[]? Entries, string? Next) PageIn(Answer answer)
     {
@@ -111,7 +107,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         var page = JsonSerializer.Deserialize(answer.Body, Wire.Default.WirePage)
             ?? throw new InvalidDataException("The page is null");
         // While a node is down, an application that lists often would flood its log with warnings.
-        ring.ReportLeftOut(answer, _leftOut, WaitsForAll ? LogLevel.Warning : LogLevel.Debug);
+        _leftOut.Note(answer, WaitsForAll ? LogLevel.Warning : LogLevel.Debug);
         return (_form.Read(page), page.Next);
     }
 }

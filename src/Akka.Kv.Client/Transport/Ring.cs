@@ -92,6 +92,7 @@ internal sealed class Ring : IDisposable
         {
             IsLongPoll = request.Wait > TimeSpan.Zero,
         };
+        call.Prefer(request.PreferredNode);
         Failure? last = null, open = null;
         while (await AttemptAsync().ConfigureAwait(false) is var (node, ((status, value), failure)))
         {
@@ -133,16 +134,10 @@ internal sealed class Ring : IDisposable
         }
     }
 
-    /// <param name="reported">The nodes that the call's earlier pages have left out. It gets the new ones.</param>
-    public void ReportLeftOut(Answer page, HashSet<string> reported, LogLevel level)
+    public void ReportLeftOut(string node, LogLevel level)
     {
-        foreach (var node in LeftOutHeader.NodesIn(page))
-        {
-            if (!reported.Add(node))
-                continue;
-            Log.NodeLeftOut(level, node);
-            NodeLeftOut?.Invoke(node);
-        }
+        Log.NodeLeftOut(level, node);
+        NodeLeftOut?.Invoke(node);
     }
 
     public void ThrowIfClosed()
@@ -181,6 +176,9 @@ internal sealed record Timeouts(TimeSpan Call, TimeSpan Attempt, TimeSpan WatchI
 /// <param name="PerAttempt">The time that one node has.</param>
 internal readonly record struct Deadline(TimeSpan At, TimeSpan PerAttempt)
 {
+    /// <summary>The least time that a node has. What this adds to an attempt does not count against the call.</summary>
+    public TimeSpan MinAttempt { get; init; }
+
     /// <summary>The call neither queues behind ordinary ones nor slows down, and no wait extends its time.</summary>
     public bool IsUrgent { get; init; }
 

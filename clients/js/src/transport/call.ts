@@ -13,6 +13,8 @@ export interface SendOptions {
   /** By `performance.now()`, as are all moments in this package. */
   deadline?: number;
   attemptTimeout?: number;
+  /** The URL of the node to ask first, unless that node is avoided. */
+  preferredNode?: string;
   /** Neither waits for a place among the node's requests, nor takes one. */
   skipsQueue?: boolean;
   /** Shortens the pauses that nodes ask for, since a lock must not run out during one. */

@@ -47,7 +47,8 @@ export class Ring {
   begin(options: SendOptions, contendedKey?: string): Call {
     for (const node of this.#nodes) void node.probeIfDue(() => this.#probe(node));
     const turn = contendedKey ? createHash('sha256').update(contendedKey).digest().readUInt32BE() : this.#turn++;
-    const first = turn % this.#nodes.length;
+    const preferred = this.#nodes.findIndex((node) => node.url === options.preferredNode);
+    const first = preferred >= 0 ? preferred : turn % this.#nodes.length;
     const order = [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];
     return new Call(this.#http, this.settings, order, this.closed, options);
   }

@@ -8,16 +8,20 @@ internal sealed class Attempts(Node[] nodes, int first)
     private static readonly TimeSpan MaxSharedPause = TimeSpan.FromSeconds(1);
 
     private readonly Tried[] _tried = new Tried[nodes.Length];
+    private int _first = first;
     private int _refusals;
+
+    /// <summary>Lets this node win a tie.</summary>
+    public void Prefer(Node node) => _first = Array.IndexOf(nodes, node);
 
     /// <summary>Of the nodes due soonest: the healthiest, and then the one that this call has tried least.</summary>
     /// <returns>A wait of <see cref="TimeSpan.MaxValue"/> if no node is left.</returns>
     public (Node Node, TimeSpan Wait) Next(TimeSpan now)
     {
-        var best = first;
+        var best = _first;
         for (var step = 1; step < nodes.Length; step++)
         {
-            var other = (first + step) % nodes.Length;
+            var other = (_first + step) % nodes.Length;
             if (Rank(other, now).CompareTo(Rank(best, now)) < 0)
                 best = other;
         }

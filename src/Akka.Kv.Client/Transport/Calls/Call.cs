@@ -26,6 +26,14 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>It would keep a place for seconds, so it takes none.</summary>
     public bool IsLongPoll { get; init; }
 
+    /// <summary>Asks this node first, unless another is healthier.</summary>
+    /// <param name="node">Null changes nothing.</param>
+    public void Prefer(Node? node)
+    {
+        if (node is not null)
+            _attempts.Prefer(node);
+    }
+
     /// <summary>For a call of which a part was served.</summary>
     public void RenewDeadline()
     {
@@ -188,12 +196,15 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         Count++;
         Tracing.Attempting(Activity.Current, node);
         var sentAt = ring.Clock.Now;
-        var time = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
+        var share = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
+        var time = share > deadline.MinAttempt ? share : deadline.MinAttempt;
         try
         {
             var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
                 .ConfigureAwait(false);
             _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
+            if (_lastAttemptTook > share)
+                _endsAt += Min(_lastAttemptTook, time) - share;
             Report(node, request, attempt.Failure, sentAt);
             return attempt;
         }

@@ -25,6 +25,9 @@ internal sealed record Request(HttpMethod Method, string Target)
     /// <summary>See <see cref="NodePool.Begin"/>.</summary>
     public RoutingKey? Key { get; init; }
 
+    /// <summary>See <see cref="Call.Prefer"/>.</summary>
+    public Node? PreferredNode { get; init; }
+
     public string? LastEventId { get; init; }
 
     /// <summary>When a batch expires, in Unix milliseconds.</summary>

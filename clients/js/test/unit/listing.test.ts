@@ -1,0 +1,18 @@
+import { expect, test } from 'vitest';
+import { Kv } from '../../src/index.js';
+import { answer, fakeNode, type Reply } from '../support/fake-node.js';
+
+test.each([
+  [{}, [2, 2]],
+  [{ 'kv-left-out': 'c:1' }, [0, 4]],
+])('pages stay with a node only if it leaves another out: %o', async (headers, counts) => {
+  let pages = 0;
+  const page: Reply = (response, request) => {
+    const body = JSON.stringify({ deleted: 1, next: ++pages < 4 ? 'p' : undefined });
+    answer(200, body, headers)(response, request);
+  };
+  const nodes = [await fakeNode(page), await fakeNode(page)];
+  using kv = new Kv({ urls: nodes.map((node) => node.url) });
+  expect(await kv.deletePrefix('p')).toBe(4);
+  expect(nodes.map((node) => node.requests.length).toSorted((a, b) => a - b)).toEqual(counts);
+});
