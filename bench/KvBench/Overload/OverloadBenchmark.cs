@@ -96,9 +96,10 @@ internal sealed class OverloadBenchmark(IReadOnlyList<Ring> rings, ComparisonOpt
         await Open(flooders.TakeLast(mostInFlight).Concat(neighbours));
 
         var end = Task.Delay(Margin + options.Turn + Margin);
+        var lag = ReadLag.Longest(Task.Delay(Margin), end);
         var timelines = await Task.WhenAll(flood.Run(factor * capacity, end), neighbour.Run(NeighbourRate, end));
         await Task.WhenAll(flood.Finish(), neighbour.Finish());
         var measured = Array.ConvertAll(timelines, timeline => timeline.Between(Margin, Margin + options.Turn));
-        return new OverloadRun(ring.Name, load.Title, capacity, factor, measured[0], measured[1]);
+        return new OverloadRun(ring.Name, load.Title, capacity, factor, measured[0], measured[1], await lag);
     }
 }

@@ -19,7 +19,6 @@ internal sealed class OverloadChart(IReadOnlyList<OverloadRun> runs)
     private static readonly Figure[] Figures =
     [
         new("successes a second", run => run.Successes, Height: 160),
-        new("really sent, times capacity", run => run.Sent / run.Capacity, LeastTop: 10),
         new("unknown outcomes, %", run => 100 * run.UnknownShare, LeastTop: 100),
         new("neighbour's successes, %", run => 100 * run.NeighbourShare, LeastTop: 100),
         new("neighbour's p99, ms", run => run.NeighbourP99),
@@ -62,7 +61,7 @@ internal sealed class OverloadChart(IReadOnlyList<OverloadRun> runs)
     private IEnumerable<XElement> Panel(IGrouping<string, OverloadRun> load, Figure figure, Point corner, int width)
     {
         var (left, top) = corner;
-        var most = RoundUp(load.Select(figure.Of).Where(double.IsFinite).Append(figure.LeastTop).Max());
+        var most = RoundUp(load.Select(ValueOf).Where(double.IsFinite).Append(figure.LeastTop).Max());
         double[] ticks = [0, most / 2, most];
         return
         [
@@ -78,8 +77,10 @@ internal sealed class OverloadChart(IReadOnlyList<OverloadRun> runs)
 
         int Y(double value) => top + (int)Math.Round(figure.Height * (1 - value / most));
 
+        double ValueOf(OverloadRun run) => run.GeneratorKeptUp ? figure.Of(run) : double.NaN;
+
         Point? PointOf(OverloadRun run) =>
-            figure.Of(run) is var value && double.IsFinite(value) ? new Point(X(run.Factor), Y(value)) : null;
+            ValueOf(run) is var value && double.IsFinite(value) ? new Point(X(run.Factor), Y(value)) : null;
     }
 
     /// <param name="LeastTop">The axis reaches at least so far.</param>

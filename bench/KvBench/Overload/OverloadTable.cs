@@ -1,6 +1,6 @@
 namespace KvBench.Overload;
 
-/// <summary>The turns in Markdown, and why their requests failed.</summary>
+/// <summary>The turns in Markdown, why their requests failed, and which turns are left out.</summary>
 internal static class OverloadTable
 {
     private const int MostReasons = 4;
@@ -8,12 +8,13 @@ internal static class OverloadTable
     public static string ToMarkdown(IReadOnlyList<OverloadRun> runs)
     {
         var table = Markdown.Table(
-            "load", "store", "times capacity", "offered/s", "sent/s", "successes/s", "unknown", "neighbour: successes",
+            "load", "store", "times capacity", "sent/s", "successes/s", "unknown", "neighbour: successes",
             "neighbour: p99, ms");
-        foreach (var run in runs.GroupBy(run => (run.Load, run.Ring)).SelectMany(series => series))
+        var measured = runs.Where(run => run.GeneratorKeptUp).ToList();
+        foreach (var run in measured.GroupBy(run => (run.Load, run.Ring)).SelectMany(series => series))
         {
             table.AddRow(
-                run.Load, run.Ring, $"{run.Factor}", $"{run.Offered:N0}", $"{run.Sent:N0}", $"{run.Successes:N0}",
+                run.Load, run.Ring, $"{run.Factor}", $"{run.Sent:N0}", $"{run.Successes:N0}",
                 Cell(run.UnknownShare, "0.0 %"), Cell(run.NeighbourShare, "0.0 %"), Cell(run.NeighbourP99, "N0"));
         }
 
@@ -23,9 +24,16 @@ internal static class OverloadTable
             A sent request is unknown unless it succeeds or is refused within {PacedLoad.Timeout.TotalSeconds} s.
             The neighbour sends {OverloadBenchmark.NeighbourRate} small PUTs a second; its p99 is of its successes.
 
-            {string.Concat(runs.Select(FailuresOf))}
+            {string.Concat(runs.Select(GeneratorOf))}
+            {string.Concat(measured.Select(FailuresOf))}
             """;
     }
+
+    private static string NameOf(OverloadRun run) => $"{run.Load}, {run.Ring}, {run.Factor} times capacity";
+
+    private static string GeneratorOf(OverloadRun run) =>
+        $"- {NameOf(run)}: {(run.GeneratorKeptUp ? "" : "left out, since ")}the generator sent {run.Sent:N0} of "
+        + $"{run.Offered:N0} a second, and lagged by up to {run.Lag.TotalMilliseconds:N0} ms\n";
 
     private static string Cell(double value, string format) => double.IsNaN(value) ? "-" : value.ToString(format);
 
@@ -35,7 +43,7 @@ internal static class OverloadTable
 
         string Of(string client, Timeline timeline) => timeline.Failed == 0
             ? ""
-            : $"- {run.Load}, {run.Ring}, {run.Factor} times capacity: the {client}'s most frequent failures\n"
+            : $"- {NameOf(run)}: the {client}'s most frequent failures\n"
                 + string.Concat(timeline.Failures.OrderByDescending(failure => failure.Value).Take(MostReasons)
                     .Select(failure => $"  - {failure.Value:N0}: {failure.Key.Trim()}\n"));
     }
