@@ -27,7 +27,8 @@ public sealed class DatabaseSpecs : IAsyncLifetime
         $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
     ];
 
-    private string Restore => ForEachTable(
+    /// <summary>It locks rows in another order than the node, which is to lose if they deadlock.</summary>
+    private string Restore => "SET deadlock_timeout = '10min'; " + ForEachTable(
         $"DELETE FROM {_schema}.%1$I; INSERT INTO {_schema}.%1$I OVERRIDING SYSTEM VALUE TABLE {_schema}_dump.%1$I");
 
     public async Task InitializeAsync()
