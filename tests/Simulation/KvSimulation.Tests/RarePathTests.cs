@@ -65,6 +65,22 @@ public sealed class RarePathTests
             Faults = FaultAtForward.Kinds.Aggregate((all, kind) => all | kind),
         });
 
+    [SimulatedFact, Needs(Need.Time)]
+    public void Crashes_lost_disks_and_slow_scans_meet_the_stages_of_moves() => Reach(
+        [
+            "move: crash before saving the ring", "move: crash after saving the ring",
+            "move: crash before saving the watermarks", "move: crash after saving the watermarks",
+            "move: empty after a missed switch", "move: range across a switch",
+            "move: range across the end of a catch-up", "move: listing across the end of a catch-up",
+            "move: whole copies checked",
+        ],
+        seed => MemberProfile.Of(seed) with
+        {
+            Ambushes = true,
+            Faults = FaultKinds.Move | FaultKinds.Loss | FaultKinds.Crash | FaultKinds.Power,
+            FaultInterval = TimeSpan.FromSeconds(30),
+        });
+
     [Fact]
     public void Windows_change_nothing_else_and_go_only_to_single_plain_writes()
     {

@@ -46,5 +46,33 @@ internal static class MoveMutants
                 + "--set kv.repair.look-interval=20ms --set kv.repair.move-rate=32MiB",
             Limit = 100,
         },
+        new(
+            "refilled-by-a-stale-ring",
+            "An emptied node takes one member's word for the partitions that it does not own",
+            new Edit(
+                "src/KvNode/Repair/Moves/RefillRules.cs",
+                "RulesOutSwitch(roots, partition, participants)",
+                "(RulesOutSwitch(roots, partition, participants) || IsConfirmed(roots, self))"))
+        {
+            ChangesMembers = true,
+            // A ring of five shrinks first. The emptied node must be a member: a joiner's clock has no vote, so the
+            // restarted node would not serve it.
+            Options = "--nodes 5 --copies 3 --faults move,loss,crash --fault-interval 30 --ambushes true --async false",
+            Limit = 100,
+        },
+        new(
+            "scan-outlasts-the-catch-up",
+            "A scan merges pages from before the new owners' catch-up with pages from after the former ones' cleanup",
+            new Edit(
+                "src/KvNode/Ring/HashRing.cs",
+                "earlier.Former is not null && Former is null",
+                "earlier.Former is { Members.Length: 0 } && Former is null"))
+        {
+            ChangesMembers = true,
+            Options = Growing + " --copies 2 --ambushes true --hours 0.0015 --spares 5 "
+                + "--set kv.repair.look-interval=300ms --set kv.repair.move-rate=32MiB",
+            Says = "range",
+            Limit = 100,
+        },
     ];
 }

@@ -16,6 +16,7 @@ internal sealed class Client
     private readonly KnownTags _tags;
     private readonly Queue<PlannedRequest> _due = new();
     private bool _busy;
+    private int _stallingRanges;
 
     public Client(SimulationWorld world, IService service, History history, KnownTags tags)
     {
@@ -26,7 +27,7 @@ internal sealed class Client
     }
 
     /// <summary>True when nothing is under way and nothing waits.</summary>
-    public bool IsIdle => !_busy && _due.Count == 0;
+    public bool IsIdle => !_busy && _due.Count == 0 && _stallingRanges == 0;
 
     /// <summary>Whether it drops what falls due while it is busy. On slow hardware it would never catch up.</summary>
     public bool Skips { get; init; }
@@ -44,6 +45,13 @@ internal sealed class Client
     /// <summary>Lets it do this as soon as those before are done.</summary>
     public void Take(PlannedRequest request)
     {
+        if (request is PlannedRange { Stall.Ticks: > 0 } range)
+        {
+            _stallingRanges++;
+            _service.Read(range, FinishStalling);
+            return;
+        }
+
         if (Skips && _busy)
             return;
         _due.Enqueue(request);
@@ -89,6 +97,13 @@ internal sealed class Client
         if (range is not null)
             _history.Add(range);
         Next();
+    }
+
+    private void FinishStalling(RangeRead? range)
+    {
+        if (range is not null)
+            _history.Add(range);
+        _stallingRanges--;
     }
 
     /// <summary>When all have ended, those that failed are tried again together.</summary>

@@ -82,7 +82,7 @@ internal static class CommandLine
         new("--async") { Description = "whether the nodes have async durability [default: drawn]" };
 
     private static readonly Option<bool?> Ambushes =
-        new("--ambushes") { Description = "whether faults wait for forwards, writes and flushes [default: drawn]" };
+        new("--ambushes") { Description = "whether faults wait for brief moments, such as a save [default: drawn]" };
 
     private static readonly Option<bool?> Transactions =
         new("--transactions") { Description = "whether clients run transactions and save snapshots [default: drawn]" };

@@ -14,6 +14,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly ActorFailures _actors = new(world, cluster);
     private readonly ZoneOutages _outages = new(world, cluster);
     private readonly Ambushes _ambushes = new(world, cluster);
+    private readonly SaveAmbushes _saves = new(world, cluster);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedFault> faults)
@@ -42,6 +43,12 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
         if (planned.Fault is ZoneOutage outage)
         {
             _outages.Begin(outage, fault => Begin(planned with { Fault = fault }));
+            return;
+        }
+
+        if (planned.Fault is SaveAmbush atSave)
+        {
+            _saves.Begin(atSave, planned.For, (fault, length) => Begin(planned with { Fault = fault, For = length }));
             return;
         }
 

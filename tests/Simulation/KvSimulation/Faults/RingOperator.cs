@@ -1,5 +1,6 @@
 using KvHistory;
 using KvNode.Membership;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 using KvSimulation.Routines;
 using RingChange = KvNode.Membership.RingChange;
@@ -22,6 +23,9 @@ internal sealed class RingOperator
     private readonly DataLosses _losses;
     private readonly int _fewest;
 
+    /// <summary>Null with <c>async</c> durability, where an acknowledged write need not be on a disk yet.</summary>
+    private readonly WholeCopies? _copies;
+
     /// <summary>The addresses that the operator has ever declared dead.</summary>
     private readonly HashSet<string> _removed = [];
 
@@ -35,6 +39,7 @@ internal sealed class RingOperator
         _rings = cluster.Rings;
         _losses = new DataLosses(cluster);
         (_fewest, _size) = (options.Members!.Fewest, options.Nodes);
+        _copies = options.HasAsyncDurability ? null : new WholeCopies(world, cluster, options.Members, history);
         Fleet = new Fleet(world, cluster, history);
         Playbook = new Playbook(world, cluster, Fleet, _losses, options.Members, options.Zones);
     }
@@ -53,6 +58,10 @@ internal sealed class RingOperator
     /// <summary>Looks after the ring from now on.</summary>
     public void Poll()
     {
+        if (Playbook.MayHideWrites)
+            _copies?.Forget();
+        else
+            Fleet.Objections.UnionWith(_copies?.Objections() ?? []);
         if (++_looks % LooksPerBackup == 0)
             _losses.BackUpAll();
         else if (_looks % LooksPerBackup == 1)
@@ -71,7 +80,7 @@ internal sealed class RingOperator
     {
         if ((FaultKinds.Routines | FaultKinds.Zones).HasFlag(change.Kind))
             Playbook.Runner.Add(change, length);
-        else if (Playbook.Allows(change) && Fleet.Pick(CandidatesFor(change.Step), change.Whom) is { } machine)
+        else if (Playbook.Allows(change) && Fleet.Pick(CandidatesFor(change), change.Whom) is { } machine)
             Begin(change, machine, length);
     }
 
@@ -79,6 +88,8 @@ internal sealed class RingOperator
     {
         Fleet.Note($"{change.Name} n{machine.Number}");
         _cluster.Reached.Add($"step: {change.Name}");
+        if (change.Target is not null)
+            _cluster.Reached.Add($"move: {change.Name} after a missed switch");
         if (change.Kind == FaultKinds.Loss)
             Destroy(machine, change, downFor);
         if (change.Step == MemberStep.Join)
@@ -86,6 +97,9 @@ internal sealed class RingOperator
         else if (CommandOf(change, machine) is { } command)
             Fleet.Send(command, change.Through);
     }
+
+    private IEnumerable<Machine> CandidatesFor(MemberChange change) =>
+        CandidatesFor(change.Step).Where(machine => change.Target is null || change.Target == machine.Number);
 
     private IEnumerable<Machine> CandidatesFor(MemberStep step) => step switch
     {

@@ -8,6 +8,9 @@ internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fa
     /// <summary>A multiple of every number of nodes to pick from.</summary>
     public const int Picks = 420;
 
+    /// <summary>The machine that a <see cref="LossAtSwitch"/> aims at; null = any that fits.</summary>
+    public int? Target { get; init; }
+
     public string Name => Step.ToString().ToLowerInvariant();
 
     public override string ToString() => $"{Name} if possible";

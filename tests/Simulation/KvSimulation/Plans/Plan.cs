@@ -47,20 +47,30 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
                 ? new FaultPlanner(
                     options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
                     .Select(atTransactions.Aim)
-                : OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim),
+                : MoveAmbushPlanner.Thin(
+                    options, OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim)),
             .. options.HasAmbushes ? new AmbushPlanner(options).Plan() : [],
             .. options.HasDuels ? new DuelPlanner(options).Elements() : [],
             .. options.HasLastingFaults ? new LastingPlanner(options).Plan() : [],
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
-            .. new MemberPlanner(options).Plan(),
-            .. new RoutinePlanner(options).Plan(),
-            .. new ZonePlanner(options).Plan(),
+            .. MemberChanges(options),
         ];
         if (options.HasBatches)
             elements = new BatchPlanner(options).Extend(elements);
         if (options.HasWindows)
             elements = new WindowPlanner(options).Extend(elements);
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
+    }
+
+    private static IEnumerable<PlanElement> MemberChanges(RunOptions options)
+    {
+        PlannedFault[] changes =
+        [
+            .. new MemberPlanner(options).Plan(),
+            .. new RoutinePlanner(options).Plan(),
+            .. new ZonePlanner(options).Plan(),
+        ];
+        return [.. changes, .. options.HasMoveAmbushes ? new MoveAmbushPlanner(options).Elements(changes) : []];
     }
 
     private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, Func<PlannedFault, PlannedFault> aim)

@@ -21,6 +21,9 @@ internal sealed record PlannedRange(
     /// <summary>How long the store may take for a chunk.</summary>
     public required TimeSpan Timeout { get; init; }
 
+    /// <summary>The longest that the reader waits for a move to end. Its client does other work meanwhile.</summary>
+    public TimeSpan Stall { get; init; }
+
     /// <summary>It is a listing, in pages of at most so many entries; null = one range.</summary>
     public int? PageSize { get; init; }
 

@@ -65,6 +65,9 @@ internal sealed record RunOptions
     /// <summary>Whether the <see cref="AmbushPlanner"/> adds its faults, which may overlap with others.</summary>
     public bool HasAmbushes => Ambushes && !IsCalm;
 
+    /// <summary>Whether the <see cref="MoveAmbushPlanner"/> adds its faults and scans.</summary>
+    public bool HasMoveAmbushes => HasAmbushes && Members is not null;
+
     /// <summary>Whether the <see cref="DuelPlanner"/> adds its writes and faults.</summary>
     public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes;
 
@@ -143,6 +146,7 @@ internal sealed record RunOptions
         .. Settings,
         .. DrawnSettings.Of(Seed),
         .. DrawnLimits.Of(this),
+        .. MoveAmbushPlanner.SettingsOf(this),
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),

@@ -173,6 +173,7 @@ internal sealed class Cluster : IService
         }))
         {
             Ended = (outcome, refusal) => Progress.Observe(range, machine, start, outcome, refusal),
+            Hold = new StalledScan(_world, this, range).Hold,
         };
         Reached.Add("listing of folders", range.Delimiter is null ? 0 : 1);
         var request = RangeCalls.RequestOf(range, _options.Copies);
@@ -194,6 +195,7 @@ internal sealed class Cluster : IService
             machine.Hardware.Attach(new SimulatedDatabase(machine, Reached));
         if (_options.HasAsyncDurability)
             Tails.Follow(machine);
+        machine.Hardware.Attach(Cues);
     }
 
     private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)

@@ -45,6 +45,9 @@ internal sealed class OpenRange
     /// <summary>Between two pages of a listing.</summary>
     public TimeSpan Pause { get; init; }
 
+    /// <summary>Gets the request for each further chunk or page, and may delay it.</summary>
+    public Action<Action> Hold { get; init; } = static readOn => readOn();
+
     /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
     public void Ask(object question, TimeSpan pause = default)
     {
@@ -80,13 +83,13 @@ internal sealed class OpenRange
         _stream = chunk.Stream;
         _items.AddRange(chunk.Entries.Select(RangeCalls.ItemOf));
         if (chunk is { IsLast: true, Next: { } next } && _request is { Listing: not null })
-            Ask(RangeCalls.PageAfter(_request, next), Pause);
+            Hold(() => Ask(RangeCalls.PageAfter(_request, next), Pause));
         else if (chunk.IsLast)
             End(RangeOutcome.Complete);
         else if (++_chunks == _planned.Chunks)
             End(RangeOutcome.Left);
         else
-            Ask(NextChunk.Instance);
+            Hold(() => Ask(NextChunk.Instance));
     }
 
     private void End(RangeOutcome outcome, ClientReply? refusal = null)

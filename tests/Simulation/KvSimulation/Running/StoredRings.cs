@@ -45,6 +45,6 @@ internal sealed class StoredRings(IReadOnlyList<Machine> machines)
         && Of(machine)?.Find(machine.Address)?.Incarnation == node.Incarnation
         && (!node.HasLostData || MarksOf(machine, ring).Refilled.All(loss => loss == node.Incarnation));
 
-    private static WatermarkSheet MarksOf(Machine machine, RingState ring) =>
+    public static WatermarkSheet MarksOf(Machine machine, RingState ring) =>
         WatermarkSheet.Read(new SimulatedMarks(machine.Hardware.Disk).Value, ring.Id);
 }

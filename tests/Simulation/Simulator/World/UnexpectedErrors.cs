@@ -13,7 +13,7 @@ internal static class UnexpectedErrors
     /// <summary>Libraries drop tasks on purpose, so only exceptions that have passed through the store count.</summary>
     public static void WatchTasks() => TaskScheduler.UnobservedTaskException += (_, unobserved) =>
     {
-        foreach (var failure in unobserved.Exception.InnerExceptions)
+        foreach (var failure in unobserved.Exception.InnerExceptions.Where(one => one is not ProcessEndingException))
         {
             if (failure.StackTrace?.Contains("   at KvNode.", StringComparison.Ordinal) == true)
                 Add($"a task failed, and nobody awaited it: {failure}");
