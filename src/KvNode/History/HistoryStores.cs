@@ -16,6 +16,11 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
     /// <summary>The copy that <see cref="IsTableRolledBack"/> has checked last.</summary>
     private string? _checkedCopy;
 
+    /// <summary>The serial of the folder's last save in this run; null before the first.</summary>
+    private long? _savedSerial;
+
+    private bool _hasPassedCheck;
+
     public bool KeepsHistory => folder is not null;
 
     /// <exception cref="IOException">It cannot be read.</exception>
@@ -37,16 +42,24 @@ internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
     /// <exception cref="IOException">It cannot be read.</exception>
     public bool IsTableRolledBack()
     {
+        _hasPassedCheck = false;
         _checkedCopy = table?.Load();
         var serial = HistoryText.Read(_checkedCopy).Serial;
         // A save that was reported as failed may have been committed.
         _serial = Math.Max(_serial, serial);
-        return serial < _serial;
+        _hasPassedCheck = serial == _serial;
+        return !_hasPassedCheck;
     }
 
     /// <exception cref="IOException">The folder may still have the previous history.</exception>
-    public void Save(FolderHistory history) =>
-        folder?.Save((history with { Serial = table is null ? 0 : _serial + 1 }).ToString());
+    public void Save(FolderHistory history)
+    {
+        // No copy follows a failed check. A higher serial would make a database that lacks only its last copy of the
+        // history look as if it had lost entries.
+        if (_hasPassedCheck || _savedSerial is null)
+            _savedSerial = table is null ? 0 : _serial + 1;
+        folder?.Save((history with { Serial = _savedSerial.Value }).ToString());
+    }
 
     /// <summary>Saves the database's copy. Call it after <see cref="Save"/>, with the same history.</summary>
     /// <returns>False if the copy has changed since <see cref="IsTableRolledBack"/>.</returns>
