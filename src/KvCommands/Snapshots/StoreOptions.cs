@@ -24,7 +24,7 @@ internal static class StoreOptions
 
     private static readonly Option<string> Authority = new("--s3-ca")
     {
-        Description = "the PEM certificate of the store's private authority [default: $AWS_CA_BUNDLE]",
+        Description = "the PEM certificate of the store's private CA [default: $AWS_CA_BUNDLE]",
         HelpName = "FILE",
     };
 

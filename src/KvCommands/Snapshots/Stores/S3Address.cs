@@ -8,7 +8,7 @@ internal sealed record S3Address(string Bucket, string Root, Uri? Endpoint, stri
 {
     public const string Scheme = "s3://";
 
-    /// <summary>PEM of the only authorities to trust; null for those of the machine.</summary>
+    /// <summary>PEM of the only CAs to trust; null for those of the machine.</summary>
     public string? AuthorityFile { get; init; }
 
     /// <param name="store">Begins with the scheme. Its path is taken literally, without percent-decoding.</param>

@@ -26,7 +26,7 @@ internal static class S3Failures
         if (causes.Exists(cause => cause is AuthenticationException))
         {
             return (StoreTrouble.Refusal, $"{root}. Check --s3-endpoint. "
-                + "If the store's certificate is from a private authority, name that with --s3-ca.");
+                + "If the store's certificate is from a private CA, name that with --s3-ca.");
         }
 
         return failure switch

@@ -11,7 +11,7 @@ namespace KvCommands.Snapshots.Stores;
 internal static class S3Setup
 {
     /// <exception cref="IOException">There are no credentials, or the SDK rejects its settings.</exception>
-    /// <exception cref="CommandFailure">The file of the authority is unusable.</exception>
+    /// <exception cref="CommandFailure">The CA's file is unusable.</exception>
     public static AmazonS3Client Connect(S3Address address)
     {
         try
@@ -80,11 +80,11 @@ internal static class S3Setup
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or CryptographicException
             or ArgumentException)
         {
-            throw CommandFailure.Usage($"Cannot read the store's authority in '{file}': {e.Message} Check --s3-ca.");
+            throw CommandFailure.Usage($"Cannot read the store's CA in '{file}': {e.Message} Check --s3-ca.");
         }
 
         return policy.CustomTrustStore.Count > 0 ? policy : throw CommandFailure.Usage(
-            $"'{file}' holds no PEM certificate. Give --s3-ca that of the store's authority.");
+            $"'{file}' holds no PEM certificate. Give --s3-ca that of the store's CA.");
     }
 
     private sealed class HttpClients(X509ChainPolicy? trust) : HttpClientFactory

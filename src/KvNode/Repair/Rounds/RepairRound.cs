@@ -23,13 +23,13 @@ internal sealed class RepairRound(RepairContext repair)
         var roots = await TreeRoots.TakeAsync(_caller, ring.Members, partitions);
         var throttle = new Throttle(repair.Settings.Rate, repair.Settings.TimeShare, repair.Node);
         var exchange = new PartitionExchange(repair, _caller, throttle);
-        var mender = new RowMender(roots, _caller, exchange.Copier, throttle);
+        var rewriter = new RowRewriter(roots, _caller, exchange.Copier, throttle);
         var repaired = new SortedDictionary<int, Participant[]>();
         string? fault = null;
         foreach (var partition in partitions)
         {
             var participants = roots.Participants(partition, node => RoleOf(roots, node, partition));
-            if (await ExchangeAsync(exchange, mender, roots, partition, participants) is { } reason)
+            if (await ExchangeAsync(exchange, rewriter, roots, partition, participants) is { } reason)
                 fault ??= reason;
             else
                 repaired[partition] = participants;
@@ -48,14 +48,14 @@ internal sealed class RepairRound(RepairContext repair)
 
     /// <returns>Why a participant may still lack entries; null = none does.</returns>
     private static async Task<string?> ExchangeAsync(
-        PartitionExchange exchange, RowMender mender, TreeRoots roots, int partition, Participant[] participants)
+        PartitionExchange exchange, RowRewriter rewriter, TreeRoots roots, int partition, Participant[] participants)
     {
         try
         {
             // A node that has lost its data fetches it by itself.
             var whole = Array.FindAll(participants, participant => participant.Summary.IsWhole);
             var lacksOwner = whole.Count(each => each.IsOwner) < roots.Owners(roots.Ring, partition).Count;
-            await mender.RunAsync(partition, whole);
+            await rewriter.RunAsync(partition, whole);
             await exchange.RunAsync(partition, whole, lacksOwner);
             return Array.Find(participants, participant => !participant.Summary.IsWhole) is { } lost
                 ? $"{lost.Node} is being refilled"

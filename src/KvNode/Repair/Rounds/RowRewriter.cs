@@ -7,7 +7,7 @@ namespace KvNode.Repair.Rounds;
 /// Rewrites damaged rows with the very entries that they held. No exchange would, since such a row keeps its digest.
 /// If no other copy has that entry, the row stays damaged, and fails each exchange that needs it.
 /// </summary>
-internal sealed class RowMender(TreeRoots roots, Caller caller, EntryCopier copier, Throttle throttle)
+internal sealed class RowRewriter(TreeRoots roots, Caller caller, EntryCopier copier, Throttle throttle)
 {
     /// <exception cref="RepairException">Some of the rows may have been rewritten.</exception>
     public async Task RunAsync(int partition, Participant[] participants)
@@ -16,11 +16,11 @@ internal sealed class RowMender(TreeRoots roots, Caller caller, EntryCopier copi
         {
             var damaged = roots.Answers.First(answer => answer.Node == receiver.Node).Roots.Damaged;
             foreach (var digest in damaged.Where(digest => digest.Key.Partition == partition))
-                await MendAsync(digest, receiver, participants.Where(each => each.IsOwner && each != receiver));
+                await RewriteAsync(digest, receiver, participants.Where(each => each.IsOwner && each != receiver));
         }
     }
 
-    private async Task MendAsync(EntryStamp digest, Participant receiver, IEnumerable<Participant> others)
+    private async Task RewriteAsync(EntryStamp digest, Participant receiver, IEnumerable<Participant> others)
     {
         foreach (var other in others)
         {
