@@ -8,7 +8,7 @@ namespace KvNode.History;
 internal sealed class HistoryFile(string path) : CheckedFile(
     path,
     "it records how far this node's data has advanced. Move it aside: a node with peers is then refilled from them"),
-    IHistoryStore
+    ITextStore
 {
     /// <summary>
     /// Makes the next start require a journal that reaches this position, if the file describes this table. This is for

@@ -8,7 +8,7 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="folder">Null = the storage keeps no history.</param>
 /// <param name="table">Null = the entries are in the data folder.</param>
-internal sealed class HistoryStores(IHistoryStore? folder, ITableHistory? table)
+internal sealed class HistoryStores(ITextStore? folder, ITableHistory? table)
 {
     /// <summary>The last <see cref="FolderHistory.Serial"/> that the database is known to have had.</summary>
     private long _serial;

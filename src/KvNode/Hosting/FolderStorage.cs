@@ -113,11 +113,11 @@ internal sealed class FolderStorage : INodeStorage
 
     bool INodeStorage.AllowsIntents => _folder.AllowsIntents;
 
-    IHistoryStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History) { Held = Held };
+    ITextStore INodeStorage.OpenHistory() => new HistoryFile(_folder.Files.History) { Held = Held };
 
-    IRestoreStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore) { Held = Held };
+    ITextStore INodeStorage.OpenRestore() => new RestoreFile(_folder.Files.Restore) { Held = Held };
 
-    IScrubStore INodeStorage.OpenScrub() => new ScrubFile(_folder.Files.Scrub) { Held = Held };
+    ITextStore INodeStorage.OpenScrub() => new ScrubFile(_folder.Files.Scrub) { Held = Held };
 
     ITableHistory? INodeStorage.OpenTableHistory() =>
         SchemaLock is null ? null : _tableHistory = new PostgresHistory(SchemaLock);

@@ -73,7 +73,7 @@ internal static class ReplicaStartup
     /// <returns>A function that returns the actor for a partition.</returns>
     public static Func<int, IActorRef> Start(
         NodeContext node, StorageSettings settings, LocalReplica store, Func<int, RepairMark> watermarks,
-        HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout, IScrubStore? scrub)
+        HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout, ITextStore? scrub)
     {
         var (system, table, highest) = (node.System, store.State.Table, store.Highest);
         // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.

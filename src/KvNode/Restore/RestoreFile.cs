@@ -7,4 +7,4 @@ namespace KvNode.Restore;
 internal sealed class RestoreFile(string path) : CheckedFile(
     path,
     "the file records which backup this node was restored from. If the restore of the ring has finished, move it "
-    + "aside; otherwise restore the ring again"), IRestoreStore;
+    + "aside; otherwise restore the ring again"), ITextStore;

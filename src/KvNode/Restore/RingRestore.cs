@@ -15,7 +15,7 @@ namespace KvNode.Restore;
 /// <param name="address">This node's, canonical.</param>
 /// <param name="configuredCopies">Applies until the ring holds that number.</param>
 /// <param name="enlisted">Called when a peer has drawn this node into a restore.</param>
-internal sealed class RingRestore(IRestoreStore? store, string address, int configuredCopies, Action enlisted)
+internal sealed class RingRestore(ITextStore? store, string address, int configuredCopies, Action enlisted)
 {
     public const string Merging = "the ring is being restored, and this node has yet to merge the other nodes' backups";
 

@@ -62,13 +62,13 @@ public interface INodeStorage : IDisposable
     internal bool AllowsIntents => false;
 
     /// <summary>Called once. Without a store, nobody notices that the node's data was rolled back.</summary>
-    internal IHistoryStore? OpenHistory() => null;
+    internal ITextStore? OpenHistory() => null;
 
     /// <summary>Called once. Without a store, a restart ends the node's part in the restore of a ring.</summary>
-    internal IRestoreStore? OpenRestore() => null;
+    internal ITextStore? OpenRestore() => null;
 
     /// <summary>Called once. Without a store, the scrub begins at the first key after each start.</summary>
-    internal IScrubStore? OpenScrub() => null;
+    internal ITextStore? OpenScrub() => null;
 
     /// <summary>
     /// Called once, before <see cref="OpenTable"/>. Null unless the table is kept apart from the other stores.

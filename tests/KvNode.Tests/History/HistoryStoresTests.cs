@@ -38,7 +38,7 @@ public sealed class HistoryStoresTests
         Assert.True(stores.TrySaveCopy(Begun));
     }
 
-    private sealed class Store : IHistoryStore, ITableHistory
+    private sealed class Store : ITextStore, ITableHistory
     {
         private string? _text;
 

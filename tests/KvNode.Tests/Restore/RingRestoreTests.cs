@@ -126,7 +126,7 @@ public sealed class RingRestoreTests
 
     private RingRestore Start() => new(_store, "a:1", configuredCopies: 3, () => _enlisted++);
 
-    private sealed class Store : IRestoreStore, IRingStore
+    private sealed class Store : ITextStore, IRingStore
     {
         private string? _text;
 

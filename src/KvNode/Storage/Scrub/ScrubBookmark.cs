@@ -8,7 +8,7 @@ namespace KvNode.Storage.Scrub;
 /// do, and a failure here costs only the progress.
 /// </summary>
 /// <param name="store">Null = nothing is kept.</param>
-internal sealed class ScrubBookmark(IScrubStore? store, TimeProvider time, ILoggingAdapter log)
+internal sealed class ScrubBookmark(ITextStore? store, TimeProvider time, ILoggingAdapter log)
 {
     /// <summary>The pauses between saves double, so even a node that is killed soon keeps half its progress.</summary>
     private readonly Backoff _pauses = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));

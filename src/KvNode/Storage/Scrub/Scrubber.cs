@@ -12,7 +12,7 @@ namespace KvNode.Storage.Scrub;
 /// <param name="damage">Receives the findings.</param>
 /// <param name="store">For the <see cref="ScrubBookmark"/>.</param>
 internal sealed class Scrubber(
-    IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, IScrubStore? store)
+    IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, ITextStore? store)
     : UntypedActor, IWithTimers
 {
     public const string Name = "scrubber";
@@ -40,7 +40,7 @@ internal sealed class Scrubber(
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(
-        IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, IScrubStore? store) =>
+        IEntryTable table, KnownDamage damage, StorageSettings settings, TimeProvider time, ITextStore? store) =>
         Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time, store))
             .WithDispatcher(StorageDispatchers.Background);
 

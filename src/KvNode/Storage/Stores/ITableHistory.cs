@@ -3,7 +3,7 @@ namespace KvNode.Storage.Stores;
 /// <summary>A database's copy of a node's history. A restore or a failover may replace it at any moment.</summary>
 internal interface ITableHistory
 {
-    /// <inheritdoc cref="IHistoryStore.Load"/>
+    /// <inheritdoc cref="ITextStore.Load"/>
     string? Load();
 
     /// <summary>Compares and saves in one step, so that a save never covers up a rollback.</summary>

@@ -89,9 +89,9 @@ internal sealed class SimulatedStorage : INodeStorage
         // The history names the node too.
     }
 
-    IHistoryStore INodeStorage.OpenHistory() => new SimulatedHistory(_disk);
+    ITextStore INodeStorage.OpenHistory() => new SimulatedHistory(_disk);
 
-    IRestoreStore INodeStorage.OpenRestore() => new SimulatedRestore(_disk);
+    ITextStore INodeStorage.OpenRestore() => new SimulatedRestore(_disk);
 
     ITableHistory? INodeStorage.OpenTableHistory() => _isBuffered ? new SimulatedTableHistory(_disk) : null;
 

@@ -66,10 +66,10 @@ internal sealed class SimulatedRing(SimulatedDisk disk) : SimulatedValue<string>
 internal sealed class SimulatedLone(SimulatedDisk disk) : SimulatedValue<string>(disk, "lone"), ILoneStore;
 
 /// <summary>How far a node's data has come.</summary>
-internal sealed class SimulatedHistory(SimulatedDisk disk) : SimulatedValue<string>(disk, "history"), IHistoryStore;
+internal sealed class SimulatedHistory(SimulatedDisk disk) : SimulatedValue<string>(disk, "history"), ITextStore;
 
 /// <summary>A node's part in the restore of its ring.</summary>
-internal sealed class SimulatedRestore(SimulatedDisk disk) : SimulatedValue<string>(disk, "restore"), IRestoreStore;
+internal sealed class SimulatedRestore(SimulatedDisk disk) : SimulatedValue<string>(disk, "restore"), ITextStore;
 
 /// <summary>The copy of the history that a buffered table has, as PostgreSQL does.</summary>
 internal sealed class SimulatedTableHistory(SimulatedDisk disk)
