@@ -93,6 +93,9 @@ internal sealed class Machine
     /// <summary>When its node last began to serve.</summary>
     public TimeSpan ServesSince { get; private set; }
 
+    /// <summary>Whether its node has begun to serve more than once.</summary>
+    public bool HasRestarted => Extra.Count > 1;
+
     /// <summary>The node while it serves.</summary>
     public NodeHost? Node { get; private set; }
 

@@ -10,6 +10,9 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
 {
     private static readonly TimeSpan Prompt = TimeSpan.FromMilliseconds(300);
 
+    /// <summary>The time that a stream has to compare its copy with a node that has restarted.</summary>
+    private static readonly TimeSpan Comparing = TimeSpan.FromSeconds(6);
+
     private readonly List<string> _objections = [];
 
     public IReadOnlyList<string> Objections => _objections;
@@ -34,13 +37,13 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
             || !IsDue(watch, machine, syncedAt, out _))
             return;
         cluster.Reached.Add("progress: resumed");
-        if (isReset)
+        if (isReset && !MayHaveLostWrites(syncedAt))
             Object(watch, machine, "reset on resume");
     }
 
     public void Reset(PlannedWatch watch, Machine machine)
     {
-        if (IsDue(watch, machine, world.Now - options.Latencies.Round, out _))
+        if (IsDue(watch, machine, world.Now - options.Latencies.Round, out _) && !MayHaveLostWrites(world.Now))
             Object(watch, machine, "reset");
     }
 
@@ -50,6 +53,14 @@ internal sealed class WatchProgress(SimulationWorld world, Cluster cluster, RunO
             && watch.Timeout >= options.IntentDelay
                 + options.Latencies.Deadline(Latencies.PlainRounds, faulty.Count > 0))
             Object(watch, machine, $"ended by {reason}");
+    }
+
+    /// <summary>With <c>async</c> durability, a stream resets if a key's majority has restarted meanwhile.</summary>
+    private bool MayHaveLostWrites(TimeSpan since)
+    {
+        var from = since - Comparing - options.Latencies.Recovery;
+        var restarted = cluster.Machines.Count(one => one.HasRestarted && one.ServesSince > from);
+        return options.HasAsyncDurability && 2 * restarted > options.Copies;
     }
 
     private bool IsDue(PlannedWatch watch, Machine machine, TimeSpan since, out IReadOnlyList<int> faulty)
