@@ -86,7 +86,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
             "By",
             "The cost of the reads or writes that the node admits at a time.");
 
-        static Measurement<long> SizeOf(string name, FairWindow window) =>
+        static Measurement<long> SizeOf(string name, WindowGroup window) =>
             new(window.Size, new KeyValuePair<string, object?>("window", name));
     }
 

@@ -38,7 +38,49 @@ internal sealed class BatchRunner : IBatchRunner
             ? _admission.EnterAsync(new Cost(_admission.Lanes.Batches, MostPermits), left, context)
             : default;
 
-    public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
+    public Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+    {
+        var isPrompt = WindowsOf(operations).BypassFor(operations.Sum(one => one.Work.Cost)) is { } allows
+            ? operations.Index().ToLookup(one => allows(one.Item.Options.Target))
+            : null;
+        return isPrompt is { Count: 2 }
+            ? RunPartsAsync(context, [[.. isPrompt[true]], [.. isPrompt[false]]], memory, left)
+            : RunWholeAsync(context, operations, memory, left);
+    }
+
+    private WindowGroup WindowsOf(IReadOnlyList<BatchOperation> operations) =>
+        operations.Any(one => one.Options.IsWrite) ? _admission.Windows.Writes : _admission.Windows.Reads;
+
+    /// <summary>Admits one part after the other, so that keys with slow replicas cannot get the rest refused.</summary>
+    private async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunPartsAsync(
+        HttpContext context, (int Index, BatchOperation Item)[][] parts, BatchMemory memory, TimeSpan timeout)
+    {
+        var began = _settings.TimeProvider.GetTimestamp();
+        var all = new BatchResult[parts.Sum(part => part.Length)];
+        foreach (var part in parts)
+        {
+            var left = Turn.LeftOf(timeout, _settings.TimeProvider.GetElapsedTime(began));
+            var (results, refusal) = await RunWholeAsync(context, [.. part.Select(one => one.Item)], memory, left);
+            if (refusal is not null && part == parts[0])
+                return ([], refusal);
+            foreach (var (i, (index, operation)) in part.Index())
+                all[index] = refusal is null ? results[i] : Refuse(context, operation.Options, refusal.Detail);
+        }
+
+        return (all, null);
+    }
+
+    private BatchResult Refuse(HttpContext context, in EntityOptions options, string reason)
+    {
+        var problem = Problems.Unavailable(reason, _settings.RetryAfter, options.IsWrite);
+        var meter = Exchange.Of(context).Meter;
+        meter.EndOperation(options.Operation, problem.Status, meter.BeginOperation());
+        Interlocked.Increment(ref _operations);
+        return BatchResult.Of(options.Key, problem);
+    }
+
+    private async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunWholeAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
         var cost = new Cost(_admission.Lanes.Batches, PermitsOf(operations));
@@ -51,16 +93,16 @@ internal sealed class BatchRunner : IBatchRunner
 
         left = pass.LeftOf(left);
         var windows = _admission.Windows;
-        var window = operations.Any(operation => operation.Options.IsWrite) ? windows.Writes : windows.Reads;
+        var group = WindowsOf(operations);
         var work = BatchTurn.WorkOf(operations, (int)pass.Permits);
-        var turn = await windows.EnterAsync(window, Requester.Of(context), work, left);
+        var turn = await windows.EnterAsync(group.WindowOf(work), Requester.Of(context), work, left);
         if (turn.IsRefused)
         {
             pass.Dispose();
             return ([], Problems.Unavailable(windows.Refusal.Detail, _settings.RetryAfter, isWrite: true));
         }
 
-        using var batchTurn = new BatchTurn(windows, window, turn, operations);
+        using var batchTurn = new BatchTurn(windows, group == windows.Writes, turn, operations);
         Interlocked.Increment(ref _open);
         try
         {

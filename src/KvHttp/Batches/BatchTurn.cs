@@ -6,7 +6,7 @@ namespace KvHttp.Batches;
 /// replicas.
 /// </summary>
 internal sealed class BatchTurn(
-    FairWindows windows, FairWindow window, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
+    FairWindows windows, bool isWrite, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
 {
     private Turn _turn = turn;
     private bool _isAlone = turn.Departure.IsAlone;
@@ -15,7 +15,13 @@ internal sealed class BatchTurn(
 
     /// <summary>What a batch waits for, if it begins with this many operations.</summary>
     public static Work WorkOf(IReadOnlyList<BatchOperation> operations, int atOnce) =>
-        new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce) { IsDivisible = true };
+        new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce)
+        {
+            IsDivisible = true,
+            Target = operations.MinBy(one => one.Options.Quorum.From - one.Options.Quorum.Ack) is { } strictest
+                ? new(strictest.Options.Quorum, Keys: operations.Select(one => one.Options.Key))
+                : default,
+        };
 
     /// <summary>One operation may always run. On true, the caller must <see cref="End"/> it.</summary>
     public bool TryBegin(BatchOperation operation)
@@ -39,16 +45,16 @@ internal sealed class BatchTurn(
 
     /// <summary>Returns what the batch no longer needs, and follows a window that has shrunk.</summary>
     public void Trim() =>
-        _turn = _turn.Keep(Math.Clamp(window.Size, _running.Cost, _unfinished.Cost), _unfinished.Count);
+        _turn = _turn.Keep(Math.Clamp(_turn.Window.Size, _running.Cost, _unfinished.Cost), _unfinished.Count);
 
     /// <summary>Notes that a request goes to the front. The caller must report its <see cref="Answer"/>.</summary>
     /// <returns>Null if its latency will say nothing about this window.</returns>
     public Departure? Depart(BatchOperation operation, ClientRequest request)
     {
         var hasRival = request.NeedsBallot && windows.Ballots.Enter(request.Key, isCharged: true);
-        if (hasRival || operation.Options.IsWrite != (window == windows.Writes))
+        if (hasRival || operation.Options.IsWrite != isWrite)
             return null;
-        var departure = window.Depart(operation.Work, _isAlone);
+        var departure = _turn.Window.Depart(operation.Work, _isAlone);
         _isAlone = false;
         return departure;
     }
@@ -58,7 +64,7 @@ internal sealed class BatchTurn(
         if (request.NeedsBallot)
             windows.Ballots.Leave(request.Key, isCharged: true);
         if (departure is { } measured && reply is not null)
-            window.Learn(measured, reply);
+            _turn.Window.Learn(measured, reply);
     }
 
     public void Dispose() => _turn.Dispose();

@@ -51,18 +51,19 @@ internal sealed class Admission
     }
 
     /// <summary>Reads a page or a chunk once it has its cost, and its turn in the window of reads.</summary>
-    /// <param name="size">The most bytes that it may read.</param>
     /// <param name="read">Gets the time that is left.</param>
     public async ValueTask<ClientReply> ScanAsync(
-        HttpContext context, Cost cost, long size, TimeSpan timeout, Func<TimeSpan, ValueTask<ClientReply>> read)
+        HttpContext context, Cost cost, Work work, TimeSpan timeout, Func<TimeSpan, ValueTask<ClientReply>> read)
     {
         using var pass = await EnterAsync(cost, timeout, cost.IsUnderway ? null : context);
         if (pass.Refusal is { } reason)
             return new Unavailable(reason, _settings.RetryAfter);
-        var (from, work, left) = (Requester.Of(context), Work.OfScan(size), pass.LeftOf(timeout));
+        var from = Requester.Of(context);
+        var left = pass.LeftOf(timeout);
+        var window = Windows.Reads.WindowOf(work);
         using var turn = await (cost.IsUnderway
-            ? Windows.Reads.EnterAsync(Windows.Reads.FlowOf(from.Client, work), work, left)
-            : Windows.EnterAsync(Windows.Reads, from, work, left));
+            ? window.EnterAsync(window.FlowOf(from.Client, work), work, left)
+            : Windows.EnterAsync(window, from, work, left));
         if (turn.IsRefused)
             return Windows.Refusal;
         var reply = await read(turn.LeftOf(left));

@@ -6,7 +6,8 @@ namespace KvHttp.Load;
 /// has lately waited for room, none waits for the lock.
 /// </summary>
 /// <param name="onRefused">Gets the client and the cost of each request that has waited long and in vain.</param>
-internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<string, long> onRefused)
+internal sealed class FairWindow(
+    WindowLimits limits, TimeProvider time, Action<string, long> onRefused, WindowGroup? group = null)
 {
     /// <summary>A request that gives up sooner, because of its short timeout, is no sign of overload.</summary>
     public static readonly TimeSpan LongWait = TimeSpan.FromMilliseconds(100);
@@ -17,9 +18,9 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     /// <summary>About so many windows are served while a request with the default timeout may wait.</summary>
     private const int WaitingWindows = 3;
 
-    private readonly long _createdAt = time.GetTimestamp();
+    private readonly long _createdAt = group?.CreatedAt ?? time.GetTimestamp();
     private readonly Lock _lock = new();
-    private readonly Flows _flows = new(limits.MaxRequests);
+    private readonly Flows _flows = new(group?.Requests ?? new Lane(limits.MaxRequests, FairWindows.Overloaded));
     private readonly FlowQueue<QueuedWork> _queue = new();
     private readonly WindowSize? _size = limits.OverloadWait is { } wait ? new(limits, wait) : null;
 
@@ -77,6 +78,7 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     public void Return(Flow flow, long cost, int requests)
     {
         _flows.Return(flow, cost, requests);
+        group?.OnReturned(this);
         if (_waiting > 0)
         {
             lock (_lock)
@@ -86,6 +88,31 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         {
             lock (_lock)
                 _size.OnEmpty(Now);
+        }
+    }
+
+    /// <summary>Lets the waiters use what another window of the group has returned to the ceiling.</summary>
+    public void Admit()
+    {
+        lock (_lock)
+            Admit(changed: null);
+    }
+
+    /// <summary>Sends each waiter to the window in which it now belongs.</summary>
+    public void Regroup(Func<Work, FairWindow> windowOf)
+    {
+        lock (_lock)
+        {
+            foreach (var place in _queue.Places().ToList())
+            {
+                if (windowOf(place.Value.Work) is var window && window == this)
+                    continue;
+                _queue.Remove(place.Value.Flow.Line, place, cost: 0);
+                place.Value.MovedTo = window;
+                place.Value.SetResult(default);
+            }
+
+            _waiting = _queue.Count;
         }
     }
 
@@ -123,21 +150,27 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
         ITimer timer;
         lock (_lock)
         {
-            _size?.OnFull(queued.Arrived, queued.Work);
+            _size?.OnFull(Now, queued.Work);
             if (_queue.Count == 0)
                 BeginQueue(queued);
             _burst?.OnQueued(queued);
             place = _queue.Add(queued.Flow.Line, queued);
-            timer = time.CreateTimer(GiveUp, place, RefusalDue(queued), Timeout.InfiniteTimeSpan);
+            var due = TimeSpan.FromTicks(Math.Max(0, (queued.Arrived + RefusalDue(queued) - Now).Ticks));
+            timer = time.CreateTimer(GiveUp, place, due, Timeout.InfiniteTimeSpan);
             // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
             Interlocked.Increment(ref _waiting);
             Admit(queued.Flow);
         }
 
+        group?.OnQueued();
         using (timer)
         using (gone.UnsafeRegister(GiveUp, place))
         using (stopping.UnsafeRegister(GiveUp, place))
+            await queued.Task;
+        if (queued.MovedTo is not { } other)
             return await queued.Task;
+        var flow = other.FlowOf(queued.Flow.Client, queued.Work);
+        return await other.WaitAsync(new(flow, queued.Work, queued.Arrived, queued.Timeout), gone, stopping);
     }
 
     private void BeginQueue(QueuedWork first)
@@ -180,14 +213,14 @@ internal sealed class FairWindow(WindowLimits limits, TimeProvider time, Action<
     }
 
     /// <param name="changed">A flow that may have fallen below its share.</param>
-    private void Admit(Flow changed)
+    private void Admit(Flow? changed)
     {
         var now = Now;
         _size?.Advance(now, time.GetUtcNow());
         var goesOn = true;
         while (goesOn && _queue.Next() is { } line)
             goesOn = TryDecide(NextOf(line, now), now, isItsTurn: true);
-        for (goesOn = true; goesOn && changed.IsWaiting;)
+        for (goesOn = true; goesOn && changed is { IsWaiting: true };)
             goesOn = TryDecide(NextOf(changed.Line, now), now, isItsTurn: false);
         _waiting = _queue.Count;
     }

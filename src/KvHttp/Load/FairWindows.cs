@@ -18,9 +18,9 @@ internal sealed class FairWindows(HttpSettings settings, Action<string, long> on
     /// <summary>Transactions of many keys often share one by chance, and are no crowd for that.</summary>
     private readonly BusyKeys _transactions = new(charged: 4);
 
-    public FairWindow Reads { get; } = new(WindowLimits.OfReads(settings), settings.TimeProvider, onRefused);
+    public WindowGroup Reads { get; } = new(settings, isWrite: false, onRefused);
 
-    public FairWindow Writes { get; } = new(WindowLimits.OfWrites(settings), settings.TimeProvider, onRefused);
+    public WindowGroup Writes { get; } = new(settings, isWrite: true, onRefused);
 
     public BusyKeys Ballots { get; } = new(charged: 1);
 
@@ -53,10 +53,12 @@ internal sealed class FairWindows(HttpSettings settings, Action<string, long> on
     private async ValueTask<ClientReply> RunPlainAsync(
         ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask)
     {
-        var reader = request is GetEntity ? Reads.FlowOf(from.Client, Work.OfRead(0)) : null;
-        using var turn = await (reader is null
-            ? EnterAsync(Writes, from, Work.OfWrite(SizeOf(request), needsBallot: false), request.Timeout)
-            : Reads.EnterAsync(reader, Work.OfRead(reader.ReadSize), request.Timeout, from.Gone, stopping));
+        var reader = request is GetEntity ? Reads.Main.FlowOf(from.Client, Work.OfRead(0)) : null;
+        var work = reader is null ? Work.OfWrite(SizeOf(request), needsBallot: false) : Work.OfRead(reader.ReadSize);
+        work = work with { Target = Target.Of(request) };
+        var window = (reader is null ? Writes : Reads).WindowOf(work);
+        var flow = window == Reads.Main ? reader! : window.FlowOf(from.Client, work);
+        using var turn = await window.EnterAsync(flow, work, request.Timeout, from.Gone, stopping);
         if (turn.IsRefused)
             return Refusal;
         var reply = await ask(After(turn, request));
@@ -69,8 +71,8 @@ internal sealed class FairWindows(HttpSettings settings, Action<string, long> on
     private ValueTask<ClientReply> HoldBallotAsync(
         ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask)
     {
-        var work = Work.OfWrite(SizeOf(request), needsBallot: true);
-        var window = !work.IsLarge && Ballots.IsBusy(request.Key) ? _busyKeys : Writes;
+        var work = Work.OfWrite(SizeOf(request), needsBallot: true) with { Target = Target.Of(request) };
+        var window = !work.IsLarge && Ballots.IsBusy(request.Key) ? _busyKeys : Writes.WindowOf(work);
         return CompeteAsync(request, from, new Contest(window, work, Ballots, [request.Key]), ask);
     }
 
@@ -80,9 +82,10 @@ internal sealed class FairWindows(HttpSettings settings, Action<string, long> on
         var operations = request.Operations;
         var isInCrowd = operations.Sum(one => one.Value.Length) <= MemoryBudget.SmallValue
             && operations.Any(one => _transactions.IsBusy(one.Key));
-        var window = isInCrowd ? _busyKeys : request.Writes ? Writes : Reads;
+        var work = Work.Of(request) with { Target = Target.Of(request) };
+        var window = isInCrowd ? _busyKeys : (request.Writes ? Writes : Reads).WindowOf(work);
         Key[] written = [.. operations.Where(one => one.Writes).Select(one => one.Key)];
-        return CompeteAsync(request, from, new Contest(window, Work.Of(request), _transactions, written), ask);
+        return CompeteAsync(request, from, new Contest(window, work, _transactions, written), ask);
     }
 
     /// <summary>The wait for a rival is no sign of load, so only a request without one reports its latency.</summary>

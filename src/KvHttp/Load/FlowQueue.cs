@@ -12,6 +12,15 @@ internal sealed class FlowQueue<TRequest>
 
     public int Count { get; private set; }
 
+    public IEnumerable<LinkedListNode<TRequest>> Places()
+    {
+        foreach (var (line, _) in _turns.UnorderedItems)
+        {
+            for (var place = line.Requests.First; place is not null; place = place.Next)
+                yield return place;
+        }
+    }
+
     public LinkedListNode<TRequest> Add(Line line, TRequest request)
     {
         if (!line.HasTurn)

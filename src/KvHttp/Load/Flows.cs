@@ -5,20 +5,19 @@ namespace KvHttp.Load;
 /// <summary>
 /// The flows of a window, and what they have in flight. A client's large requests and its ballots are flows of their
 /// own, so an import does not cost a lease even where both come from one address. Thread-safe, without a lock: racing
-/// requests may overdraw the size a little, but never <paramref name="maxRequests"/>.
+/// requests may overdraw the size a little, but never the <paramref name="ceiling"/> of requests.
 /// </summary>
-internal sealed class Flows(int maxRequests)
+internal sealed class Flows(Lane ceiling)
 {
     private const int FewFlows = 1024;
 
     private readonly ConcurrentDictionary<(string Client, bool IsLarge, bool HasBallots), Flow> _flows = new();
     private int _untilSweep = FewFlows;
     private long _cost;
-    private int _requests;
     private int _active;
 
     /// <summary>A sixteenth stays free for others, in case one flow's requests all hang.</summary>
-    public int MaxRequestsOfOne => maxRequests - maxRequests / 16;
+    public int MaxRequestsOfOne => (int)(ceiling.Limit - ceiling.Limit / 16);
 
     public long Cost => Volatile.Read(ref _cost);
 
@@ -47,15 +46,8 @@ internal sealed class Flows(int maxRequests)
     public bool TryTake(Flow flow, in Work work, out long load)
     {
         load = 0;
-        int taken;
-        do
-        {
-            taken = Volatile.Read(ref _requests);
-            if (work.Requests > Math.Min(maxRequests - taken, MaxRequestsOfOne - flow.Requests))
-                return false;
-        }
-        while (Interlocked.CompareExchange(ref _requests, taken + work.Requests, taken) != taken);
-
+        if (work.Requests > MaxRequestsOfOne - flow.Requests || !ceiling.TryTake(work.Requests))
+            return false;
         load = Add(flow, work.Cost, work.Requests);
         return true;
     }
@@ -63,7 +55,7 @@ internal sealed class Flows(int maxRequests)
     public void Return(Flow flow, long cost, int requests)
     {
         Add(flow, -cost, -requests);
-        Interlocked.Add(ref _requests, -requests);
+        ceiling.Return(requests);
     }
 
     private long Add(Flow flow, long cost, int requests)

@@ -12,6 +12,9 @@ internal sealed class QueuedWork(Flow flow, Work work, TimeSpan arrived, TimeSpa
 
     public TimeSpan Timeout => timeout;
 
+    /// <summary>The window in which the request must go on waiting; null = its result is final.</summary>
+    public FairWindow? MovedTo { get; set; }
+
     /// <summary>A write that started later might end with an unknown outcome; a refusal is safe to retry.</summary>
     public TimeSpan MaxWait => TimeSpan.FromMilliseconds(Math.Max(0, (long)timeout.TotalMilliseconds / 2));
 }

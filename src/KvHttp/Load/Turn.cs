@@ -5,6 +5,8 @@ internal readonly struct Turn(FairWindow window, Flow flow, Departure departure)
 {
     public bool IsRefused => window is null;
 
+    public FairWindow Window => window;
+
     public Departure Departure => departure;
 
     public TimeSpan Waited { get; init; }

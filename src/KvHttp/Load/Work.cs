@@ -18,6 +18,8 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>A batch can make do with less, by running fewer operations at once.</summary>
     public bool IsDivisible { get; init; }
 
+    public Target Target { get; init; }
+
     public bool IsTransaction => Trips == TransactionTrips;
 
     public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
@@ -29,7 +31,9 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     public static Work OfRead(long size) => new(Unit + size);
 
     /// <summary>A page is fetched in more than one part.</summary>
-    public static Work OfScan(long size) => new(8 * Unit + size, Trips: 2);
+    /// <param name="size">The most bytes that the scan may read.</param>
+    public static Work OfScan(RangeEntities request, long size) =>
+        new(8 * Unit + size, Trips: 2) { Target = Target.Of(request) };
 
     /// <summary>A ballot has two phases, and a large value first asks for the key's version.</summary>
     public static Work OfWrite(int size, bool needsBallot) => needsBallot

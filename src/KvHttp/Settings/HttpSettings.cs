@@ -169,5 +169,8 @@ public sealed record HttpSettings
     /// <summary>Called from any thread.</summary>
     internal Func<Hardware> Hardware { get; init; } = () => Settings.Hardware.Unknown;
 
+    /// <summary>Called from any thread.</summary>
+    internal QuorumWait QuorumWait { get; init; } = (_, _, _) => TimeSpan.Zero;
+
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

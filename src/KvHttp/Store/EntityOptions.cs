@@ -23,6 +23,8 @@ internal readonly record struct EntityOptions(
 
     public bool IsWrite => Operation != Operation.Get;
 
+    public Target Target => new(Quorum, Key);
+
     /// <summary>Besides a PUT's value, each replica's message or journal event holds a copy.</summary>
     public int Copies => 1 + Quorum.From;
 

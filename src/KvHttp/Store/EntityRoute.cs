@@ -35,12 +35,15 @@ internal sealed class EntityRoute(
         Problems.Unavailable(FairWindows.Overloaded, settings.RetryAfter, isWrite);
 
     /// <summary>Keeping the large values of a flood, only to refuse them, would take most of the CPU.</summary>
-    private bool TryRefuseUnread(HttpContext context, in EntityOptions options) =>
-        options.Operation == Operation.Put
-        && context.Request.ContentLength is > MemoryBudget.SmallValue and var size
-        && options.Timeout <= settings.DefaultTimeout
-        && admission.Windows.Writes.TryRefuse(
-            Requester.Of(context).Client, Work.OfWrite((int)size, needsBallot: options.Condition is not null));
+    private bool TryRefuseUnread(HttpContext context, in EntityOptions options)
+    {
+        var size = context.Request.ContentLength ?? 0;
+        if (options.Operation != Operation.Put || size <= MemoryBudget.SmallValue
+            || options.Timeout > settings.DefaultTimeout)
+            return false;
+        var work = Work.OfWrite((int)size, needsBallot: options.Condition is not null) with { Target = options.Target };
+        return admission.Windows.Writes.WindowOf(work).TryRefuse(Requester.Of(context).Client, work);
+    }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]
     private async ValueTask AnswerAsync(HttpContext context, EntityOptions options)

@@ -9,7 +9,8 @@ internal sealed class PageReader(HttpSettings settings, IActorRef front, Admissi
     /// <returns>The last <see cref="RangeChunk"/>, or why there is no page.</returns>
     public ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take) =>
         admission.ScanAsync(
-            context, CostOf(request), SizeOf(request), request.Timeout, left => FetchAsync(request, left, take));
+            context, CostOf(request), Work.OfScan(request, SizeOf(request)), request.Timeout,
+            left => FetchAsync(request, left, take));
 
     private async ValueTask<ClientReply> FetchAsync(RangeEntities request, TimeSpan left, Action<RangeChunk> take)
     {

@@ -62,12 +62,12 @@ internal sealed class RangeRoute(
     }
 
     private ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request) => admission.ScanAsync(
-        context, CostOfChunk(request), settings.RangeChunkSize, request.Timeout,
+        context, CostOfChunk(request), Work.OfScan(request, settings.RangeChunkSize), request.Timeout,
         left => _chunks.FirstAsync(request, left));
 
     private ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first) =>
         admission.ScanAsync(
-            context, CostOfChunk(request) with { IsUnderway = true }, settings.RangeChunkSize,
+            context, CostOfChunk(request) with { IsUnderway = true }, Work.OfScan(request, settings.RangeChunkSize),
             settings.RangeIdleTimeout, _ => _chunks.NextAsync(request, first));
 
     /// <summary>Until it is read, a chunk counts as the largest possible.</summary>

@@ -11,6 +11,7 @@ using KvNode.Files;
 using KvNode.Health;
 using KvNode.Lifecycle;
 using KvNode.Membership;
+using KvNode.Peers;
 using KvNode.Requests;
 using KvNode.Runtime;
 using KvNode.Storage;
@@ -52,6 +53,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     public static HttpSettings InRing(HttpSettings http, Replication replication, CommitTimer commits) => http with
     {
         Hardware = () => new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond),
+        QuorumWait = new QuorumWaits(replication.Peers, replication.Time).Of,
         TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
     };
 

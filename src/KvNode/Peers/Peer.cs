@@ -19,8 +19,7 @@ public sealed class Peer
     private readonly TimeProvider _time;
     private readonly ReplicaHealth _health;
     private readonly ReadSpeed _speed;
-    private readonly PendingRequests _reads = new();
-    private readonly PendingRequests _others = new();
+    private readonly OpenRequests _open = new();
     private readonly Func<string, IActorRef> _resolve;
     private readonly KeyValuePair<string, object?> _tag;
     private IActorRef? _replicas;
@@ -168,9 +167,9 @@ public sealed class Peer
             if (!mayAsk)
                 return false;
             request.StartedAt = _time.GetTimestamp();
-            ListOf(request).Add(request);
+            _open.ListOf(request).Add(request);
             if (request.IsOfRead)
-                _speed.Wait(_reads.Oldest);
+                _speed.Wait(_open.Reads.Oldest);
             return true;
         }
     }
@@ -184,7 +183,7 @@ public sealed class Peer
         bool isFirstRead;
         lock (_lock)
         {
-            if (!Remove(request) || request.IsPoll)
+            if (!Remove(request, answeredAt: now) || request.IsPoll)
                 return;
             _health.Answered(request.Kind);
             isFirstRead = wasRead && !_health.Reads.IsKnown;
@@ -196,6 +195,9 @@ public sealed class Peer
             Changed?.Invoke();
         Answers?.Record(_time.GetElapsedTime(request.StartedAt, now).TotalSeconds, _tag);
     }
+
+    /// <summary>See <see cref="OpenRequests.WaitAt"/>. The wait for a peer that is down has no end.</summary>
+    internal long WaitAt(long now, bool isWrite) => _health.IsDown ? long.MaxValue : _open.WaitAt(now, isWrite);
 
     /// <summary>Starts measuring <see cref="Silence"/> from now.</summary>
     internal void Listen() => Volatile.Write(ref _heardAt, _time.GetTimestamp());
@@ -240,7 +242,7 @@ public sealed class Peer
             news = !_health.IsDown;
             _health.Lost(reason);
             _breaks++;
-            while ((_reads.Oldest ?? _others.Oldest) is { } request)
+            while (_open.Any is { } request)
             {
                 Remove(request);
                 askers.Add(request.Asker);
@@ -282,19 +284,16 @@ public sealed class Peer
         Changed?.Invoke();
     }
 
-    private bool Remove(PendingRequest request)
+    private bool Remove(PendingRequest request, long? answeredAt = null)
     {
-        if (!ListOf(request).Remove(request))
+        var list = _open.ListOf(request);
+        if (!list.Remove(request))
             return false;
+        list.NoteWait((answeredAt ?? _time.GetTimestamp()) - request.StartedAt, isAnswered: answeredAt is not null);
         if (!request.IsPoll)
             _health.End(request.Kind, request.Bytes);
         if (request.IsOfRead)
-            _speed.Wait(_reads.Oldest);
+            _speed.Wait(_open.Reads.Oldest);
         return true;
     }
-
-    private PendingRequests ListOf(PendingRequest request) => request.IsOfRead ? _reads : _others;
 }
-
-/// <summary>Tells an asker that the peer's answer will not come.</summary>
-internal sealed record PeerLost(string Reason);

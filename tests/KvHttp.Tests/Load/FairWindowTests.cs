@@ -138,7 +138,7 @@ public sealed class FairWindowTests
     [Fact]
     public void Idle_clients_are_forgotten_and_busy_ones_are_not()
     {
-        var flows = new Flows(maxRequests: 8);
+        var flows = new Flows(new Lane(8, "full"));
         var busy = flows.Of("busy", new(1));
         flows.TryTake(busy, new(1), out _);
 

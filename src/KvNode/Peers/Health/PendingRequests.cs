@@ -1,11 +1,19 @@
 namespace KvNode.Peers.Health;
 
-/// <summary>The requests open at one peer, the oldest first. Not safe to use from several threads at once.</summary>
+/// <summary>The requests open at one peer, the oldest first. Only one thread may change them at a time.</summary>
 internal sealed class PendingRequests
 {
     private PendingRequest? _newest;
 
     public PendingRequest? Oldest { get; private set; }
+
+    /// <summary>How long the last request has waited, as a difference of timestamps.</summary>
+    public long LastWait { get; private set; }
+
+    public long AgeAt(long now) => now - Oldest?.StartedAt ?? 0;
+
+    /// <summary>A request that is given up early does not show that the peer has become faster.</summary>
+    public void NoteWait(long wait, bool isAnswered) => LastWait = isAnswered ? wait : Math.Max(LastWait, wait);
 
     public void Add(PendingRequest request)
     {
