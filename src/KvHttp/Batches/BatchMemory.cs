@@ -11,9 +11,6 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
 
     public MemoryLease Body { get; } = budget.Lease();
 
-    /// <summary>See <see cref="IBatchRunner.ReserveAsync"/>. Returned with the memory, unless a run takes it.</summary>
-    public Admission.Pass Reserved { get; set; }
-
     /// <summary>The bytes of the values in the results.</summary>
     public long ResultSize { get; private set; }
 
@@ -53,7 +50,6 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
 
     public void Dispose()
     {
-        Reserved.Dispose();
         Body.Dispose();
         _results.Dispose();
     }

@@ -40,8 +40,10 @@ internal sealed class BatchRoute
             return context.RefuseAsync(problem);
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        return exchange.IsDraining
-            ? context.RefuseAsync(Unavailable(Admission.Stopping))
+        if (exchange.IsDraining)
+            return context.RefuseAsync(Unavailable(Admission.Stopping));
+        return _runner.TryRefuseUnread(context, head.Common)
+            ? _discards.RefuseAsync(context, Unavailable(FairWindows.Overloaded), head.Common.Timeout)
             : AnswerAsync(context, head);
     }
 
@@ -58,10 +60,7 @@ internal sealed class BatchRoute
             return;
         }
 
-        memory.Reserved = await _runner.ReserveAsync(context, body.Length, left);
-        if (memory.Reserved.Refusal is { } reason)
-            await context.RefuseAsync(Unavailable(reason));
-        else if (Parse(context, head, body, out var operations) is { } malformed)
+        if (Parse(context, head, body, out var operations) is { } malformed)
             await context.RefuseAsync(malformed);
         else if (CheckGrants(context, operations) is { } refusal)
             await RefuseAllAsync(context, operations, refusal);

@@ -4,7 +4,7 @@ using KvHttp.Logging;
 namespace KvHttp.Batches;
 
 /// <summary>
-/// Runs the operations of one batch, as many at once as its permits and its turn allow. Those that start
+/// Runs the operations of one batch, as many at once as its turn allows. Those that start
 /// together go to the front in one message, and so share a coordinator. One that ends makes room for the next.
 /// While the node has room, none waits for that: on a slow link, a late wave would start after the timeout.
 /// </summary>
@@ -32,8 +32,8 @@ internal sealed class BatchRun(
     /// <summary>The time in which operations may start: the timeout, less the wait for admission.</summary>
     public required TimeSpan TimeLeft { get; init; }
 
-    /// <summary>One permit for each operation that may run at once. The run returns them.</summary>
-    public required Admission.Pass Pass { get; set; }
+    /// <summary>The most operations that may run at once, however much room the node has.</summary>
+    public required int Concurrency { get; init; }
 
     public required BatchTurn Turn { get; init; }
 
@@ -49,8 +49,6 @@ internal sealed class BatchRun(
             Send();
             if (_finished == operations.Count)
                 return _results;
-            // A slow key must not keep other batches from the permits that this one no longer needs.
-            Pass = Pass.Keep(operations.Count - _finished);
             await _woken.Reader.WaitToReadAsync();
             while (_woken.Reader.TryRead(out var running))
             {
@@ -64,11 +62,7 @@ internal sealed class BatchRun(
         }
     }
 
-    public void Dispose()
-    {
-        Pass.Dispose();
-        _timers.ForEach(timer => timer.Dispose());
-    }
+    public void Dispose() => _timers.ForEach(timer => timer.Dispose());
 
     private static void TimeOut(object? sent)
     {
@@ -80,19 +74,7 @@ internal sealed class BatchRun(
         - settings.TimeProvider.GetElapsedTime(_beganAt, running.BeganAt) - running.Spent - running.ValuePass.Waited;
 
     private bool TryMakeRoom(BatchOperation operation, int running) =>
-        (operation.Options.IsWrite || _reads.IsOpen) && TryGetPermit(running) && Turn.TryBegin(operation);
-
-    /// <summary>Takes a further permit if need be, but leaves half of the node's limit to single requests.</summary>
-    private bool TryGetPermit(int running)
-    {
-        if (running < Pass.Permits)
-            return true;
-        if (!settings.Batch.IsConcurrencyAuto || running >= settings.Batch.MaxOperations
-            || running >= settings.MaxInFlight / 2 || Pass.TryWiden() is not { } wider)
-            return false;
-        Pass = wider;
-        return true;
-    }
+        (operation.Options.IsWrite || _reads.IsOpen) && running < Concurrency && Turn.TryBegin(operation);
 
     private void Begin(RunningOperation running)
     {
@@ -108,26 +90,26 @@ internal sealed class BatchRun(
         lease.Dispose();
         var running = failed.Again(settings.TimeProvider.GetElapsedTime(failed.BeganAt));
         running.Lease = admission.Memory.Lease();
-        var cost = new Cost(admission.Lanes.BatchValues, Permits: 0, running.Lease, bytes);
+        var need = new MemoryNeed(MemoryUse.BatchValue, running.Lease, bytes);
         // Batches that hold values may be waiting for each other, so they give up before single requests do.
         var left = LeftFor(running);
         var brief = running.Operation.Options.Timeout / 4;
         var wait = _holdsValues && brief < left ? brief : left;
         // Admission waits for half of what it is given.
-        _ = AdmitAsync(running, cost, 2 * wait);
+        _ = AdmitAsync(running, need, 2 * wait);
     }
 
-    private async Task AdmitAsync(RunningOperation running, Cost cost, TimeSpan timeout)
+    private async Task AdmitAsync(RunningOperation running, MemoryNeed need, TimeSpan timeout)
     {
         try
         {
-            running.ValuePass = await admission.EnterAsync(cost, timeout);
+            running.ValuePass = await admission.Room.EnterAsync(need, new Requester(""), timeout);
         }
         catch (Exception error)
         {
             // Nobody awaits this task, and the run must not wait for the operation for ever.
             LogFailure(error);
-            running.ValuePass = new Admission.Pass { Refusal = "the node failed to admit the value: see its log" };
+            running.ValuePass = new Pass("the node failed to admit the value: see its log");
         }
 
         _woken.Writer.TryWrite(running);
@@ -206,7 +188,6 @@ internal sealed class BatchRun(
         if (!running.Operation.Options.IsWrite)
             _reads = _reads.End();
         running.Lease?.Dispose();
-        running.ValuePass.Dispose();
         exchange.Meter.EndOperation(running.Operation.Options.Operation, result.Status, running.BeganAt);
     }
 

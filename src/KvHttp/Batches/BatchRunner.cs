@@ -29,20 +29,32 @@ internal sealed class BatchRunner : IBatchRunner
     private long MostPermits => Math.Min(
         _settings.Batch.MaxOperations,
         _settings.Batch is { IsConcurrencyAuto: true, MaxOpen: > 0 } batch
-            ? Math.Clamp(_settings.MaxInFlight / batch.MaxOpen, batch.Concurrency, _admission.Lanes.Batches.Limit)
+            ? Math.Clamp(_settings.MaxInFlight / batch.MaxOpen, batch.Concurrency, _admission.Batches.Limit)
             : _settings.Batch.Concurrency);
 
-    /// <summary>While requests wait, a large body queues for the most permits that it may need.</summary>
-    public ValueTask<Admission.Pass> ReserveAsync(HttpContext context, int size, TimeSpan left) =>
-        size > MemoryBudget.SmallValue && _admission.Waiting > 0
-            ? _admission.EnterAsync(new Cost(_admission.Lanes.Batches, MostPermits), left, context)
-            : default;
+    /// <summary>How far a running batch may widen. Half of the node's limit is left to single requests.</summary>
+    private int WidestBatch =>
+        _settings.Batch.IsConcurrencyAuto ? Math.Min(_settings.Batch.MaxOperations, _settings.MaxInFlight / 2) : 0;
+
+    /// <summary>The keys are not known yet, so no batch is refused while some keys may have prompt replicas.</summary>
+    public bool TryRefuseUnread(HttpContext context, in EntityOptions common)
+    {
+        var writes = _admission.Windows.Writes;
+        var work = new Work(context.Request.ContentLength ?? 0) { Ceiling = _admission.Batches };
+        if (!work.IsLarge || common.Timeout > _settings.DefaultTimeout || writes.Main.WaitingCost == 0)
+            return false;
+        var quickest = new Target(common.Quorum with { From = Math.Max(common.Quorum.From, _settings.NodesInRing()) });
+        return writes.WaitOf(quickest) >= writes.PromptWait()
+            && writes.Main.TryRefuse(Requester.Of(context).Client, work);
+    }
 
     public Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var isPrompt = WindowsOf(operations).BypassFor(operations.Sum(one => one.Work.Cost)) is { } allows
-            ? operations.Index().ToLookup(one => allows(one.Item.Options.Target))
+        var windows = WindowsOf(operations);
+        var isFull = windows.IsFullFor(operations.Sum(one => one.Work.Cost));
+        var isPrompt = isFull && windows.PromptWait() is { Ticks: > 0 } promptWait
+            ? operations.Index().ToLookup(one => windows.WaitOf(one.Item.Options.Target) < promptWait)
             : null;
         return isPrompt is { Count: 2 }
             ? RunPartsAsync(context, [[.. isPrompt[true]], [.. isPrompt[false]]], memory, left)
@@ -83,26 +95,12 @@ internal sealed class BatchRunner : IBatchRunner
     private async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunWholeAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var cost = new Cost(_admission.Lanes.Batches, PermitsOf(operations));
-        var pass = memory.Reserved.Permits > 0
-            ? memory.Reserved.Keep(cost.Permits)
-            : await _admission.EnterAsync(cost, left, context);
-        memory.Reserved = default;
-        if (pass.Refusal is { } reason)
-            return ([], Problems.Unavailable(reason, _settings.RetryAfter, isWrite: true));
+        var work = BatchTurn.WorkOf(operations, (int)PermitsOf(operations)) with { Ceiling = _admission.Batches };
+        var turn = await WindowsOf(operations).EnterAsync(Requester.Of(context), work, left);
+        if (turn.Refusal is { } refusal)
+            return ([], Problems.Unavailable(refusal.Detail, _settings.RetryAfter, isWrite: true));
 
-        left = pass.LeftOf(left);
-        var windows = _admission.Windows;
-        var group = WindowsOf(operations);
-        var work = BatchTurn.WorkOf(operations, (int)pass.Permits);
-        var turn = await windows.EnterAsync(group.WindowOf(work), Requester.Of(context), work, left);
-        if (turn.IsRefused)
-        {
-            pass.Dispose();
-            return ([], Problems.Unavailable(windows.Refusal.Detail, _settings.RetryAfter, isWrite: true));
-        }
-
-        using var batchTurn = new BatchTurn(windows, group == windows.Writes, turn, operations);
+        using var batchTurn = new BatchTurn(_admission.Windows, turn, operations);
         Interlocked.Increment(ref _open);
         try
         {
@@ -113,7 +111,7 @@ internal sealed class BatchRunner : IBatchRunner
             {
                 TimeLeft = turn.LeftOf(left),
                 Turn = batchTurn,
-                Pass = pass,
+                Concurrency = Math.Max(work.Requests, WidestBatch),
             };
             return (await run.RunAsync(operations), null);
         }

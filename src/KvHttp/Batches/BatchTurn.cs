@@ -5,10 +5,10 @@ namespace KvHttp.Batches;
 /// next. So a batch that has begun gets on with its work, and one that is larger than the window does not flood the
 /// replicas.
 /// </summary>
-internal sealed class BatchTurn(
-    FairWindows windows, bool isWrite, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
+internal sealed class BatchTurn(FairWindows windows, Turn turn, IReadOnlyList<BatchOperation> operations) : IDisposable
 {
-    private Turn _turn = turn;
+    private readonly FairWindow _window = turn.Flow.Window;
+    private Work _held = turn.Departure.Work with { IsDivisible = false };
     private bool _isAlone = turn.Departure.IsAlone;
     private (long Cost, int Count) _running;
     private (long Cost, int Count) _unfinished = (operations.Sum(one => one.Work.Cost), operations.Count);
@@ -18,7 +18,7 @@ internal sealed class BatchTurn(
         new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce)
         {
             IsDivisible = true,
-            Target = operations.MinBy(one => one.Options.Quorum.From - one.Options.Quorum.Ack) is { } strictest
+            Target = operations.MinBy(one => one.Options.Target.Spare) is { } strictest
                 ? new(strictest.Options.Quorum, Keys: operations.Select(one => one.Options.Key))
                 : default,
         };
@@ -28,9 +28,7 @@ internal sealed class BatchTurn(
     {
         var cost = _running.Cost + operation.Work.Cost;
         var count = _running.Count + 1;
-        if (_turn.TryGrowTo(cost, count) is { } grown)
-            _turn = grown;
-        else if (count > 1)
+        if (!TryGrowTo(cost, count) && count > 1)
             return false;
         _running = (cost, count);
         return true;
@@ -44,17 +42,23 @@ internal sealed class BatchTurn(
     }
 
     /// <summary>Returns what the batch no longer needs, and follows a window that has shrunk.</summary>
-    public void Trim() =>
-        _turn = _turn.Keep(Math.Clamp(_turn.Window.Size, _running.Cost, _unfinished.Cost), _unfinished.Count);
+    public void Trim()
+    {
+        var cost = Math.Min(_held.Cost, Math.Clamp(_window.Size, _running.Cost, _unfinished.Cost));
+        var requests = Math.Min(_held.Requests, _unfinished.Count);
+        _window.Return(turn.Flow, _held with { Cost = _held.Cost - cost, Requests = _held.Requests - requests });
+        _held = _held with { Cost = cost, Requests = requests };
+    }
 
     /// <summary>Notes that a request goes to the front. The caller must report its <see cref="Answer"/>.</summary>
     /// <returns>Null if its latency will say nothing about this window.</returns>
     public Departure? Depart(BatchOperation operation, ClientRequest request)
     {
         var hasRival = request.NeedsBallot && windows.Ballots.Enter(request.Key, isCharged: true);
-        if (hasRival || operation.Options.IsWrite != isWrite)
+        if (hasRival || operation.Options.IsWrite != (_window.Group == windows.Writes))
             return null;
-        var departure = _turn.Window.Depart(operation.Work, _isAlone);
+        var work = operation.Work;
+        var departure = new Departure(work, windows.Queue.Now, Math.Max(_window.Load, work.Cost), _isAlone);
         _isAlone = false;
         return departure;
     }
@@ -64,8 +68,17 @@ internal sealed class BatchTurn(
         if (request.NeedsBallot)
             windows.Ballots.Leave(request.Key, isCharged: true);
         if (departure is { } measured && reply is not null)
-            _turn.Window.Learn(measured, reply);
+            _window.Learn(measured, reply);
     }
 
-    public void Dispose() => _turn.Dispose();
+    public void Dispose() => _window.Return(turn.Flow, _held);
+
+    private bool TryGrowTo(long cost, int count)
+    {
+        var more = _held with { Cost = Math.Max(0, cost - _held.Cost), Requests = Math.Max(0, count - _held.Requests) };
+        if (more is not { Cost: 0, Requests: 0 } && !_window.TryEnter(turn.Flow, more, out _))
+            return false;
+        _held = _held with { Cost = _held.Cost + more.Cost, Requests = _held.Requests + more.Requests };
+        return true;
+    }
 }

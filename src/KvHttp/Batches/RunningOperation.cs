@@ -26,7 +26,7 @@ internal sealed class RunningOperation(
     public MemoryLease? Lease { get; set; }
 
     /// <summary>For the memory of a large stored value.</summary>
-    public Admission.Pass ValuePass { get; set; }
+    public Pass ValuePass { get; set; }
 
     /// <summary>Null while it waits for <see cref="ValuePass"/>.</summary>
     public ClientRequest? Request { get; set; }

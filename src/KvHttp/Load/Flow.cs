@@ -1,23 +1,27 @@
 namespace KvHttp.Load;
 
 /// <summary>One client's requests of one kind, which together have one share of a <see cref="FairWindow"/>.</summary>
-internal sealed class Flow(string client)
+internal sealed class Flow(FairWindow window, string client, Ceiling? ceiling)
 {
     private long _cost;
     private int _requests;
 
+    public FairWindow Window => window;
+
     public string Client => client;
 
-    /// <summary>Changed only under the window's lock.</summary>
-    public FlowQueue<QueuedWork>.Line Line { get; } = new();
+    public Ceiling? Ceiling => ceiling;
 
-    public bool IsWaiting => Line.Requests.Count > 0;
+    /// <summary>The oldest is first. Changed only by the <see cref="FairQueue"/>, under its lock.</summary>
+    public LinkedList<QueuedWork> Waiting { get; } = [];
+
+    public LinkedListNode<Flow> Place => field ??= new(this);
 
     public long Cost => Volatile.Read(ref _cost);
 
     public int Requests => Volatile.Read(ref _requests);
 
-    /// <summary>The average size of the values that it has lately read. Racing updates may lose a sample.</summary>
+    /// <summary>The average size of the values that the flow has recently read. A race may lose a sample.</summary>
     public int ReadSize { get; private set; }
 
     public void LearnReadSize(int size) => ReadSize += (size - ReadSize) / 8;

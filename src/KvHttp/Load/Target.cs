@@ -4,6 +4,9 @@ namespace KvHttp.Load;
 /// <param name="Keys">The keys of a batch or a transaction.</param>
 internal readonly record struct Target(Quorum Quorum, Key? Key = null, IEnumerable<Key>? Keys = null)
 {
+    /// <summary>How many replicas of a key the request can do without.</summary>
+    public int Spare => Quorum.From - Quorum.Ack;
+
     public static Target Of(ClientRequest request) => request switch
     {
         TransactionRequest many => new(many.Quorum, Keys: many.Operations.Select(operation => operation.Key)),

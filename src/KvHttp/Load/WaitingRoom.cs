@@ -1,118 +1,149 @@
 namespace KvHttp.Load;
 
 /// <summary>
-/// Decides which waiting request goes next. In each lane, a client has a queue for small requests and one for large
-/// ones, and the queues take turns. What the first of a queue lacks is kept from those with a later turn, so none
-/// starves. Not thread-safe.
+/// Where requests wait for memory. For each use, a client has a line for small requests and one for large ones, and the
+/// lines take turns. What the first of a line lacks is kept from those with a later turn, so none starves. Thread-safe.
 /// </summary>
-internal sealed class WaitingRoom(MemoryBudget memory)
+/// <param name="onRefused">See <see cref="FairWindow"/>.</param>
+internal sealed class WaitingRoom(
+    HttpSettings settings, MemoryBudget memory, Action<string, long> onRefused, CancellationToken stopping)
 {
+    private readonly Lock _lock = new();
     private readonly LinkedList<Line> _turns = [];
-    private readonly Dictionary<(Lane, bool IsLarge, string Client), Line> _lines = [];
-    private readonly HashSet<Lane> _full = [];
+    private readonly Dictionary<object, Line> _lines = [];
+    private MemoryLease? _overtaker;
     private long _unread;
+    private volatile int _count;
 
-    public int Count { get; private set; }
+    public int Count => _count;
 
-    /// <summary>
-    /// Connections bound the number of waiters. Their bodies may add up to one more budget, of which the last eighth is
-    /// for clients that have none waiting.
-    /// </summary>
-    public bool HasRoomFor(in Cost cost, string client)
+    public bool TryEnter(in MemoryNeed need) => _count == 0 && need.Lease.TryAdmit(need.Bytes);
+
+    /// <param name="timeout">The request's remaining time, of which it may wait for half.</param>
+    public ValueTask<Pass> EnterAsync(in MemoryNeed need, in Requester from, TimeSpan timeout) =>
+        TryEnter(need) ? default : WaitAsync(need, from, timeout / 2);
+
+    public Pass Refuse()
     {
-        var reserved = _lines.ContainsKey((cost.Lane, cost.IsLarge, client)) ? memory.Limit / 8 : 0;
-        return _unread == 0 || cost.Unread <= Math.Max(0, memory.Limit - reserved - _unread);
+        if (stopping.IsCancellationRequested)
+            return new Pass(Admission.Stopping);
+        memory.CountRefusal();
+        return new Pass(MemoryLease.Refusal);
     }
 
-    public Waiter Add(in Cost cost, string client)
+    /// <summary>A response that is underway has read its chunk, so another may overtake.</summary>
+    public void EndOvertaking(MemoryLease lease)
+    {
+        if (Interlocked.CompareExchange(ref _overtaker, null, lease) == lease)
+            OnReturned();
+    }
+
+    public void OnReturned()
+    {
+        if (_count == 0)
+            return;
+        lock (_lock)
+            Admit();
+    }
+
+    private async ValueTask<Pass> WaitAsync(MemoryNeed need, Requester from, TimeSpan maxWait)
+    {
+        var began = settings.TimeProvider.GetTimestamp();
+        if (TryAdd(need, from) is not var (line, place))
+            return Refuse();
+        var admitted = place.Value.Admitted.Task;
+        if (line.IsOverloaded && settings.OverloadWait / 2 is { } brief && brief < maxWait)
+            maxWait = brief;
+        using var end =
+            CancellationTokenSource.CreateLinkedTokenSource(from.Gone, from.IsUnderway ? default : stopping);
+        // However the wait ends, only the waiter's state under the lock says whether it was admitted.
+        await admitted.WaitAsync(maxWait > TimeSpan.Zero ? maxWait : TimeSpan.Zero, settings.TimeProvider, end.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        var waited = settings.TimeProvider.GetElapsedTime(began);
+        lock (_lock)
+        {
+            if (admitted.IsCompleted)
+                return new Pass(Refusal: null, waited);
+            line.IsOverloaded |= waited >= settings.OverloadWait && !end.IsCancellationRequested;
+            if (waited >= FairQueue.LongWait && from.Client.Length > 0)
+                onRefused(from.Client, Work.Unit + need.Unread);
+            Remove(line, place);
+            Admit();
+            return Refuse();
+        }
+    }
+
+    /// <summary>Waiting bodies may add up to one more budget, whose last eighth is for clients without any.</summary>
+    private (Line, LinkedListNode<Waiter>)? TryAdd(in MemoryNeed need, in Requester from)
     {
         // A response that is underway queues alone, since one ahead of it might be waiting for its memory.
-        var key = (cost.Lane, cost.IsLarge, client);
-        if (cost.IsUnderway || !_lines.TryGetValue(key, out var line))
+        object name = from.IsUnderway ? need.Lease : (need.Use, need.IsLarge, from.Client);
+        lock (_lock)
         {
-            line = new Line(key);
-            if (!cost.IsUnderway)
-                _lines[key] = line;
+            var reserved = _lines.TryGetValue(name, out var line) ? memory.Limit / 8 : 0;
+            if (_unread > 0 && need.Unread > Math.Max(0, memory.Limit - reserved - _unread))
+                return null;
+            line ??= _lines[name] = new Line(name, from.IsUnderway);
+            if (line.Waiters.Count == 0)
+                _turns.AddLast(line.Turn);
+            var place = line.Waiters.AddLast(new Waiter(need, new(TaskCreationOptions.RunContinuationsAsynchronously)));
+            _unread += need.Unread;
+            // A full fence: whoever returns memory either sees the waiter, or has returned it before Admit looks.
+            Interlocked.Increment(ref _count);
+            Admit();
+            return (line, place);
         }
-
-        if (line.Waiters.Count == 0)
-            _turns.AddLast(line.Turn);
-        var waiter = new Waiter(cost, line);
-        line.Waiters.AddLast(waiter.ListNode);
-        (Count, _unread) = (Count + 1, _unread + cost.Unread);
-        return waiter;
     }
 
-    public void Remove(Waiter waiter)
+    private void Remove(Line line, LinkedListNode<Waiter> place)
     {
-        var line = waiter.Line;
-        line.Waiters.Remove(waiter.ListNode);
-        (Count, _unread) = (Count - 1, _unread - waiter.Cost.Unread);
+        line.Waiters.Remove(place);
+        _unread -= place.Value.Need.Unread;
+        _count--;
         if (line.Waiters.Count > 0)
             return;
         _turns.Remove(line.Turn);
-        if (!waiter.Cost.IsUnderway)
-            _lines.Remove(line.Name);
+        _lines.Remove(line.Name);
     }
 
-    /// <summary>Admits every waiter whose turn has come and whose cost fits.</summary>
-    public void Admit()
+    private void Admit()
     {
-        _full.Clear();
-        var isShort = false;
         LinkedListNode<Line>? blocked = null;
         while ((blocked is null ? _turns.First : blocked.Next) is { Value: var line })
         {
-            var first = line.Waiters.First!.Value;
-            line.Shortage = _full.Contains(first.Cost.Lane) ? Shortage.Permits
-                : isShort && !MayOvertake(first.Cost) ? Shortage.Memory
-                : first.Cost.Take();
-            if (line.Shortage == Shortage.None)
+            var (need, admitted) = line.Waiters.First!.Value;
+            // Small requests keep their share, and responses that are underway go on one at a time.
+            var mayOvertake = line.IsUnderway ? _overtaker is null : !need.IsLarge && memory.HasSmallShare;
+            if ((blocked is not null && need.Bytes > 0 && !mayOvertake) || !need.Lease.TryAdmit(need.Bytes))
             {
-                _turns.Remove(line.Turn);
-                _turns.AddLast(line.Turn);
-                Remove(first);
-                first.SetResult();
+                blocked = line.Turn;
                 continue;
             }
 
-            blocked = line.Turn;
-            if (line.Shortage == Shortage.Permits)
-                _full.Add(first.Cost.Lane);
-            else
-                isShort = true;
+            if (blocked is not null && line.IsUnderway)
+                _overtaker = need.Lease;
+            _turns.Remove(line.Turn);
+            _turns.AddLast(line.Turn);
+            Remove(line, line.Waiters.First);
+            admitted.SetResult();
         }
 
-        memory.IsShort = isShort;
+        memory.IsShort = blocked is not null;
     }
 
-    /// <summary>Small requests keep their share, and responses that are underway go on one at a time.</summary>
-    private bool MayOvertake(in Cost cost) =>
-        cost.Bytes == 0 || (cost.IsUnderway ? cost.Lane.Taken == 0 : !cost.IsLarge && memory.HasSmallShare);
+    private sealed record Waiter(MemoryNeed Need, TaskCompletionSource Admitted);
 
-    internal sealed class Line((Lane, bool, string) name)
+    private sealed class Line(object name, bool isUnderway)
     {
-        public (Lane Lane, bool IsLarge, string Client) Name => name;
+        public object Name => name;
+
+        public bool IsUnderway => isUnderway;
 
         public LinkedListNode<Line> Turn => field ??= new(this);
 
         public LinkedList<Waiter> Waiters { get; } = [];
 
-        /// <summary>What its first waiter lacks.</summary>
-        public Shortage Shortage { get; set; }
-
-        /// <summary>A request has waited long and in vain, and the queue has not been empty since.</summary>
+        /// <summary>A request has waited long and in vain, and the line has not been empty since.</summary>
         public bool IsOverloaded { get; set; }
-    }
-
-    /// <summary>Completes when it is admitted.</summary>
-    internal sealed class Waiter(Cost cost, Line line)
-        : TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)
-    {
-        public Cost Cost => cost;
-
-        public Line Line => line;
-
-        public LinkedListNode<Waiter> ListNode => field ??= new(this);
     }
 }

@@ -1,78 +1,75 @@
 namespace KvHttp.Load;
 
-/// <summary>The main window of the reads or of the writes, and its bypasses. They share one ceiling.</summary>
+/// <summary>
+/// A main window and its bypasses, under one ceiling. A request bypasses the full main window if its replicas are
+/// prompt: they answer in time, and in less than half the time of the slowest ones that the window's requests may need.
+/// </summary>
 internal sealed class WindowGroup
 {
-    private readonly TimeProvider _time;
-    private readonly BypassRule? _rule;
-    private readonly FairWindow[] _windows;
-    private ITimer? _regrouping;
-    private int _isRegroupingDue;
+    private readonly HttpSettings _settings;
+    private readonly WindowLimits _limits;
+    private readonly FairQueue _queue;
+    private readonly FairWindow _bypass;
 
-    public WindowGroup(HttpSettings settings, bool isWrite, Action<string, long> onRefused)
+    /// <summary>Transactions also wait for their slot and their group, whose replicas may be slow.</summary>
+    private readonly FairWindow _transactionBypass;
+
+    /// <summary>The fewest replicas that a recent request could do without. The next request corrects a race.</summary>
+    private int _spare = int.MaxValue;
+    private TimeSpan _spareUntil;
+
+    /// <param name="onRefused">See <see cref="FairWindow"/>.</param>
+    public WindowGroup(HttpSettings settings, WindowLimits limits, FairQueue queue, Action<string, long> onRefused)
     {
-        var limits = isWrite ? WindowLimits.OfWrites(settings) : WindowLimits.OfReads(settings);
-        var bypass = limits with { FirstSize = limits.FirstSize / 4 };
-        _time = settings.TimeProvider;
-        _rule = settings.OverloadWait is { } wait ? new BypassRule(settings, wait, isWrite) : null;
-        CreatedAt = _time.GetTimestamp();
-        Requests = new Lane(limits.MaxRequests, FairWindows.Overloaded);
-        _windows = [.. new[] { limits, bypass, bypass }.Select(each => new FairWindow(each, _time, onRefused, this))];
+        _settings = settings;
+        _limits = limits;
+        _queue = queue;
+        Requests = new Ceiling(limits.MaxRequests, FairWindows.Overloaded);
+        Main = new FairWindow(this, limits, queue, settings.TimeProvider, onRefused);
+        var smaller = limits with { FirstSize = limits.FirstSize / 4 };
+        _bypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
+        _transactionBypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
     }
 
-    public long CreatedAt { get; }
+    public Ceiling Requests { get; }
 
-    public Lane Requests { get; }
-
-    public FairWindow Main => _windows[0];
+    public FairWindow Main { get; }
 
     public long Size => Main.Size;
 
-    public long Load => _windows.Sum(window => window.Load);
+    public long Load => Main.Load + _bypass.Load + _transactionBypass.Load;
 
-    public int Waiting => _windows.Sum(window => window.Waiting);
-
-    public FairWindow WindowOf(in Work work)
+    /// <param name="timeout">The request's remaining time, of which it may wait for half.</param>
+    public ValueTask<Turn> EnterAsync(in Requester from, in Work work, TimeSpan timeout)
     {
-        _rule?.Note(work.Target.Quorum, _time.GetElapsedTime(CreatedAt));
-        return _rule is not null && IsFullFor(work.Cost) ? WindowOf(work, _rule.PromptWait()) : Main;
+        var now = _queue.Now;
+        if (work.Target.Spare <= _spare || now >= _spareUntil)
+            (_spare, _spareUntil) = (work.Target.Spare, now + _settings.MaxTimeout);
+        var flow = WindowOf(work).FlowOf(from.Client, work);
+        return flow.Window.TryEnter(flow, work, out var turn)
+            ? new(turn)
+            : _queue.WaitAsync(new QueuedWork(flow, work, now, timeout), from);
     }
 
-    /// <returns>Tells which parts of so much work may bypass the main window; null if none needs to.</returns>
-    public Func<Target, bool>? BypassFor(long cost) =>
-        IsFullFor(cost) && _rule?.PromptWait() is { Ticks: > 0 } wait ? target => _rule.Allows(target, wait) : null;
+    public bool IsFullFor(long cost) => Main.WaitingCost > 0 || Main.Load + cost > Main.Size;
 
-    public void OnReturned(FairWindow by)
+    public FairWindow WindowOf(in Work work) => IsFullFor(work.Cost) ? WindowOf(work, PromptWait()) : Main;
+
+    public FairWindow WindowOf(in Work work, TimeSpan promptWait) =>
+        promptWait <= TimeSpan.Zero || WaitOf(work.Target) >= promptWait ? Main
+        : work.IsTransaction ? _transactionBypass
+        : _bypass;
+
+    /// <summary>The wait below which replicas are prompt now. The margin keeps jitter from counting.</summary>
+    public TimeSpan PromptWait()
     {
-        foreach (var window in _windows)
-        {
-            if (window != by && window.Waiting > 0)
-                window.Admit();
-        }
+        if (_limits.OverloadWait is not { } overloadWait)
+            return TimeSpan.Zero;
+        var slowest = WaitOf(new Target(new Quorum(0, _spare)));
+        return TimeSpan.FromTicks(Math.Min(overloadWait.Ticks, (slowest - overloadWait / 8).Ticks / 2));
     }
 
-    /// <summary>Replicas may turn out to be slow only while a request is already waiting.</summary>
-    public void OnQueued()
-    {
-        if (_rule is null || Interlocked.Exchange(ref _isRegroupingDue, 1) == 1)
-            return;
-        _regrouping ??= _time.CreateTimer(_ => Regroup(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-        _regrouping.Change(FairWindow.LongWait, Timeout.InfiniteTimeSpan);
-    }
-
-    private void Regroup()
-    {
-        var wait = _rule!.PromptWait();
-        foreach (var window in _windows)
-            window.Regroup(work => WindowOf(work, wait));
-        Interlocked.Exchange(ref _isRegroupingDue, 0);
-        if (Waiting > 0)
-            OnQueued();
-    }
-
-    private bool IsFullFor(long cost) => Main.Waiting > 0 || Main.Load + cost > Main.Size;
-
-    /// <summary>Transactions have their own bypass, since they also wait for their slot and their group.</summary>
-    private FairWindow WindowOf(in Work work, TimeSpan promptWait) =>
-        _rule!.Allows(work.Target, promptWait) ? _windows[work.IsTransaction ? 2 : 1] : Main;
+    public TimeSpan WaitOf(Target target) => target.Keys is { } keys
+        ? keys.Max(key => _settings.QuorumWait(key, target.Quorum, _limits.IsOfWrites))
+        : _settings.QuorumWait(target.Key, target.Quorum, _limits.IsOfWrites);
 }

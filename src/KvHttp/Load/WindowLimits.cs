@@ -6,7 +6,7 @@ namespace KvHttp.Load;
 /// <param name="OverloadWait">See <see cref="HttpSettings.OverloadWait"/>; null = always the largest size.</param>
 internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSize, TimeSpan? OverloadWait)
 {
-    /// <summary>Three coordinators may send so much to a disk of 2 MB/s before the first answer warns them.</summary>
+    /// <summary>Three coordinators may send this much to a disk of 2 MB/s before the first answer warns them.</summary>
     private const long FirstWrites = 1 << 20;
 
     /// <summary>Keeps a fast journal busy; more would only wait in the replicas' memory.</summary>
@@ -20,8 +20,10 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
     /// <summary>With three copies, each disk takes as much as three coordinators send.</summary>
     private const int WindowsPerDisk = 3;
 
-    /// <summary>Two cores serve so many first windows of small requests in about a second.</summary>
+    /// <summary>Two cores serve this many first windows of small requests in about a second.</summary>
     private const int SmallWindows = 3;
+
+    public bool IsOfWrites { get; init; }
 
     public Func<Hardware> Hardware { get; init; } = static () => Settings.Hardware.Unknown;
 
@@ -34,23 +36,20 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
         var most = Math.Min(Math.Max(MaxWrites, 8L * settings.MaxValueSize), settings.MaxBytesPerPeer / 2);
         return new(RequestsOf(settings), Math.Min(FirstWrites, most), most, settings.OverloadWait)
         {
+            IsOfWrites = true,
             Hardware = settings.Hardware,
         };
     }
 
-    /// <summary>These requests wait for their rivals, so their latency says nothing about the load.</summary>
-    public static WindowLimits OfBusyKeys(HttpSettings settings) =>
-        new(Math.Max(1, settings.MaxInFlight / 2), MaxWrites, MaxWrites, OverloadWait: null);
+    /// <summary>The limits of requests that wait for their rivals, whose latency says nothing about the load.</summary>
+    public static WindowLimits Fixed(int requests) => new(requests, MaxWrites, MaxWrites, OverloadWait: null);
 
     /// <summary>
     /// What a burst finds on a calm node. Above a latency of 100 ms, the first window grows too late for what does not
     /// fit. So it covers the wait for both trips, but at most 400 ms, since a stall looks like slow hardware.
     /// </summary>
-    public long CalmSizeFor(in Work work)
+    public long StartSizeFor(in Work work)
     {
-        // With their longer deadline, small transactions can wait for the window to grow.
-        if (work is { IsTransaction: true, IsLarge: false })
-            return FirstSize;
         var hoped = FirstSize + AssumedRate * Math.Clamp(2 * (Hardware().Latency.TotalSeconds - 0.1), 0, 0.4);
         var size = Math.Min(RoomOfDisks(), (long)hoped);
         return work.IsLarge ? size : Math.Clamp(size, FirstSize, SmallWindows * FirstSize);

@@ -38,55 +38,37 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
 
     public long Current => _baseline.IsMeasuring ? _min : _size;
 
-    /// <summary>Whether a request has lately waited in vain, or missed its deadline.</summary>
+    /// <summary>Whether a request has recently waited in vain, or missed its deadline.</summary>
     public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
 
-    /// <summary>Whether no answer has been late, and no request refused, since the window last had room.</summary>
-    public bool IsCalm(TimeSpan now) => _safeSize == _max && !IsOverloaded(now);
-
-    /// <summary>
-    /// Whether work may start with little time left, as the end of a burst does. A late transaction leaves its keys
-    /// locked, and a late ballot leaves a large value to be written again.
-    /// </summary>
-    public bool MayTakeItsChance(in Work work, TimeSpan now) =>
-        !work.IsTransaction && (work is { HasBallots: true, IsLarge: true } ? IsCalm(now) : !IsOverloaded(now));
-
-    /// <summary>Whether work that starts now can expect its answer within the time that it has left.</summary>
-    public bool CanFinish(in Work work, TimeSpan left)
+    /// <summary>How long work takes at the measured rate with this load in flight; null before any answer.</summary>
+    public TimeSpan? TimeFor(in Work work, long load = 0)
     {
         if (_recent is not { } recent)
-            return true;
+            return null;
         // The latest answers are quicker than the next ones while a window fills.
-        var expected = Math.Max(recent.Latency, TargetFor(recent.Trips));
-        return left.TotalSeconds > BusyFactor * expected * Math.Min(1, work.Trips / recent.Trips);
+        var expected = Math.Max(recent.Latency * Math.Max(1, load / recent.Load), TargetFor(recent.Trips));
+        return TimeSpan.FromSeconds(BusyFactor * expected * Math.Min(1, work.Trips / recent.Trips));
     }
 
+    /// <summary>Without overload, late work may still try. A late transaction would leave its keys locked.</summary>
+    public bool WouldMiss(in Work work, TimeSpan deadline, TimeSpan now) =>
+        (IsOverloaded(now) || work.IsTransaction) && TimeFor(work) >= deadline - now;
+
     /// <summary>Whether the window has had room for so long that its size says little about the ring.</summary>
-    public bool IsUntried(TimeSpan now) => now >= _calmAt;
+    public bool IsOutdated(TimeSpan now) => now >= _calmAt;
 
-    public void LimitTo(long size) => _size = Math.Min(_size, size);
-
-    /// <summary>A request has found no room. After a calm time, an old shortage must not refuse a burst.</summary>
+    /// <summary>A request has found no room. An outdated window starts over from what the hardware can take.</summary>
     public void OnFull(TimeSpan now, in Work work)
     {
-        // A flood of small requests lengthens the commits itself, so only the latency before it counts.
-        var calmSize = work.IsLarge || IsUntried(now) ? limits.CalmSizeFor(work) : limits.FirstSize;
-        if (IsUntried(now))
+        if (IsOutdated(now))
         {
+            _size = Math.Max(limits.StartSizeFor(work), work.IsLarge ? Math.Min(_size, limits.RoomOfDisks()) : _size);
             _safeSize = _max;
             _lateSince = null;
         }
 
-        if (_safeSize == _max)
-            _size = Math.Max(_size, calmSize);
         PostponeCalm(now);
-    }
-
-    /// <summary>All requests are answered. If none was refused, they were a burst, which may come again.</summary>
-    public void OnEmpty(TimeSpan now)
-    {
-        if (!IsOverloaded(now) && now + FairWindow.LongWait < _calmAt)
-            _calmAt = now + FairWindow.LongWait;
     }
 
     /// <summary>A request has waited long and in vain, for its turn or for its answer.</summary>
@@ -125,7 +107,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         // Half of the last request, and other clients within their shares, may exceed the smallest window.
         var isLight = Math.Max(request.Load, load) <= Math.Max(_min, work.Cost) + _min / 2;
         if (isServed && (request.IsAlone || isLight))
-            _baseline.Learn(latency / work.Trips, request.At, isIdle: IsUntried(now));
+            _baseline.Learn(latency / work.Trips, request.At, isIdle: IsOutdated(now));
 
         var seen = new Averages(request.Load, work.Cost, isServed ? latency : MissFactor * latency, work.Trips);
         // The averages span about half a window. A timely answer in the smallest one shows that the queue is gone.
@@ -186,7 +168,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
 
     private void PostponeCalm(TimeSpan now) => _calmAt = now + 4 * overloadWait;
 
-    /// <summary>Of the latest answers, weighted by their cost. The latency is in seconds.</summary>
+    /// <summary>The averages of the latest answers, weighted by their cost. The latency is in seconds.</summary>
     private readonly record struct Averages(double Load, double Cost, double Latency, double Trips)
     {
         public Averages Toward(in Averages seen, double weight) => new(

@@ -6,7 +6,7 @@ namespace KvHttp.Load;
 /// <param name="Trips">How often in a row it waits for the replicas.</param>
 internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
 {
-    /// <summary>A small request takes about as much processor time as so many bytes of a large value.</summary>
+    /// <summary>A small request takes about as much CPU time as this many bytes of a large value.</summary>
     public const int Unit = 2 << 10;
 
     /// <summary>Its reads and its ballots for the intents, the decision and the values.</summary>
@@ -20,20 +20,25 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
 
     public Target Target { get; init; }
 
+    /// <summary>The limit of this kind of work; null = it has none of its own.</summary>
+    public Ceiling? Ceiling { get; init; }
+
+    /// <summary>The permits of the <see cref="Ceiling"/> that each of the <see cref="Requests"/> takes.</summary>
+    public int Weight { get; init; } = 1;
+
+    public int Permits => Ceiling is null ? 0 : Requests * Weight;
+
     public bool IsTransaction => Trips == TransactionTrips;
 
     public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
-
-    /// <summary>Most of its cost is processor time, so the throughput of the disks does not limit it.</summary>
-    public bool IsTiny => Cost < (HasBallots ? 4 : 2) * Unit;
 
     /// <param name="size">The bytes that the answer is expected to have.</param>
     public static Work OfRead(long size) => new(Unit + size);
 
     /// <summary>A page is fetched in more than one part.</summary>
     /// <param name="size">The most bytes that the scan may read.</param>
-    public static Work OfScan(RangeEntities request, long size) =>
-        new(8 * Unit + size, Trips: 2) { Target = Target.Of(request) };
+    public static Work OfScan(RangeEntities request, long size, Ceiling ceiling) =>
+        new(8 * Unit + size, Trips: 2) { Target = Target.Of(request), Ceiling = ceiling };
 
     /// <summary>A ballot has two phases, and a large value first asks for the key's version.</summary>
     public static Work OfWrite(int size, bool needsBallot) => needsBallot

@@ -47,8 +47,8 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
             return await ReadLargeAsync(request, lease, copies, timeout);
         }
 
-        var cost = new Cost(admission.Lanes.Bodies, Permits: 0, lease, buffer.Length * copies);
-        using var pass = await admission.EnterAsync(cost, timeout, request.HttpContext);
+        var need = new MemoryNeed(MemoryUse.Body, lease, buffer.Length * copies);
+        var pass = await admission.Room.EnterAsync(need, Requester.Of(request.HttpContext), timeout);
         return Consume(
             reader, buffer, pass.Refusal is { } reason ? Refused(reason) : new(Copy(buffer), pass.LeftOf(timeout)));
     }
@@ -57,11 +57,9 @@ internal sealed class BodyReader(HttpSettings settings, Admission admission, int
     private async ValueTask<Body> ReadLargeAsync(HttpRequest request, MemoryLease lease, int copies, TimeSpan timeout)
     {
         var size = request.ContentLength ?? maxSize;
-        var cost = new Cost(admission.Lanes.Bodies, Permits: 0, lease, size * copies)
-        {
-            Unread = request.ContentLength ?? MemoryBudget.SmallLease,
-        };
-        using var pass = await admission.EnterAsync(cost, timeout, request.HttpContext);
+        var need = new MemoryNeed(
+            MemoryUse.Body, lease, size * copies, Unread: request.ContentLength ?? MemoryBudget.SmallLease);
+        var pass = await admission.Room.EnterAsync(need, Requester.Of(request.HttpContext), timeout);
         if (pass.Refusal is { } reason)
             return Refused(reason);
 

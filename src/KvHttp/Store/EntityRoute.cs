@@ -82,9 +82,9 @@ internal sealed class EntityRoute(
             var left = timeout - _time.GetElapsedTime(Exchange.Of(context).BeganAt);
             using var lease = admission.Memory.Lease();
             lease.CanWait = restart < Restarts;
-            using var pass = left > timeout / 2
-                ? await admission.EnterAsync(new(admission.Lanes.StoredValues, Permits: 0, lease, bytes), left, context)
-                : admission.RefuseMemory();
+            var pass = left > timeout / 2
+                ? await admission.Room.EnterAsync(new(MemoryUse.StoredValue, lease, bytes), Requester.Of(context), left)
+                : admission.Room.Refuse();
             request = request with { Memory = lease, Timeout = pass.LeftOf(left) };
             var reply = RefusalIn(pass) ?? await admission.Windows.RunAsync(request, Requester.Of(context), _ask);
             if (lease.MustRestart(reply))
@@ -96,13 +96,13 @@ internal sealed class EntityRoute(
 
     private ValueTask RespondAsync(HttpContext context, ClientRequest request, ClientReply reply) => reply switch
     {
-        Unavailable { Detail: FairWindows.Overloaded } =>
+        Unavailable when ReferenceEquals(reply, admission.Windows.Queue.Overloaded) =>
             context.RefuseAsync(request is GetEntity ? _noReads : _noWrites),
         Found { Entry.Value.Length: > MemoryBudget.SmallValue } large => SendLargeAsync(context, request, large),
         _ => EntityReply.WriteAsync(context, request, reply, _time),
     };
 
-    private Unavailable? RefusalIn(in Admission.Pass pass) =>
+    private Unavailable? RefusalIn(in Pass pass) =>
         pass.Refusal is { } reason ? new Unavailable(reason, settings.RetryAfter) : null;
 
     private async ValueTask SendLargeAsync(HttpContext context, ClientRequest request, Found found)

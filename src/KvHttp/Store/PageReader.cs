@@ -3,14 +3,25 @@ namespace KvHttp.Store;
 /// <summary>Admits one page of a listing, and fetches all its chunks.</summary>
 internal sealed class PageReader(HttpSettings settings, IActorRef front, Admission admission, ILogger log)
 {
+    /// <summary>The permits of a listing that may return a full page. The smallest listing takes one.</summary>
+    private const int FullPage = 8;
+
     private readonly ChunkReader _chunks = new(settings, front, log);
+    private readonly Ceiling _listings = new(
+        (long)FullPage * settings.MaxScans, "listings arrive faster than the node can read them (kv.range.max-open)");
 
     /// <param name="take">Gets each chunk.</param>
     /// <returns>The last <see cref="RangeChunk"/>, or why there is no page.</returns>
-    public ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take) =>
-        admission.ScanAsync(
-            context, CostOf(request), Work.OfScan(request, SizeOf(request)), request.Timeout,
-            left => FetchAsync(request, left, take));
+    public ValueTask<ClientReply> ReadAsync(HttpContext context, RangeEntities request, Action<RangeChunk> take)
+    {
+        var size = SizeOf(request);
+        var weight = (int)Math.Clamp(FullPage * size / settings.ListingPageSize, 1, FullPage);
+        // Through a view, it holds the keys' images as well.
+        var bytes = ChunkReader.ChargeOf(request, request.Listing!.View is null ? size : 2 * size);
+        return admission.ScanAsync(
+            Requester.Of(context), Work.OfScan(request, size, _listings) with { Weight = weight },
+            new(MemoryUse.Scan, request.Memory!, bytes), request.Timeout, left => FetchAsync(request, left, take));
+    }
 
     private async ValueTask<ClientReply> FetchAsync(RangeEntities request, TimeSpan left, Action<RangeChunk> take)
     {
@@ -32,13 +43,4 @@ internal sealed class PageReader(HttpSettings settings, IActorRef front, Admissi
     private long SizeOf(RangeEntities request) => request.Listing!.KeysOnly
         ? Math.Min(settings.ListingPageSize, request.Limit * Key.MaxBytes)
         : Math.Max(settings.ListingPageSize, settings.MaxValueSize);
-
-    private Cost CostOf(RangeEntities request)
-    {
-        var size = SizeOf(request);
-        var permits = Math.Clamp(Lanes.FullScan * size / settings.ListingPageSize, 1, Lanes.FullScan);
-        // Through a view, it holds the keys' images as well.
-        var bytes = ChunkReader.ChargeOf(request, request.Listing!.View is null ? size : 2 * size);
-        return new Cost(admission.Lanes.Listings, permits, request.Memory, bytes);
-    }
 }

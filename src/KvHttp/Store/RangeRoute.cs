@@ -19,6 +19,10 @@ internal sealed class RangeRoute(
     private readonly RangeCheck _check = new(settings);
     private readonly ChunkReader _chunks = new(settings, front, log);
 
+    /// <summary>A range holds its permit only while it reads a chunk, not while its client receives it.</summary>
+    private readonly Ceiling _ranges =
+        new(settings.MaxScans, "ranges arrive faster than the node can read them (kv.range.max-open)");
+
     public ValueTask HandleAsync(HttpContext context)
     {
         if (_check.Check(context, out var request, out var form) is { } problem)
@@ -61,19 +65,21 @@ internal sealed class RangeRoute(
         }
     }
 
-    private ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request) => admission.ScanAsync(
-        context, CostOfChunk(request), Work.OfScan(request, settings.RangeChunkSize), request.Timeout,
-        left => _chunks.FirstAsync(request, left));
+    private ValueTask<ClientReply> FirstAsync(HttpContext context, RangeEntities request) =>
+        ScanAsync(Requester.Of(context), request, request.Timeout, left => _chunks.FirstAsync(request, left));
 
-    private ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first) =>
-        admission.ScanAsync(
-            context, CostOfChunk(request) with { IsUnderway = true }, Work.OfScan(request, settings.RangeChunkSize),
-            settings.RangeIdleTimeout, _ => _chunks.NextAsync(request, first));
+    private ValueTask<ClientReply> NextAsync(HttpContext context, RangeEntities request, RangeChunk first) => ScanAsync(
+        new Requester(Requester.Of(context).Client, IsUnderway: true), request, settings.RangeIdleTimeout,
+        _ => _chunks.NextAsync(request, first));
 
     /// <summary>Until it is read, a chunk counts as the largest possible.</summary>
-    private Cost CostOfChunk(RangeEntities request) => new(
-        admission.Lanes.Ranges, Lanes.FullScan, request.Memory,
-        ChunkReader.ChargeOf(request, Math.Max(settings.RangeChunkSize, settings.MaxValueSize)));
+    private ValueTask<ClientReply> ScanAsync(
+        Requester from, RangeEntities request, TimeSpan timeout, Func<TimeSpan, ValueTask<ClientReply>> read)
+    {
+        var work = Work.OfScan(request, settings.RangeChunkSize, _ranges);
+        var bytes = ChunkReader.ChargeOf(request, Math.Max(settings.RangeChunkSize, settings.MaxValueSize));
+        return admission.ScanAsync(from, work, new(MemoryUse.Scan, request.Memory!, bytes), timeout, read);
+    }
 
     private async ValueTask SendAsync(HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {

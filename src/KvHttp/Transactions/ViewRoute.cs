@@ -9,6 +9,13 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 {
     private readonly EntityCheck _entities = new(settings);
 
+    /// <summary>
+    /// Each rank has its own ceiling, so that no crowd keeps a higher rank from renewing its view. All these requests
+    /// take turns on one hidden key, so more permits would only lengthen that shared queue.
+    /// </summary>
+    private readonly Dictionary<ViewRank, Ceiling> _ceilings = Enum.GetValues<ViewRank>().ToDictionary(
+        rank => rank, _ => new Ceiling(2, "requests for views arrive faster than the node can serve them"));
+
     public ValueTask HandleAsync(HttpContext context)
     {
         var method = context.Request.Method;
@@ -64,10 +71,8 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 
     private async Task<ClientReply> AskAsync(HttpContext context, ViewRequest request)
     {
-        var lane = admission.Lanes.Views[grants.RankOf(context)];
-        using var pass = await admission.EnterAsync(new(lane, Permits: 1), request.Timeout, context);
-        return pass.Refusal is { } reason
-            ? new Unavailable(reason, settings.RetryAfter)
-            : await gate.AskAsync(request with { Timeout = pass.LeftOf(request.Timeout) });
+        var work = new Work(Work.Unit) { Ceiling = _ceilings[grants.RankOf(context)] };
+        using var turn = await admission.Windows.Views.EnterAsync(Requester.Of(context), work, request.Timeout);
+        return turn.Refusal ?? await gate.AskAsync(request with { Timeout = turn.LeftOf(request.Timeout) });
     }
 }

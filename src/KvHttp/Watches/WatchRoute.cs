@@ -11,6 +11,11 @@ internal sealed class WatchRoute(
     private static readonly ParameterError BadSeen =
         new("seen", "seen must be the version that you have (its ETag: 16 hexadecimal digits), or none");
 
+    /// <summary>A watch's connection is never idle, so watches alone could lock all other clients out.</summary>
+    private readonly Ceiling _watches = new(
+        settings.MaxConnections / 2,
+        $"the node has reached its limit of {settings.MaxConnections / 2} open watches, half of its connection limit");
+
     public async ValueTask HandleAsync(HttpContext context)
     {
         var problem = Check(context.Request, out var query, out var seen)
@@ -21,16 +26,22 @@ internal sealed class WatchRoute(
             return;
         }
 
-        using var pass = await admission.EnterAsync(new(admission.Lanes.Watches, Permits: 1), settings.WatchTimeout);
-        if (pass.Refusal is { } reason)
+        if (!_watches.TryTake(1))
         {
-            await context.RefuseAsync(Unavailable(reason));
+            await context.RefuseAsync(Unavailable(_watches.WhyFull));
             return;
         }
 
-        Exchange.Of(context).Slot.BeginWatch();
-        using var permit = grants.Follow(context, MayRead(query.Key));
-        await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
+        try
+        {
+            Exchange.Of(context).Slot.BeginWatch();
+            using var permit = grants.Follow(context, MayRead(query.Key));
+            await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
+        }
+        finally
+        {
+            _watches.Return(1);
+        }
     }
 
     /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
@@ -73,9 +84,9 @@ internal sealed class WatchRoute(
             var lease = watch.Request.Memory!;
             var left = timeout - settings.TimeProvider.GetElapsedTime(Exchange.Of(context).BeganAt);
             lease.CanWait = left > TimeSpan.Zero;
-            using var pass = lacked == 0
+            var pass = lacked == 0
                 ? default
-                : await admission.EnterAsync(new(admission.Lanes.WokenPolls, Permits: 0, lease, lacked), left, context);
+                : await admission.Room.EnterAsync(new(MemoryUse.WokenPoll, lease, lacked), Requester.Of(context), left);
             var reply = pass.Refusal is { } reason
                 ? new Unavailable(reason, settings.RetryAfter)
                 : await watch.FirstAsync(poll.Wait + poll.Timeout);

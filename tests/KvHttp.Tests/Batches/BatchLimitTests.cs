@@ -43,21 +43,22 @@ public sealed class BatchLimitTests
     }
 
     [Fact]
-    public async Task In_a_queue_a_large_body_waits_unparsed_and_returns_its_permits_if_it_is_malformed()
+    public async Task A_client_with_a_long_queue_on_an_overloaded_node_has_a_large_body_refused_unread()
     {
-        await using var listener = await StartAsync(new() { MaxOpen = 1, Concurrency = 2 });
+        await using var listener = await StartAsync(new(), all => all with { MaxBytesPerPeer = 40_000 });
         var release = Hold(listener);
-        var earlier = Task.WhenAll(listener.PostAsync(Batch.Puts(2)), listener.PostAsync(Batch.Puts(2)));
-        await StartedAsync(listener, 2);
-        await listener.WaitingAsync(1);
-        var (malformed, large) = (listener.PostAsync(new string('x', 9000)), listener.PostAsync(Batch.Puts(1, 9000)));
-        await listener.WaitingAsync(3);
+        var batch = Batch.Puts(1, 20_000);
+        var patient = Task.WhenAll(Enumerable.Range(0, 5).Select(_ => listener.PostAsync(batch, "?timeout=30000")));
+        await listener.WaitingAsync(4);
+        var refused = listener.PostAsync(batch);
+        await listener.WaitingAsync(5);
+        Assert.Equal(400, (await listener.PostAsync(new string('x', 20_000))).Status);
 
+        _time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal((503, 503), ((await refused).Status, (await listener.PostAsync(new string('x', 20_000))).Status));
         release();
-
-        await earlier;
-        Assert.Equal((400, "201"), ((await malformed).Status, (await large).Outcomes()));
-        Assert.Equal("201, 201", (await listener.PostAsync(Batch.Puts(2))).Outcomes());
+        await patient;
     }
 
     [Theory]

@@ -9,7 +9,6 @@ public sealed class AdmissionTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     private readonly FakeTimeProvider _time = new();
-    private readonly Lane _lane = new(3, "full");
     private readonly Admission _admission;
 
     /// <summary>Large requests are admitted up to 11 MiB.</summary>
@@ -17,20 +16,6 @@ public sealed class AdmissionTests
 
     public AdmissionTests() => _admission =
         new Admission(Listener.Settings with { TimeProvider = _time }, _budget, (_, _) => { }, CancellationToken.None);
-
-    [Fact]
-    public async Task A_cheap_request_does_not_overtake_a_costly_one_and_the_wait_counts_against_the_timeout()
-    {
-        var first = await Enter(new(_lane, 1));
-        var (costly, cheap) = (Enter(new(_lane, 3)), Enter(new(_lane, 1)));
-        _time.Advance(Second / 2);
-
-        first.Dispose();
-
-        Assert.Equal((1.5 * Second, 1), ((await costly).LeftOf(2 * Second), _admission.Waiting));
-        (await costly).Dispose();
-        Assert.Null((await cheap).Refusal);
-    }
 
     [Fact]
     public async Task After_half_its_timeout_a_request_is_refused_and_the_next_one_moves_up()
@@ -49,20 +34,22 @@ public sealed class AdmissionTests
     [Fact]
     public async Task Once_a_request_has_waited_in_vain_waits_are_short_until_the_queue_is_empty()
     {
-        var running = await Enter(new(_lane, 3));
-        var (expired, patient) = (Enter(new(_lane, 3)), Enter(new(_lane, 3), seconds: 60));
+        var (running, next) = (Memory(10), Memory(10));
+        await Enter(running);
+        var (expired, patient) = (Enter(Memory(10)), Enter(next, seconds: 60));
         _time.Advance(Second);
         await expired;
 
-        var shed = Enter(new(_lane, 1));
+        var shed = Enter(Memory(2));
         _time.Advance(Second / 4);
-        Assert.Equal("full", (await shed).Refusal);
+        Assert.Equal(MemoryLease.Refusal, (await shed).Refusal);
 
-        running.Dispose();
-        var later = Enter(new(_lane, 1));
+        running.Lease.Dispose();
+        await patient;
+        var later = Enter(Memory(2));
         _time.Advance(Second / 2);
-        (await patient).Dispose();
-        Assert.Null((await later).Refusal);
+        next.Lease.Dispose();
+        Assert.Equal(new Pass(Refusal: null, Second / 2), await later);
     }
 
     [Fact]
@@ -75,64 +62,71 @@ public sealed class AdmissionTests
         var small = Enumerable.Range(0, 100).Select(_ => Enter(Memory(1 / 16.0))).ToList();
 
         Assert.Equal(64, small.Count(request => request.IsCompleted));
-        held.Lease!.Dispose();
+        held.Lease.Dispose();
         Assert.All(await Task.WhenAll([large, .. small]), pass => Assert.Null(pass.Refusal));
     }
 
     [Fact]
-    public async Task A_crowd_in_one_lane_takes_turns_with_another_lane()
+    public async Task A_crowd_of_one_use_takes_turns_with_another_use()
     {
         var held = Memory(10);
         await Enter(held);
         for (var i = 0; i < 20; i++)
-            _ = Enter(Memory(5) with { Lane = _admission.Lanes.WokenPolls });
+            _ = Enter(Memory(5) with { Use = MemoryUse.WokenPoll });
         var put = Enter(Memory(5));
 
-        held.Lease!.Dispose();
+        held.Lease.Dispose();
 
         Assert.Null((await put).Refusal);
         Assert.Equal(19, _admission.Waiting);
     }
 
     [Fact]
-    public void Clients_take_turns_at_a_lane()
+    public async Task Clients_take_turns_at_the_memory()
     {
-        var room = new WaitingRoom(_budget);
-        var flood = Enumerable.Range(0, 14).Select(_ => room.Add(Upload(), "flood")).ToList();
-        Assert.Equal((false, true), (room.HasRoomFor(Upload(), "flood"), room.HasRoomFor(Upload(), "modest")));
-        var modest = room.Add(Upload(), "modest");
+        var held = Memory(10);
+        await Enter(held);
+        for (var i = 0; i < 20; i++)
+            _ = Enter(Memory(5) with { Unread = Mebibyte });
+        var modest = Enter(Memory(5) with { Unread = Mebibyte }, from: new("modest"));
 
-        room.Admit();
+        held.Lease.Dispose();
 
-        Assert.Equal((2, true), (flood.Count(waiter => waiter.Task.IsCompleted), modest.Task.IsCompleted));
-
-        Cost Upload() => new(_lane, 1) { Unread = Mebibyte };
+        Assert.Equal((null, 13), ((await modest).Refusal, _admission.Waiting));
     }
 
     [Fact]
-    public async Task A_request_holds_neither_permits_nor_memory_while_it_lacks_the_other()
+    public async Task A_scan_takes_no_memory_before_its_turn_and_holds_no_turn_while_it_lacks_memory()
     {
-        var running = await Enter(Memory(8) with { Lane = _lane, Permits = 3 });
-        _ = Enter(Memory(2) with { Lane = _lane, Permits = 1 });
-        Assert.Equal((8 * Mebibyte, false), (_budget.Used, _budget.IsShort));
+        var work = new Work(1) { Ceiling = new(1, "full") };
+        var running = await _admission.Windows.Reads.EnterAsync(new("a"), work, Second);
+        var scan = _admission.ScanAsync(new("a"), work, Memory(2), Second, _ => new(new NotFound(2, 3))).AsTask();
+        Assert.Equal(0, _budget.Used);
+        var held = Memory(10);
+        await Enter(held);
 
-        await Enter(Memory(3));
         running.Dispose();
 
-        Assert.Equal((0, true), (_lane.Taken, _budget.IsShort));
+        await Eventually.Holds(() => _budget.IsShort, "the scan waits for memory");
+        Assert.Equal(1, work.Ceiling.Free);
+        held.Lease.Dispose();
+        Assert.IsType<NotFound>(await scan.WaitAsync(Eventually.Patience));
     }
 
     [Fact]
-    public async Task A_response_that_is_underway_passes_the_requests_that_wait_for_its_memory()
+    public async Task Responses_that_are_underway_pass_those_who_wait_for_their_memory_one_at_a_time()
     {
-        var range = Memory(5) with { Lane = _lane, Permits = 1 };
-        (await Enter(range)).Dispose();
-        var newcomer = Enter(Memory(10) with { Lane = _lane, Permits = 1 });
+        var (first, second) = (Memory(2), Memory(2));
+        var underway = new Requester("a", IsUnderway: true);
+        await Task.WhenAll(Enter(first), Enter(second));
+        _ = Enter(Memory(10));
 
-        Assert.Null((await Enter(range with { Bytes = 6 * Mebibyte, IsUnderway = true })).Refusal);
+        Assert.Null((await Enter(first with { Bytes = 3 * Mebibyte }, from: underway)).Refusal);
+        var next = Enter(second with { Bytes = 3 * Mebibyte }, from: underway);
+        Assert.Equal(2, _admission.Waiting);
 
-        range.Lease!.Dispose();
-        Assert.Null((await newcomer).Refusal);
+        _admission.Room.EndOvertaking(first.Lease);
+        Assert.Null((await next).Refusal);
     }
 
     [Fact]
@@ -163,20 +157,18 @@ public sealed class AdmissionTests
     {
         await Parallel.ForAsync(0, 20_000, new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (i, _) =>
         {
-            var cost = Memory(i % 7) with { Lane = _lane, Permits = 1 + i % 2 };
-            using var lease = cost.Lease;
-            using var pass = await Enter(cost);
+            var need = Memory(i % 7);
+            using var lease = need.Lease;
+            await Enter(need);
             await Task.Yield();
-            Assert.InRange(_lane.Taken, 1, 3);
-            Assert.InRange(_budget.Used, cost.Bytes, 11 * Mebibyte);
+            Assert.InRange(_budget.Used, need.Bytes, 11 * Mebibyte);
         });
 
-        Assert.Equal((0, 0, 0), (_lane.Taken, _budget.Used, _admission.Waiting));
+        Assert.Equal((0, 0), (_budget.Used, _admission.Waiting));
     }
 
-    private Cost Memory(double mebibytes) =>
-        new(_admission.Lanes.Bodies, Permits: 0, _budget.Lease(), (long)(mebibytes * Mebibyte));
+    private MemoryNeed Memory(double mebibytes) => new(MemoryUse.Body, _budget.Lease(), (long)(mebibytes * Mebibyte));
 
-    private Task<Admission.Pass> Enter(Cost cost, int seconds = 2) =>
-        _admission.EnterAsync(cost, seconds * Second).AsTask().WaitAsync(Eventually.Patience);
+    private Task<Pass> Enter(MemoryNeed need, int seconds = 2, Requester? from = null) =>
+        _admission.Room.EnterAsync(need, from ?? new("a"), seconds * Second).AsTask().WaitAsync(Eventually.Patience);
 }

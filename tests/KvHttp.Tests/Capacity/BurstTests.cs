@@ -84,7 +84,7 @@ public sealed class BurstTests : IAsyncLifetime
     {
         var finish = await FillWindowAsync();
         var headers = $"{Batch.Json}\r\nKv-Not-After: {_time.GetUtcNow().ToUnixTimeMilliseconds()}";
-        var batch = _listener.PostAsync(Batch.Puts(1, 20_000), "", headers);
+        var batch = _listener.PostAsync(Batch.Puts(1, 600_000), "", headers);
         await _listener.WaitingAsync(1);
 
         _time.Advance(TimeSpan.FromMilliseconds(1));
@@ -163,7 +163,7 @@ public sealed class BurstTests : IAsyncLifetime
         front.Answer = _ => null;
         var batch = _listener.PostAsync(Batch.Puts(8, 300_000));
         await Eventually.Holds(() => front.Requests.Count >= 3, "the first part has started");
-        var later = _listener.SendAsync("PUT", Entity, new string('v', 300_000));
+        var later = _listener.SendAsync("PUT", Entity, new string('v', 600_000));
         await _listener.WaitingAsync(1);
         Assert.Equal(3, front.Requests.Count);
 

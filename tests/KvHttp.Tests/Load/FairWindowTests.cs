@@ -11,44 +11,56 @@ public sealed class FairWindowTests
     /// <summary>Starts just after a time at which overloaded nodes let their windows run empty.</summary>
     private readonly FakeTimeProvider _time = new(DateTimeOffset.UnixEpoch + Second);
     private readonly List<string> _refused = [];
+    private readonly Ceiling _ceiling = new(3, "full");
+    private readonly FairQueue _queue;
     private readonly FairWindow _window;
 
-    public FairWindowTests() =>
-        _window = new(new WindowLimits(32, Size, Size, Second / 2), _time, (client, _) => _refused.Add(client));
+    public FairWindowTests()
+    {
+        var settings = Listener.Settings with { TimeProvider = _time };
+        var limits = new WindowLimits(32, Size, Size, Second / 2);
+        _queue = new FairQueue(settings, CancellationToken.None);
+        _window = new WindowGroup(settings, limits, _queue, (client, _) => _refused.Add(client)).Main;
+    }
 
     [Fact]
     public async Task A_lone_client_may_fill_the_window_and_another_still_gets_its_share_at_once()
     {
         var flood = Enumerable.Range(0, 20).Select(_ => Enter("flood", Size / 8)).ToList();
-        Assert.Equal((Size, 12), (_window.Load, _window.Waiting));
+        Assert.Equal((Size, 12), (_window.Load, _queue.Count));
 
-        Assert.False((await Enter("modest", Size / 2)).IsRefused);
+        Assert.Null((await Enter("modest", Size / 2)).Refusal);
 
         (await flood[0]).Dispose();
-        Assert.Equal(12, _window.Waiting);
+        Assert.Equal(12, _queue.Count);
     }
 
     [Fact]
-    public void Waiting_flows_get_equal_cost_whatever_they_offer()
+    public async Task Clients_take_turns_at_a_ceiling_which_holds_up_no_other_work()
     {
-        var queue = new FlowQueue<int>();
-        FlowQueue<int>.Line small = new(), large = new(), late = new();
-        for (var i = 0; i < 100; i++)
-        {
-            queue.Add(small, 1);
-            queue.Add(large, 4);
-        }
+        var running = await EnterCeiling("flood", 3);
+        var flood = Enumerable.Range(0, 14).Select(_ => EnterCeiling("flood", 1)).ToList();
+        var modest = EnterCeiling("modest", 1);
+        Assert.Null((await Enter("flood", Size / 4 * 3)).Refusal);
 
-        Assert.Equal((40, 40), Serve(50));
-        queue.Add(late, 9);
-        Assert.Same(late, queue.Next());
+        running.Dispose();
 
-        (long, long) Serve(int count)
-        {
-            for (; count > 0 && queue.Next() is { Requests.First: { } first } line; count--)
-                queue.Remove(line, first, first.Value);
-            return (small.Served, large.Served);
-        }
+        Assert.All(await Task.WhenAll(flood[0], modest, flood[1]), turn => Assert.Null(turn.Refusal));
+        _time.Advance(Second);
+        Assert.Equal("full", (await flood[2]).Refusal?.Detail);
+    }
+
+    [Fact]
+    public async Task A_cheap_request_does_not_overtake_a_costly_one_at_a_ceiling()
+    {
+        var first = await EnterCeiling("a", 1);
+        var (costly, cheap) = (EnterCeiling("b", 3), EnterCeiling("c", 1));
+        Assert.Equal(2, _queue.Count);
+
+        first.Dispose();
+
+        (await costly).Dispose();
+        Assert.Null((await cheap).Refusal);
     }
 
     [Fact]
@@ -61,7 +73,7 @@ public sealed class FairWindowTests
         _time.Advance(Second - Second / 20);
         running.Dispose();
 
-        Assert.Equal((true, true), ((await hasty).IsRefused, (await usual).IsRefused));
+        Assert.Equal((true, true), ((await hasty).Refusal is not null, (await usual).Refusal is not null));
         Assert.Equal(9 * Second, (await patient).LeftOf(10 * Second));
         Assert.Equal(["usual"], _refused);
     }
@@ -80,8 +92,8 @@ public sealed class FairWindowTests
 
         running.Dispose();
 
-        Assert.False((await (isOverloaded ? newest : oldest)).IsRefused);
-        Assert.Equal(1, _window.Waiting);
+        Assert.Null((await (isOverloaded ? newest : oldest)).Refusal);
+        Assert.Equal(1, _queue.Count);
     }
 
     [Fact]
@@ -96,11 +108,11 @@ public sealed class FairWindowTests
     {
         await Enter("a", Size);
         using var gone = new CancellationTokenSource();
-        var waiting = _window.EnterAsync(_window.FlowOf("a", new(Size)), new(Size), Second, gone.Token);
+        var waiting = _window.Group.EnterAsync(new("a", Gone: gone.Token), new(Size), Second);
 
         await gone.CancelAsync();
 
-        Assert.Equal((true, 0), ((await waiting).IsRefused, _window.Waiting));
+        Assert.Equal((true, 0), ((await waiting).Refusal is not null, _queue.Count));
     }
 
     [Fact]
@@ -130,23 +142,22 @@ public sealed class FairWindowTests
             _ = Enter("a", 1);
 
         _time.Advance(Second);
-        Assert.Equal(300 - 256, _window.Waiting);
+        Assert.Equal(300 - 256, _queue.Count);
         _time.Advance(Second / 2);
-        Assert.Equal(0, _window.Waiting);
+        Assert.Equal(0, _queue.Count);
     }
 
     [Fact]
-    public void Idle_clients_are_forgotten_and_busy_ones_are_not()
+    public async Task Idle_clients_are_forgotten_and_busy_ones_are_not()
     {
-        var flows = new Flows(new Lane(8, "full"));
-        var busy = flows.Of("busy", new(1));
-        flows.TryTake(busy, new(1), out _);
+        var idle = _window.FlowOf("idle", new(1));
+        var busy = (await Enter("busy", 1)).Flow;
 
-        for (var client = 0; client < 10_000; client++)
-            flows.Of($"{client}", new(1));
+        for (var client = 0; client < 1024; client++)
+            _window.FlowOf($"{client}", new(1));
 
-        Assert.InRange(flows.Count, 1, 1025);
-        Assert.Same(busy, flows.Of("busy", new(1)));
+        Assert.NotSame(idle, _window.FlowOf("idle", new(1)));
+        Assert.Same(busy, _window.FlowOf("busy", new(1)));
     }
 
     [Fact]
@@ -155,17 +166,22 @@ public sealed class FairWindowTests
         var running = 0;
         await Parallel.ForAsync(0, 20_000, new ParallelOptions { MaxDegreeOfParallelism = 64 }, async (i, _) =>
         {
-            using var turn = await Enter($"{i % 5}", Size >> (i % 13));
-            Assert.False(turn.IsRefused);
+            using var turn = await (i % 4 == 0
+                ? EnterCeiling($"{i % 5}", 1 + i % 3)
+                : Enter($"{i % 5}", Size >> (i % 13)));
+            Assert.Null(turn.Refusal);
             Assert.InRange(Interlocked.Increment(ref running), 1, 32);
             await Task.Yield();
             Interlocked.Decrement(ref running);
         });
 
-        Assert.Equal((0, 0), (_window.Load, _window.Waiting));
+        Assert.Equal((0, 0, 3), (_window.Load, _queue.Count, _ceiling.Free));
     }
 
-    private Task<Turn> Enter(string client, long cost, double seconds = 2) => _window
-        .EnterAsync(_window.FlowOf(client, new(cost)), new(cost), seconds * Second).AsTask()
+    private Task<Turn> Enter(string client, long cost, double seconds = 2) =>
+        _window.Group.EnterAsync(new(client), new(cost), seconds * Second).AsTask().WaitAsync(Eventually.Patience);
+
+    private Task<Turn> EnterCeiling(string client, int permits) => _window.Group
+        .EnterAsync(new(client), new(1) { Ceiling = _ceiling, Weight = permits }, 2 * Second).AsTask()
         .WaitAsync(Eventually.Patience);
 }

@@ -85,7 +85,7 @@ public sealed class SlowReplicaTests : IAsyncLifetime
     {
         await HangAsync("k1");
 
-        var batch = await _listener.PostAsync(Batch.Puts(3, 20_000), "?timeout=1");
+        var batch = await _listener.PostAsync(Batch.Puts(3, 600_000), "?timeout=1");
 
         Assert.Equal("201, 503 not-applied, 201", batch.Outcomes());
     }

@@ -12,7 +12,6 @@ public sealed class WindowSizeTests
 
     [Theory]
     [InlineData(1000, 100, 0, 2, 800)]
-    [InlineData(5000, 100, 0, 2, 800)]
     [InlineData(1000, 100, 300, 2, 1200)]
     [InlineData(1000, 100, 600, 2, 1600)]
     [InlineData(40, 100_000, 0, 20, 900)]
@@ -79,7 +78,8 @@ public sealed class WindowSizeTests
         for (var nodes = 1; nodes <= 3; nodes++)
             ring.Run(seconds: 7, load: 5, nodes);
 
-        ring.Run(seconds: 10, load: 5);
+        // All nodes measure together every 20 s, and their queue is too long to drain at the first attempt.
+        ring.Run(seconds: 25, load: 5);
         Assert.InRange(ring.Run(seconds: 30, load: 5).Percentile95, 0, 800);
     }
 
@@ -129,21 +129,6 @@ public sealed class WindowSizeTests
 
         Assert.True(_size.IsOverloaded(5 * Second));
         Assert.InRange(_size.Current, First / 2, First * 3 / 5);
-    }
-
-    [Theory]
-    [InlineData(1, false, true)]
-    [InlineData(1, true, true)]
-    [InlineData(100_000, false, true)]
-    [InlineData(100_000, true, false)]
-    public void A_late_answer_costs_only_large_conditional_writes_their_chance(int size, bool needsBallot, bool mayGo)
-    {
-        var (late, work) = (Work.OfWrite(1, needsBallot: false), Work.OfWrite(size, needsBallot));
-        Assert.True(_size.MayTakeItsChance(work, default));
-
-        _size.OnAnswer(new Departure(late, default, First, IsAlone: false), isServed: true, First, Second);
-
-        Assert.Equal(mayGo, _size.MayTakeItsChance(work, Second));
     }
 
     [Theory]

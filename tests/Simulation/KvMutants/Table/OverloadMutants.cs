@@ -15,14 +15,14 @@ internal static class OverloadMutants
         Flooded(
             "clients-share-one-flow",
             "A modest client waits in the same line as a flood",
-            new Edit(Folder + "Flows.cs", "(client, work.IsLarge, work.HasBallots)", "(\"\", false, false)"),
+            new Edit(Folder + "FairWindow.cs", "(client, work.IsLarge, work.HasBallots,", "(\"\", false, false,"),
             says: "of its writes"),
         Flooded(
             "late-write-called-refused",
             "A write that has missed its deadline is answered as if it had not been admitted",
             new Edit(
                 Folder + "FairWindows.cs", "if (reply is Found or NotFound)",
-                "if (reply is NotEnoughReplicas) return Refusal; if (reply is Found or NotFound)"),
+                "if (reply is NotEnoughReplicas) return Queue.Overloaded; if (reply is Found or NotFound)"),
             says: "a refused write was applied"),
     ];
 

@@ -1,0 +1,30 @@
+namespace KvHttp.Load;
+
+/// <summary>A fixed number of permits, which is never exceeded. Thread-safe.</summary>
+/// <param name="whyFull">The reason for a request that gets no permit.</param>
+internal sealed class Ceiling(long limit, string whyFull)
+{
+    private long _taken;
+
+    public long Limit => limit;
+
+    public long Free => limit - Volatile.Read(ref _taken);
+
+    public string WhyFull => whyFull;
+
+    /// <summary>The next permits are kept for a request in the <see cref="FairQueue"/>.</summary>
+    public bool IsReserved { get; set; }
+
+    public bool TryTake(long permits)
+    {
+        for (var taken = limit - Free; taken + permits <= limit; taken = limit - Free)
+        {
+            if (Interlocked.CompareExchange(ref _taken, taken + permits, taken) == taken)
+                return true;
+        }
+
+        return false;
+    }
+
+    public void Return(long permits) => Interlocked.Add(ref _taken, -permits);
+}
