@@ -24,6 +24,13 @@ internal static class OverloadMutants
                 Folder + "FairWindows.cs", "if (reply is Found or NotFound)",
                 "if (reply is NotEnoughReplicas) return Queue.Overloaded; if (reply is Found or NotFound)"),
             says: "a refused write was applied"),
+        new(
+            "prompt-replicas-wait-for-slow-ones",
+            "A request with a healthy majority queues behind those that wait for slow disks",
+            new Edit(Folder + "WindowGroup.cs", "WaitOf(work.Target) >= promptWait", "work.Cost > 0"))
+        {
+            Options = "--laggards true", Says = "no progress", Limit = 5,
+        },
     ];
 
     private static Mutant Flooded(string name, string wrong, Edit edit, string says) =>

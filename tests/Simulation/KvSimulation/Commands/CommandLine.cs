@@ -26,6 +26,11 @@ internal static class CommandLine
         Description = "compares the ring's verdict with what clients get; only --nodes, --faults and --set apply",
     };
 
+    private static readonly Option<bool?> Laggards = new("--laggards")
+    {
+        Description = "whether steady writes meet slow disks; only --set applies [default: drawn if no option is set]",
+    };
+
     private static readonly Option<double?> Hours =
         new("--hours") { Description = "virtual time under load for each seed [default: 12 to 33 seconds]" };
 
@@ -160,7 +165,7 @@ internal static class CommandLine
             Windows, Async, Ambushes,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
             SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
-            Overload, Floods, Health, Shrink, UntilObjection, Serve,
+            Overload, Floods, Health, Laggards, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -205,7 +210,13 @@ internal static class CommandLine
 
     private static Plan PlanOf(ParseResult parsed, ulong seed) => parsed.GetValue(Health)
         ? HealthProfile.Of(seed, FaultsOf(parsed), parsed.GetValue(Nodes), parsed.GetValue(Set))
-        : Plan.Of(OptionsOf(parsed, seed));
+        : parsed.GetValue(Laggards) ?? (IsAllDrawn(parsed) && LaggardProfile.IsDrawn(seed))
+            ? LaggardProfile.Of(seed, set: parsed.GetValue(Set))
+            : Plan.Of(OptionsOf(parsed, seed));
+
+    private static bool IsAllDrawn(ParseResult parsed) => parsed.CommandResult.Command.Options
+        .Except<Option>([Seed, Seeds, Set, Parallel, HistoryFolder, Shrink, UntilObjection, Serve])
+        .All(option => parsed.GetResult(option) is null or { Implicit: true });
 
     private static FaultKinds FaultsOf(ParseResult parsed) =>
         Enum.Parse<FaultKinds>(parsed.GetValue(Faults)!, ignoreCase: true);

@@ -16,10 +16,18 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
             Set(machine, [.. active.OfType<DiskTrouble>().Where(trouble => trouble.Node == machine.Number)]);
     }
 
+    private static TimeSpan DelayOf(DiskTrouble trouble) => trouble.What switch
+    {
+        DiskTroubleKind.Slow => TimeSpan.FromMilliseconds(900),
+        DiskTroubleKind.Crawls => TimeSpan.FromSeconds(3),
+        _ => TimeSpan.Zero,
+    };
+
     private void Set(Machine machine, IReadOnlyList<DiskTrouble> troubles)
     {
         var disk = machine.Hardware.Disk;
         disk.SyncDelay = cluster.Latencies.Slows(machine.Number) ? cluster.Latencies.Sync : TimeSpan.Zero;
+        disk.SyncDelay += troubles.Select(DelayOf).DefaultIfEmpty().Max();
         disk.IsFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.Full);
         disk.IsNearlyFull = troubles.Any(trouble => trouble.What == DiskTroubleKind.NearlyFull);
         disk.Journal.IsInDoubt = troubles.Any(trouble => trouble.What == DiskTroubleKind.InDoubt);
@@ -30,7 +38,7 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
             Stall(disk);
         else if (!stalls && disk.IsStalled)
             disk.Release();
-        machine.Disk.Note();
+        machine.Disk.Note(isTooSlow: troubles.Any(trouble => DelayOf(trouble) > TimeSpan.Zero));
     }
 
     /// <summary>Stalls that overlap can fail the journal with a timeout, whose text names no injected fault.</summary>

@@ -25,10 +25,12 @@ internal sealed class DiskRecord(SimulationWorld world, SimulatedDisk disk)
     public bool IsLongBroken => _brokenSince + Notice <= world.Now && _excusedUntil + Notice <= world.Now;
 
     /// <summary>Call it after each change of the disk.</summary>
-    public void Note()
+    /// <param name="isTooSlow">Whether its commits may miss their deadline.</param>
+    public void Note(bool isTooSlow = false)
     {
         _brokenSince = IsBroken ? _brokenSince ?? world.Now : null;
-        _wellSince = IsBroken || disk.IsNearlyFull || disk.Journal.IsInDoubt ? null : _wellSince ?? world.Now;
+        var isBad = IsBroken || isTooSlow || disk.IsNearlyFull || disk.Journal.IsInDoubt;
+        _wellSince = isBad ? null : _wellSince ?? world.Now;
     }
 
     /// <summary>Its node is paused for so long, and cannot watch the disk.</summary>

@@ -20,6 +20,9 @@ internal sealed class AdmittedBatch(
         request => request.Key,
         _ => new TaskCompletionSource<ClientReply>(TaskCreationOptions.RunContinuationsAsynchronously));
 
+    /// <summary>Gets each request that goes to the front, and a task that ends with the front's reply.</summary>
+    public Action<ClientRequest, Task>? Started { get; init; }
+
     protected override IActorRef Owner => front;
 
     public Task<ClientReply>[] Begin(HttpContext context)
@@ -30,9 +33,15 @@ internal sealed class AdmittedBatch(
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        var tapped = ((RequestBatch)message).Requests
-            .Select(sent => new BatchedRequest(sent.Request, new Tap(sent, _replies[sent.Request.Key])));
-        front.Tell(new RequestBatch([.. tapped]), sender);
+        var tapped = new List<BatchedRequest>();
+        foreach (var sent in ((RequestBatch)message).Requests)
+        {
+            var tap = new Tap(sent, _replies[sent.Request.Key]);
+            tapped.Add(sent with { ReplyTo = tap });
+            Started?.Invoke(sent.Request, tap.Answered.Task);
+        }
+
+        front.Tell(new RequestBatch(tapped), sender);
     }
 
     /// <summary>The runner has refused the operation, or has given up on its coordinator.</summary>
@@ -72,10 +81,13 @@ internal sealed class AdmittedBatch(
 
     private sealed class Tap(BatchedRequest sent, TaskCompletionSource<ClientReply> reply) : ReplyRef
     {
+        public TaskCompletionSource Answered { get; } = new();
+
         protected override IActorRef Owner => sent.ReplyTo;
 
         protected override void OnMessage(object message, IActorRef? sender)
         {
+            Answered.TrySetResult();
             if (message is Status.Failure failure)
                 reply.TrySetException(failure.Cause);
             else if (message is ClientReply given && !sent.Request.Memory!.MustRestart(given))

@@ -12,8 +12,8 @@ internal static class BatchOperations
 
     private static EntityOptions OptionsOf(ClientRequest request)
     {
-        var get = new EntityOptions(
-            Operation.Get, request.Key, request.Quorum, request.Timeout, ExpiresAt: null, request.Given ?? request.Quorum)
+        var given = request.Given ?? request.Quorum;
+        var get = new EntityOptions(Operation.Get, request.Key, request.Quorum, request.Timeout, ExpiresAt: null, given)
         {
             Condition = request.Condition,
             Window = request.Window,

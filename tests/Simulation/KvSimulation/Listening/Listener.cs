@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvHttp.Load;
 using KvHttp.Settings;
+using KvHttp.Store;
 using KvNode;
 using KvNode.Hosting;
 using KvNode.Settings;
@@ -10,29 +11,75 @@ namespace KvSimulation.Listening;
 /// <summary>Stands for the HTTP listener of one process: the production admission, before the node's front.</summary>
 internal sealed class Listener
 {
+    /// <summary>Outside overload runs, all requests share one client, so no fair share hides a full window.</summary>
+    public const string AnyClient = "client";
+
+    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
     private readonly IActorRef _front;
     private readonly HttpSettings _settings;
     private readonly RequestContexts _contexts;
+    private readonly Ceiling _scans;
 
     public Listener(NodeHost node, NodeSettings settings)
     {
         _front = node.Front;
-        _settings = HttpStartup.InRing(HttpStartup.Configured(settings), node.Replication, node.Commits);
+        _settings = HttpStartup.InRing(Configured(settings), node.Replication, node.Commits);
         _contexts = new RequestContexts(_settings);
+        _scans = new Ceiling(2 * _settings.MaxScans, "too many ranges and listings are open");
         Admission = new Admission(_settings, node.ClientMemory, static (_, _) => { }, CancellationToken.None);
     }
 
     public Admission Admission { get; }
 
-    /// <summary>Runs a request for one key, or a transaction.</summary>
+    /// <summary>Runs a request for one key, a transaction, or a request for a view.</summary>
+    public Task<ClientReply> AskAsync(ClientRequest request)
+    {
+        var call = new FrontCall(_front, _settings.TimeProvider);
+        return call.ReplyAsync(request is ViewRequest
+            ? SendAsync(request)
+            : Admission.Windows.RunAsync(request, new Requester(AnyClient), SendAsync));
+
+        ValueTask<ClientReply> SendAsync(ClientRequest admitted) =>
+            call.AskAsync(admitted, EntityGate.TimeoutFor(admitted));
+    }
+
+    /// <summary>Reads one chunk of a range or a listing.</summary>
+    /// <param name="stream">Has the next chunk; null = the first is wanted.</param>
+    public Task<ClientReply> ScanAsync(RangeEntities request, IActorRef? stream)
+    {
+        var call = new FrontCall(stream ?? _front, _settings.TimeProvider);
+        var from = new Requester(AnyClient, IsUnderway: stream is not null);
+        var work = Work.OfScan(request, _settings.RangeChunkSize, _scans);
+        var nothing = new MemoryNeed(MemoryUse.Scan, Admission.Memory.Lease(), Bytes: 0);
+        return call.ReplyAsync(Admission.ScanAsync(from, work, nothing, request.Timeout, ReadAsync));
+
+        ValueTask<ClientReply> ReadAsync(TimeSpan left) => call.AskAsync(
+            stream is null ? request with { FirstTimeout = left } : (object)NextChunk.Instance,
+            request.Timeout + Grace);
+    }
+
+    /// <summary>Runs a request of an overload run. No actor fails there, so it needs no timer.</summary>
     public ValueTask<ClientReply> AskAsync(string client, ClientRequest request) =>
         Admission.Windows.RunAsync(request, new Requester(client), BypassAsync);
 
     /// <param name="requests">They have different keys, and the same timeout.</param>
-    public Task<ClientReply>[] AskBatch(string client, IReadOnlyList<ClientRequest> requests) =>
-        new AdmittedBatch(_settings, Admission, _front, requests).Begin(_contexts.Of(client));
+    /// <param name="started">See <see cref="AdmittedBatch.Started"/>.</param>
+    public Task<ClientReply>[] AskBatch(
+        string client, IReadOnlyList<ClientRequest> requests, Action<ClientRequest, Task>? started = null) =>
+        new AdmittedBatch(_settings, Admission, _front, requests) { Started = started }.Begin(_contexts.Of(client));
 
     /// <summary>Asks the front without admission.</summary>
     public ValueTask<ClientReply> BypassAsync(ClientRequest request) =>
         new(_front.Ask<ClientReply>(request, Timeout.InfiniteTimeSpan));
+
+    /// <summary>Admission would keep requests from ever reaching the limits per peer that a run has shrunk.</summary>
+    private static HttpSettings Configured(NodeSettings settings)
+    {
+        var http = HttpStartup.Configured(settings);
+        var usual = new HttpSettings { NodesInRing = http.NodesInRing };
+        return settings.Shortages is null
+            ? http
+            : http with { MaxInFlightPerPeer = usual.MaxInFlightPerPeer, MaxBytesPerPeer = usual.MaxBytesPerPeer };
+    }
 }

@@ -16,4 +16,10 @@ internal enum DiskTroubleKind
 
     /// <summary>Some commits are reported as failed although they land, and some lookups hang.</summary>
     InDoubt,
+
+    /// <summary>A sync takes much of a request's timeout. Lookups are as quick as ever.</summary>
+    Slow,
+
+    /// <summary>A sync outlasts a request's timeout. Lookups are as quick as ever.</summary>
+    Crawls,
 }

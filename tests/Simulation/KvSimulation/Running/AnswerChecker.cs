@@ -29,8 +29,7 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     public void NoteFailure(Machine machine, string part) => _failedAt[(machine, part)] = world.Now;
 
     /// <summary>
-    /// Requests end with the front, and watches with their hub. The listener, which is not simulated, then answers them
-    /// on a timer.
+    /// Requests end with the front, and watches with their hub. The real listener then answers them on a timer.
     /// </summary>
     public bool HasFailedSince(Machine machine, string part, TimeSpan time) =>
         _failedAt.TryGetValue((machine, part), out var failedAt) && time < failedAt + RestartPause;

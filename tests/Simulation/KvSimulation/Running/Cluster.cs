@@ -4,6 +4,7 @@ using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
 using KvSimulation.Invariants;
+using KvSimulation.Listening;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
 using KvSimulation.Transactions;
@@ -219,12 +220,16 @@ internal sealed class Cluster : IService
         Reached.Add("batch", calls[0].IsBatched ? 1 : 0);
         calls = calls.ConvertAll(call => call with { Request = Memory.Lend(machine, call.Request) });
         var replies = calls[0].IsBatched
-            ? machine.AskBatch(calls.Select(call => call.Request))
-            : [machine.Ask(calls.Single().Request)];
+            ? machine.Listener.AskBatch(
+                Listener.AnyClient, calls.ConvertAll(call => call.Request),
+                (started, reply) => Answers.Observe(machine, started, reply))
+            : [machine.Listener.AskAsync(calls.Single().Request)];
         foreach (var (call, asked) in calls.Zip(replies))
         {
-            Answers.Observe(machine, call.Request, asked);
-            asked.ContinueWith(
+            // An operation of a batch may start until its timeout is over.
+            var timeout = (call.IsBatched ? 2 : 1) * call.Request.Timeout;
+            Answers.Observe(machine, call.Request with { Timeout = timeout }, asked);
+            machine.Track(asked).ContinueWith(
                 reply => Return(machine, call, reply, ring),
                 CancellationToken.None,
                 TaskContinuationOptions.ExecuteSynchronously,

@@ -203,13 +203,16 @@ internal sealed class Machine
             Start();
     }
 
-    /// <summary>Asks the node's front as its HTTP listener would.</summary>
+    /// <summary>Asks the node's front directly. Clients ask the <see cref="Listener"/>.</summary>
     /// <param name="whom">Another one who answers requests there; null = the front.</param>
-    public Task<ClientReply> Ask(object question, IActorRef? whom = null)
+    public Task<ClientReply> Ask(object question, IActorRef? whom = null) =>
+        Track((whom ?? Node!.Front).Ask<ClientReply>(question, Timeout.InfiniteTimeSpan));
+
+    /// <summary>Lets a node that stops wait for this reply.</summary>
+    public Task<ClientReply> Track(Task<ClientReply> reply)
     {
         var process = Hardware.Process;
         _open++;
-        var reply = (whom ?? Node!.Front).Ask<ClientReply>(question, Timeout.InfiniteTimeSpan);
         Then(reply, _ => _open -= process.IsDead ? 0 : 1);
         return reply;
     }

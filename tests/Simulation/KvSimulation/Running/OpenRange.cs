@@ -54,15 +54,15 @@ internal sealed class OpenRange
         if (question is RangeEntities request)
             (_request, _stream) = (request, null);
         _patience = _world.After(pause + _planned.Timeout + Grace, () => End(RangeOutcome.Broken));
-        _world.After(pause + _way(), () => Deliver(question), _process);
+        _world.After(pause + _way(), Deliver, _process);
     }
 
-    private void Deliver(object question)
+    private void Deliver()
     {
         if (_stream is null && !_machine.IsUp)
             End(RangeOutcome.Broken);
         else
-            _machine.Ask(question, _stream).ContinueWith(
+            _machine.Track(_machine.Listener.ScanAsync(_request!, _stream)).ContinueWith(
                 reply => _world.After(_way(), () => Take(reply)),
                 CancellationToken.None,
                 TaskContinuationOptions.ExecuteSynchronously,

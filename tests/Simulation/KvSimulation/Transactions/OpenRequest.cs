@@ -26,7 +26,7 @@ internal sealed class OpenRequest(SimulationWorld world, Cluster cluster, Machin
         }
 
         request = cluster.Memory.Lend(machine, request);
-        var asked = machine.Ask(request);
+        var asked = machine.Track(machine.Listener.AskAsync(request));
         cluster.Answers.Observe(machine, request, asked);
         asked.ContinueWith(
             reply => Return(request, reply.IsCompletedSuccessfully ? reply.Result : null),
