@@ -176,14 +176,14 @@ public sealed class Peer
 
     /// <summary>The request was answered.</summary>
     /// <param name="wasRead">Whether its latency says something about reads.</param>
-    internal void Answered(PendingRequest request, bool wasRead)
+    internal void Answered(PendingRequest request, bool wasRead, bool isCommit = false)
     {
         var now = _time.GetTimestamp();
         Volatile.Write(ref _heardAt, now);
         bool isFirstRead;
         lock (_lock)
         {
-            if (!Remove(request, answeredAt: now) || request.IsPoll)
+            if (!Remove(request, answeredAt: now, isCommit) || request.IsPoll)
                 return;
             _health.Answered(request.Kind);
             isFirstRead = wasRead && !_health.Reads.IsKnown;
@@ -284,12 +284,12 @@ public sealed class Peer
         Changed?.Invoke();
     }
 
-    private bool Remove(PendingRequest request, long? answeredAt = null)
+    private bool Remove(PendingRequest request, long? answeredAt = null, bool isCommit = false)
     {
         var list = _open.ListOf(request);
+        list.NoteEnd(request, answeredAt ?? _time.GetTimestamp(), isAnswered: answeredAt is not null, isCommit);
         if (!list.Remove(request))
             return false;
-        list.NoteWait((answeredAt ?? _time.GetTimestamp()) - request.StartedAt, isAnswered: answeredAt is not null);
         if (!request.IsPoll)
             _health.End(request.Kind, request.Bytes);
         if (request.IsOfRead)

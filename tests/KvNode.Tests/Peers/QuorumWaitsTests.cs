@@ -45,6 +45,20 @@ public sealed class QuorumWaitsTests
         Assert.Equal(1, SecondsOf(TheKey, ack: 3));
     }
 
+    [Fact]
+    public void A_write_that_a_commit_has_overtaken_does_not_make_its_peer_slow()
+    {
+        var held = Open(position: 0);
+        PeerAt(0).Answered(Open(position: 0), wasRead: false, isCommit: false);
+        Assert.Equal(2, SecondsOf(TheKey, ack: 3));
+
+        PeerAt(0).Answered(Open(position: 0), wasRead: false, isCommit: true);
+        Assert.Equal(1, SecondsOf(TheKey, ack: 3));
+
+        PeerAt(0).GivenUp(held);
+        Assert.Equal(1, SecondsOf(TheKey, ack: 3));
+    }
+
     private Peer PeerAt(int position) => _peers[Five.PreferenceList(TheKey.Partition)[position]];
 
     private double SecondsOf(Key? key, int ack, bool isWrite = true) =>

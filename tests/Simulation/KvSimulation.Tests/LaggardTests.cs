@@ -11,6 +11,9 @@ public sealed class LaggardTests
     [SimulatedFact]
     public void Writes_with_a_slow_majority_cost_others_no_turn() => AssertProgress(seed: 4, disks: 2);
 
+    [SimulatedFact]
+    public void Ballots_with_a_slow_majority_cost_others_no_turn() => AssertProgress(seed: 3, disks: 2);
+
     private static void AssertProgress(ulong seed, int disks)
     {
         var run = SimulationRun.Of(LaggardProfile.Of(seed, disks));

@@ -46,7 +46,7 @@ internal sealed class OwnAsk : ReplyRef
             return;
         }
 
-        _arguments.Peer.Answered(_open, wasRead: message is Held);
+        _arguments.Peer.Answered(_open, wasRead: message is Held, isCommit: message is Journaled or Promised);
         if (message is OtherRing)
             // The coordinator retries through a ReplicaAsk, which has timers.
             _coordinator.Tell(_arguments, this);

@@ -56,7 +56,8 @@ internal sealed class ReplicaAsk : UntypedActor
                 OnOtherRing(other);
                 break;
             case ReplicaReply reply:
-                _arguments.Peer.Answered(_open, wasRead: reply is Held or Confirmed);
+                _arguments.Peer.Answered(
+                    _open, wasRead: reply is Held or Confirmed, isCommit: reply is Journaled or Promised);
                 Finish(reply);
                 break;
             case AskAgain when _arguments.Renewed is { } request:

@@ -96,7 +96,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
             return;
         }
 
-        peer.Answered(call.Open, wasRead: message is Held or Confirmed);
+        peer.Answered(call.Open, wasRead: message is Held or Confirmed, isCommit: message is Journaled or Promised);
         Finish(call, (ReplicaReply)message);
     }
 
