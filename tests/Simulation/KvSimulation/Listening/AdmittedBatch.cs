@@ -5,7 +5,7 @@ using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 
 namespace KvSimulation.Listening;
 
@@ -14,7 +14,8 @@ namespace KvSimulation.Listening;
 /// has each reply when it is given, which leaves the checkers less leeway than one response.
 /// </summary>
 internal sealed class AdmittedBatch(
-    HttpSettings settings, Admission admission, IActorRef front, IReadOnlyList<ClientRequest> requests) : ReplyRef
+    HttpSettings settings, Admission admission, IActorRef front, IReadOnlyList<ClientRequest> requests, ILogger log)
+    : ReplyRef
 {
     private readonly Dictionary<Key, TaskCompletionSource<ClientReply>> _replies = requests.ToDictionary(
         request => request.Key,
@@ -57,8 +58,8 @@ internal sealed class AdmittedBatch(
     {
         try
         {
-            var gate = new EntityGate(settings, this, NullLogger.Instance) { FrontTakesBatches = true };
-            var runner = new BatchRunner(settings, gate, admission, RequestContexts.NoMeter, NullLogger.Instance);
+            var gate = new EntityGate(settings, this, log) { FrontTakesBatches = true };
+            var runner = new BatchRunner(settings, gate, admission, RequestContexts.NoMeter, log);
             using var memory = new BatchMemory(settings, admission.Memory);
             var (results, refusal) =
                 await runner.RunAsync(context, [.. requests.Select(BatchOperations.Of)], memory, requests[0].Timeout);

@@ -5,6 +5,7 @@ using KvHttp.Store;
 using KvNode;
 using KvNode.Hosting;
 using KvNode.Settings;
+using Microsoft.Extensions.Logging;
 
 namespace KvSimulation.Listening;
 
@@ -21,11 +22,11 @@ internal sealed class Listener
     private readonly RequestContexts _contexts;
     private readonly Ceiling _scans;
 
-    public Listener(NodeHost node, NodeSettings settings)
+    public Listener(NodeHost node, NodeSettings settings, ILoggerFactory loggers)
     {
         _front = node.Front;
         _settings = HttpStartup.InRing(Configured(settings), node.Replication, node.Commits);
-        _contexts = new RequestContexts(_settings);
+        _contexts = new RequestContexts(_settings, loggers);
         _scans = new Ceiling(2 * _settings.MaxScans, "too many ranges and listings are open");
         Admission = new Admission(_settings, node.ClientMemory, static (_, _) => { }, CancellationToken.None);
     }
@@ -67,7 +68,8 @@ internal sealed class Listener
     /// <param name="started">See <see cref="AdmittedBatch.Started"/>.</param>
     public Task<ClientReply>[] AskBatch(
         string client, IReadOnlyList<ClientRequest> requests, Action<ClientRequest, Task>? started = null) =>
-        new AdmittedBatch(_settings, Admission, _front, requests) { Started = started }.Begin(_contexts.Of(client));
+        new AdmittedBatch(_settings, Admission, _front, requests, _contexts.Log) { Started = started }
+            .Begin(_contexts.Of(client));
 
     /// <summary>Asks the front without admission.</summary>
     public ValueTask<ClientReply> BypassAsync(ClientRequest request) =>

@@ -7,17 +7,19 @@ using KvHttp.Settings;
 using KvHttp.Traffic;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Logging;
 
 namespace KvSimulation.Listening;
 
 /// <summary>Makes what Kestrel would give a route: each client's request, on a connection that never closes.</summary>
-internal sealed class RequestContexts(HttpSettings settings)
+internal sealed class RequestContexts(HttpSettings settings, ILoggerFactory loggers)
 {
     private readonly Dictionary<string, HttpContext> _contexts = [];
 
     /// <summary>A disposed meter publishes no instrument, and so keeps no node alive.</summary>
     public static Meter NoMeter { get; } = DisposedMeter();
+
+    public ILogger Log { get; } = loggers.CreateLogger(nameof(KvHttp));
 
     public HttpContext Of(string client) => _contexts.GetValueOrDefault(client) ?? (_contexts[client] = Open(client));
 
@@ -32,11 +34,11 @@ internal sealed class RequestContexts(HttpSettings settings)
     {
         var time = settings.TimeProvider;
         var connection = new DefaultConnectionContext(client) { ConnectionClosed = CancellationToken.None };
-        var slot = new ConnectionSlot(connection, new ConnectionLimit(settings, NoMeter, NullLogger.Instance), time);
+        var slot = new ConnectionSlot(connection, new ConnectionLimit(settings, NoMeter, Log), time);
         var exchange = new Exchange(
             settings, new RequestMeter(time, new TrafficRecorder(time), NoMeter),
-            new SlipRecorder(time, NoMeter, NullLogger.Instance), new OpenConnections(),
-            new RingName(settings.RingIdentity), new Auditor(settings, NullLoggerFactory.Instance));
+            new SlipRecorder(time, NoMeter, Log), new OpenConnections(),
+            new RingName(settings.RingIdentity), new Auditor(settings, loggers));
         connection.Features.Set(slot);
         _ = Exchange.Each(() => exchange)(static _ => Task.CompletedTask)(connection);
 

@@ -41,7 +41,7 @@ internal sealed class MoveAmbushPlanner(RunOptions options)
         var changes = planned.Where(one => one.Fault is MemberChange).DistinctBy(one => one.At).ToList();
         var moves = changes.FindAll(one => one.Fault.Kind == FaultKinds.Move && one.At + Copying < Options.Length);
         var crashes = changes.Where(_ => Chance.Chance(0.4)).Select(change => CrashAfter(change.At));
-        IEnumerable<PlanElement> others = HasSlowScans(Options)
+        var others = HasSlowScans(Options)
             ? [.. Writes(TimeSpan.Zero), .. moves.SelectMany(ScansAcross)]
             : moves.Where((_, index) => index == 0 || Chance.Chance(0.3)).SelectMany(move => LossAfter(move.At));
         return [.. crashes.Where(crash => Options.Faults.HasFlag(crash.Fault.Kind)), .. others];

@@ -241,7 +241,7 @@ internal sealed class Machine
 
         (_failedStarts, StartFailure) = (0, null);
         (Node, ServesSince) = (start.Result, _world.Now);
-        Listener = new Listener(Node, settings);
+        Listener = new Listener(Node, settings, _loggers);
         Extra.Add(Node.Replication.Extra);
         if (Node.Replication.Hints is HintBuffer hints)
             Hints.Add(hints.Counters);
