@@ -55,7 +55,8 @@ internal sealed record FaultKind(
 
     public static FaultKind Restoring { get; } = new(
         NodeFaults.Restoring, "restoring", FaultImpact.LacksPartitions, "has yet to merge the backups",
-        "have yet to merge the backups", AwaitTransfer);
+        "have yet to merge the backups",
+        "Keep clients away; 'pbm kv moves' shows the progress, and whether the merge waits for you");
 
     public static FaultKind Damaged { get; } = new(
         NodeFaults.Damaged, "damaged", FaultImpact.Unreliable, "has damaged entries", "have damaged entries",

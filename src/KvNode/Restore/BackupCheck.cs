@@ -26,7 +26,7 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
         ({ } foreign, _) => $"{foreign}. Restore the ring again, from the backups of one ring",
         (_, { } apart) =>
             $"{apart}. Restore the ring again, and replace or leave out the outdated backup. "
-            + "To merge it anyway, run 'pbm kv accept-loss'",
+            + "To merge it anyway, run 'pbm kv accept-loss --force'",
         _ => null,
     };
 }

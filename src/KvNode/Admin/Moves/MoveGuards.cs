@@ -28,8 +28,8 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         _ when _health.Describe(address, Broken) is { } fault =>
             $"{fault}, so it cannot hand over its data. Fix its storage, or stop it and run 'pbm kv remove {address}'",
         _ when cluster.ReportOf(address) is not null => null,
-        _ => $"{address} does not answer, so it cannot hand over its data. Bring it back, or if it is gone for good, "
-            + $"run 'pbm kv remove {address}'",
+        _ => $"{address} does not answer, so it cannot hand over its data. Bring it back, or try again if it is "
+            + $"only busy. If it is gone for good, run 'pbm kv remove {address}'",
     };
 
     /// <summary>A member that does not answer is no obstacle, since the move waits for it.</summary>

@@ -119,7 +119,9 @@ internal sealed class PostgresSession : IDisposable
     public static string PlaceOf(PostgresTableSettings settings)
     {
         var parts = new NpgsqlConnectionStringBuilder(settings.ConnectionString);
-        return $"PostgreSQL {parts.Host}:{parts.Port}/{parts.Database ?? parts.Username}, schema {settings.Schema}";
+        // In a list, each host may have a port of its own.
+        var server = parts.Host?.Contains(',') == true ? parts.Host : $"{parts.Host}:{parts.Port}";
+        return $"PostgreSQL {server}/{parts.Database ?? parts.Username}, schema {settings.Schema}";
     }
 
     public static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"")}\"";
