@@ -192,10 +192,10 @@ internal static class CommandLine
             .Run(seeds.Length == 1 ? seeds.Select(RunSeed) : processes.Run(seeds));
 
         SeedReport RunSeed(ulong seed) => isOverload
-            ? runner.Run(ProfileOf(seed) with { Set = parsed.GetValue(Set) ?? [] })
+            ? runner.Run(OverloadOf(seed) with { Set = parsed.GetValue(Set) ?? [] })
             : runner.Run(PlanOf(parsed, seed));
 
-        OverloadProfile ProfileOf(ulong seed) =>
+        OverloadPlan OverloadOf(ulong seed) =>
             OverloadProfile.Of(seed, parsed.GetValue(Nodes), parsed.GetValue(Floods) ?? []);
 
         void ShrinkSeed(ulong seed) => ShrinkReport.Write(PlanOf(parsed, seed), Console.Out);
