@@ -38,6 +38,8 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
             return NewsVerdict.SenderOutdated;
         if (RingLineage.IsDead(Known, news.Node, other))
             return NewsVerdict.SenderDead;
+        if (RingMove.IsStraySwitch(Known, news.Node, other))
+            return NewsVerdict.Postponed;
         Known = WithOwnIncarnation(WithOwnJoin(Known.Merge(other)));
         return NewsVerdict.Merged;
     }
@@ -155,4 +157,7 @@ internal enum NewsVerdict
 
     /// <summary>The sender was declared dead. It is still answered, so that it finds out.</summary>
     SenderDead,
+
+    /// <summary>The sender has a switch that must wait for the end of this node's move. It is still answered.</summary>
+    Postponed,
 }

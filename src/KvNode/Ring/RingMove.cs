@@ -45,6 +45,24 @@ internal static class RingMove
     public static RingState EndOf(RingState ring) =>
         Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
 
+    /// <summary>
+    /// Whether a node that the move under way does not wait for, such as a cancelled joiner, brings another switch.
+    /// Merging two switches would drop the placement between them, whose quorums may have acknowledged writes.
+    /// </summary>
+    /// <param name="its">The ring of the <paramref name="sender"/>.</param>
+    public static bool IsStraySwitch(RingState own, string sender, RingState its)
+    {
+        // All members have confirmed the arrival of such a sender. If this node does not know that, it is behind.
+        if (its.Find(sender) is { Status: > RingStatus.Arriving })
+            return false;
+        if ((NextLayout(own) ?? FormerLayout(own)) is not { } move
+            || own.Members.Concat(move.Members).Any(node => node.Address == sender))
+            return false;
+        var merged = own.Merge(its);
+        return !ServingLayout(merged).IsSameAs(ServingLayout(own))
+            || merged.Header.Copies?.Current != own.Header.Copies?.Current;
+    }
+
     private static RingNode Switch(RingNode node, RingLayout next)
     {
         if (next.PlaceOf(node.Member) is var (zone, place))
