@@ -40,10 +40,8 @@ internal sealed class BatchRoute
             return context.RefuseAsync(problem);
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        if (exchange.IsDraining)
-            return context.RefuseAsync(Unavailable(Admission.Stopping));
-        return _runner.TryRefuseUnread(context, head.Common)
-            ? _discards.RefuseAsync(context, Unavailable(FairWindows.Overloaded), head.Common.Timeout)
+        return exchange.IsDraining
+            ? context.RefuseAsync(Unavailable(Admission.Stopping))
             : AnswerAsync(context, head);
     }
 
@@ -53,10 +51,10 @@ internal sealed class BatchRoute
         // One copy more than a PUT: the JSON itself.
         var (body, left, unread) =
             await _bodies.ReadAsync(context.Request, memory.Body, head.Common.Copies + 1, head.Common.Timeout);
-        if (unread is not null)
+        if (unread is not null || _runner.TryRefuseUnparsed(context, head.Common, body))
         {
             memory.Body.Resize(0);
-            await _discards.RefuseAsync(context, unread, head.Common.Timeout);
+            await _discards.RefuseAsync(context, unread ?? Unavailable(FairWindows.Overloaded), head.Common.Timeout);
             return;
         }
 

@@ -37,6 +37,10 @@ internal sealed class BatchRun(
 
     public required BatchTurn Turn { get; init; }
 
+    public static ProblemDocument NotStarted(in EntityOptions options, TimeSpan retryAfter) => Problems.Unavailable(
+        $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",
+        retryAfter, options.IsWrite);
+
     public async Task<BatchResult[]> RunAsync(IReadOnlyList<BatchOperation> operations)
     {
         _results = new BatchResult[operations.Count];
@@ -203,8 +207,6 @@ internal sealed class BatchRun(
             return Problems.Unavailable(late, settings.RetryAfter, isWrite);
         if (left > TimeSpan.Zero)
             return isWrite ? null : memory.WhyFull;
-        return Problems.Unavailable(
-            $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",
-            settings.RetryAfter, isWrite);
+        return NotStarted(options, settings.RetryAfter);
     }
 }

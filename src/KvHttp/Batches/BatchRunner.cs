@@ -37,14 +37,16 @@ internal sealed class BatchRunner : IBatchRunner
         _settings.Batch.IsConcurrencyAuto ? Math.Min(_settings.Batch.MaxOperations, _settings.MaxInFlight / 2) : 0;
 
     /// <summary>The keys are not known yet, so no batch is refused while some keys may have prompt replicas.</summary>
-    public bool TryRefuseUnread(HttpContext context, in EntityOptions common)
+    public bool TryRefuseUnparsed(HttpContext context, in EntityOptions common, ReadOnlySpan<byte> body)
     {
         var writes = _admission.Windows.Writes;
-        var work = new Work(context.Request.ContentLength ?? 0) { Ceiling = _admission.Batches };
+        var work = new Work(body.Length) { Ceiling = _admission.Batches };
         if (!work.IsLarge || common.Timeout > _settings.DefaultTimeout || writes.Main.WaitingCost == 0)
             return false;
         var quickest = new Target(common.Quorum with { From = Math.Max(common.Quorum.From, _settings.NodesInRing()) });
-        return writes.WaitOf(quickest) >= writes.PromptWait()
+        // No JSON string can contain these bytes. A batch without them may only read, so it must be parsed.
+        var hasPut = body.IndexOf("\"op\":\"put\""u8) >= 0 || body.IndexOf("\"op\": \"put\""u8) >= 0;
+        return hasPut && writes.WaitOf(quickest) >= writes.PromptWait()
             && writes.Main.TryRefuse(Requester.Of(context).Client, work);
     }
 
@@ -72,8 +74,10 @@ internal sealed class BatchRunner : IBatchRunner
         var all = new BatchResult[parts.Sum(part => part.Length)];
         foreach (var part in parts)
         {
-            var left = Turn.LeftOf(timeout, _settings.TimeProvider.GetElapsedTime(began));
-            var (results, refusal) = await RunWholeAsync(context, [.. part.Select(one => one.Item)], memory, left);
+            var left = timeout - _settings.TimeProvider.GetElapsedTime(began);
+            var (results, refusal) = left > TimeSpan.Zero
+                ? await RunWholeAsync(context, [.. part.Select(one => one.Item)], memory, left)
+                : ([], BatchRun.NotStarted(part[0].Item.Options, _settings.RetryAfter));
             if (refusal is not null && part == parts[0])
                 return ([], refusal);
             foreach (var (i, (index, operation)) in part.Index())

@@ -3,8 +3,8 @@ namespace KvHttp.Batches;
 /// <summary>Admits and runs the operations that a <see cref="BatchRoute"/> has checked.</summary>
 internal interface IBatchRunner
 {
-    /// <summary>May refuse a large body before it is read and parsed, so that the refusal wastes less.</summary>
-    bool TryRefuseUnread(HttpContext context, in EntityOptions common) => false;
+    /// <summary>May refuse a large body before it is parsed, so that the refusal wastes less.</summary>
+    bool TryRefuseUnparsed(HttpContext context, in EntityOptions common, ReadOnlySpan<byte> body) => false;
 
     /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
     /// <param name="left">What reading the body has left of the timeout.</param>

@@ -43,7 +43,7 @@ public sealed class BatchLimitTests
     }
 
     [Fact]
-    public async Task A_client_with_a_long_queue_on_an_overloaded_node_has_a_large_body_refused_unread()
+    public async Task A_client_with_a_long_queue_on_an_overloaded_node_has_only_large_writes_refused_unparsed()
     {
         await using var listener = await StartAsync(new(), all => all with { MaxBytesPerPeer = 40_000 });
         var release = Hold(listener);
@@ -52,11 +52,13 @@ public sealed class BatchLimitTests
         await listener.WaitingAsync(4);
         var refused = listener.PostAsync(batch);
         await listener.WaitingAsync(5);
-        Assert.Equal(400, (await listener.PostAsync(new string('x', 20_000))).Status);
+        Assert.Equal(400, (await listener.PostAsync(batch + "x")).Status);
 
         _time.Advance(TimeSpan.FromSeconds(1));
 
-        Assert.Equal((503, 503), ((await refused).Status, (await listener.PostAsync(new string('x', 20_000))).Status));
+        Assert.Equal((503, 503), ((await refused).Status, (await listener.PostAsync(batch + "x")).Status));
+        listener.Front.Answer = request => new Found(Entry.Put(request.Key, Tag, new byte[1]), 2, 3);
+        Assert.Equal(200, (await listener.PostAsync(Batch.Gets(1) + new string(' ', 20_000))).Status);
         release();
         await patient;
     }

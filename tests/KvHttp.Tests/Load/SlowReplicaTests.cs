@@ -91,6 +91,20 @@ public sealed class SlowReplicaTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task The_slow_keys_of_a_batch_do_not_start_after_its_timeout()
+    {
+        await HangAsync("k1");
+        _listener.Front.Answer = request => $"{request.Key}" == "k0" ? null : Done;
+        var batch = _listener.PostAsync(Batch.Puts(2), "?timeout=100");
+        await Eventually.Holds(() => _listener.Front.Askers.Count == 2, "the prompt key is in flight");
+
+        _time.Advance(TimeSpan.FromMilliseconds(100));
+        _listener.Front.Askers.Last().Tell(Done);
+
+        Assert.Equal("201, 503 not-applied", (await batch).Outcomes());
+    }
+
+    [Fact]
     public async Task Writes_for_slow_replicas_still_count_against_the_ceiling()
     {
         await HangAsync("k1");
