@@ -12,8 +12,10 @@ internal sealed class Ceiling(long limit, string whyFull)
 
     public string WhyFull => whyFull;
 
-    /// <summary>The next permits are kept for a request in the <see cref="FairQueue"/>.</summary>
-    public bool IsReserved { get; set; }
+    /// <summary>The permits that are kept for requests in the <see cref="FairQueue"/>, free or not.</summary>
+    public int Reserved { get; set; }
+
+    public bool CanSpare(int permits) => permits == 0 || permits <= Free - Reserved;
 
     public bool TryTake(long permits)
     {

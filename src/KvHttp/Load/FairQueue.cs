@@ -2,8 +2,9 @@ namespace KvHttp.Load;
 
 /// <summary>
 /// The one queue in which a node's requests wait for their window and their ceilings. Flows that need the same window
-/// and ceiling form a lane. The lanes take turns, and so do the flows of a lane. What a lane's next request lacks is
-/// kept from the later lanes, so none starves. Thread-safe.
+/// and ceiling form a lane. The lanes take turns, and so do the flows of a lane. A lane's next request needs its own
+/// ceiling, then its window, and then its group's ceiling. These are kept from the later lanes, up to the first that it
+/// lacks, so none starves. Thread-safe.
 /// </summary>
 internal sealed class FairQueue(HttpSettings settings, CancellationToken stopping)
 {
@@ -52,7 +53,8 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         {
             var now = Now;
             _full.Clear();
-            _lanes.ForEach(static lane => lane.Ceiling?.IsReserved = false);
+            _lanes.ForEach(static lane => lane.Ceiling?.Reserved = 0);
+            _lanes.ForEach(static lane => lane.Window.Group.Requests.Reserved = 0);
             for (var blocked = 0; blocked < _lanes.Count;)
                 blocked += TryServe(_lanes[blocked], now) ? 0 : 1;
             for (var goesOn = true; goesOn && changed is { Waiting.Count: > 0 };)
@@ -69,17 +71,34 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
             ? queued.MaxWait + TimeSpan.FromSeconds(Math.Min(1, queued.MaxWait.TotalSeconds / 2))
             : queued.MaxWait;
 
+    /// <summary>Work with a ceiling uses its share in its turn: afterwards its own reservation is in the way.</summary>
+    private static bool HasRoomInTurn(FairWindow window, QueuedWork queued, in Work work, TimeSpan now) =>
+        window.HasRoom(work) || window.EndsBurst(queued, now)
+        || (work.Ceiling is not null && window.IsWithinShare(queued.Flow, work));
+
     private bool TryServe(Lane lane, TimeSpan now)
     {
-        if (lane.Flows.First?.Value is not { } flow || lane.Ceiling?.IsReserved == true || _full.Contains(lane.Window))
+        var (window, ceiling, flows) = lane;
+        lane.LacksOnlyCeiling &= !_full.Contains(window);
+        if (flows.First?.Value is not { } flow || _full.Contains(window))
             return false;
-        lane.Window.Advance(now);
-        var queued = lane.Window.NextOf(flow, now);
-        if (lane.Ceiling?.Free < lane.Window.Fit(queued.Work).Permits)
-            lane.Ceiling!.IsReserved = true;
-        else if (!TryDecide(queued, now, isItsTurn: true))
-            _full.Add(lane.Window);
-        return queued.Task.IsCompleted;
+        window.Advance(now);
+        var queued = window.NextOf(flow, now);
+        if (ceiling is not null && !window.HasRoom(queued.Work))
+            window.OnFull(queued.Work);
+        var work = window.Fit(queued.Work);
+        var lacksCeiling = ceiling?.CanSpare(work.Permits) == false;
+        if (!lacksCeiling && TryDecide(queued, now, isItsTurn: true))
+            return true;
+
+        lane.LacksOnlyCeiling = lacksCeiling && window.HasRoom(work);
+        ceiling?.Reserved += work.Permits;
+        if (lacksCeiling)
+            return false;
+        _full.Add(window);
+        if (HasRoomInTurn(window, queued, work, now) && window.IsWithinFlowLimit(flow, work))
+            window.Group.Requests.Reserved += work.Requests;
+        return false;
     }
 
     /// <returns>False if the request must go on waiting.</returns>
@@ -87,7 +106,7 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     {
         var (flow, window) = (queued.Flow, queued.Flow.Window);
         var work = window.Fit(queued.Work);
-        if (!(isItsTurn ? window.HasRoom(work) || window.EndsBurst(queued, now) : window.IsWithinShare(flow, work)))
+        if (!(isItsTurn ? HasRoomInTurn(window, queued, work, now) : window.IsWithinShare(flow, work)))
             return false;
         if (window.IsTooLate(queued, now))
         {
@@ -112,8 +131,15 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
             foreach (var lanes in _lanes.ToLookup(lane => lane.Window.Group))
             {
                 var promptWait = lanes.Key.PromptWait();
+                Dictionary<Target, FairWindow> ofScans = [];
                 foreach (var queued in lanes.SelectMany(lane => lane.Flows).SelectMany(flow => flow.Waiting).ToList())
-                    Move(queued, lanes.Key.WindowOf(queued.Work, promptWait));
+                {
+                    var work = queued.Work;
+                    var window = ofScans.GetValueOrDefault(work.Target) ?? lanes.Key.WindowOf(work, promptWait);
+                    if (work.Target is { Key: null, Keys: null })
+                        ofScans[work.Target] = window;
+                    Move(queued, window);
+                }
             }
 
             Admit(changed: null);
@@ -147,10 +173,11 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     private void Refuse(QueuedWork queued, TimeSpan now)
     {
         Remove(queued);
+        var lane = LaneOf(queued.Flow);
         if (now - queued.Arrived >= LongWait)
-            queued.Flow.Window.OnRefused(queued, now);
+            lane.Window.OnRefused(queued, now, isOverload: !lane.LacksOnlyCeiling);
         var refusal = stopping.IsCancellationRequested ? Overloaded with { Detail = Admission.Stopping }
-            : queued.Work.Ceiling is { IsReserved: true } ceiling ? Overloaded with { Detail = ceiling.WhyFull }
+            : lane.LacksOnlyCeiling ? Overloaded with { Detail = lane.Ceiling!.WhyFull }
             : Overloaded;
         queued.SetResult(new Turn { Refusal = refusal });
     }
@@ -161,7 +188,9 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         if (flow.Waiting.Count == 0)
             LaneOf(flow).Flows.AddLast(flow.Place);
         flow.Waiting.AddLast(queued.Place);
-        flow.Window.OnFull(queued.Work);
+        // Work with a ceiling may lack only that, which shows in its turn.
+        if (flow.Ceiling is null)
+            flow.Window.OnFull(queued.Work);
         flow.Window.WaitingCost += queued.Work.Cost;
         // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
         Interlocked.Increment(ref _count);
@@ -193,5 +222,9 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         return lane;
     }
 
-    private sealed record Lane(FairWindow Window, Ceiling? Ceiling, LinkedList<Flow> Flows);
+    private sealed record Lane(FairWindow Window, Ceiling? Ceiling, LinkedList<Flow> Flows)
+    {
+        /// <summary>The lane was last held up by its ceiling, while its window had room.</summary>
+        public bool LacksOnlyCeiling { get; set; }
+    }
 }

@@ -79,8 +79,9 @@ internal sealed class FairWindow(
     public bool HasRoom(in Work work) => Load + Math.Min(work.Cost, Size) / 2 <= Size;
 
     /// <summary>Whether the flow would stay within an equal share, which it gets even if the window is full.</summary>
-    public bool IsWithinShare(Flow flow, in Work work) =>
-        flow.Cost + work.Cost <= Size / Math.Max(1, Volatile.Read(ref _activeFlows) + (flow.Requests == 0 ? 1 : 0));
+    public bool IsWithinShare(Flow flow, in Work work) => flow.Cost + work.Cost <= ShareOf(flow, Size);
+
+    public bool IsWithinFlowLimit(Flow flow, in Work work) => work.Requests <= MaxRequestsOfFlow - flow.Requests;
 
     /// <summary>A queue is only a burst if all of it can finish in time. Its end starts beyond the window.</summary>
     public bool EndsBurst(QueuedWork queued, TimeSpan now) =>
@@ -105,8 +106,11 @@ internal sealed class FairWindow(
     public bool TryTake(Flow flow, in Work work, out Turn turn)
     {
         turn = default;
-        if (work.Requests > MaxRequestsOfFlow - flow.Requests
-            || (work.Permits > 0 && (work.Ceiling!.IsReserved || !work.Ceiling.TryTake(work.Permits))))
+        // No request needs the last sixteenth, so a flow's share of it is never reserved.
+        var isUnreserved = group.Requests.CanSpare(work.Requests)
+            || flow.Requests + work.Requests <= ShareOf(flow, limits.MaxRequests - MaxRequestsOfFlow);
+        if (!isUnreserved || !IsWithinFlowLimit(flow, work)
+            || (work.Ceiling is { } ceiling && !(ceiling.CanSpare(work.Permits) && ceiling.TryTake(work.Permits))))
             return false;
         if (!group.Requests.TryTake(work.Requests))
         {
@@ -149,13 +153,17 @@ internal sealed class FairWindow(
             _size?.OnFull(queue.Now, work);
     }
 
-    public void OnRefused(QueuedWork queued, TimeSpan now)
+    public void OnRefused(QueuedWork queued, TimeSpan now, bool isOverload)
     {
-        _size?.OnOverload(now);
+        if (isOverload)
+            _size?.OnOverload(now);
         onRefused(queued.Flow.Client, queued.Work.Cost);
     }
 
     public void Advance(TimeSpan now) => _size?.Advance(now, time.GetUtcNow());
+
+    private long ShareOf(Flow flow, long total) =>
+        total / Math.Max(1, Volatile.Read(ref _activeFlows) + (flow.Requests == 0 ? 1 : 0));
 
     private long Add(Flow flow, long cost, int requests)
     {

@@ -56,7 +56,7 @@ internal sealed class WindowGroup
     public FairWindow WindowOf(in Work work) => IsFullFor(work.Cost) ? WindowOf(work, PromptWait()) : Main;
 
     public FairWindow WindowOf(in Work work, TimeSpan promptWait) =>
-        promptWait <= TimeSpan.Zero || WaitOf(work.Target) >= promptWait ? Main
+        promptWait <= TimeSpan.Zero || IsSlow(work, promptWait) ? Main
         : work.IsTransaction ? _transactionBypass
         : _bypass;
 
@@ -69,7 +69,10 @@ internal sealed class WindowGroup
         return TimeSpan.FromTicks(Math.Min(overloadWait.Ticks, (slowest - overloadWait / 8).Ticks / 2));
     }
 
-    public TimeSpan WaitOf(Target target) => target.Keys is { } keys
-        ? keys.Max(key => _settings.QuorumWait(key, target.Quorum, _limits.IsOfWrites))
-        : _settings.QuorumWait(target.Key, target.Quorum, _limits.IsOfWrites);
+    /// <param name="target">Has one key, or none.</param>
+    public TimeSpan WaitOf(Target target) => _settings.QuorumWait(target.Key, target.Quorum, _limits.IsOfWrites);
+
+    private bool IsSlow(Work work, TimeSpan promptWait) => work.Target.Keys is { } keys
+        ? keys.Any(key => WaitOf(new Target(work.Target.Quorum, key)) >= promptWait)
+        : WaitOf(work.Target) >= promptWait;
 }
