@@ -15,10 +15,9 @@ internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<
     /// </summary>
     private const long RoomMilliseconds = 100;
 
-    private const string Hung = "the disk does not answer";
-
     private readonly long _window = (long)settings.CeilingWindow.TotalMilliseconds;
     private long _value = store.Load();
+    private volatile bool _isHung;
 
     public long Value => Volatile.Read(ref _value);
 
@@ -66,9 +65,10 @@ internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<
     /// </summary>
     public bool TryEnter()
     {
-        if (Saving.TryEnter(Fault == Hung ? TimeSpan.Zero : settings.SaveTimeout))
+        if (Saving.TryEnter(_isHung ? TimeSpan.Zero : settings.SaveTimeout))
             return true;
-        Fault = Hung;
+        _isHung = true;
+        Fault = "the disk does not answer";
         return false;
     }
 
@@ -87,6 +87,10 @@ internal sealed class Ceiling(ICeilingStore store, ClockSettings settings, Func<
             {
                 Fault = e.Message;
                 return false;
+            }
+            finally
+            {
+                _isHung = false;
             }
         }
     }

@@ -46,7 +46,7 @@ internal static class LocalVerdict
     {
         if (peer.Member.Address == peers.Self.Member.Address)
             return peer.Faults;
-        var isAbsent = peer.Refusal() == Peer.NoPeerHeard || (peer.State == HealthState.Open
+        var isAbsent = peers.HasHeardNoPeer() || (peer.State == HealthState.Open
             && peer.Silence >= (IsJoining(peer, peers.Ring) ? JoinerAbsentAfter : absentAfter));
         return isAbsent ? null : peer.Faults;
     }

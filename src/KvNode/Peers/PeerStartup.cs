@@ -33,7 +33,10 @@ internal sealed class PeerStartup
         {
             Answers = answers,
             Shortages = node.Shortages,
-        });
+        })
+        {
+            HasHeardNoPeer = () => clock.IsApart && !clock.Comparison.IsMade,
+        };
     }
 
     public PeerTable Table { get; }

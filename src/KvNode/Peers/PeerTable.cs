@@ -37,6 +37,9 @@ public sealed class PeerTable
     /// <summary>Takes the transactions that peers forward to this node; null until transactions have started.</summary>
     internal IActorRef? ForwardTarget { get; set; }
 
+    /// <summary>Whether this node asks no other, since none has answered it since its start.</summary>
+    internal Func<bool> HasHeardNoPeer { get; init; } = static () => false;
+
     public Peer this[RingMember member] => _byOrdinal[member.Ordinal]!;
 
     /// <summary>

@@ -1,5 +1,4 @@
 using KvNode.Health;
-using KvNode.Peers.Health;
 
 namespace KvNode.Tests.Health;
 
@@ -34,21 +33,17 @@ public sealed class FailureHistoryTests
         After("5. 100x 5t"));
 
     [Theory]
-    [InlineData("a:1: the entry of 'secret' is damaged", "a:1: the entry of '...' is damaged")]
-    [InlineData("'it's secret' was written", "'...' was written")]
-    [InlineData("the node's ring is not this node's", "the node's ring is not this node's")]
-    public void The_commonest_failure_names_no_key(string failure, string shown)
+    [InlineData("60t", false)]
+    [InlineData("9x", false)]
+    [InlineData("10x", true)]
+    [InlineData("1x 9_ 1x 9_ 1x", true)]
+    [InlineData("5. 1x 4_ 1x 4_ 1x", false)]
+    public void A_history_can_ask_that_most_requests_fail(string script, bool isFault) =>
+        Assert.Equal(isFault, After(script, needsMost: true) is not null);
+
+    private static Symptom? After(string script, bool blamesRing = false, bool needsMost = false)
     {
-        var window = new OutcomeWindow();
-
-        window.Add(TimeSpan.Zero, new OutcomeCounts(0, 1, 1, failure), blamesRing: false);
-
-        Assert.Equal(shown, window.CommonestFailure);
-    }
-
-    private static Symptom? After(string script, bool blamesRing = false)
-    {
-        var history = new FailureHistory("writes");
+        var history = new FailureHistory("writes", needsMost);
         foreach (var (now, letter) in Timeline.Of(script))
             history.Add(now, Timeline.OutcomesOf(letter), blamesRing);
         return history.Symptom;

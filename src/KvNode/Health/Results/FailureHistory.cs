@@ -8,7 +8,8 @@ namespace KvNode.Health;
 /// clients send thousands in one good moment, and few while they wait for timeouts.
 /// </remarks>
 /// <param name="requests">The name of the class, in the plural.</param>
-internal sealed class FailureHistory(string requests)
+/// <param name="needsMost">Most requests must fail, instead of a quarter or a third.</param>
+internal sealed class FailureHistory(string requests, bool needsMost = false)
 {
     /// <summary>Lasts longer than what a crash of a node, a new connection or a stall of a disk costs.</summary>
     private const int BadSecondsToFault = 10;
@@ -29,6 +30,9 @@ internal sealed class FailureHistory(string requests)
     /// <summary>The last bad second for which single keys were not to blame.</summary>
     public TimeSpan? FailedAt { get; private set; }
 
+    /// <inheritdoc cref="OutcomeWindow.CommonestFailure"/>
+    public string? CommonestFailure => _window.CommonestFailure;
+
     /// <inheritdoc cref="OutcomeWindow.Add" path="/param"/>
     public void Add(TimeSpan now, OutcomeCounts second, bool blamesRing = false)
     {
@@ -46,7 +50,8 @@ internal sealed class FailureHistory(string requests)
         Symptom = now - FailedAt <= OutcomeWindow.Length ? Judge() : null;
     }
 
-    private static bool IsBad(OutcomeCounts second) => second.Failed > 0 && 4 * second.Failed >= second.Count;
+    private bool IsBad(OutcomeCounts second) =>
+        needsMost ? second.HaveMostlyFailed : second.Failed > 0 && 4 * second.Failed >= second.Count;
 
     private Symptom? Judge()
     {
@@ -54,13 +59,14 @@ internal sealed class FailureHistory(string requests)
         if (_goodInRow == GoodSecondsToRecover && !total.HaveMostlyFailed)
             return null;
         var bad = _window.Seconds.Where(second => IsBad(second.Counts)).Select(second => second.At).ToList();
+        var haveManyFailed = needsMost ? total.HaveMostlyFailed : 3 * total.Failed >= total.Count;
         var keepsFailing = bad.Count >= BadSecondsToFault
-            || (3 * total.Failed >= total.Count && bad.Count >= FewBadSeconds && bad[^1] - bad[0] >= TimeToFault);
+            || (haveManyFailed && bad.Count >= FewBadSeconds && bad[^1] - bad[0] >= TimeToFault);
         if (!keepsFailing && Symptom is null)
             return null;
         return new Symptom(
             Symptom?.Since ?? bad[0],
-            $"{total.Failed} of {total.Count} recent {requests} failed, most often with: {_window.CommonestFailure}");
+            $"{total.Failed} of {total.Count} recent {requests} failed, most often with: {CommonestFailure}");
     }
 }
 

@@ -18,14 +18,11 @@ internal sealed class OutcomeWindow
 
     public OutcomeCounts Total => _seconds.Aggregate(default(OutcomeCounts), (sum, second) => sum.Plus(second.Counts));
 
-    /// <summary>At least this many different keys have failed.</summary>
-    public int FailedKeys => BitOperations.PopCount(Total.FailedKeys);
-
-    public bool HaveSeveralKeysFailed => FailedKeys >= SeveralKeys;
+    public bool HaveSeveralKeysFailed => BitOperations.PopCount(Total.FailedKeys) >= SeveralKeys;
 
     /// <summary>Estimated from one failure of each second; null if there was none.</summary>
     public string? CommonestFailure => _seconds.Select(second => second.Counts).Where(one => one.Failure is not null)
-        .GroupBy(one => WithoutKeys(one.Failure!)).MaxBy(same => same.Sum(one => one.Failed))?.Key;
+        .GroupBy(one => one.Failure).MaxBy(same => same.Sum(one => one.Failed))?.Key;
 
     /// <summary>A client that repeats a failing key must not outweigh the others, so such a key counts once.</summary>
     /// <param name="blamesRing">Other evidence says that the keys are not the cause.</param>
@@ -39,12 +36,5 @@ internal sealed class OutcomeWindow
         if (second.Count > 0)
             _seconds.Enqueue((now, second));
         return second;
-    }
-
-    /// <summary>Failures have keys in quotes. The role monitor reads the verdict, but may not know keys.</summary>
-    private static string WithoutKeys(string failure)
-    {
-        var opening = $" {failure}".IndexOf(" '", StringComparison.Ordinal);
-        return opening < 0 ? failure : $"{failure[..opening]}'...{failure[failure.LastIndexOf('\'')..]}";
     }
 }

@@ -12,9 +12,6 @@ namespace KvNode.Health;
 /// </remarks>
 internal sealed class Withdrawal
 {
-    private const int SecondsToWithdraw = 10;
-    private const int ManyKeys = 8;
-
     /// <summary>With the trial, this leaves time to be healthy within a minute of the last failure's cause.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(25);
 
@@ -27,7 +24,7 @@ internal sealed class Withdrawal
     /// <summary>An older word of a peer says nothing about the present.</summary>
     private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(15);
 
-    private readonly OutcomeWindow _window = new();
+    private readonly FailureHistory _requests = new("requests", needsMost: true);
     private TimeSpan _failedAt;
 
     /// <summary>Null unless the node wants to withdraw, or is on trial.</summary>
@@ -36,13 +33,12 @@ internal sealed class Withdrawal
     /// <inheritdoc cref="OutcomeWindow.Add" path="/param"/>
     public void Add(TimeSpan now, OutcomeCounts second, bool blamesRing)
     {
-        var hasFailed = _window.Add(now, second, blamesRing).HaveMostlyFailed
-            && (blamesRing || _window.FailedKeys >= ManyKeys);
-        if (hasFailed && (Symptom is not null || MostlyFails()))
+        _requests.Add(now, second, blamesRing);
+        if (_requests.FailedAt == now && (Symptom ?? _requests.Symptom) is not null)
         {
             _failedAt = now;
             Symptom = new Symptom(
-                Symptom?.Since ?? now, $"most requests failed, most often with: {_window.CommonestFailure}");
+                Symptom?.Since ?? now, $"most requests failed, most often with: {_requests.CommonestFailure}");
         }
         else if (now - _failedAt >= Pause + Trial)
         {
@@ -63,7 +59,4 @@ internal sealed class Withdrawal
             peer.Faults == NodeFaults.None && peer.Silence < MaxSilence && now - peer.Silence >= since + Announcement);
         return sound >= Quorum.Majority(others.Count + 1).Ack;
     }
-
-    private bool MostlyFails() => _window.Seconds.Count(second => second.Counts.HaveMostlyFailed) is var failed
-        && failed >= SecondsToWithdraw && (2 * failed > _window.Seconds.Count || _window.Total.HaveMostlyFailed);
 }
