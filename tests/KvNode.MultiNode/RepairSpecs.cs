@@ -82,7 +82,7 @@ public sealed class RepairSpecs : IAsyncLifetime
     [Fact, Needs(Need.Time)]
     public async Task Rows_that_were_lost_to_damage_are_refilled()
     {
-        NodeErrors.Expect(2406, 2442, 2443);
+        NodeErrors.Expect(2406, 2431, 2442, 2443);
         await Start(Repairs.Quick);
         var node = _cluster[2];
         await node.Fill(Keys, All);
@@ -99,7 +99,7 @@ public sealed class RepairSpecs : IAsyncLifetime
     [Fact]
     public async Task Without_another_copy_a_damaged_key_fails_until_its_loss_is_accepted()
     {
-        NodeErrors.Expect(2406, 2442, 2443);
+        NodeErrors.Expect(2406, 2431, 2442, 2443);
         using var pbm = new Support.Pbm();
         var node = _cluster.Add();
         // The default limit could leave the value in the journal alone.

@@ -22,4 +22,5 @@ internal enum NodeFaults
     Flapping = 1 << 14,
     FailingRequests = 1 << 15,
     FailingReplica = 1 << 16,
+    FailingReads = 1 << 17,
 }

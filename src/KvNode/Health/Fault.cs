@@ -18,8 +18,8 @@ internal sealed record Fault(FaultKind Kind, string? Detail = null)
     public static IEnumerable<Fault> In(NodeCondition node)
     {
         List<Fault> faults = [.. node.StorageFaults, .. OfTransfer(node)];
-        // All but two of these make a node not ready, and say more than that.
-        var isExplained = faults.Exists(one => one.Kind != FaultKind.DiskFull && one.Kind != FaultKind.SlowStorage);
+        // Most of these make a node not ready, and say more than that.
+        var isExplained = faults.Exists(one => !one.Kind.LeavesReady);
         if (node.Restore is { PartitionsLost: > 0 } restore)
             faults.Add(new(FaultKind.DataLoss, $"{new RestoreLoss(restore.PartitionsLost, restore.MissingBackups)}"));
         if (node.DamagedRows > 0)

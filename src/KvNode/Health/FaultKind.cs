@@ -62,6 +62,10 @@ internal sealed record FaultKind(
         NodeFaults.Damaged, "damaged", FaultImpact.Unreliable, "has damaged entries", "have damaged entries",
         $"See {Manual}, 'Damage on disk'");
 
+    public static FaultKind FailingReads { get; } = new(
+        NodeFaults.FailingReads, "failing-reads", FaultImpact.Unreliable, "cannot read some entries",
+        "cannot read some entries", FixStorage);
+
     public static FaultKind FailingRequests { get; } = new(
         NodeFaults.FailingRequests, "failing-requests", FaultImpact.Unreliable, "keeps failing its clients' requests",
         "keep failing their clients' requests", FindCause);
@@ -94,8 +98,14 @@ internal sealed record FaultKind(
     public static IReadOnlyList<FaultKind> All { get; } =
     [
         DataLoss, Unreachable, CannotRead, CannotWrite, DiskFull, SlowStorage, Dead, Refilling, Restoring, Damaged,
-        FailingRequests, FailingReplica, Flapping, CutOff, NotReady, Starting, Stopping,
+        FailingReads, FailingRequests, FailingReplica, Flapping, CutOff, NotReady, Starting, Stopping,
     ];
+
+    /// <summary>
+    /// Whether a node stays ready with this fault of its storage. It coordinates as well as ever, and one cause may
+    /// affect all nodes.
+    /// </summary>
+    public bool LeavesReady => Flag is NodeFaults.DiskFull or NodeFaults.SlowStorage or NodeFaults.FailingReads;
 }
 
 /// <summary>What a node with a fault still does as a replica. Each value is worse than the one before.</summary>

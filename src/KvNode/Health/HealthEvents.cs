@@ -36,4 +36,12 @@ internal static class HealthEvents
 
     [LogEvent(2489)]
     public const string Returned = "this node returns to the load balancer";
+
+    [LogEvent(2490)]
+    public const string BackgroundFailing =
+        "background requests keep failing at a node that reports no fault: {reason}. Check that node's log, and the "
+        + "network";
+
+    [LogEvent(2491)]
+    public const string BackgroundOver = "this node no longer sees background requests keep failing without a cause";
 }

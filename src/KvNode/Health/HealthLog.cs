@@ -9,6 +9,7 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
     private (string Finding, long At)? _storage;
     private (string Finding, long At)? _outage;
     private (string Finding, long At)? _symptoms;
+    private (string Finding, long At)? _background;
     private bool _isWithdrawn;
 
     /// <param name="isDiskFull">Commits are then not probed, so the end of a fault is no recovery.</param>
@@ -26,7 +27,7 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
         if (!IsDue(ref _storage, string.Join(' ', faults.Select(fault => fault.Kind.Code))))
             return;
         var reason = string.Join("; ", faults.Select(fault => fault.Describe("this node")));
-        if (faults.All(fault => fault.Kind == FaultKind.SlowStorage))
+        if (faults.All(fault => fault.Kind.LeavesReady))
             log.Warning(HealthEvents.StorageSlow, reason);
         else
             log.Error(HealthEvents.StorageFailing, reason);
@@ -60,6 +61,21 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
             var reasons = symptoms.Select(one =>
                 new Fault(FaultKind.All.First(kind => kind.Code == one.Code), one.Detail).Describe(one.Node));
             log.Warning(HealthEvents.SymptomsFound, string.Join("; ", reasons));
+        }
+    }
+
+    public void ReportBackground(IReadOnlyList<BackgroundFailure> failures)
+    {
+        if (failures.Count == 0)
+        {
+            if (_background is not null)
+                log.Info(HealthEvents.BackgroundOver);
+            _background = null;
+        }
+        else if (IsDue(ref _background, string.Join(' ', failures.Select(one => $"{one.Node} {one.Work}"))))
+        {
+            var reasons = failures.Select(one => $"at {one.Node}, {one.Detail}");
+            log.Warning(HealthEvents.BackgroundFailing, string.Join("; ", reasons));
         }
     }
 

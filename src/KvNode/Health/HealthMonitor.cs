@@ -20,6 +20,7 @@ internal sealed class HealthMonitor(
     public const string Name = "health";
 
     private readonly HealthLog _log = new(Context.GetLogger(), node.Time, remindInterval);
+    private readonly BackgroundResults _background = new(replication.Peers);
     private IActorRef _reader = ActorRefs.Nobody;
     private bool _mayFailKeys;
 
@@ -30,7 +31,8 @@ internal sealed class HealthMonitor(
         // The probes of a failed predecessor may be lost.
         own.Commits.OnLost();
         own.Reads.OnLost();
-        var reader = Props.Create(() => new ReadProber(store.Table, store.FailedLookup));
+        own.Retries.OnLost();
+        var reader = Props.Create(() => new ReadProber(store.Table, store.ReadErrors));
         _reader = Context.ActorOf(reader.WithDispatcher(StorageDispatchers.Blocking), ReadProber.Name);
         Self.Tell(new Tick(), Self);
     }
@@ -45,6 +47,11 @@ internal sealed class HealthMonitor(
                 OnTick();
                 // Not a periodic timer, whose ticks would pile up while the node is starved.
                 Timers.StartSingleTimer(nameof(Tick), message, ProbeHistory.Tick);
+                break;
+            case ProbeResult { IsDamage: true }:
+                own.Reads.OnLost();
+                own.Reads.Suspend();
+                AnnounceFaults();
                 break;
             case ProbeResult { Failure: { } failure } result:
                 HistoryOf(result.Probe.Kind).OnFailed(failure);
@@ -66,6 +73,10 @@ internal sealed class HealthMonitor(
         if (!own.IsDiskFull)
             ProbeIfDue(ProbeKind.Commit, store.Journal);
         ProbeIfDue(ProbeKind.Read, _reader);
+        if (!store.ReadErrors.AreOver)
+            ProbeIfDue(ProbeKind.Retry, _reader);
+        else if (own.Retries.OnTick())
+            own.Retries.OnSucceeded(TimeSpan.Zero);
 
         var now = node.Time.GetElapsedTime(0);
         var symptoms = results.OnTick(now, _mayFailKeys);
@@ -75,6 +86,7 @@ internal sealed class HealthMonitor(
         _mayFailKeys = verdict.MayFailKeys;
         own.Observe(now, symptoms, verdict);
         _log.ReportSymptoms(symptoms);
+        _log.ReportBackground(_background.OnTick(now));
         _log.ReportWithdrawal(node.Status.IsWithdrawn);
         _log.ReportStorage(own.Probed, own.IsDiskFull);
         var isMember = replication.Ring.Find(replication.Peers.Self.Member.Address) is not null;
@@ -90,7 +102,12 @@ internal sealed class HealthMonitor(
             target.Tell(new StorageProbe(kind, Self, node.Time.GetTimestamp()), Self);
     }
 
-    private ProbeHistory HistoryOf(ProbeKind kind) => kind == ProbeKind.Commit ? own.Commits : own.Reads;
+    private ProbeHistory HistoryOf(ProbeKind kind) => kind switch
+    {
+        ProbeKind.Commit => own.Commits,
+        ProbeKind.Read => own.Reads,
+        _ => own.Retries,
+    };
 
     private sealed record Tick;
 }

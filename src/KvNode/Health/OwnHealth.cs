@@ -26,6 +26,8 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
 
     public ProbeHistory Reads { get; } = new(replication.Settings.Deadline);
 
+    public ProbeHistory Retries { get; } = new(replication.Settings.Deadline);
+
     /// <summary>What the probes have found.</summary>
     public IReadOnlyList<Fault> Probed => _probed;
 
@@ -52,11 +54,7 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
         }
     }
 
-    /// <summary>
-    /// Slow storage leaves a node ready: it coordinates as quickly as ever, and one cause may slow down all nodes.
-    /// </summary>
-    public string? WhyNotReady() =>
-        Array.Find(_probed, fault => fault.Kind != FaultKind.SlowStorage)?.Describe("this node");
+    public string? WhyNotReady() => Array.Find(_probed, fault => !fault.Kind.LeavesReady)?.Describe("this node");
 
     /// <summary>Call it once each tick.</summary>
     public void Update()
@@ -81,6 +79,9 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
             Commits.HasOnlyFailed ? new Fault(FaultKind.CannotWrite, Commits.Cause) : null,
             Judge(Commits, FaultKind.CannotWrite, "commit"), Judge(_ceiling.History, FaultKind.CannotWrite, "write"),
             Judge(Reads, FaultKind.CannotRead, "read"),
+            Reads.State == StorageState.Well && Retries.State != StorageState.Well
+                ? new Fault(FaultKind.FailingReads, Retries.Cause)
+                : null,
         ];
         _probed = [.. found.OfType<Fault>().DistinctBy(fault => fault.Kind)];
     }

@@ -1,10 +1,12 @@
 using KvNode.Replica;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
 
 namespace KvNode.Health;
 
-/// <summary>Answers a probe with a lookup in the table. It blocks on the storage, so it has its own thread.</summary>
-internal sealed class ReadProber(IEntryTable table, FailedLookup failed) : UntypedActor
+/// <summary>Answers a probe with reads of the table. It blocks on the storage, so it has its own thread.</summary>
+/// <param name="table">Reports its errors to <paramref name="errors"/>.</param>
+internal sealed class ReadProber(IEntryTable table, ReadErrors errors) : UntypedActor
 {
     public const string Name = "read-prober";
 
@@ -15,33 +17,48 @@ internal sealed class ReadProber(IEntryTable table, FailedLookup failed) : Untyp
 
     protected override void OnReceive(object message)
     {
-        if (message is StorageProbe probe)
-            probe.Answer(TryRead());
-        else
-            Unhandled(message);
+        switch (message)
+        {
+            case StorageProbe { Kind: ProbeKind.Retry } probe:
+                RepeatFailedReads();
+                probe.Answer(errors.TakeFailure());
+                break;
+            case StorageProbe probe:
+                // A key that has just failed comes first: any other might be answered from memory while the disk fails.
+                var error = Try(new FailedLookup(errors.TakeKey() ?? AnyKey));
+                probe.Answer(error?.Message, isDamage: error is not null && ReadErrors.IsDamage(error));
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
     }
 
     protected override void PostStop() => Close();
 
-    /// <returns>Why the lookup has failed; null if it has not.</returns>
-    private string? TryRead()
+    /// <summary>Stops at the first read that fails again. Damage is followed up by the scrub instead.</summary>
+    private void RepeatFailedReads()
+    {
+        foreach (var read in errors.Kept)
+        {
+            if (Try(read) is { } error && !ReadErrors.IsDamage(error))
+                return;
+            errors.Forget(read);
+        }
+    }
+
+    private Exception? Try(FailedRead read)
     {
         try
         {
-            (_reader ??= table.OpenReader()).Find([failed.Take() ?? AnyKey], new Entry?[1]);
-            return null;
-        }
-        catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
-        {
-            // Damage costs only some keys, and is reported as such.
-            Close();
+            read.Repeat(_reader ??= table.OpenReader());
             return null;
         }
         catch (Exception e)
         {
             // A storage class of the user's may throw anything.
             Close();
-            return e.Message;
+            return e;
         }
     }
 

@@ -62,7 +62,8 @@ internal sealed class RingVerdict
 
     /// <summary>Whether requests for some keys may fail through any node.</summary>
     public bool MayFailKeys =>
-        Level == HealthLevel.Unavailable || _faulty.Keys.Any(node => Has(node, NodeFaults.Damaged));
+        Level == HealthLevel.Unavailable
+        || _faulty.Keys.Any(node => Has(node, NodeFaults.Damaged | NodeFaults.FailingReads));
 
     public IEnumerable<MemberHealth> Faulty => _faulty.Values;
 

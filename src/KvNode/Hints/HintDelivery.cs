@@ -175,6 +175,8 @@ internal sealed class HintDelivery(
     private void Count(ReplicaAnswer answer)
     {
         _unanswered.Remove(answer.Replica);
+        if (answer.Reply is not NotAsked)
+            peer.Counters[BackgroundWork.Hints].Add(answer.Reply);
         if (answer.Fault is { } fault)
         {
             _fault = fault;
@@ -211,6 +213,8 @@ internal sealed class HintDelivery(
 
     private void GiveUp()
     {
+        foreach (var _ in _unanswered)
+            peer.Counters[BackgroundWork.Hints].AddFailure(AskOutcomes.NoAnswer);
         _failed.AddRange(_unanswered.Order().Select(i => _page.Hints[i]));
         Settle();
         End($"no answer within {Timeout.TotalMilliseconds} ms");

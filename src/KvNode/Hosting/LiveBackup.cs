@@ -3,6 +3,7 @@ using KvNode.Admin.Pbm;
 using KvNode.Backup;
 using KvNode.Lifecycle;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Rocks;
 using Microsoft.Extensions.Logging;
 
@@ -22,7 +23,7 @@ internal sealed class LiveBackup(NodeContext node, NodeSettings settings, IEntry
             var progress = new CopyProgress(log, node.Time, () => node.Status.IsStopping);
             var run = new BackupRun(settings.DataFolder, target, settings.Storage, progress)
             {
-                Running = table as RocksTable,
+                Running = (table as MonitoredTable)?.Inner as RocksTable,
             };
             var manifest = run.Take(node.Time.GetUtcNow());
             return new Answer(manifest.Describe(target), JsonSerializer.Serialize(manifest, JsonSerializerOptions.Web));

@@ -2,6 +2,7 @@ using KvNode.Lifecycle;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
 using KvNode.Storage.State;
@@ -38,11 +39,11 @@ internal sealed record LocalReplica
 
     public required KnownDamage Damage { get; init; }
 
+    public required ReadErrors ReadErrors { get; init; }
+
     public required LateRequests Late { get; init; }
 
     public SpaceGate Space { get; init; } = new();
-
-    public FailedLookup FailedLookup { get; } = new();
 
     /// <summary>Durably forgets the ranges in which a salvaged state has lost rows.</summary>
     /// <exception cref="EntryTableException">The state cannot be written.</exception>
@@ -50,6 +51,7 @@ internal sealed record LocalReplica
     {
         State.ForgetLost();
         Damage.Lost = Table.LostRanges;
+        Damage.ForgetMet();
     }
 
     /// <summary>Likewise, in a running node, whose scrub has reported those ranges as damage.</summary>
@@ -69,7 +71,7 @@ internal sealed record LocalReplica
         {
             return State.TryFind(key, Version.None, out entry);
         }
-        catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
+        catch (Exception e) when (ReadErrors.IsDamage(e))
         {
             entry = null;
             return true;

@@ -8,6 +8,7 @@ using KvNode.Replica.Restamping;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Cache;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.Space;
@@ -33,6 +34,8 @@ internal static class ReplicaStartup
         var damage = new KnownDamage { Lost = table.LostRanges };
         if (damage.Lost > 0)
             system.Log.Error(ReplicaEvents.StateIncomplete, table.Place, damage.Lost);
+        var errors = new ReadErrors(damage, node.Time, Akka.Event.Logging.GetLogger(system, typeof(ReadErrors)));
+        table = MonitoredTable.Of(table, errors);
         var stopping = StartCancelOnStop(system);
         var sync = new JournalSync(JournalSetup.DatabaseOf(system), syncJournal);
         IEntryState state = table is IDirectTable direct
@@ -63,6 +66,7 @@ internal static class ReplicaStartup
             Barrier = JournalBarrier.OfSyncedCommits,
             Space = new SpaceGate(node.Shortages),
             Damage = damage,
+            ReadErrors = errors,
             Late = new LateRequests(system.Scheduler),
         };
         return settings.Fsync ? store : WithSyncer(node, store, sync, settings.SyncInterval);

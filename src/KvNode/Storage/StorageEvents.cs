@@ -18,7 +18,10 @@ internal static class StorageEvents
     public const string NotSalvaged = "the salvage of {state} cannot read {lost}";
 
     [LogEvent(2431)]
-    public const string LookupFailed = "lookup failed: {reason}";
+    public const string ReadMetDamage = "a read has met damage ({count} since the node started): {reason}";
+
+    [LogEvent(2432)]
+    public const string ReadFailed = "a read of the storage failed ({count} since the node started): {reason}";
 
     [LogEvent(2441)]
     public const string ScrubFoundNothing =

@@ -19,7 +19,15 @@ internal static class PeerMetrics
             () => peers.Others.Select(peer => Of(peer, peer.Condition.InFlight)),
             "{question}",
             "Outstanding requests to the peer's replicas.");
+        meter.CreateObservableCounter(
+            "kv.peer.background_failures",
+            () => peers.Others.Append(peers.Self).SelectMany(FailuresAt),
+            "{request}",
+            "Requests for hints, repairs, listings and watches that have failed at a node.");
     }
+
+    private static IEnumerable<Measurement<long>> FailuresAt(Peer peer) => peer.Counters.Background.Select(
+        work => new Measurement<long>(work.Failed, new("peer", peer.Member.Address), new("work", work.Name)));
 
     private static Measurement<int> Of(Peer peer, int value) =>
         new(value, new KeyValuePair<string, object?>("peer", peer.Member.Address));

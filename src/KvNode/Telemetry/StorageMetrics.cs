@@ -23,6 +23,11 @@ internal static class StorageMetrics
             () => store.Damage.Count,
             "{row}",
             "Damaged rows and unreadable key ranges in the entry table.");
+        meter.CreateObservableCounter<long>(
+            "kv.storage.read_errors",
+            () => [Errors("damage", store.ReadErrors.Damaged), Errors("other", store.ReadErrors.Failed)],
+            "{error}",
+            "Lookups and scans of the storage that have failed.");
         meter.CreateObservableGauge(
             "kv.disk.free", () => store.Space.Reading.Free, "By", "Free space on the data disk.");
         meter.CreateObservableGauge(
@@ -31,4 +36,7 @@ internal static class StorageMetrics
         meter.CreateObservableGauge(
             "kv.disk.full", () => store.Space.Reading.Refusal is null ? 0 : 1, null, "1 while values are refused.");
     }
+
+    private static Measurement<long> Errors(string cause, long count) =>
+        new(count, new KeyValuePair<string, object?>("cause", cause));
 }

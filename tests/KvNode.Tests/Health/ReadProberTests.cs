@@ -2,44 +2,105 @@ using KvMessages;
 using KvNode.Health;
 using KvNode.Replica;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
+using KvNode.Storage.Scrub;
+using KvNode.Tests.Storage.Scrub;
+using static KvNode.Tests.Storage.Scrub.ScriptedTable;
 
 namespace KvNode.Tests.Health;
 
 public sealed class ReadProberTests : ActorTest
 {
-    private readonly MemoryTable _table = new();
-    private readonly FailedLookup _failed = new();
+    private readonly ScriptedTable _rows = new(Good("a"));
+    private readonly KnownDamage _damage = new();
+    private readonly ReadErrors _errors;
+    private readonly MonitoredTable _table;
     private readonly IActorRef _prober;
 
     public ReadProberTests()
-        : base(TestConfig.Local) => _prober = Sys.ActorOf(Props.Create(() => new ReadProber(_table, _failed)));
+        : base(TestConfig.Local)
+    {
+        _errors = new ReadErrors(_damage, TimeProvider.System, Sys.Log);
+        _table = MonitoredTable.Of(_rows, _errors);
+        _prober = Sys.ActorOf(Props.Create(() => new ReadProber(_table, _errors)));
+    }
 
     [Fact]
     public void A_probe_fails_with_whatever_the_table_throws_and_succeeds_afterwards()
     {
-        _table.ReadFault = new EntryTableException("input/output error");
-        Assert.Equal("input/output error", Probe());
+        _rows.Rows = [("health", new EntryTableException("input/output error"))];
+        Assert.Equal("input/output error", Probe(ProbeKind.Read).Failure);
 
-        _table.ReadFault = new InvalidOperationException("a bug of a custom table");
-        Assert.Equal("a bug of a custom table", Probe());
+        _rows.Rows = [("health", new InvalidOperationException("a bug of a custom table"))];
+        Assert.Equal("a bug of a custom table", Probe(ProbeKind.Read).Failure);
 
-        _table.ReadFault = null;
-        Assert.Null(Probe());
+        _rows.Rows = [];
+        Assert.Null(Probe(ProbeKind.Read).Failure);
     }
 
     [Fact]
-    public void A_probe_repeats_the_lookup_that_has_failed_but_takes_damage_for_no_failure()
+    public void A_probe_that_meets_damage_is_no_success()
     {
-        _table.Damaged = Key.Of("damaged");
-        _failed.Note(_table.Damaged);
+        _rows.Rows = [Hole("health")];
 
-        Assert.Null(Probe());
-        Assert.Null(_failed.Take());
+        Assert.True(Probe(ProbeKind.Read) is { Failure: "malformed", IsDamage: true });
+        Assert.Equal(1, _damage.Count);
     }
 
-    private string? Probe()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_failed_read_is_repeated_until_it_succeeds(bool isScan)
     {
-        _prober.Tell(new StorageProbe(ProbeKind.Read, TestActor, 0), ActorRefs.NoSender);
-        return ExpectMsg<ProbeResult>().Failure;
+        _rows.Rows = [Good("a"), ("b", new EntryTableException("bad sector"))];
+        Assert.Throws<EntryTableException>(() => Read(isScan));
+
+        for (var i = 0; i < 3; i++)
+            Assert.Equal("bad sector", Probe(ProbeKind.Retry).Failure);
+        _rows.Rows = [Good("a"), Good("b")];
+
+        Assert.Null(Probe(ProbeKind.Retry).Failure);
+        Assert.True(_errors.AreOver);
+        Assert.Equal((4, 0), (_errors.Failed, _errors.Damaged));
+    }
+
+    [Fact]
+    public void One_bad_key_fails_only_one_ordinary_probe()
+    {
+        _rows.Rows = [("b", new EntryTableException("bad sector"))];
+        Assert.Throws<EntryTableException>(() => Read(isScan: false));
+
+        Assert.Equal("bad sector", Probe(ProbeKind.Read).Failure);
+        Assert.Null(Probe(ProbeKind.Read).Failure);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Damage_is_counted_each_time_but_logged_once_and_left_to_the_scrub(bool isScan)
+    {
+        _rows.Rows = [Good("a"), Hole("b")];
+
+        EventFilter.Error(contains: "a read has met damage").ExpectOne(() =>
+        {
+            Assert.Throws<TableDamagedException>(() => Read(isScan));
+            Assert.Throws<TableDamagedException>(() => Read(isScan));
+        });
+
+        Assert.Equal((2, 1), (_errors.Damaged, _damage.Count));
+        Assert.True(_errors.AreOver);
+    }
+
+    private void Read(bool isScan)
+    {
+        FailedRead read = isScan ? new FailedScan(Key.Of("a"), To: null) : new FailedLookup(Key.Of("b"));
+        using var reader = _table.OpenReader();
+        read.Repeat(reader);
+    }
+
+    private ProbeResult Probe(ProbeKind kind)
+    {
+        _prober.Tell(new StorageProbe(kind, TestActor, 0), ActorRefs.NoSender);
+        return ExpectMsg<ProbeResult>();
     }
 }

@@ -18,6 +18,7 @@ public sealed class RingVerdictTests
         ["cannot-write"] = report => report.Suffering("cannot-write") with { State = "not-ready" },
         ["disk-full"] = report => report.Suffering("disk-full"),
         ["slow-storage"] = report => report.Suffering("slow-storage"),
+        ["failing-reads"] = report => report.Suffering("failing-reads"),
         ["refilling"] = report => report with { State = "not-ready", Transfer = new("refilling", 0, 256, 0, 0) },
         ["restoring"] = report => report with { State = "not-ready", Transfer = new("restoring", 0, 256, 0, 0) },
         ["data-loss"] = report => report with { Restore = new(7, ["x:1"]) },
@@ -49,6 +50,7 @@ public sealed class RingVerdictTests
     [InlineData("restoring", "degraded", "unavailable", false)]
     [InlineData("data-loss", "unavailable", "unavailable", false)]
     [InlineData("damaged", "degraded", "degraded", false)]
+    [InlineData("failing-reads", "degraded", "degraded", false)]
     [InlineData("flapping", "degraded", "degraded", false)]
     [InlineData("failing-requests", "degraded", "degraded", false)]
     [InlineData("failing-replica", "degraded", "degraded", false)]

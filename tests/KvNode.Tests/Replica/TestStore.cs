@@ -1,7 +1,9 @@
+using Akka.Event;
 using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Scrub;
 using KvNode.Storage.State;
 
@@ -20,6 +22,7 @@ internal static class TestStore
         Promises = new OpenPromises(),
         Claims = new Claims(new HandClock()),
         Damage = new KnownDamage(),
+        ReadErrors = new ReadErrors(new KnownDamage(), TimeProvider.System, NoLogger.Instance),
         Late = late ?? new LateRequests(new HandClock()),
     };
 

@@ -12,10 +12,13 @@ internal sealed class OutcomeCounter
 
     public void AddSuccess() => Interlocked.Increment(ref _succeeded);
 
-    public void AddFailure(Key key, string failure)
+    /// <param name="key">Null for background work, whose failures only the log quotes.</param>
+    /// <param name="failure">With a key, it must name none: the role monitor reads it in the verdict.</param>
+    public void AddFailure(Key? key, string failure)
     {
         _failure = failure;
-        Interlocked.Or(ref _failedKeys, 1UL << (key.Partition % KeyBits));
+        if (key is not null)
+            Interlocked.Or(ref _failedKeys, 1UL << (key.Partition % KeyBits));
         Interlocked.Increment(ref _failed);
     }
 

@@ -40,12 +40,22 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
             }
         }
 
+        foreach (var call in calls.Where(call => !IsOver))
+            Count(call.Node, await call.Reply);
         return calls;
     }
 
     /// <exception cref="RepairException">One of the calls has failed.</exception>
     public async Task<T[]> AskAsync<T>(IEnumerable<RepairCall> requests)
         where T : ReplicaReply => Array.ConvertAll(await CallAsync(requests), call => call.Answer<T>());
+
+    /// <summary>A node that is down is reported as such.</summary>
+    private void Count(RingMember node, ReplicaReply reply)
+    {
+        var peer = repair.Replication.Peers[node];
+        if (reply is not OtherRing && peer.State != HealthState.Open && peer.Refusal() is null)
+            peer.Counters[BackgroundWork.Repairs].Add(reply);
+    }
 
     private void Send(RepairCall call, TimeSpan deadline)
     {

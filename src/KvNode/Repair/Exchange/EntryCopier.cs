@@ -48,7 +48,7 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
                 else if (attempt + 1 < key.Holders.Length)
                     again.Add(key);
                 else
-                    throw new RepairException(call.Fault ?? $"{call.Node}: no longer has an entry that it listed");
+                    throw Unreadable(key.Newest.Key, call);
             }
 
             keys = again;
@@ -56,6 +56,11 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
 
         return read;
     }
+
+    /// <summary>Names the key, which an operator may have to overwrite.</summary>
+    private static RepairException Unreadable(Key key, RepairCall call) => new(call.Fault is { } fault
+        ? $"{fault} (key '{key}')"
+        : $"{call.Node}: no longer has an entry that it listed");
 
     /// <summary>This node if it can; else the partitions spread over the holders.</summary>
     private RingMember Holder(KeyRepair key, int attempt)

@@ -106,8 +106,8 @@ internal sealed class PartitionReplica : UntypedActor
         }
         catch (EntryTableException e)
         {
-            _store.FailedLookup.Note(request.Key);
-            asker.Tell(new ReplicaFailed(e.Message), Self);
+            var reason = e is EntryDamagedException ? EntryDamagedException.ForAsker : e.Message;
+            asker.Tell(new ReplicaFailed(reason), Self);
         }
     }
 

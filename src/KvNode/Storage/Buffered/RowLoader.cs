@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Akka.Event;
 
 namespace KvNode.Storage.Buffered;
 
@@ -9,16 +8,11 @@ namespace KvNode.Storage.Buffered;
 /// </summary>
 internal sealed class RowLoader : UntypedActor
 {
-    /// <summary>The most damaged rows to log. Each is logged once.</summary>
-    private const int MaxReports = 100;
-
     private readonly Func<IEntryReader> _open;
     private readonly Backlog _backlog;
-    private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly List<RowRequest> _batch = [];
     private readonly List<Key> _keys = [];
     private readonly Entry?[] _rows;
-    private readonly HashSet<Key> _damaged = [];
     private IEntryReader? _reader;
 
     /// <param name="open">Opens the reader; called again after a failure.</param>
@@ -102,10 +96,8 @@ internal sealed class RowLoader : UntypedActor
             return;
         }
 
-        if (fault is EntryDamagedException && _damaged.Count < MaxReports && _damaged.Add(request.Key))
-            _log.Error(StorageEvents.LookupFailed, fault.Message);
         if (fault is EntryDamagedException)
-            request.OnDamaged(fault.Message);
+            request.OnDamaged(EntryDamagedException.ForAsker);
         else
             request.Fail(fault.Message);
     }
@@ -123,15 +115,9 @@ internal sealed class RowLoader : UntypedActor
         {
             fault = e;
         }
-        catch (EntryTableException e)
-        {
-            fault = e;
-            Close();
-        }
         catch (Exception e)
         {
-            // A custom table may throw anything: log it, and fail the waiting requests.
-            _log.Error(e, StorageEvents.LookupFailed, e.Message);
+            // A custom table may throw anything.
             fault = e;
             Close();
         }

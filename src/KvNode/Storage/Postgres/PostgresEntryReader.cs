@@ -1,4 +1,5 @@
 using KvNode.Storage.Tables;
+using KvNode.Storage.Trees;
 using Npgsql;
 using NpgsqlTypes;
 using static KvNode.Storage.Postgres.PostgresSession;
@@ -45,7 +46,11 @@ internal sealed class PostgresEntryReader : IEntryReader
 
     public IEntryCursor Scan(Key from, Key? to) => new PostgresEntryCursor(_link, from, to);
 
-    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => _link.Run(session =>
+    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) =>
+        ListExpired(after, now, limit, static (_, _) => { });
+
+    public IReadOnlyList<Entry> ListExpired(
+        Entry? after, long now, int limit, Action<Key, Exception> onSkipped) => _link.Run(session =>
     {
         using var command = session.Command(
             $"""
@@ -64,9 +69,9 @@ internal sealed class PostgresEntryReader : IEntryReader
             {
                 page.Add(EntryOf(rows, session.Place));
             }
-            catch (EntryDamagedException)
+            catch (EntryDamagedException e)
             {
-                // A sweep skips a damaged row; reads of that row report the damage.
+                onSkipped(e.Key ?? DigestIndex.FirstKey, e);
             }
         }
 

@@ -17,7 +17,10 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database, Tomb
 
     public IEntryCursor Scan(Key from, Key? to) => new RocksCursor(database, from, to, table.Lost, runs);
 
-    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit)
+    public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) =>
+        ListExpired(after, now, limit, static (_, _) => { });
+
+    public IReadOnlyList<Entry> ListExpired(Entry? after, long now, int limit, Action<Key, Exception> onSkipped)
     {
         var expired = new List<Entry>();
         var former = new List<byte[]>();
@@ -42,7 +45,7 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database, Tomb
                 }
                 catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
                 {
-                    // A sweep skips a damaged row; reads of that row report the damage.
+                    onSkipped(key, e);
                 }
 
                 if (former.Count < limit)

@@ -5,7 +5,7 @@ internal sealed class GuardedReader(IEntryReader reader, KnownDamage damage, str
 {
     public void Find(IReadOnlyList<Key> keys, Entry?[] found)
     {
-        FindRows(keys, found);
+        reader.Find(keys, found);
         if (damage.Ranges.Count == 0)
             return;
         for (var i = 0; i < keys.Count; i++)
@@ -23,19 +23,6 @@ internal sealed class GuardedReader(IEntryReader reader, KnownDamage damage, str
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) => reader.Expired(after, now, limit);
 
     public void Dispose() => reader.Dispose();
-
-    private void FindRows(IReadOnlyList<Key> keys, Entry?[] found)
-    {
-        try
-        {
-            reader.Find(keys, found);
-        }
-        catch (EntryDamagedException e) when (e.Key is { } key)
-        {
-            damage.Meet(key);
-            throw;
-        }
-    }
 
     private string Damaged(DamagedRange range) => $"{place} is damaged {range}";
 }

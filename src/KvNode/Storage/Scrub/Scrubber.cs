@@ -4,9 +4,9 @@ using KvNode.Storage.Stores;
 namespace KvNode.Storage.Scrub;
 
 /// <summary>
-/// Reads the whole entry table at a limited rate, at startup and then periodically. The aim is to find damage before it
-/// makes an existing key look absent. Damage is logged as an error, and the reads that it affects fail. The actor
-/// blocks while reading, so it has its own thread.
+/// Reads the whole entry table at a limited rate: at startup, periodically, and when a read has met new damage. The aim
+/// is to find damage before it makes an existing key look absent. Damage is logged as an error, and the reads that it
+/// affects fail. The actor blocks while reading, so it has its own thread.
 /// </summary>
 /// <param name="table">The underlying table, not the <see cref="GuardedTable"/>.</param>
 /// <param name="damage">Receives the findings.</param>
@@ -26,9 +26,16 @@ internal sealed class Scrubber(
     /// <summary>The most damaged ranges that one scrub logs individually.</summary>
     private const int MaxReports = 100;
 
+    /// <summary>While there is damage, scrubs follow at doubling pauses, so that a repaired row soon counts.</summary>
+    private static readonly TimeSpan FirstPauseAfterDamage = TimeSpan.FromSeconds(10);
+
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly ScrubPacing _pacing = new(settings.ScrubRate);
     private readonly Backoff _backoff = settings.NewBackoff();
+    private readonly Backoff _afterDamage = new(
+        new[] { FirstPauseAfterDamage, settings.ScrubInterval ?? FirstPauseAfterDamage }.Min(),
+        settings.ScrubInterval ?? FirstPauseAfterDamage);
+
     private readonly ScrubBookmark _bookmark = new(store, time, Context.GetLogger());
     private IEntryReader? _reader;
     private ScrubRun _run = new(Page, damage.OnDamagedRow);
@@ -37,6 +44,9 @@ internal sealed class Scrubber(
     private long _restingSince;
     private int _reported;
 
+    /// <summary>The last scrub has left no damage, and the next one has not begun.</summary>
+    private bool _isIdle;
+
     public ITimerScheduler Timers { get; set; } = null!;
 
     public static Props Props(
@@ -44,7 +54,12 @@ internal sealed class Scrubber(
         Akka.Actor.Props.Create(() => new Scrubber(table, damage, settings, time, store))
             .WithDispatcher(StorageDispatchers.Background);
 
-    protected override void PreStart() => Begin(_bookmark.Load());
+    protected override void PreStart()
+    {
+        var self = Self;
+        damage.OnNewDamage = () => self.Tell(new DamageMet(), ActorRefs.NoSender);
+        Begin(_bookmark.Load());
+    }
 
     protected override void PostStop() => Close();
 
@@ -58,6 +73,13 @@ internal sealed class Scrubber(
             case BeginAgain:
                 Begin(after: null);
                 break;
+            case DamageMet when _isIdle && damage.Rows > 0:
+                Timers.CancelAll();
+                Begin(after: null);
+                break;
+            case DamageMet:
+                // The end of a scrub plans the next one by the damage that is left.
+                break;
             default:
                 Unhandled(message);
                 break;
@@ -67,6 +89,8 @@ internal sealed class Scrubber(
     private void Begin(Key? after)
     {
         _run = new ScrubRun(Page, damage.OnDamagedRow, after);
+        _isIdle = false;
+        damage.BeginScrub();
         _before = damage.Ranges;
         _reported = 0;
         _beganAt = _restingSince = time.GetTimestamp();
@@ -114,8 +138,10 @@ internal sealed class Scrubber(
 
     private void End()
     {
-        Close();
         damage.Set(_run.Ranges, _run.DamagedRows);
+        if (!StillMeetsDamage())
+            damage.EndScrub();
+        Close();
         var took = time.GetElapsedTime(_beganAt).TotalSeconds;
         if (_run.Ranges.Count == 0)
         {
@@ -128,7 +154,28 @@ internal sealed class Scrubber(
                 table.Place, _run.DamagedRows, _run.Ranges.Count, _run.Rows, _run.Bytes, took);
         }
 
-        Schedule(settings.ScrubInterval!.Value, new BeginAgain());
+        _isIdle = damage.Rows == 0;
+        if (_isIdle)
+            _afterDamage.Reset();
+        Schedule(_isIdle ? settings.ScrubInterval!.Value : _afterDamage.Next(), new BeginAgain());
+    }
+
+    /// <summary>Looks up the keys that the scan has cleared: a lookup also reads filters and indexes.</summary>
+    /// <exception cref="EntryTableException">The table cannot be read.</exception>
+    private bool StillMeetsDamage()
+    {
+        // A scan that ended at damage may have left its reader unusable.
+        Close();
+        try
+        {
+            foreach (var key in damage.MetBeforeScrub())
+                (_reader ??= table.OpenReader()).Find([key], new Entry?[1]);
+            return false;
+        }
+        catch (Exception e) when (e is EntryDamagedException or TableDamagedException)
+        {
+            return true;
+        }
     }
 
     private void Retry(EntryTableException failure)
@@ -154,4 +201,6 @@ internal sealed class Scrubber(
     private sealed record Step;
 
     private sealed record BeginAgain;
+
+    private sealed record DamageMet;
 }

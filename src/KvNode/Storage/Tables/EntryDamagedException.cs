@@ -5,5 +5,8 @@ namespace KvNode.Storage;
 /// <param name="message">Which table, and what is wrong with the row.</param>
 public sealed class EntryDamagedException(Key? key, string message) : EntryTableException(message)
 {
+    /// <summary>What a replica answers. Its failures are quoted in health reports, so this names no key.</summary>
+    internal const string ForAsker = "the row of this key is damaged or lost; overwrite the key to repair it";
+
     public Key? Key => key;
 }

@@ -28,4 +28,8 @@ public interface IEntryReader : IDisposable
     /// <param name="now">Milliseconds since the Unix epoch. Values that expire at or before it are returned.</param>
     /// <param name="limit">The maximum number of entries.</param>
     IReadOnlyList<Entry> Expired(Entry? after, long now, int limit);
+
+    /// <summary>Likewise, and tells of each damaged row that the page leaves out, with a key at or near it.</summary>
+    internal IReadOnlyList<Entry> ListExpired(Entry? after, long now, int limit, Action<Key, Exception> onSkipped) =>
+        Expired(after, now, limit);
 }

@@ -39,21 +39,15 @@ public sealed class RowLoaderTests : ActorTest
     }
 
     [Fact]
-    public void A_damaged_row_fails_its_request_alone_and_is_logged_once()
+    public void A_damaged_row_fails_its_request_alone_with_a_reason_that_names_no_key()
     {
         _table.Damaged = Key.Of("k1");
-        EventFilter.Error(contains: "damaged").ExpectOne(() =>
-        {
-            for (var round = 0; round < 2; round++)
-            {
-                for (var i = 0; i < 3; i++)
-                    Load($"k{i}");
-                // Those that are known by now are quicker.
-                var answers = ReceiveN(3);
-                Assert.Equal(2, answers.OfType<RowRequest>().Count());
-                Assert.Contains("damaged", answers.OfType<ReplicaFailed>().Single().Reason);
-            }
-        });
+        for (var i = 0; i < 3; i++)
+            Load($"k{i}");
+
+        var answers = ReceiveN(3);
+        Assert.Equal(2, answers.OfType<RowRequest>().Count());
+        Assert.Equal(EntryDamagedException.ForAsker, answers.OfType<ReplicaFailed>().Single().Reason);
         AssertNothingWaits();
     }
 

@@ -1,5 +1,7 @@
+using Akka.Event;
 using KvMessages;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Scrub;
 using static KvNode.Tests.Storage.Samples;
 using static KvNode.Tests.Storage.Scrub.ScriptedTable;
@@ -11,8 +13,12 @@ public sealed class GuardedTableTests
     private readonly KnownDamage _damage = new();
     private readonly GuardedTable _table;
 
-    public GuardedTableTests() =>
-        _table = new GuardedTable(new ScriptedTable(Good("b"), Good("d"), Damaged("f", "f")), _damage);
+    public GuardedTableTests()
+    {
+        var rows = new ScriptedTable(Good("b"), Good("d"), Damaged("f", "f"));
+        var errors = new ReadErrors(_damage, TimeProvider.System, NoLogger.Instance);
+        _table = new GuardedTable(MonitoredTable.Of(rows, errors), _damage);
+    }
 
     [Fact]
     public void Without_damage_a_miss_is_a_miss() => Assert.Null(Find("c"));

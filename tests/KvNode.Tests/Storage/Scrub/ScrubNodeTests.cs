@@ -15,7 +15,7 @@ public sealed class ScrubNodeTests : IDisposable
     [Fact]
     public async Task Damage_is_found_while_the_node_serves_and_its_keys_are_errors_rather_than_absent()
     {
-        NodeErrors.Expect(2442, 2443);
+        NodeErrors.Expect(2431, 2442, 2443);
         await using (var node = await PreparedFolders.Start(_folder))
         {
             using var client = PreparedFolders.ClientOf(node);

@@ -59,6 +59,41 @@ public sealed class ScrubberTests : ActorTest
         AwaitCondition(() => _damage.Ranges.Count == 1);
     }
 
+    [Fact]
+    public void Damage_that_a_read_meets_starts_a_scrub()
+    {
+        var table = new ScriptedTable(Good("a"), Good("b"), Good("c"));
+        EventFilter.Info(contains: "no damage").ExpectOne(() => Start(table, Never));
+        table.Rows = [Good("a"), Damaged("b", "b"), Good("c")];
+
+        _damage.MeetNear(Key.Of("b"));
+
+        AwaitCondition(() => _damage.Ranges.Count == 1);
+        Assert.Equal(1, _damage.Count);
+    }
+
+    [Fact]
+    public void A_scrub_clears_a_key_that_can_be_read_again()
+    {
+        EventFilter.Info(contains: "no damage").ExpectOne(() => Start(new ScriptedTable(Good("a")), Never));
+
+        _damage.MeetNear(Key.Of("a"));
+
+        AwaitCondition(() => _damage.Count == 0);
+    }
+
+    [Fact]
+    public void A_scrub_does_not_clear_damage_that_was_met_while_it_ran()
+    {
+        _damage.BeginScrub();
+        _damage.MeetNear(Key.Of("a"));
+
+        _damage.Set([], rows: 0);
+        _damage.EndScrub();
+
+        Assert.Equal(1, _damage.Count);
+    }
+
     private IActorRef Start(IEntryTable table, TimeSpan interval)
     {
         var settings = Samples.Settings with

@@ -1,0 +1,58 @@
+using KvMessages.Repair;
+using KvNode.Storage.Trees;
+
+namespace KvNode.Storage.Errors;
+
+/// <summary>The index of a <see cref="MonitoredTable"/>. A failed write is left to the flush that it fails.</summary>
+internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : IDigestStore
+{
+    public int BatchSize => store.BatchSize;
+
+    public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
+
+    /// <summary>Reports only damage to the queue. A fold reports its own reads, and a drain also writes.</summary>
+    public void Drain(Action<ArraySegment<EntryStamp>> fold)
+    {
+        var isFolding = false;
+        try
+        {
+            store.Drain(digests =>
+            {
+                isFolding = true;
+                fold(digests);
+                isFolding = false;
+            });
+        }
+        catch (Exception e) when (!isFolding && ReadErrors.IsDamage(e))
+        {
+            errors.ReportOfIndex(e);
+            throw;
+        }
+    }
+
+    public Key? ReadPosition() => Read(store.ReadPosition);
+
+    public void WritePosition(Key? next) => store.WritePosition(next);
+
+    public IReadOnlyList<TreeBranch> ReadBranches() => Read(store.ReadBranches);
+
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests) => Read(() => store.Find(digests));
+
+    public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches) =>
+        store.Write(digests, branches);
+
+    public IReadOnlyList<EntryStamp> List(DigestRange range, int limit) => Read(() => store.List(range, limit));
+
+    private T Read<T>(Func<T> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception e)
+        {
+            errors.ReportOfIndex(e);
+            throw;
+        }
+    }
+}
