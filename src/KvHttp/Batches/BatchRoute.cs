@@ -122,6 +122,7 @@ internal sealed class BatchRoute
         using var json = new Utf8JsonWriter(context.Response.BodyWriter, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("results"u8);
+        var pace = new StreamPace(context, _settings);
         var sent = 0L;
         foreach (var result in results)
         {
@@ -132,6 +133,7 @@ internal sealed class BatchRoute
                 continue;
             json.Flush();
             sent = json.BytesCommitted;
+            pace.Allow(sent);
             if ((await context.Response.BodyWriter.FlushAsync()).IsCompleted)
                 return;
         }

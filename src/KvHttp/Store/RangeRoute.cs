@@ -118,6 +118,7 @@ internal sealed class RangeRoute(
         HttpContext context, RangeEntities request, RangeForm form, RangeChunk first)
     {
         var writer = new RangeWriter(context.Response.BodyWriter, form) { NamesLeftOut = request.WaitsForAll };
+        var pace = new StreamPace(context, settings);
         using var idle = new CancellationTokenSource(Timeout.InfiniteTimeSpan, settings.TimeProvider);
         // Unused time carries over to the next chunk: a client may pause, but not be slow all along.
         var spare = settings.SlowTransfer;
@@ -130,7 +131,7 @@ internal sealed class RangeRoute(
             using (var transfer = new SlowTransfer(admission.Memory, settings, TimeSpan.FromTicks(allowed)))
             {
                 await using var cutOff = transfer.CutOff.Register(context.Abort);
-                if (!await TrySendAsync(context, chunk, writer, idle))
+                if (!await TrySendAsync(context, chunk, writer, pace, idle))
                     return false;
                 spare = transfer.Left;
             }
@@ -151,13 +152,14 @@ internal sealed class RangeRoute(
 
     /// <returns>False when the client has gone.</returns>
     private async ValueTask<bool> TrySendAsync(
-        HttpContext context, RangeChunk chunk, RangeWriter writer, CancellationTokenSource idle)
+        HttpContext context, RangeChunk chunk, RangeWriter writer, StreamPace pace, CancellationTokenSource idle)
     {
         foreach (var entry in chunk.Entries)
             writer.Write(entry);
         if (chunk.IsLast)
             writer.WriteEnd(chunk.LeftOut);
 
+        pace.Allow(writer.Written);
         idle.CancelAfter(settings.RangeIdleTimeout);
         try
         {

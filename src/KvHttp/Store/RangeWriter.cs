@@ -23,6 +23,9 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
     /// <summary>Whether the summary may have <c>leftOut</c>. Older clients know it by its two fields.</summary>
     public bool NamesLeftOut { get; init; }
 
+    /// <summary>The bytes written so far, without the framing of chunks.</summary>
+    public long Written { get; private set; }
+
     private static ReadOnlySpan<byte> BeforeKey => "{\"key\":\""u8;
 
     private static ReadOnlySpan<byte> BeforeValue => "\",\"value\":\""u8;
@@ -103,6 +106,7 @@ internal sealed class RangeWriter(PipeWriter writer, RangeForm form)
 
     private void BeginChunk(long length)
     {
+        Written += length;
         if (!form.IsChunked)
             return;
         var head = writer.GetSpan(HeadSize);
