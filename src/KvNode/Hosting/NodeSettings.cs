@@ -100,15 +100,8 @@ public sealed record NodeSettings
         ? (int)Config.GetByteSize(FrameSize.Key)!.Value
         : Math.Max(Http.MaxValueSize, Range.ChunkSize) + FrameSize.Overhead;
 
-    /// <summary>The keys that should have the same value on all nodes, with their values in one spelling.</summary>
-    internal IReadOnlyDictionary<string, string> Common => new Dictionary<string, string>
-    {
-        ["kv.clock.max-drift"] = TextOf(Clock.MaxDrift),
-        ["kv.tombstones.gc-grace"] = TextOf(Repair.Grace),
-        ["kv.repair.interval"] = TextOf(Repair.Interval),
-        ["kv.cluster.sharding"] = Membership.Sharding ? "on" : "off",
-        [FrameSize.Key] = $"{Config.GetByteSize(FrameSize.Key, FrameSize.Default)}b",
-    };
+    /// <inheritdoc cref="CommonSettings.Of"/>
+    internal IReadOnlyDictionary<string, string> Common => CommonSettings.Of(this);
 
     /// <summary>
     /// For a node that shares its process with a program: caches that are <c>auto</c> get their smallest sizes.
@@ -184,6 +177,4 @@ public sealed record NodeSettings
         };
         return this with { Memory = memory, Storage = storage };
     }
-
-    private static string TextOf(TimeSpan? duration) => duration is { } some ? Quantity.Text(some) : "off";
 }
