@@ -11,6 +11,7 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
 
     private int _limit = slots.Count;
     private int _seenProgress = progress.Served;
+    private long _assumedOffset;
     private Failure? _lastFailure;
 
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
@@ -55,11 +56,12 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         var failure = attempt.Failure ?? Apply(sent, attempt.Value);
         if (HasProgressed(sent, failure))
             call.RenewDeadline();
-        if (failure is { Kind: not FailureKind.Refused })
-        {
-            _lastFailure = failure;
+        if (failure is null or { Kind: FailureKind.Refused })
+            return;
+        _lastFailure = failure;
+        // The answer has told the node's time, so the next attempt needs neither a pause nor another node.
+        if (attempt.Failure is not null || !BatchExpiry.WasMisdated(node, _assumedOffset, ring.Timeouts.Attempt))
             call.Failed(node, failure);
-        }
     }
 
     private bool HasProgressed(List<BatchSlot> sent, Failure? failure)
@@ -72,13 +74,16 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         return true;
     }
 
-    private Request RequestFor(Node node, List<BatchSlot> sent) =>
-        new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
+    private Request RequestFor(Node node, List<BatchSlot> sent)
+    {
+        _assumedOffset = node.ClockOffset;
+        return new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
         {
             Body = BatchFormat.Write([.. sent.Select(slot => slot.Operation)]),
             IsJson = true,
             NotAfter = BatchExpiry.For(node, ring.Timeouts.Attempt, ring.Clock.Provider),
         };
+    }
 
     private Attempt<KvResult?>[] Read(Answer answer, List<BatchSlot> sent)
     {

@@ -8,7 +8,12 @@ internal static class BatchExpiry
 
     /// <returns>Unix milliseconds.</returns>
     public static long For(Node node, TimeSpan timeout, TimeProvider time) =>
-        (time.GetUtcNow() + (timeout < Longest ? timeout : Longest)).ToUnixTimeMilliseconds() + node.ClockOffset;
+        (time.GetUtcNow() + LifeOf(timeout)).ToUnixTimeMilliseconds() + node.ClockOffset;
+
+    /// <summary>Whether a batch had expired before it left, because the node's time was misjudged.</summary>
+    /// <param name="assumedOffset">The <see cref="Node.ClockOffset"/> with which it was sent.</param>
+    public static bool WasMisdated(Node node, long assumedOffset, TimeSpan timeout) =>
+        node.ClockOffset - assumedOffset > LifeOf(timeout).TotalMilliseconds;
 
     public static void ReadClock(Answer answer, TimeProvider time) =>
         SetClock(answer.Node, answer.Header("Kv-Time"), time);
@@ -18,4 +23,6 @@ internal static class BatchExpiry
         if (long.TryParse(header, CultureInfo.InvariantCulture, out var told))
             node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
     }
+
+    private static TimeSpan LifeOf(TimeSpan timeout) => timeout < Longest ? timeout : Longest;
 }

@@ -33,7 +33,7 @@ internal sealed class Ring : IDisposable
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
         Node[] nodes = [.. options.Nodes.Distinct().Select(url => new Node(url, options.MaxRequestsPerNode))];
         Pin = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
-        Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock);
+        Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
         {
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,

@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
+using Akka.Kv.Client.Transport.Http;
+using Akka.Kv.Client.Transport.Nodes;
 
 namespace KvCommands.Bulk;
 
@@ -17,7 +19,12 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     /// <param name="options">Options that a client has accepted.</param>
     public static RingProbe For(KvClientOptions options)
     {
-        var handler = new SocketsHttpHandler { AllowAutoRedirect = false, UseCookies = false };
+        var handler = new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseCookies = false,
+            Proxy = OutgoingProxy.For(options.Nodes),
+        };
         if (options.CertificateAuthorityFile is { Length: > 0 } file)
         {
             var policy = handler.SslOptions.CertificateChainPolicy = new()
@@ -67,7 +74,11 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
                 ? JsonSerializer.Deserialize<Report>(
                     await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
                 : null;
-            return new(node, answer.StatusCode, identity, answer.Headers.Date);
+            var named = answer.Headers.TryGetValues(RingPin.Header, out var names) ? names.First() : null;
+            return new(node, answer.StatusCode, identity, answer.Headers.Date)
+            {
+                Ring = identity ?? (named == RingPin.Unnamed ? null : named),
+            };
         }
         catch (Exception e) when (IsNoAnswer(e) || e is JsonException)
         {
@@ -79,19 +90,21 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     /// <summary>The URL comes from a state file, so it gets no API key.</summary>
     private async Task<SilentNode?> SilenceOfAsync(Uri node)
     {
+        var route = OutgoingProxy.Mention(node);
         try
         {
             using var answer = await _http.GetAsync($"{RingFingerprint.Show(node)}/health/live");
-            return (int)answer.StatusCode < 500 ? null : new(node, $"status {(int)answer.StatusCode}");
+            return (int)answer.StatusCode < 500 ? null : new(node, $"status {(int)answer.StatusCode}{route}");
         }
         catch (Exception e) when (IsNoAnswer(e))
         {
             return e.GetBaseException() switch
             {
-                SocketException { SocketErrorCode: SocketError.ConnectionRefused } => null,
+                // A proxy that refuses the connection says nothing about the node.
+                SocketException { SocketErrorCode: SocketError.ConnectionRefused } when route == "" => null,
                 _ when e is OperationCanceledException =>
-                    new(node, $"no answer in {_http.Timeout.TotalSeconds:0.#} s"),
-                var cause => new(node, cause.Message.TrimEnd('.')),
+                    new(node, $"no answer in {_http.Timeout.TotalSeconds:0.#} s{route}"),
+                var cause => new(node, cause.Message.TrimEnd('.') + route),
             };
         }
     }
@@ -105,7 +118,11 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
 }
 
 /// <param name="Identity">Null if the node has refused, or its ring has none yet.</param>
-/// <param name="Date">The node's clock, rounded down to a second. A refusal has it too.</param>
-internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Identity, DateTimeOffset? Date);
+/// <param name="Date">The node's wall clock, rounded down to a second. A refusal has it too.</param>
+internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Identity, DateTimeOffset? Date)
+{
+    /// <summary>The <see cref="Identity"/>, which the nodes of later releases tell even when they refuse.</summary>
+    public string? Ring { get; init; }
+}
 
 internal sealed record SilentNode(Uri Node, string Reason);

@@ -37,7 +37,7 @@ internal sealed class CommandRunner(TimeSpan defaultTimeout, string timeoutHelp)
     public static KvClient Connect(KvClientOptions options)
     {
         var client = CommandFailure.FromOptions(() => new KvClient(options));
-        Warnings.Note(PlainHttpWarning.For(options, HttpClient.DefaultProxy));
+        Warnings.Note(PlainHttpWarning.For(options));
         return client;
     }
 

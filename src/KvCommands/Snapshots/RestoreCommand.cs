@@ -18,6 +18,9 @@ internal static class RestoreCommand
     private static readonly Option<bool> Overwrite =
         DataCommand.Flag("--overwrite", "replace existing values with those of the snapshot");
 
+    private static readonly Option<bool> AllowLowerTokens = DataCommand.Flag(
+        "--allow-lower-tokens", "restore into a ring whose time is behind the snapshot's; fencing tokens go backwards");
+
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted restore of this snapshot, if there is one");
 
@@ -30,7 +33,7 @@ internal static class RestoreCommand
     public static Command Create() => BulkCommand.Running(
         StoreOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
         {
-            StoreOptions.Id, Prefix, Key, NoOverwrite, Overwrite, DryRunOption.Flag, Resume,
+            StoreOptions.Id, Prefix, Key, NoOverwrite, Overwrite, AllowLowerTokens, DryRunOption.Flag, Resume,
             ImportCommand.AssumeStopped, State,
         }),
         RunAsync);
@@ -56,6 +59,7 @@ internal static class RestoreCommand
             prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
         {
             Timeout = command.Timeout,
+            AllowLowerTokens = parsed.GetValue(AllowLowerTokens),
             Keys = KeysIn(parsed),
             DryRunOutput = DryRunOption.OutputOf(command),
         };

@@ -7,6 +7,9 @@ internal sealed record RestoreSettings(
     /// <summary>How long to try without an answer.</summary>
     public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 
+    /// <summary>The ring's time may be far behind the snapshot's last write.</summary>
+    public bool AllowLowerTokens { get; init; }
+
     /// <summary>Null for all keys under the prefix.</summary>
     public KeySet? Keys { get; init; }
 

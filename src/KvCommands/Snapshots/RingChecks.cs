@@ -6,7 +6,9 @@ namespace KvCommands.Snapshots;
 /// <param name="timeout">How long to ask again for an answer that is missing.</param>
 internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan timeout, TimeProvider time)
 {
-    private static readonly TimeSpan MaxClockWait = TimeSpan.FromMinutes(2);
+    /// <summary>The default of <c>kv.clock.max-drift</c>, and the 2 s by which a <c>Date</c> may be old.</summary>
+    private static readonly TimeSpan MaxDrift = TimeSpan.FromSeconds(62);
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
     /// <returns>Null if no key has the prefix.</returns>
@@ -42,38 +44,31 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
             answer.Status is HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized;
     }
 
-    /// <summary>Waits until new versions are later than <paramref name="lastWrite"/>, so fencing tokens rise.</summary>
-    /// <exception cref="CommandFailure">A node's clock is too far behind.</exception>
-    public async Task WaitForClocksAsync(DateTimeOffset lastWrite, Action<string> note)
-    {
-        var lag = await CheckClocksAsync(lastWrite);
-        if (lag < TimeSpan.Zero)
-            return;
-        var wait = lag + Pause;
-        note($"Waiting {Math.Ceiling(wait.TotalSeconds)} s for the ring's clock to pass the snapshot's last write.");
-        await PauseAsync(wait);
-    }
-
-    /// <returns>How far the slowest clock is behind <paramref name="lastWrite"/>.</returns>
-    /// <exception cref="CommandFailure">That is too long to wait.</exception>
-    public async Task<TimeSpan> CheckClocksAsync(DateTimeOffset lastWrite)
+    /// <summary>Finds the node whose next version would be the lowest.</summary>
+    /// <exception cref="CommandFailure">No node answers.</exception>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task<VersionClock> SlowestClockAsync(RingTime ringTime)
     {
         var answers = await AskUntilAsync(answer => answer.Date is not null);
-        if (answers.Where(answer => answer.Date is not null).MinBy(answer => answer.Date)
-            is not { Date: { } date, Node: var node })
+        var dated = answers.Where(answer => answer.Date is not null).ToList();
+        if (dated.Count == 0)
             throw Unanswered("its time");
-        var lag = lastWrite - date;
-        if (lag > MaxClockWait)
-        {
-            throw new CommandFailure(
-                ExitCode.Failure,
-                $"The snapshot has a write from {Cells.Time(lastWrite)}, but the clock of {RingFingerprint.Show(node)} "
-                + $"shows {Cells.Time(date)}. Versions and fencing tokens would go backwards. Correct the clock, or "
-                + "restore after that time.");
-        }
-
-        return lag;
+        await ringTime.RefreshAsync();
+        var now = ringTime.IsKnown ? ringTime.GetUtcNow() : (DateTimeOffset?)null;
+        var ring = answers.Select(answer => answer.Ring).FirstOrDefault(name => name is not null);
+        return dated.Select(answer => new VersionClock(answer.Node, ring, VersionTimeOf(answer.Date!.Value, now)))
+            .MinBy(clock => clock.Time)!;
     }
+
+    public async Task PauseAsync(TimeSpan length)
+    {
+        using var timer = new PeriodicTimer(length, time);
+        await timer.WaitForNextTickAsync();
+    }
+
+    /// <summary>A node takes versions from its wall clock only while that is near ring time.</summary>
+    private static DateTimeOffset VersionTimeOf(DateTimeOffset wallClock, DateTimeOffset? ringTime) =>
+        ringTime is { } now && (wallClock > now || now - wallClock > MaxDrift) ? now : wallClock;
 
     /// <summary>The client takes any URL for any request, so it would mix the entries of two rings.</summary>
     private static void RequireOneRing(IEnumerable<NodeAnswer> answers)
@@ -100,14 +95,12 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
         }
     }
 
-    private async Task PauseAsync(TimeSpan length)
-    {
-        using var timer = new PeriodicTimer(length, time);
-        await timer.WaitForNextTickAsync();
-    }
-
     private CommandFailure Unanswered(string what) => new(
         ExitCode.Unreachable,
         $"No node reported {what} within {timeout.TotalSeconds:0.###} s. "
         + "Check that /v0/cluster can be reached, or raise --timeout.");
 }
+
+/// <param name="Ring">The ring's identity; null if it has none yet, or no node has told it.</param>
+/// <param name="Time">The node's next versions are no earlier.</param>
+internal sealed record VersionClock(Uri Node, string? Ring, DateTimeOffset Time);

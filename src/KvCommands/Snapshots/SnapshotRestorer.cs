@@ -7,6 +7,7 @@ internal sealed class SnapshotRestorer(
     KvClient client, RingProbe probe, RestoreSettings settings, Progress progress, TimeProvider time)
 {
     private readonly RingChecks _ring = new(client, probe, settings.Timeout, time);
+    private readonly RingTime _ringTime = new(client, time);
     private Importer? _importer;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
@@ -23,16 +24,13 @@ internal sealed class SnapshotRestorer(
         var total = settings.Keys is null
             ? snapshot.VerifyChecksums(prefix, progress)
             : RequireAll(settings.Keys, snapshot);
-        if (settings.IsDryRun)
-            await _ring.CheckClocksAsync(snapshot.Manifest.LastWrite());
-        else
-            await _ring.WaitForClocksAsync(snapshot.Manifest.LastWrite(), progress.Note);
+        await new TokenOrder(_ring, _ringTime, settings, progress).EnsureAsync(snapshot.Manifest);
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
         var import = ImportOf(snapshot.Id, prefix);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
-        _importer = new(client, import, checkpoints, progress, time);
+        _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
         progress.Begin(settings.IsDryRun ? "Comparing" : "Restoring");
         // An empty ring has nothing of the interrupted run, whatever its state says.
@@ -43,7 +41,7 @@ internal sealed class SnapshotRestorer(
             foreach (var item in settings.Keys is null ? snapshot.Read(prefix) : snapshot.Read(settings.Keys))
             {
                 read++;
-                if (settings.Keys is not null && item.IsExpiredAt(time.GetUtcNow()))
+                if (settings.Keys is not null && item.IsExpiredAt(_ringTime.GetUtcNow()))
                     progress.Warn($"Skipping '{item.Key}', which expired at {Cells.Time(item.ExpiresAt!.Value)}.");
                 yield return item;
             }

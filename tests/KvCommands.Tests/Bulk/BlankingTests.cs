@@ -61,7 +61,7 @@ public sealed class BlankingTests
         using var probe = _ring.Probe();
         using var progress = new Progress(TextWriter.Null, isTerminal: false, time);
         using var checkpoints = new Checkpoints(file: null, settings ??= new(), probe, progress.Note, time);
-        await new Importer(client, settings, checkpoints, progress, time)
+        await new Importer(client, settings, checkpoints, progress, new(client, time))
             .RunAsync(Inputs.Read(input), resume: false, () => null);
     }
 }

@@ -104,7 +104,7 @@ public sealed class DryRunTests
         using var probe = _ring.Probe();
         using var progress = new Progress(TextWriter.Null, isTerminal: false, time);
         using var checkpoints = new Checkpoints(file: null, settings, probe, progress.Note, time);
-        return await new Importer(client, settings, checkpoints, progress, time)
+        return await new Importer(client, settings, checkpoints, progress, new(client, time))
             .RunAsync(Inputs.Read($"key,value,expiresAt\n{string.Join('\n', rows)}"), resume: false, () => null);
     }
 }

@@ -48,6 +48,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>What the nodes' clocks show.</summary>
     public DateTimeOffset Date { get; set; } = DateTimeOffset.UnixEpoch.AddYears(50);
 
+    /// <summary>What batches tell as ring time, and judge their expiry by; null for a release that does not.</summary>
+    public DateTimeOffset? RingTime { get; set; }
+
     public KvClient Connect() => new(new KvClientOptions().WithNodes(Urls), new HttpClient(this));
 
     public RingProbe Probe() => new(new KvClientOptions().WithNodes(Urls), this);
@@ -66,10 +69,20 @@ internal sealed class FakeRing : HttpMessageHandler
         var batch = request.Content is null ? null : JsonNode.Parse(await request.Content.ReadAsStringAsync(token));
         lock (Values)
         {
-            return batch is null
-                ? Page(request.RequestUri.Query)
-                : Answer(200, new { results = batch["operations"]!.AsArray().Select(Run).ToList() });
+            return batch is null ? Page(request.RequestUri.Query) : Batch(request, batch["operations"]!.AsArray());
         }
+    }
+
+    private HttpResponseMessage Batch(HttpRequestMessage request, JsonArray operations)
+    {
+        var now = RingTime?.ToUnixTimeMilliseconds();
+        var isLate = request.Headers.TryGetValues("Kv-Not-After", out var end) && long.Parse(end.Single()) < now;
+        var results = operations.Select(operation =>
+            isLate ? new { key = (string?)operation!["key"], status = 503, problem = Problem(503) } : Run(operation));
+        var answer = Answer(200, new { results = results.ToList() });
+        if (now is not null)
+            answer.Headers.Add("Kv-Time", $"{now}");
+        return answer;
     }
 
     private HttpResponseMessage Answer(int status, object body) =>

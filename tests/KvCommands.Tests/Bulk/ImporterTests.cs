@@ -265,7 +265,7 @@ public sealed class ImporterTests : IDisposable
         using var probe = _ring.Probe();
         using var checkpoints = new Checkpoints(
             new(Path.Combine(_folder.FullName, "state"), time), settings, probe, _said.Write, _skipping);
-        return await new Importer(client, settings, checkpoints, progress, time)
+        return await new Importer(client, settings, checkpoints, progress, new(client, time))
             .RunAsync(Inputs.Read($"key,value,expiresAt\n{string.Join('\n', rows)}"), resume, () => null);
     }
 }

@@ -1,5 +1,3 @@
-using System.Net;
-
 namespace KvCommands.Tests.Data;
 
 public sealed class PlainHttpWarningTests
@@ -24,17 +22,6 @@ public sealed class PlainHttpWarningTests
     public void Nothing_is_said_while_no_api_key_is_exposed(string urls, string? apiKey) =>
         Assert.Null(Warning(urls, apiKey));
 
-    [Fact]
-    public void A_proxy_on_another_machine_takes_localhost_beyond_loopback()
-    {
-        var proxy = new WebProxy("http://user:password@proxy.invalid:3128");
-
-        Assert.Contains("to the proxy proxy.invalid:3128. ", Warning("http://localhost", proxy: proxy));
-        proxy.BypassList = ["localhost"];
-        Assert.Null(Warning("http://localhost", proxy: proxy));
-        Assert.Null(Warning("http://localhost", proxy: new("http://127.0.0.1:3128")));
-    }
-
-    private static string? Warning(string urls, string? apiKey = "sesame", WebProxy? proxy = null) =>
-        PlainHttpWarning.For(new KvClientOptions { ApiKey = apiKey }.WithNodes(urls), proxy ?? new WebProxy());
+    private static string? Warning(string urls, string? apiKey = "sesame") =>
+        PlainHttpWarning.For(new KvClientOptions { ApiKey = apiKey }.WithNodes(urls));
 }

@@ -11,6 +11,7 @@ internal static class Connections
         // A redirect would repeat a write, or turn it into a GET.
         AllowAutoRedirect = false,
         UseCookies = false,
+        Proxy = OutgoingProxy.For(options.Nodes),
         // A name may come to stand for other addresses.
         PooledConnectionLifetime = TimeSpan.FromMinutes(5),
         // Below the nodes' kv.http.keep-alive-timeout: a write on a connection that is closing has no known outcome.

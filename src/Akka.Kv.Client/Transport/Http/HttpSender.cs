@@ -12,6 +12,9 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
     private readonly AuthenticationHeaderValue? _authorization =
         string.IsNullOrEmpty(apiKey) ? null : new("Bearer", apiKey);
 
+    /// <summary>The handler is the client's own, so it is known which proxy a request takes.</summary>
+    public bool KnowsProxy { get; init; }
+
     /// <param name="read">Throws <see cref="InvalidDataException"/> or <see cref="JsonException"/> on nonsense.</param>
     public async Task<Attempt<T>> SendAsync<T>(
         Node node, Request request, Func<Answer, T> read, TimeSpan timeout, CancellationToken cancellationToken)
@@ -33,7 +36,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             var body = streams ? [] : await response.Content.ReadAsByteArrayAsync(timer.Token).ConfigureAwait(false);
             var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
             if (AnswerCheck.FailureOf(request, answer, pin, clock.Now) is { } failure)
-                return new(default!, Settle(failure, write, response));
+                return new(default!, NameProxy(node, Settle(failure, write, response)));
             var value = read(answer);
             isHandedOver = streams;
             return new(value, null);
@@ -42,7 +45,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
         {
             var text = $"{node} answered, but not as an Akka.Kv node does: {e.Message.TrimEnd('.')}.";
             var failure = new Failure(FailureKind.Unknown, text) { Status = response.StatusCode, Cause = e };
-            return new(default!, Settle(failure, write, response));
+            return new(default!, NameProxy(node, Settle(failure, write, response)));
         }
         // Any type: the handlers of an IHttpClientFactory throw their own.
         catch (Exception e)
@@ -51,7 +54,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             if (timer.IsCancellationRequested)
                 _connections.CloseIdle(node, since: sentAt + request.Wait);
             var wroteNothing = write?.TryWithdraw() != false;
-            return new(default!, FailureOf(node, e, wroteNothing, timer.IsCancellationRequested ? timeout : null));
+            var failure = FailureOf(node, e, wroteNothing, timer.IsCancellationRequested ? timeout : null);
+            return new(default!, NameProxy(node, failure));
         }
         finally
         {
@@ -83,6 +87,15 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             _ => new(kind, $"The request to {node} failed: {reason}."),
         };
         return failure with { Cause = cause };
+    }
+
+    /// <summary>Any failure but a node's own problem document may be the proxy's doing.</summary>
+    private Failure NameProxy(Node node, Failure failure)
+    {
+        if (!KnowsProxy || failure.ProblemType is not null || OutgoingProxy.Mention(node.Url) is not [_, ..] route)
+            return failure;
+        var advice = $"The request was sent{route}. To bypass the proxy, add {node.Url.Host} to no_proxy.";
+        return failure with { Text = $"{failure.Text} {advice}" };
     }
 
     private HttpRequestMessage MessageFor(Node node, Request request, WriteTicket? write)

@@ -8,6 +8,7 @@ namespace KvCommands.Bulk.Import;
 /// A put whose outcome is unknown is repeated until it is acknowledged. Applying it twice stores the same value, but a
 /// node that hung may apply its copy at any time. So <see cref="Importer"/> sends no later line for that key.
 /// </remarks>
+/// <param name="time">Tells ring time.</param>
 internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 {
     private const int MaxRecords = 1024;

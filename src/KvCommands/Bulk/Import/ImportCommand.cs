@@ -90,7 +90,8 @@ internal static class ImportCommand
         if (parsed.GetValue(Warnings.Strict))
             input.RequireFlawless(settings.Prefix);
         var items = input.Read(progress.Note);
-        var importer = new Importer(command.Client, settings, checkpoints, progress, TimeProvider.System);
+        var ringTime = new RingTime(command.Client, TimeProvider.System);
+        var importer = new Importer(command.Client, settings, checkpoints, progress, ringTime);
         command.Aftermath = () => settings.IsDryRun ? "Nothing was written." : importer.Aftermath;
         var tally = await importer.RunAsync(
             items, parsed.GetValue(Resume), () => length > 0 ? (double)input.BytesRead / length : null);

@@ -2,7 +2,7 @@ namespace KvCommands.Bulk.Import;
 
 /// <summary>Reads on while a few batches are written. Two batches that share a key never run at once.</summary>
 internal sealed class Importer(
-    KvClient client, ImportSettings settings, Checkpoints checkpoints, Progress progress, TimeProvider time)
+    KvClient client, ImportSettings settings, Checkpoints checkpoints, Progress progress, RingTime time)
 {
     private const int Window = 3;
 
@@ -99,6 +99,8 @@ internal sealed class Importer(
                 + "First make sure that every node is either ready or stopped.");
         }
 
+        if (batch.Entries.Exists(item => item.ExpiresAt is not null))
+            await time.RefreshAsync();
         await _blanking.RequireHarmlessAsync(batch.Keys);
         if (_dryRun is not null)
         {

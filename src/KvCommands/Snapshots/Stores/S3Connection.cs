@@ -1,3 +1,4 @@
+using Akka.Kv.Client.Transport.Http;
 using Amazon.S3;
 
 namespace KvCommands.Snapshots.Stores;
@@ -65,9 +66,13 @@ internal sealed class S3Connection(
             var (trouble, why) = silence.IsCancellationRequested
                 ? (StoreTrouble.Outage, $"no progress in {timeout.TotalSeconds:0.###} s.")
                 : S3Failures.Judge(e);
-            throw new StoreFailure(trouble, $"Cannot {what}: {why}", e);
+            throw new StoreFailure(trouble, $"Cannot {what}{Route()}: {why}", e);
         }
     }
+
+    private string Route() => Uri.TryCreate(client.Config.ServiceURL, UriKind.Absolute, out var endpoint)
+        ? OutgoingProxy.Mention(endpoint)
+        : "";
 
     private void Prolong(CancellationTokenSource silence)
     {

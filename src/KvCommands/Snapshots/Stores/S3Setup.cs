@@ -1,5 +1,7 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Akka.Kv.Client.Transport.Http;
 using Amazon;
 using Amazon.Runtime;
 using Amazon.Runtime.Credentials;
@@ -95,7 +97,7 @@ internal static class S3Setup
             {
                 // The SDK follows redirects itself.
                 AllowAutoRedirect = false,
-                Proxy = clientConfig.GetWebProxy(),
+                Proxy = clientConfig.GetWebProxy() ?? (IWebProxy)new OutgoingProxy(),
                 SslOptions = { CertificateChainPolicy = trust },
             };
             return new(new WithoutETags(sockets)) { Timeout = Timeout.InfiniteTimeSpan };

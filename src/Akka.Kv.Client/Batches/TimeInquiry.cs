@@ -1,0 +1,33 @@
+namespace Akka.Kv.Client.Batches;
+
+/// <summary>Asks for ring time with an empty batch, which touches no key and so needs no grant.</summary>
+internal static class TimeInquiry
+{
+    /// <returns>Null if the node's release does not tell.</returns>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public static async Task<DateTimeOffset?> AskAsync(Ring ring)
+    {
+        var request = new Request(HttpMethod.Post, "/v0/batch") { Body = BatchFormat.Write([]), IsJson = true };
+        var call = new Call(ring, ring.NewDeadline(), key: null, CancellationToken.None);
+        Failure? last = null;
+        while (await call.AttemptAsync(_ => request, Read).ConfigureAwait(false) is var (node, (time, failure)))
+        {
+            if (failure is null)
+                return time;
+            if (failure.Kind == FailureKind.Refused)
+                throw failure.AsRefusal();
+            last = failure;
+            call.Failed(node, failure);
+        }
+
+        throw call.Unavailable(last);
+
+        DateTimeOffset? Read(Answer answer)
+        {
+            BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+            return long.TryParse(answer.Header("Kv-Time"), NumberStyles.None, CultureInfo.InvariantCulture, out var now)
+                ? Expiry.FromUnixMilliseconds(now)
+                : null;
+        }
+    }
+}

@@ -1,0 +1,27 @@
+namespace Akka.Kv.Client.Transport.Http;
+
+/// <summary>
+/// The process's default proxy, such as that of <c>http_proxy</c>, except for loopback. .NET would send requests for
+/// <c>localhost</c> to the proxy too, where that name means another machine.
+/// </summary>
+internal sealed class OutgoingProxy : IWebProxy
+{
+    public ICredentials? Credentials
+    {
+        get => HttpClient.DefaultProxy.Credentials;
+        set => throw new NotSupportedException("Set the credentials of HttpClient.DefaultProxy.");
+    }
+
+    /// <returns>Null if the default proxy will do. Only unwrapped can it fail over to another, on Windows.</returns>
+    public static OutgoingProxy? For(IEnumerable<Uri> urls) => urls.Any(url => url.IsLoopback) ? new() : null;
+
+    /// <returns>Words to append to the URL in a message; empty if no proxy is used.</returns>
+    public static string Mention(Uri url) =>
+        // The proxy's URL may hold a password, which Authority leaves out.
+        new OutgoingProxy().GetProxy(url) is { } proxy ? $" through the proxy {proxy.Authority}" : "";
+
+    public Uri? GetProxy(Uri destination) =>
+        IsBypassed(destination) ? null : HttpClient.DefaultProxy.GetProxy(destination);
+
+    public bool IsBypassed(Uri host) => host.IsLoopback || HttpClient.DefaultProxy.IsBypassed(host);
+}

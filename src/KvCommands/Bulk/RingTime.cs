@@ -1,0 +1,40 @@
+using Akka.Kv.Client.Batches;
+
+namespace KvCommands.Bulk;
+
+/// <summary>
+/// Tells the time by which the ring judges expiry, which may be far from any wall clock. It runs on monotonically from
+/// the last reading. Without a reading it shows this machine's clock. Timers and timestamps are this machine's.
+/// </summary>
+internal sealed class RingTime(KvClient client, TimeProvider machine) : TimeProvider
+{
+    /// <summary>Ring time may run 0.1 % slow, which is 10 ms in this time. It may also jump.</summary>
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(10);
+
+    private volatile Reading? _last;
+
+    /// <summary>False before the first reading, and for releases whose ring time never leads their clocks.</summary>
+    public bool IsKnown => _last?.Time is not null;
+
+    public override long TimestampFrequency => machine.TimestampFrequency;
+
+    /// <summary>Asks the ring, unless the last reading is recent.</summary>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task RefreshAsync()
+    {
+        if (_last is { } last && machine.GetElapsedTime(last.TakenAt) < MaxAge)
+            return;
+        var time = await TimeInquiry.AskAsync(client.Ring);
+        _last = new(time, machine.GetTimestamp());
+    }
+
+    public override DateTimeOffset GetUtcNow() =>
+        _last is { Time: { } time } last ? time + machine.GetElapsedTime(last.TakenAt) : machine.GetUtcNow();
+
+    public override long GetTimestamp() => machine.GetTimestamp();
+
+    public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+        machine.CreateTimer(callback, state, dueTime, period);
+
+    private sealed record Reading(DateTimeOffset? Time, long TakenAt);
+}

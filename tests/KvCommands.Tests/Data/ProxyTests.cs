@@ -1,0 +1,97 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+
+namespace KvCommands.Tests.Data;
+
+/// <summary>The default proxy is the process's, so these tests let it take only their own URLs.</summary>
+public sealed class ProxyTests : IDisposable
+{
+    private static readonly Uri Remote = new("http://proxied.invalid:8080");
+
+    private readonly IWebProxy _before = HttpClient.DefaultProxy;
+
+    /// <summary>Bound but not listening, so it refuses connections.</summary>
+    private readonly Socket _closed = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+
+    public ProxyTests() => _closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+
+    private Uri DeadProxy => new($"http://user:sesame@{_closed.LocalEndPoint}");
+
+    public void Dispose()
+    {
+        HttpClient.DefaultProxy = _before;
+        _closed.Dispose();
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1")]
+    [InlineData("localhost")]
+    public async Task A_node_on_loopback_is_reached_directly(string host)
+    {
+        await using var server = await ServeAsync(200, """{"entries":[]}""");
+        var node = new UriBuilder(server.Urls.Single()) { Host = host }.Uri;
+        var options = Through(DeadProxy, node);
+        using var client = new KvClient(options);
+        using var probe = RingProbe.For(options);
+
+        Assert.Empty(await client.ListAsync("").ToListAsync());
+        Assert.Single(await probe.AskAllAsync());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_failure_names_the_proxy_but_not_its_password(bool isRunning)
+    {
+        await using var server = await ServeAsync(502, "Bad Gateway");
+        var proxy = isRunning ? new Uri(server.Urls.Single()) : DeadProxy;
+        using var client = new KvClient(Through(proxy, Remote));
+
+        var failure = await Assert.ThrowsAsync<KvUnavailableException>(() => client.GetAsync("k"));
+
+        Assert.Contains($"through the proxy 127.0.0.1:{proxy.Port}. ", failure.Message);
+        Assert.Contains("add proxied.invalid to no_proxy", failure.Message);
+        Assert.DoesNotContain("sesame", failure.Message);
+    }
+
+    [Fact]
+    public async Task A_proxy_that_refuses_connections_does_not_pass_for_a_stopped_node()
+    {
+        using var probe = RingProbe.For(Through(DeadProxy, Remote));
+
+        Assert.Contains("through the proxy", Assert.Single(await probe.FindSilentAsync([Remote])).Reason);
+    }
+
+    private static KvClientOptions Through(Uri proxy, Uri node)
+    {
+        HttpClient.DefaultProxy = new ProxyOfOneNode(proxy, node);
+        var timeout = TimeSpan.FromSeconds(node.IsLoopback ? 60 : 1);
+        return new KvClientOptions { Timeout = timeout }.WithNodes(node.AbsoluteUri);
+    }
+
+    private static async Task<WebApplication> ServeAsync(int status, string body)
+    {
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
+        var server = builder.Build();
+        server.Run(context =>
+        {
+            context.Response.StatusCode = status;
+            return context.Response.WriteAsync(body);
+        });
+        await server.StartAsync();
+        return server;
+    }
+
+    private sealed class ProxyOfOneNode(Uri proxy, Uri node) : IWebProxy
+    {
+        public ICredentials? Credentials { get; set; }
+
+        public Uri? GetProxy(Uri destination) => IsBypassed(destination) ? null : proxy;
+
+        public bool IsBypassed(Uri host) => host.Authority != node.Authority;
+    }
+}
