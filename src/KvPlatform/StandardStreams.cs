@@ -19,6 +19,17 @@ internal static class StandardStreams
     public static WriteBytes OpenError() =>
         OperatingSystem.IsWindows() ? To(ConsoleText.OpenError()) : bytes => WriteAll(2, bytes);
 
+    /// <summary>Doubles the buffer of standard error's pipe, so that more lines fit although it was full.</summary>
+    /// <returns>False except on Linux, and if standard error is no pipe or the system's limit is reached.</returns>
+    public static bool TryEnlargeErrorPipe()
+    {
+        // F_SETPIPE_SZ and F_GETPIPE_SZ.
+        const int SetSize = 1031;
+        const int GetSize = 1032;
+        return OperatingSystem.IsLinux() && Control(2, GetSize, 0) is > 0 and var size
+            && Control(2, SetSize, 2 * size) > 0;
+    }
+
     private static WriteBytes To(Stream stream) => bytes =>
     {
         try
@@ -53,4 +64,8 @@ internal static class StandardStreams
 
     [DllImport("libc", EntryPoint = "write", SetLastError = true)]
     private static extern nint Write(int descriptor, in byte first, nint count);
+
+    /// <summary>Only for Linux: the function is variadic, which matters on Apple's Arm CPUs.</summary>
+    [DllImport("libc", EntryPoint = "fcntl")]
+    private static extern int Control(int descriptor, int command, int argument);
 }

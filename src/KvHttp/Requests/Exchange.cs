@@ -74,7 +74,8 @@ internal sealed class Exchange(
         Route = route;
         Operation = Operations.Of(route, context.Request.Method, context.Request.QueryString.Value);
         HasFailed = false;
-        Audit = auditor.Begin(context.Request, route, Operation, new AuditClient(apiKey, Slot.Address));
+        var client = new AuditClient(apiKey ?? ExpiredKeyOf(context.Request), Slot.Address);
+        Audit = auditor.Begin(context.Request, route, Operation, client);
         var response = context.Response;
         response.Headers.CacheControl = Answers.NoStore;
         // Otherwise a browser would run a stored value that a script element names.
@@ -98,6 +99,11 @@ internal sealed class Exchange(
         WriteAudit(status: null);
         Context.Abort();
     }
+
+    private string? ExpiredKeyOf(HttpRequest request) =>
+        settings.Secure is { } secure && request.Headers.Authorization is [var header]
+            ? secure.Access.Keys.FindExpired(header)?.Name
+            : null;
 
     /// <param name="status">Null if the request has ended without an answer.</param>
     private void WriteAudit(int? status)

@@ -31,6 +31,7 @@ internal sealed class LineQueue : IDisposable
 
     private long _batches;
     private int _queuedNotices;
+    private bool _isClosed;
     private bool _isDisposed;
 
     /// <summary>A failed write has left part of a line. Only the writing thread uses it.</summary>
@@ -60,7 +61,9 @@ internal sealed class LineQueue : IDisposable
         var line = new Line(category, Encoding.UTF8.GetBytes(text)) { IsFrequent = isFrequent };
         lock (_lines)
         {
-            if (_bytes < _capacity)
+            if (_isClosed)
+                Count(line);
+            else if (_bytes < _capacity)
                 Enqueue(line);
             else
                 Drop(line);
@@ -94,6 +97,26 @@ internal sealed class LineQueue : IDisposable
             }
 
             return true;
+        }
+    }
+
+    /// <summary>
+    /// Replaces the waiting lines with notices of all unreported drops, and takes no more lines. A slow stream then
+    /// needs one more write to learn what it has missed.
+    /// </summary>
+    /// <param name="lastCategory">The category whose notice, if it has one, is the last line.</param>
+    public void Close(string lastCategory)
+    {
+        lock (_lines)
+        {
+            _isClosed = true;
+            while (_lines.TryDequeue(out var line))
+            {
+                Release(line);
+                Drop(line);
+            }
+
+            EnqueueNotices(lastCategory);
         }
     }
 
@@ -157,9 +180,7 @@ internal sealed class LineQueue : IDisposable
             foreach (var line in batch)
             {
                 end += line.Bytes.Length;
-                _bytes -= line.Cost;
-                if (line.IsNotice)
-                    _queuedNotices--;
+                Release(line);
                 if (end > written)
                     Drop(line);
             }
@@ -172,11 +193,13 @@ internal sealed class LineQueue : IDisposable
         }
     }
 
-    private void EnqueueNotices()
+    private void EnqueueNotices(string? lastCategory = null)
     {
-        foreach (var (category, count) in _unreported)
+        if (_unreported.Count == 0)
+            return;
+        foreach (var (category, count) in _unreported.OrderBy(drops => drops.Key == lastCategory))
             Enqueue(new Line(category, Encoding.UTF8.GetBytes(_notice(category, count)), count));
-        _queuedNotices = _unreported.Count;
+        _queuedNotices += _unreported.Count;
         _unreported.Clear();
     }
 
@@ -188,13 +211,22 @@ internal sealed class LineQueue : IDisposable
         _bytes += line.Cost;
     }
 
+    private void Release(Line line)
+    {
+        _bytes -= line.Cost;
+        if (line.IsNotice)
+            _queuedNotices--;
+    }
+
     private void Drop(Line line)
     {
         var category = line.Category;
         _unreported[category] = _unreported.GetValueOrDefault(category) + (line.IsNotice ? line.Reports : 1);
         if (!line.IsNotice)
-            _dropped[category] = _dropped.GetValueOrDefault(category) + 1;
+            Count(line);
     }
+
+    private void Count(Line dropped) => _dropped[dropped.Category] = _dropped.GetValueOrDefault(dropped.Category) + 1;
 
     /// <param name="Reports">For a notice, the number of dropped lines that it tells of.</param>
     private readonly record struct Line(string Category, byte[] Bytes, long Reports = 0)

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvMessages.Access;
 using KvPlatform;
 using Microsoft.Extensions.Logging.Console;
 
@@ -50,12 +51,18 @@ internal static class ProcessOutput
         }
     }
 
-    /// <summary>Gives up on a stream that nobody reads.</summary>
+    /// <summary>For the end of the process. If the log is read too slowly, its last lines count the rest.</summary>
     public static void Flush()
     {
         Console.Out.Flush();
         Console.Error.Flush();
-        Error.Value.Flush(MaxPause, FlushLimit);
+        if (!Log.Flush(MaxPause, FlushLimit))
+        {
+            Log.Close(lastCategory: AuditRecord.Category);
+            StandardStreams.TryEnlargeErrorPipe();
+            Log.Flush(MaxPause, MaxPause);
+        }
+
         Output.Value.Flush(MaxPause, MaxPause);
     }
 

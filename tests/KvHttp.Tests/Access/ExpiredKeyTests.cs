@@ -1,3 +1,4 @@
+using KvHttp.Tests.Audit;
 using KvMessages.Access;
 using static KvHttp.Tests.Access.FakeAccess;
 
@@ -28,6 +29,18 @@ public sealed class ExpiredKeyTests
         Assert.Equal((401, "Bearer"), (answer.Status, answer["WWW-Authenticate"]));
         Assert.Contains(Reason, answer.Text);
         Assert.Contains("missing or unknown", (await listener.SendAsync("GET", "/metrics", null, As("other"))).Text);
+    }
+
+    [Fact]
+    public async Task The_audit_record_of_the_refusal_names_the_api_key()
+    {
+        await using var listener = await AuditedListener.StartAsync(writes: [""], reads: [], _access.Settings);
+        _access.Replace(Expired);
+
+        await listener.SendAsync("PUT", "/v0/entity?id=a", "v", As("admin"));
+        await listener.SendAsync("PUT", "/v0/entity?id=b", "v", As("other"));
+
+        Assert.Equal(["admin a refused 401", "b refused 401"], listener.Records("apiKey key outcome status"));
     }
 
     [Fact]

@@ -55,6 +55,22 @@ public sealed class LineQueueTests
     }
 
     [Fact]
+    public void Closing_counts_the_waiting_and_the_dropped_lines_in_the_last_line()
+    {
+        using var queue = Open(capacity: 20_000);
+        var line = new string('x', 5000) + "\n";
+        foreach (var category in "aaaaabb")
+            queue.Add($"{category}", line);
+
+        queue.Close(lastCategory: "a");
+        queue.Add("b", "too late\n");
+        _isRead.SetResult();
+
+        // The first line may already have been taken for writing.
+        Assert.Contains(Flushed(queue), new[] { $"{line}2 of b\n4 of a\n", "2 of b\n5 of a\n" });
+    }
+
+    [Fact]
     public void A_torn_line_is_ended_and_counted_and_a_lost_notice_is_repeated()
     {
         using var queue = Open(capacity: 2000);

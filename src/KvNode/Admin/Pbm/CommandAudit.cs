@@ -23,7 +23,9 @@ internal sealed class CommandAudit(IServerAccess? access, ILoggerFactory loggers
     private Action<string> WriterFor(HttpContext context, string? operation, string? command)
     {
         // The API key may be revoked before the command ends.
-        var apiKey = access?.Keys.FindBearer(context.Request.Headers.Authorization)?.Name;
+        var keys = access?.Keys;
+        string? header = context.Request.Headers.Authorization;
+        var apiKey = (keys?.FindBearer(header) ?? keys?.FindExpired(header))?.Name;
         var address = context.Connection.RemoteIpAddress;
         var client = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
         return outcome =>
