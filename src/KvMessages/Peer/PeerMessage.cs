@@ -61,6 +61,15 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     internal long? Lead { get; init; }
 
     /// <summary>
+    /// The milliseconds of a jump ahead that the sender ignores so far. <see cref="Time"/> and <see cref="Lead"/> leave
+    /// the jump out of the wall clock.
+    /// </summary>
+    internal long Jump { get; init; }
+
+    /// <summary>True until a majority of clocks has agreed in the sender's run.</summary>
+    internal bool IsGuessing { get; init; }
+
+    /// <summary>
     /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line; null = its release
     /// announces none.
     /// </summary>

@@ -97,6 +97,8 @@ internal static class FromProto
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
         Lead = proto.HasLeadMs ? proto.LeadMs : null,
+        Jump = proto.JumpMs,
+        IsGuessing = proto.IsGuessing,
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,

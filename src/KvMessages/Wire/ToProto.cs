@@ -148,6 +148,8 @@ internal static class ToProto
             proto.RingTime = ringTime;
         if (alive.Lead is { } lead)
             proto.LeadMs = lead;
+        proto.JumpMs = alive.Jump;
+        proto.IsGuessing = alive.IsGuessing;
         if (alive.Settings is { } settings)
             proto.Settings = settings;
         if (alive.AskedAt is { } askedAt)

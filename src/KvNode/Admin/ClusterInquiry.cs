@@ -54,6 +54,7 @@ internal sealed class ClusterInquiry(IRemoting remoting, AdminSettings settings,
             return;
         var cluster = _answers.Report(replication.Now, replication.Settings.ReplicasIn(_answers.Ring));
         cluster = WithAccessWarnings(cluster);
+        cluster = RingTimeWarning.AddTo(cluster, replication.Clock.Comparison.Lead, replication.Clock.MaxDrift);
         // Whoever has begun a move meanwhile shares this report, and must not read that the move is over.
         var hasChanged = replication.Ring.State?.Changes != _answers.Ring.State?.Changes;
         Context.Parent.Tell(hasChanged ? cluster with { Moving = true } : cluster, Self);

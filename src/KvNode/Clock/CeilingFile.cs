@@ -7,18 +7,23 @@ namespace KvNode.Clock;
 /// <summary>
 /// Stores the ceiling in two checksummed slots, written in turn. If a crash tears one slot, the other still holds the
 /// previous ceiling, and no version above that was handed out. Each slot has a <see cref="ReachedTime"/> further on in
-/// the file, where older releases do not look.
+/// the file, where older releases do not look. One <see cref="SavedHold"/> may follow those.
 /// </summary>
 public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
 {
     private const int SlotSize = 2 * sizeof(ulong);
     private const int Slots = 2;
-    private const int ReachedSize = 3 * sizeof(ulong);
+
+    /// <summary>Two numbers and their checksum.</summary>
+    private const int PairSize = 3 * sizeof(ulong);
+
+    private const int HoldOffset = Slots * (SlotSize + PairSize);
 
     private readonly string _path;
     private readonly SafeFileHandle _file;
     private int _nextSlot;
     private volatile ReachedTime? _reached;
+    private SavedHold? _writtenHold;
 
     /// <summary>Opens the file, or makes it.</summary>
     /// <exception cref="IOException">It cannot be opened.</exception>
@@ -49,6 +54,7 @@ public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
     {
         var ceiling = Load(_file, _path, out _nextSlot);
         _reached = LoadReached(_file, _nextSlot);
+        _writtenHold = _reached?.Hold;
         return ceiling;
     }
 
@@ -57,9 +63,13 @@ public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
         Span<byte> slot = stackalloc byte[SlotSize];
         Write(slot, ceiling);
         RandomAccess.Write(_file, slot, _nextSlot * SlotSize);
-        if (_reached is { } reached)
-            WriteReached(reached);
+        var reached = _reached;
+        if (reached is not null)
+            WritePair(ReachedOffset(_nextSlot), (long)reached.Ring, reached.Time);
+        if (reached?.Hold != _writtenHold)
+            WritePair(HoldOffset, reached?.Hold?.Jump ?? 0, reached?.Hold?.EndsAt ?? 0);
         DiskSync.Sync(_file, _path);
+        _writtenHold = reached?.Hold;
         _nextSlot = (_nextSlot + 1) % Slots;
     }
 
@@ -77,30 +87,36 @@ public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
         copy.Save(ceiling);
     }
 
-    private static int ReachedOffset(int slot) => Slots * SlotSize + slot * ReachedSize;
+    private static int ReachedOffset(int slot) => Slots * SlotSize + slot * PairSize;
 
-    private static ReachedTime? LoadReached(SafeFileHandle file, int nextSlot) =>
-        ReadReached(file, (nextSlot + 1) % Slots) ?? ReadReached(file, nextSlot);
-
-    private static ReachedTime? ReadReached(SafeFileHandle file, int slot)
+    private static ReachedTime? LoadReached(SafeFileHandle file, int nextSlot)
     {
-        Span<byte> content = stackalloc byte[ReachedSize];
-        var length = RandomAccess.Read(file, content, ReachedOffset(slot));
-        var sum = BinaryPrimitives.ReadUInt64LittleEndian(content[^sizeof(ulong)..]);
-        if (length < ReachedSize || sum != XxHash64.Hash(content[..^sizeof(ulong)]))
+        var newest = ReadPair(file, ReachedOffset((nextSlot + 1) % Slots)) ?? ReadPair(file, ReachedOffset(nextSlot));
+        if (newest is not var (ring, time))
             return null;
-        return new ReachedTime(
-            BinaryPrimitives.ReadUInt64LittleEndian(content),
-            BinaryPrimitives.ReadInt64LittleEndian(content[sizeof(ulong)..]));
+        var hold = ReadPair(file, HoldOffset) is ( > 0 and var jump, var endsAt) ? new SavedHold(jump, endsAt) : null;
+        return new ReachedTime((ulong)ring, time) { Hold = hold };
     }
 
-    private void WriteReached(ReachedTime reached)
+    private static (long First, long Second)? ReadPair(SafeFileHandle file, int offset)
     {
-        Span<byte> content = stackalloc byte[ReachedSize];
-        BinaryPrimitives.WriteUInt64LittleEndian(content, reached.Ring);
-        BinaryPrimitives.WriteInt64LittleEndian(content[sizeof(ulong)..], reached.Time);
+        Span<byte> content = stackalloc byte[PairSize];
+        var length = RandomAccess.Read(file, content, offset);
+        var sum = BinaryPrimitives.ReadUInt64LittleEndian(content[^sizeof(ulong)..]);
+        if (length < PairSize || sum != XxHash64.Hash(content[..^sizeof(ulong)]))
+            return null;
+        return (
+            BinaryPrimitives.ReadInt64LittleEndian(content),
+            BinaryPrimitives.ReadInt64LittleEndian(content[sizeof(long)..]));
+    }
+
+    private void WritePair(int offset, long first, long second)
+    {
+        Span<byte> content = stackalloc byte[PairSize];
+        BinaryPrimitives.WriteInt64LittleEndian(content, first);
+        BinaryPrimitives.WriteInt64LittleEndian(content[sizeof(long)..], second);
         BinaryPrimitives.WriteUInt64LittleEndian(content[^sizeof(ulong)..], XxHash64.Hash(content[..^sizeof(ulong)]));
-        RandomAccess.Write(_file, content, ReachedOffset(_nextSlot));
+        RandomAccess.Write(_file, content, offset);
     }
 
     private static long Load(SafeFileHandle file, string path, out int nextSlot)

@@ -45,7 +45,13 @@ internal sealed record ClockComparison
     /// The latest time that the ring may turn out to have when more of it is heard, minus the steady clock; null = no
     /// peer's clock is known.
     /// </summary>
-    public long? Utmost { get; init; }
+    public long? LatestPossible { get; init; }
+
+    /// <summary>
+    /// The milliseconds by which ring time is ahead of a majority's wall clocks: positive after they have stepped back,
+    /// negative while their jump ahead is held, and otherwise 0.
+    /// </summary>
+    public long Lead { get; init; }
 
     /// <param name="members">The size of the ring, this node included.</param>
     /// <param name="own">The local wall clock minus the steady clock.</param>

@@ -10,5 +10,11 @@ internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyLi
     /// <summary>False while this node is no member: a majority that includes it may be none of the ring.</summary>
     public bool HasVote { get; init; } = true;
 
+    /// <summary>Whether another voter has answered in this run, or there is none.</summary>
+    public bool IsAnswered { get; init; } = true;
+
+    /// <summary>The id of this node's ring.</summary>
+    public ulong Ring { get; init; }
+
     public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
 }

@@ -6,4 +6,7 @@ public sealed record ClockSettings(TimeSpan MaxDrift, TimeSpan CeilingWindow)
 {
     /// <summary>How long a request waits for another one's save of the ceiling.</summary>
     internal TimeSpan SaveTimeout { get; init; } = CeilingWindow;
+
+    /// <summary>Its timestamps also count the machine's sleep; null = use those of the node's own provider.</summary>
+    internal TimeProvider? SteadyClock { get; init; }
 }

@@ -16,8 +16,7 @@ internal static class ClockStartup
     {
         var clock = new HybridClock(node.Time, ceiling, ordinal, settings, provisional);
         var own = clock.WallClock() - clock.Steady;
-        var poll = new ClockPoll(members, clock.Steady, own, Peers: []);
-        clock.Follow(members == 1 ? ClockComparison.Alone : ClockComparison.None, poll, ring);
+        clock.Follow(new ClockPoll(members, clock.Steady, own, Peers: []) { IsAnswered = members == 1, Ring = ring });
         node.System.RegisterOnTermination(clock.Dispose);
         return clock;
     }

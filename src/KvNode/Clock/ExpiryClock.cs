@@ -42,7 +42,8 @@ internal readonly struct ExpiryClock(HybridClock clock)
     /// <summary>The time from which a time to live counts.</summary>
     private long StartBy(ClockComparison comparison)
     {
-        var other = comparison.IsMade ? comparison.Utmost + clock.Steady : clock.Provisional.WallClock(clock.Steady);
+        var steady = clock.Steady;
+        var other = comparison.IsMade ? comparison.LatestPossible + steady : clock.Provisional.WallClock(steady);
         return Math.Max(NowBy(comparison), other ?? 0);
     }
 

@@ -9,7 +9,7 @@ namespace KvNode.Clock;
 internal sealed class Holdover(long restored)
 {
     /// <summary>A majority of clocks has agreed in this run.</summary>
-    private bool _wasAgreed;
+    public bool WasAgreed { get; private set; }
 
     /// <summary>The ring's time when a peer was last heard; null before that.</summary>
     public long? Reached { get; private set; }
@@ -26,7 +26,7 @@ internal sealed class Holdover(long restored)
         var least = comparison.AtLeast.With(own);
         var most = least;
         var isAgreed = comparison.Verdict == ClockVerdict.OddOneOut || agreeing > members / 2;
-        _wasAgreed |= isAgreed;
+        WasAgreed |= isAgreed;
         if (!isAgreed)
         {
             least = Math.Max(least, Held(own, heard, reading => reading.Lowest));
@@ -50,7 +50,7 @@ internal sealed class Holdover(long restored)
             AtLeast = comparison.AtLeast.NotBefore(least),
             AtMost = comparison.AtMost.NotBefore(most),
             // Until a majority has agreed, the time that is held may be that of a slow clock.
-            Utmost = _wasAgreed ? Reached : peers.Select(peer => peer.Reading.Lowest).Append(own).Max(),
+            LatestPossible = WasAgreed ? Reached : peers.Select(peer => peer.Reading.Lowest).Append(own).Max(),
         };
     }
 
@@ -58,7 +58,8 @@ internal sealed class Holdover(long restored)
     {
         var latestPeer = heard.Select(peer => bound(peer.Reading)).DefaultIfEmpty(long.MinValue).Max();
         // The restored time may stem from this node's own wrong clock, so only a peer's clock can confirm it.
-        var reached = heard.Select(peer => peer.RingTime is { } theirs ? bound(theirs) : long.MinValue)
+        var reached = heard.Where(peer => !(WasAgreed && peer.IsGuessing))
+            .Select(peer => peer.RingTime is { } theirs ? bound(theirs) : long.MinValue)
             .Append(Reached ?? Math.Min(restored, latestPeer)).Max();
         return Math.Min(reached, Math.Max(own, latestPeer));
     }

@@ -28,6 +28,7 @@ public sealed class HybridClock : IDisposable
 
     private long _refused;
     private bool _isDisposed;
+    private bool _isHoldUnsaved;
 
     private volatile ClockComparison _comparison;
 
@@ -39,11 +40,10 @@ public sealed class HybridClock : IDisposable
     {
         _node = node;
         _maxDrift = (long)settings.MaxDrift.TotalMilliseconds;
-        _source = new TimeSource(time, _maxDrift);
+        _source = new TimeSource(time, settings.SteadyClock ?? time, _maxDrift);
         _ceiling = new Ceiling(store, settings, () => (Math.Min(StampTime, Now), LastTime));
         _reached = store as IReachedTimeStore;
-        Floor = new TimeFloor(_maxDrift);
-        Restored = _ceiling.Value - _maxDrift;
+        Keeper = new TimeKeeper(_maxDrift, restored: _ceiling.Value - _maxDrift, _reached?.Reached);
         _provisional = new ProvisionalTime(lone ?? new NoProvisionalStore(), node, _ceiling.Value);
         _last = Math.Max(_ceiling.Value, _provisional.End) << CounterBits;
         _comparison = lone is null ? ClockComparison.Alone : ClockComparison.None;
@@ -70,9 +70,6 @@ public sealed class HybridClock : IDisposable
     /// <inheritdoc cref="TimeSource.Steady"/>
     internal long Steady => _source.Steady;
 
-    /// <summary>A time that the ring had reached in the previous run, going by the saved ceiling.</summary>
-    internal long Restored { get; }
-
     /// <summary>The ceiling, if time has caught up with it, so that the next version waits for a save.</summary>
     internal long? ReachedCeiling => _ceiling.Value is var ceiling && StampTime > ceiling ? ceiling : null;
 
@@ -95,7 +92,7 @@ public sealed class HybridClock : IDisposable
     }
 
     /// <summary>Only for the caller of <see cref="Follow"/>, since it is not safe for many threads.</summary>
-    internal TimeFloor Floor { get; }
+    internal TimeKeeper Keeper { get; }
 
     internal ExpiryClock Expiry => new(this);
 
@@ -187,19 +184,17 @@ public sealed class HybridClock : IDisposable
             _isDisposed = true;
     }
 
-    /// <summary>Adopts a comparison of the wall clocks, raised to the <see cref="Floor"/>.</summary>
-    /// <param name="ring">The id of this node's ring.</param>
-    internal void Follow(ClockComparison comparison, ClockPoll poll, ulong ring)
+    /// <summary>Sets ring time by a poll of the clocks.</summary>
+    internal void Follow(ClockPoll poll)
     {
-        var isOnlyMember = poll is { Members: 1, HasVote: true };
-        if (_reached?.Reached is { } saved && (saved.Ring == ring || isOnlyMember))
-            Floor.Reach(saved.Time);
-        // Its own versions are those of a majority, even if no poll has seen the time at which they were made.
-        if (isOnlyMember)
-            Floor.Reach(LastTime - _maxDrift);
-        var raised = Floor.Apply(comparison, poll);
-        _reached?.Reached = new ReachedTime(ring, Floor.Reached);
-        Comparison = raised;
+        var formerHold = Keeper.Saved?.Hold;
+        var comparison = Keeper.Apply(poll, LastTime);
+        _reached?.Reached = Keeper.Saved;
+        _source.HoldAt(Keeper.Counted);
+        Comparison = comparison;
+        // A restart would take the jump for time that has passed, so a new hold is saved at once.
+        if (Keeper.Saved?.Hold is { } hold && hold != formerHold && !Interlocked.Exchange(ref _isHoldUnsaved, true))
+            _timer.Change(TimeSpan.Zero, _ceiling.Period);
     }
 
     /// <summary>A call that has begun goes on after the timer's disposal.</summary>
@@ -209,8 +204,11 @@ public sealed class HybridClock : IDisposable
             return;
         try
         {
-            if (!_isDisposed)
-                ExtendAhead();
+            if (_isDisposed)
+                return;
+            if (Interlocked.Exchange(ref _isHoldUnsaved, false))
+                _ceiling.TryExtend(_ceiling.Value);
+            ExtendAhead();
         }
         finally
         {
@@ -272,4 +270,7 @@ public sealed class HybridClock : IDisposable
     internal (long Now, long RingTime) Read(RingTime others) => _source.Read(others);
 
     internal long WallClock() => _source.WallClock();
+
+    /// <inheritdoc cref="TimeSource.Held"/>
+    internal long Held(long wall, long steady) => _source.Held(wall, steady);
 }

@@ -2,6 +2,7 @@ namespace KvNode.Clock;
 
 /// <summary>Another node's clock.</summary>
 /// <param name="Node">Its name in the ring.</param>
+/// <param name="Reading">Its wall clock without the <see cref="Jump"/>.</param>
 /// <param name="IsHeard">
 /// Whether the node answers. A silent node has no vote, and its clock cannot move the ring's time forward.
 /// </param>
@@ -13,4 +14,18 @@ internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard
 
     /// <summary>False if the node's release has no <see cref="TimeFloor"/>.</summary>
     public bool KnowsFloor { get; init; } = true;
+
+    /// <summary>The milliseconds of a jump ahead that the node's <see cref="JumpHold"/> ignores so far.</summary>
+    public long Jump { get; init; }
+
+    /// <summary>True if no majority has agreed in the node's run, so that its ring time may be wrong.</summary>
+    public bool IsGuessing { get; init; }
+
+    /// <summary>When the last reading was asked for, by this node's steady clock.</summary>
+    public long AskedAt { get; init; } = long.MaxValue;
+
+    /// <summary>The wall clock as it is.</summary>
+    public ClockReading Wall => new(Reading.Lowest + Jump, Reading.Highest + Jump);
+
+    public PeerClock Unheld() => Jump == 0 ? this : this with { Reading = Wall, Jump = 0 };
 }

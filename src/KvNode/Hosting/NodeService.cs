@@ -21,7 +21,8 @@ internal sealed class NodeService(
 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        _node = await NodeHost.StartWithAsync(settings, access.Load(), loggers, time).WaitAsync(cancellationToken);
+        var onMachine = settings with { Clock = settings.Clock with { SteadyClock = BootClock.Find() } };
+        _node = await NodeHost.StartWithAsync(onMachine, access.Load(), loggers, time).WaitAsync(cancellationToken);
         NodeLog.Ready(log, string.Join(", ", _node.Urls));
         WatchAsync(_node).EndProcessOnFailure();
     }

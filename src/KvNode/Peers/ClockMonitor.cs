@@ -6,7 +6,7 @@ using KvNode.Peers.Health;
 namespace KvNode.Peers;
 
 /// <summary>
-/// The part of the <see cref="PeerMonitor"/> that measures the peers' clocks from its probes. It passes the comparison
+/// The part of the <see cref="PeerMonitor"/> that measures the peers' clocks from its probes. It passes each poll
 /// to this node's clock, and logs each change once.
 /// </summary>
 internal sealed class ClockMonitor
@@ -17,7 +17,6 @@ internal sealed class ClockMonitor
     private readonly Action<string?> _setRefusal;
     private readonly ILoggingAdapter _log;
     private readonly TimeSpan _silentAfter;
-    private readonly Holdover _holdover;
     private readonly Dictionary<Peer, (PeerClock Clock, long At)> _readings = [];
     private readonly Dictionary<Peer, ProbeEcho> _echoes = [];
     private readonly Dictionary<Peer, TimeSpan> _roundTrips = [];
@@ -27,13 +26,9 @@ internal sealed class ClockMonitor
 
     private ClockVerdict _verdict = ClockVerdict.Agrees;
     private ClockVerdict? _refused;
-    private bool _isLeadLogged;
 
-    /// <summary>The wall clock minus the steady clock at the last poll.</summary>
-    private long? _own;
-
-    /// <summary>When a poll last found that the wall clock had stepped far, by the steady clock.</summary>
-    private long _steppedAt;
+    /// <summary>The sign of the <see cref="ClockComparison.Lead"/> that was logged last.</summary>
+    private int _loggedLead;
 
     /// <param name="silentAfter">A peer that is silent this long has no vote.</param>
     /// <param name="setRefusal">Is told why the clock refuses to stamp, and null when the refusal ends.</param>
@@ -46,7 +41,6 @@ internal sealed class ClockMonitor
         _peers = peers;
         _silentAfter = silentAfter;
         (_setRefusal, _log) = (setRefusal, log);
-        _holdover = new Holdover(clock.Restored);
         Poll();
     }
 
@@ -116,6 +110,7 @@ internal sealed class ClockMonitor
             var clock = ClockIn(alive, asked, now);
             var (reading, before) = (clock.Reading, isNews ? clock.Reading : former.Clock.Reading);
             HasJump |= reading.Lowest > before.Highest || reading.Highest < before.Lowest;
+            HasJump |= !isNews && Math.Sign(clock.Jump) != Math.Sign(former.Clock.Jump);
             _readings[peer] = (clock with { Reading = before.With(reading) }, now);
         }
 
@@ -130,26 +125,18 @@ internal sealed class ClockMonitor
         var ring = _peers.Ring;
         var voters = _peers.Others.Where(peer => IsVoter(peer, ring)).ToList();
         var (wall, now) = (WallClock, _clock.Steady);
-        var (members, own) = (voters.Count + 1, wall - now);
-        var measured = voters.FindAll(_readings.ContainsKey);
-        var known = measured.ConvertAll(peer => ClockOf(peer, now));
+        var known = voters.FindAll(_readings.ContainsKey).ConvertAll(peer => ClockOf(peer, now));
         _isAnswered |= voters.Count == 0;
-        var comparison = ClockComparison.Of(members, own, known, _clock.MaxDrift, _isAnswered);
-        comparison = _holdover.Apply(comparison, members, own, known);
-
-        if (Math.Abs(own - (_own ?? own)) > _clock.MaxDrift)
-            _steppedAt = now;
-        _own = own;
-        // The peers' clocks may have stepped with this one, so readings from before its step cannot outvote it.
-        if (_verdict != ClockVerdict.OddOneOut
-            && measured.Exists(peer => _readings[peer].At < _steppedAt && ClockOf(peer, now).IsHeard))
-            comparison = comparison with { Verdict = _verdict };
-
-        var poll = new ClockPoll(members, now, own, known) { HasVote = IsVoter(_peers.Self, ring) };
-        _clock.Follow(comparison, poll, ring.Id);
-        Tell(_clock.Comparison, _clock.Refusal);
+        _clock.Follow(new ClockPoll(voters.Count + 1, now, wall - now, known)
+        {
+            HasVote = IsVoter(_peers.Self, ring),
+            IsAnswered = _isAnswered,
+            Ring = ring.Id,
+        });
+        var comparison = _clock.Comparison;
+        Tell(comparison, _clock.Refusal);
         if (comparison.Confirmed is not null)
-            TellLead(_clock.Floor.Offset - comparison.AtLeast.With(own));
+            TellLead(comparison.Lead);
     }
 
     private static PeerClock ClockIn(PeerAlive alive, long asked, long now)
@@ -161,6 +148,9 @@ internal sealed class ClockMonitor
             RingTime = alive.RingTime is { } time ? ClockReading.Of(time, asked, now + 1) : null,
             Floor = lead is null or 0 ? null : alive.Time - (now + 1),
             KnowsFloor = lead is not null,
+            Jump = alive.Jump,
+            IsGuessing = alive.IsGuessing,
+            AskedAt = asked,
         };
     }
 
@@ -180,14 +170,24 @@ internal sealed class ClockMonitor
     private static bool IsVoter(Peer peer, HashRing ring) =>
         ring.Members.Contains(peer.Member) && !ring.IsDead(peer.Member);
 
-    /// <summary>An older release takes the floor for this node's clock, so it follows when it is outvoted.</summary>
+    /// <summary>
+    /// An older release takes the floor or the held time for this node's clock, so it follows when it is outvoted.
+    /// </summary>
     private PeerAlive WithTime(PeerAlive alive, long askedAt)
     {
         var (wall, now) = (WallClock, _clock.Steady);
-        var (floor, held) = (_clock.Floor.Offset + now, _holdover.Reached + now);
-        var time = floor ?? wall;
-        var ringTime = floor > held ? floor : held;
-        return alive with { AskedAt = askedAt, Time = time, Lead = time - wall, RingTime = ringTime };
+        var held = _clock.Held(wall, now);
+        var keeper = _clock.Keeper;
+        var time = keeper.Floor + now ?? held;
+        return alive with
+        {
+            AskedAt = askedAt,
+            Time = time,
+            Lead = time - held,
+            Jump = wall - held,
+            RingTime = keeper.Told + now,
+            IsGuessing = !keeper.WasAgreed,
+        };
     }
 
     private ProbeEcho EchoOf(Peer peer) =>
@@ -213,19 +213,18 @@ internal sealed class ClockMonitor
         _verdict = comparison.Verdict;
     }
 
-    /// <param name="lead">How far the floor is ahead of the clocks, in milliseconds; null = there is none.</param>
-    private void TellLead(long? lead)
+    private void TellLead(long lead)
     {
-        if (lead > _clock.MaxDrift && !_isLeadLogged)
-        {
-            _log.Warning(PeerEvents.ClocksSteppedBack, (long)Math.Round(lead.Value / 1000.0));
-            _isLeadLogged = true;
-        }
-        else if (lead is null && _isLeadLogged)
-        {
+        if (Math.Sign(lead) == _loggedLead || (lead != 0 && Math.Abs(lead) <= _clock.MaxDrift))
+            return;
+        _loggedLead = Math.Sign(lead);
+        var seconds = (long)Math.Round(Math.Abs(lead) / 1000.0);
+        if (lead > 0)
+            _log.Warning(PeerEvents.ClocksSteppedBack, seconds);
+        else if (lead < 0)
+            _log.Warning(PeerEvents.ClocksJumpedAhead, seconds, JumpHold.Duration / 1000);
+        else
             _log.Info(PeerEvents.ClocksCaughtUp);
-            _isLeadLogged = false;
-        }
     }
 
     private long WallClock => _time.GetUtcNow().ToUnixTimeMilliseconds();

@@ -52,6 +52,11 @@ internal static class PeerEvents
     [LogEvent(2128)]
     public const string ClocksCaughtUp = "the ring's time follows the clocks again";
 
+    [LogEvent(2129)]
+    public const string ClocksJumpedAhead =
+        "the clocks have jumped {jump} s ahead; the ring's time follows them only if that lasts for {time} s. See "
+        + "docs/operate/troubleshoot.md, 'Clocks that jumped ahead'";
+
     [LogEvent(2131)]
     public const string SettingsDiffer =
         "{peer} is configured differently: {difference}. Give all nodes the same value";

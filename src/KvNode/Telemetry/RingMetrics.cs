@@ -23,6 +23,11 @@ internal static class RingMetrics
             () => replication.Clock.Ahead.TotalSeconds,
             "s",
             "Lead of the newest known version over this node's wall clock.");
+        meter.CreateObservableGauge(
+            "kv.clock.offset",
+            () => replication.Clock.Comparison.Lead / 1000.0,
+            "s",
+            "Lead of ring time over the wall clocks of a majority; negative while it is behind them.");
         meter.CreateObservableCounter(
             "kv.clock.refused",
             () => replication.Clock.Refused,

@@ -188,6 +188,7 @@ internal static class Samples
         ["PeerAlive.time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1_700_000_000_000 },
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerAlive.lead"] = new PeerAlive("a:1", 1) { Lead = 0 },
+        ["PeerAlive.jump"] = new PeerAlive("a:1", 1) { Jump = 3_600_000, IsGuessing = true },
         ["PeerAlive.sent"] = new PeerAlive("a:1", 1) { SentAt = 0 },
         ["PeerAlive.forwards"] = new PeerAlive("a:1", 1) { ForwardClock = TimeSpan.Zero },
         ["PeerAlive.latency"] = new PeerAlive("a:1", 1) { Latency = TimeSpan.FromMilliseconds(100) },

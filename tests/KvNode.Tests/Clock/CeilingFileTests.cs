@@ -110,6 +110,23 @@ public sealed class CeilingFileTests : IDisposable
     }
 
     [Fact]
+    public void A_hold_is_kept_until_it_has_ended()
+    {
+        var held = new ReachedTime(7, 100) { Hold = new SavedHold(Jump: 5, EndsAt: 900) };
+        foreach (var reached in (ReachedTime[])[held, new(7, 200)])
+        {
+            using (var file = new CeilingFile(_path))
+            {
+                file.Load();
+                ((IReachedTimeStore)file).Reached = reached;
+                file.Save(reached.Time);
+            }
+
+            Assert.Equal(reached, ReachedIn(_path));
+        }
+    }
+
+    [Fact]
     public void The_file_of_an_older_release_has_no_reached_time()
     {
         Save(100, 200);

@@ -199,7 +199,7 @@ public sealed class ExpiryClockTests : IDisposable
         var clock = new HybridClock(
             _time, _ceiling, 1, new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3)),
             _provisional);
-        return (clock, new Holdover(clock.Restored));
+        return (clock, new Holdover(_ceiling.Saved - Drift));
     }
 
     private Entry WriteAlone()

@@ -11,11 +11,10 @@ public sealed class TimeFloorTests : IDisposable
     private readonly ManualTime _time = new();
     private readonly MemoryCeiling _ceiling = new();
     private HybridClock _clock;
-    private Holdover _holdover;
     private ulong _ring = 1;
     private bool _hasVote = true;
 
-    public TimeFloorTests() => (_clock, _holdover) = Start();
+    public TimeFloorTests() => _clock = Start();
 
     private long True => _time.GetTimestamp();
 
@@ -52,12 +51,12 @@ public sealed class TimeFloorTests : IDisposable
     public void A_ring_of_one_goes_on_from_a_version_whose_time_no_poll_saw()
     {
         AllShow(1, 0);
-        _time.Set(Hour);
+        _time.Milliseconds += Hour;
         Stamp();
 
-        AllShow(1, 0);
+        AllShow(1, -Hour);
 
-        Assert.Equal(Hour, Stamp());
+        Assert.Equal(0, Stamp());
     }
 
     [Fact]
@@ -85,7 +84,7 @@ public sealed class TimeFloorTests : IDisposable
         _time.Milliseconds += 70_000_000;
         AllShow(3, 0);
         Assert.Equal((0L, 0L), (Stamp(), Judged));
-        Assert.Null(_clock.Floor.Offset);
+        Assert.Null(_clock.Keeper.Floor);
     }
 
     [Fact]
@@ -122,7 +121,7 @@ public sealed class TimeFloorTests : IDisposable
 
         AllShow(3, -Hour);
 
-        Assert.Null(_clock.Floor.Offset);
+        Assert.Null(_clock.Keeper.Floor);
     }
 
     [Theory]
@@ -132,7 +131,7 @@ public sealed class TimeFloorTests : IDisposable
     public void The_time_outlasts_a_restart_but_moves_no_other_ring(ulong ring, int members, long expected)
     {
         AllShow(3, Hour);
-        (_clock, _holdover) = Start();
+        _clock = Start();
         _ring = ring;
 
         AllShow(members, 0);
@@ -176,12 +175,11 @@ public sealed class TimeFloorTests : IDisposable
 
     public void Dispose() => _clock.Dispose();
 
-    private (HybridClock, Holdover) Start()
+    private HybridClock Start()
     {
         _clock?.Dispose();
         var settings = new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3));
-        var clock = new HybridClock(_time, _ceiling, 1, settings, new MemoryProvisional());
-        return (clock, new Holdover(clock.Restored));
+        return new HybridClock(_time, _ceiling, 1, settings, new MemoryProvisional());
     }
 
     private long Stamp()
@@ -200,8 +198,6 @@ public sealed class TimeFloorTests : IDisposable
     {
         _time.Set(True + ahead - _time.Milliseconds);
         var own = _time.Milliseconds - _clock.Steady;
-        _clock.Follow(
-            _holdover.Apply(ClockComparison.Of(members, own, peers, Drift, isMade: true), members, own, peers),
-            new ClockPoll(members, _clock.Steady, own, peers) { HasVote = _hasVote }, _ring);
+        _clock.Follow(new ClockPoll(members, _clock.Steady, own, peers) { HasVote = _hasVote, Ring = _ring });
     }
 }

@@ -158,6 +158,23 @@ public sealed class ClockMonitorTests : ActorTest
         EventFilter.Info(contains: "follows the clocks again").ExpectOne(() => BothAnswer(ahead: 0));
     }
 
+    [Fact]
+    public void A_jump_of_all_clocks_is_logged_and_peers_are_told_the_held_time()
+    {
+        BothAnswer(ahead: 0);
+        var held = _time.Milliseconds;
+
+        _time.Set(66_000);
+        var told = _monitor.Answer(Alive, new PeerHello("b:1", 1) { AskedAt = 5 });
+        _monitor.Hear(told with { Node = "b:1", AskedAt = Ask("b:1").AskedAt });
+        EventFilter.Warning(contains: "jumped 66 s ahead").ExpectOne(_monitor.Poll);
+
+        Assert.Equal((held, 0L, 66_000L), (told.Time, told.Lead, told.Jump));
+        Assert.Equal(held, _clock.Expiry.Now);
+        _time.Set(-66_000);
+        EventFilter.Info(contains: "follows the clocks again").ExpectOne(() => BothAnswer(ahead: 0));
+    }
+
     private void BothAnswer(long ahead)
     {
         Answer("b:1", ahead);

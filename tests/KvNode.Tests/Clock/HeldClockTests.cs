@@ -1,0 +1,69 @@
+using KvNode.Clock;
+
+namespace KvNode.Tests.Clock;
+
+/// <summary>What a jump of the wall clock reaches, also between two polls.</summary>
+public sealed class HeldClockTests : IDisposable
+{
+    private const long Day = 86_400_000;
+    private const long Drift = 60_000;
+
+    private readonly ManualTime _time = new();
+    private readonly MemoryCeiling _ceiling = new();
+    private readonly HybridClock _clock;
+
+    public HeldClockTests() => _clock = new HybridClock(
+        _time, _ceiling, 1, new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3)),
+        new MemoryProvisional());
+
+    private long True => _time.GetTimestamp();
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    [InlineData(false, 0L, Day)]
+    [InlineData(true, 0L, Day)]
+    public void It_reaches_no_version_expiry_sweep_or_ceiling(bool isPolled, params long[] peers)
+    {
+        Poll(peers);
+
+        _time.Set(Day);
+        if (isPolled)
+            Poll(peers);
+        _time.FireTimers();
+
+        Assert.True(_clock.TryNext(out var version), _clock.Hindrance);
+        Assert.Equal((True, True, True), (version.Milliseconds, _clock.Now, _clock.Expiry.Now));
+        Assert.Equal((True + 5, True - Drift), (_clock.Expiry.After(5), _clock.Expiry.SweepUpTo));
+        Assert.False(_clock.TryObserve(Version.Of(True + Day, 0, 2)));
+        Assert.InRange(_ceiling.Saved, True, True + Drift);
+        Assert.Equal(True, _ceiling.Reached!.Time);
+    }
+
+    [Fact]
+    public void A_new_hold_is_saved_although_the_ceiling_is_not_due()
+    {
+        Poll();
+        var saves = _ceiling.Saves;
+
+        _time.Set(Day);
+        Poll();
+        _time.FireTimers();
+        Poll();
+        _time.FireTimers();
+
+        Assert.Equal(saves + 1, _ceiling.Saves);
+        Assert.Equal(new SavedHold(Day, True + Day + JumpHold.Duration), _ceiling.Reached!.Hold);
+    }
+
+    public void Dispose() => _clock.Dispose();
+
+    /// <param name="peers">How far each peer's clock is ahead of the true time.</param>
+    private void Poll(params long[] peers)
+    {
+        var right = True - _clock.Steady;
+        PeerClock[] clocks =
+            [.. peers.Select(ahead => new PeerClock("peer", new ClockReading(right + ahead, right + ahead), true))];
+        _clock.Follow(new ClockPoll(peers.Length + 1, _clock.Steady, _time.Milliseconds - _clock.Steady, clocks));
+    }
+}
