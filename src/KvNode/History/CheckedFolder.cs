@@ -97,7 +97,7 @@ internal sealed class CheckedFolder
             (await OpenOnceAsync(other)).CheckForOtherRing(stored);
         }
 
-        var entered = RingJoin.Enter(other, address, Node.Time, hasData: stored is not null);
+        var entered = RingJoin.Enter(other, news.Node, address, Node.Time, hasData: stored is not null);
         // Such a ring needs a table that keeps tags, and perhaps intents. Opening the table checks that.
         if (entered.Allows(RingLevel.Conditions))
             await OpenOnceAsync(entered);

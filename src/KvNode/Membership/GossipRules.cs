@@ -38,9 +38,8 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
             return NewsVerdict.SenderOutdated;
         if (RingLineage.IsDead(Known, news.Node, other))
             return NewsVerdict.SenderDead;
-        if (RingMove.IsStraySwitch(Known, news.Node, other))
-            return NewsVerdict.Postponed;
-        Known = WithOwnIncarnation(WithOwnJoin(Known.Merge(other)));
+        var merged = SwitchRules.Merge(Known, address, other, news.Node, consent.SpeaksForMembers);
+        Known = WithOwnIncarnation(WithOwnJoin(merged));
         return NewsVerdict.Merged;
     }
 
@@ -157,7 +156,4 @@ internal enum NewsVerdict
 
     /// <summary>The sender was declared dead. It is still answered, so that it finds out.</summary>
     SenderDead,
-
-    /// <summary>The sender has a switch that must wait for the end of this node's move. It is still answered.</summary>
-    Postponed,
 }

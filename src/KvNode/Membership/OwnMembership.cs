@@ -111,7 +111,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             return true;
         if (hasData && !CanBringAlong(data, caller))
             return true;
-        if (WithThisNode(other, hasData) is not { } entered)
+        if (WithThisNode(other, caller, hasData) is not { } entered)
             return false;
         if (!TrySave(entered, caller))
             return true;
@@ -122,11 +122,11 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
     }
 
     /// <returns>Null if the ring has no room for it.</returns>
-    private RingState? WithThisNode(RingState other, bool hasData)
+    private RingState? WithThisNode(RingState other, string caller, bool hasData)
     {
         try
         {
-            return RingJoin.Enter(other, _self.Address, node.Time, hasData);
+            return RingJoin.Enter(other, caller, _self.Address, node.Time, hasData);
         }
         catch (IOException e)
         {

@@ -174,9 +174,12 @@ internal sealed record EndStage(ulong Finished) : RingChange
         ring.Version == Finished ? RingMove.Advance(ring) : ring;
 }
 
-/// <summary>Gives the node that is asked a new incarnation, as if it had begun with a new data folder.</summary>
+/// <summary>
+/// Gives the node that is asked a new incarnation, as if it had begun with a new data folder. Its ring may be as old as
+/// its data, so it has to learn a switch again: see <see cref="SwitchRules"/>.
+/// </summary>
 internal sealed record Renew : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
-        ring.With(self.Renew(Math.Max(now, self.Incarnation + 1)));
+        RingMove.WithoutSwitch(ring.With(self.Renew(Math.Max(now, self.Incarnation + 1))));
 }

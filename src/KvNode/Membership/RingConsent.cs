@@ -110,6 +110,15 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     }
 
     /// <summary>
+    /// Whether this node is the live member with the lowest ordinal, and all other live members have reported this
+    /// version of the ring. If no member is alive, every node decides for itself.
+    /// </summary>
+    public bool SpeaksForMembers(RingState ring) =>
+        Array.FindAll(CountedIn(ring), node => node.IsMember) is not [var first, .. var others]
+        || (first.Address == self
+            && Array.TrueForAll(others, node => _reports.GetValueOrDefault(node.Address).Version == ring.Version));
+
+    /// <summary>
     /// Why this node may not raise the ring to the level; null if it may. Of several reasons, it returns the gravest.
     /// </summary>
     public LevelRefused? WhyNot(RingState ring, RingLevel level)

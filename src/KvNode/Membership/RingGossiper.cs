@@ -171,7 +171,7 @@ internal sealed class RingGossiper(
 
         switch (_rules.Hear(news, other))
         {
-            case NewsVerdict.Merged or NewsVerdict.SenderDead or NewsVerdict.Postponed:
+            case NewsVerdict.Merged or NewsVerdict.SenderDead:
                 RecordSameRing(news, other.Version);
                 Save();
                 if (!other.Includes(_rules.Saved))

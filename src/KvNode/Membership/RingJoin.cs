@@ -23,11 +23,12 @@ internal static class RingJoin
     }
 
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
+    /// <param name="source">The node that has sent the ring.</param>
     /// <param name="hasData">
     /// Whether the node brings data from another ring. It is then recorded as having lost its data.
     /// </param>
     /// <exception cref="IOException">The ring has no room for it.</exception>
-    public static RingState Enter(RingState ring, string address, TimeProvider time, bool hasData)
+    public static RingState Enter(RingState ring, string source, string address, TimeProvider time, bool hasData)
     {
         try
         {
@@ -41,7 +42,7 @@ internal static class RingJoin
 
         var self = ring.Find(address)!;
         self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
-        return ring.With(hasData ? self.Renew(self.Incarnation + 1) : self);
+        return SwitchRules.Witnessed(ring.With(hasData ? self.Renew(self.Incarnation + 1) : self), source);
     }
 
     public static void Report(NodeContext node, RingState joined)

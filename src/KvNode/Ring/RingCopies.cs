@@ -38,6 +38,9 @@ internal sealed record RingCopies(int Current, int Former, int Step, int Wanted,
     /// <summary>Ends the copying stage.</summary>
     public RingCopies Switch() => Wanted == Current ? this : this with { Current = Wanted, Step = Step + 1 };
 
+    /// <summary>Takes <see cref="Switch"/> back.</summary>
+    public RingCopies WithoutSwitch() => IsSwitched ? this with { Current = Former, Step = Step - 1 } : this;
+
     /// <summary>Ends the stage in which the owners catch up.</summary>
     public RingCopies Settle() => IsSwitched ? this with { Former = Current, Step = Step + 1 } : this;
 

@@ -41,7 +41,7 @@ internal static class RingDifference
         var serving = node.Zones.Serving.Name;
         var target = node.Zones.Target;
         if (serving != former?.Zones.Serving.Name)
-            return $"{node.Address} is now in zone {serving}";
+            return $"{node.Address} is now in {(serving is null ? "no zone" : $"zone {serving}")}";
         if (target == former?.Zones.Target)
             return null;
         return target == serving

@@ -45,23 +45,16 @@ internal static class RingMove
     public static RingState EndOf(RingState ring) =>
         Advance(ring) is var next && next.Version != ring.Version ? EndOf(next) : ring;
 
-    /// <summary>
-    /// Whether a node that the move under way does not wait for, such as a cancelled joiner, brings another switch.
-    /// Merging two switches would drop the placement between them, whose quorums may have acknowledged writes.
-    /// </summary>
-    /// <param name="its">The ring of the <paramref name="sender"/>.</param>
-    public static bool IsStraySwitch(RingState own, string sender, RingState its)
-    {
-        // All members have confirmed the arrival of such a sender. If this node does not know that, it is behind.
-        if (its.Find(sender) is { Status: > RingStatus.Arriving })
-            return false;
-        if ((NextLayout(own) ?? FormerLayout(own)) is not { } move
-            || own.Members.Concat(move.Members).Any(node => node.Address == sender))
-            return false;
-        var merged = own.Merge(its);
-        return !ServingLayout(merged).IsSameAs(ServingLayout(own))
-            || merged.Header.Copies?.Current != own.Header.Copies?.Current;
-    }
+    /// <summary>While nodes catch up, the state of a node that has missed the switch; else the state itself.</summary>
+    public static RingState WithoutSwitch(RingState ring) => IsSwitched(ring)
+        ? ring.WithEach(WithoutSwitch).With(ring.Header with { Copies = ring.Header.Copies?.WithoutSwitch() })
+        : ring;
+
+    /// <summary>Whether the ring has ended a stage that the other one has not.</summary>
+    public static bool IsAhead(RingState ring, RingState other) => Steps(other.Merge(ring)) > Steps(other);
+
+    private static long Steps(RingState ring) =>
+        ring.Nodes.Sum(node => (long)node.Status + node.Zones.Serving.Count) + (ring.Header.Copies?.Step ?? 0);
 
     private static RingNode Switch(RingNode node, RingLayout next)
     {
@@ -70,6 +63,16 @@ internal static class RingMove
         var isDue = node.Status == (next.Members.Contains(node.Member) ? RingStatus.Joining : RingStatus.Up);
         return isDue ? Step(node) : node;
     }
+
+    private static RingNode WithoutSwitch(RingNode node) => node with
+    {
+        Status = IsInTransit(node) ? node.Status - 1 : node.Status,
+        Zones = node.Zones with
+        {
+            Serving = node.Zones.Former,
+            Place = node.Status == RingStatus.Arriving ? null : node.Zones.Place,
+        },
+    };
 
     private static RingNode Settle(RingNode node) =>
         (IsInTransit(node) ? Step(node) : node) with { Zones = node.Zones.Settle() };

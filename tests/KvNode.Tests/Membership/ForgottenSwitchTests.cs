@@ -1,11 +1,9 @@
 using KvMessages;
-using KvMessages.Peer;
+using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
-/// <summary>
-/// A has saved the switch of J's join, has told only J, and has lost its disk. The join is cancelled, and K joins.
-/// </summary>
+/// <summary>A has saved the switch of J's join, has told only J, and has lost its disk.</summary>
 public sealed class ForgottenSwitchTests
 {
     private const string A = "a:1";
@@ -13,84 +11,214 @@ public sealed class ForgottenSwitchTests
     private const string C = "c:1";
     private const string J = "j:1";
     private const string K = "k:1";
+    private const string L = "l:1";
     private const int Copies = 3;
 
-    private static readonly RingState Founded = RingState.Of(A, B, C)
-        .WithEach(node => node.Renew(10)).With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(Copies)));
+    private static readonly RingState Founded = RingState.Of(A, B, C).Started(at: 10).Identified(copies: Copies);
 
-    private static readonly RingState Joining = Changed(Founded, new TakeIn(J));
-    private static readonly RingState Forgotten = RingMove.Advance(Joining);
-    private static readonly RingState Cancelled = Changed(Joining, new Renew(), new CancelMove());
-    private static readonly RingState Copying = Changed(Cancelled, new TakeIn(K));
-    private static readonly RingState Switched = RingMove.Advance(Copying);
+    private readonly GossipingNodes _nodes = new();
+    private readonly RingState _lostFolder;
+
+    public ForgottenSwitchTests()
+    {
+        _nodes.Start(Founded, A, B, C);
+        _nodes.Enter(J, B);
+        _nodes.Gossip(A, B, C, J);
+        Assert.True(_nodes.TryEndStage(A));
+        _nodes.Tell(A, J);
+        _lostFolder = _nodes[A];
+        _nodes.Enter(A, B);
+        _nodes.Gossip(A, B, C);
+    }
 
     [Theory]
-    [InlineData(B, true)]
-    [InlineData(B, false)]
-    [InlineData(K, true)]
-    [InlineData(K, false)]
-    public void Quorums_find_the_writes_of_the_next_move_when_the_joiner_returns(string hearer, bool knowsSwitch)
+    [InlineData(B)]
+    [InlineData(C)]
+    [InlineData(K)]
+    public void The_next_move_keeps_its_writes_when_the_joiner_returns(string hearer)
     {
-        var heard = Hear(hearer, knowsSwitch ? Switched : Copying, J, Forgotten);
+        var written = SwitchToK();
 
-        Assert.Empty(PartitionsThatMissWrites(Switched, Hear(hearer, heard, A, Switched)));
+        _nodes.Gossip(J, hearer);
+
+        AssertKeeps(written);
     }
 
     [Fact]
-    public void Quorums_find_those_writes_if_the_join_is_resumed_during_the_catch_up()
+    public void It_keeps_them_if_a_member_that_has_missed_its_switch_cancels_it()
     {
-        var resumed = Changed(Switched, new TakeIn(J));
+        var written = SwitchToK();
 
-        Assert.Empty(PartitionsThatMissWrites(Switched, Hear(B, resumed, J, Forgotten.Merge(resumed))));
+        _nodes.Change(B, new CancelMove());
+        _nodes.Gossip(J, B);
+
+        AssertKeeps(written);
     }
 
     [Fact]
-    public void Quorums_find_those_writes_if_a_new_node_has_its_ring_from_the_joiner()
+    public void It_keeps_them_if_such_a_member_resumes_the_join()
     {
-        var passedOn = Changed(Forgotten, new TakeIn("l:1"));
+        var written = SwitchToK();
 
-        Assert.Empty(PartitionsThatMissWrites(Switched, Hear(B, Switched, "l:1", passedOn)));
+        _nodes.Change(B, new TakeIn(J));
+        _nodes.Gossip(J, B);
+
+        AssertKeeps(written);
     }
 
     [Fact]
-    public void The_removal_of_the_member_that_saved_the_switch_is_not_disturbed()
+    public void It_keeps_them_if_such_a_member_adds_a_node_that_has_its_ring_from_the_joiner()
     {
-        var dead = Founded.Find(A)! with { IsDead = true };
-        var removing = RingMove.Advance(Changed(Joining, new CancelMove()).With(dead));
+        var written = SwitchToK();
 
-        Assert.Equal(removing.Version, Hear(B, removing, J, Forgotten).Version);
+        _nodes.Change(B, new TakeIn(L));
+        _nodes.Enter(L, J);
+        _nodes.Gossip(L, B);
+
+        AssertKeeps(written);
+    }
+
+    [Theory]
+    [InlineData(B)]
+    [InlineData(K)]
+    public void It_keeps_them_if_an_emptied_node_joins_through_the_joiner(string emptied)
+    {
+        var written = SwitchToK();
+
+        _nodes.Enter(emptied, J);
+
+        AssertKeeps(written);
     }
 
     [Fact]
-    public void After_the_move_the_switch_is_a_move_of_its_own_and_the_joiner_leaves()
+    public void It_keeps_them_if_an_emptied_founder_hears_the_joiner_first()
     {
-        var settled = RingMove.Advance(Switched);
+        var written = SwitchToK();
 
-        var heard = Hear(B, settled, J, Forgotten.Merge(Switched));
+        var first = RingState.Of(A, B, C);
+        _nodes.Start(first.With(first.Find(B)!.Renew(60)), B);
+        _nodes.Gossip(J, B);
 
-        Assert.Equal(RingStatus.Arriving, heard.Find(J)!.Status);
-        Assert.Empty(PartitionsThatMissWrites(settled, heard));
-        Assert.Equal([A, B, C, K], RingMove.EndOf(heard).Members.Select(member => member.Address));
+        AssertKeeps(written);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void It_keeps_them_if_the_lost_folder_returns(bool knowsItIsOld)
+    {
+        var written = SwitchToK();
+
+        _nodes.Start(_lostFolder, A);
+        if (knowsItIsOld)
+            _nodes.Change(A, new Renew());
+        _nodes.Gossip(A, B);
+
+        AssertKeeps(written);
     }
 
     [Fact]
-    public void A_switch_is_taken_from_the_nodes_that_the_move_waits_for()
+    public void The_joiner_gives_up_its_switch_for_a_later_one()
     {
-        Assert.True(Hear(B, Copying, C, Forgotten).Includes(Forgotten));
-        Assert.True(Hear(B, Changed(Copying, new TakeIn(J)), J, Forgotten).Includes(Forgotten));
+        SwitchToK();
+        _nodes.Finish(A, B, C, K);
+        var settled = _nodes[A];
+
+        _nodes.Gossip(J, A, B, C, K);
+
+        Assert.All(_nodes.Addresses, node => Assert.Equal(settled.Version, _nodes[node].Version));
     }
 
     [Fact]
-    public void A_node_that_has_missed_whole_moves_learns_them_from_a_new_member()
+    public void A_join_that_is_still_wanted_finishes()
     {
-        var later = RingMove.EndOf(Changed(Copying, new CancelMove(), new TakeIn(J)));
+        _nodes.Finish(A, B, C, J);
 
-        Assert.True(Hear(K, Copying, J, later).Includes(later));
+        AssertEndsWith(A, B, C, J);
     }
 
     [Fact]
-    public void A_cancelled_joiner_without_a_switch_can_join_again_during_a_move() =>
-        Assert.True(Hear(B, Switched, J, Changed(Cancelled, new TakeIn(J))).Find(J)!.IsJoiner);
+    public void A_cancelled_joiner_leaves_by_a_move()
+    {
+        _nodes.Change(B, new CancelMove());
+
+        _nodes.Finish(A, B, C, J);
+
+        AssertEndsWith(A, B, C);
+        Assert.Null(_nodes[J].Find(J));
+    }
+
+    [Fact]
+    public void A_resumed_join_finishes_after_the_next_move()
+    {
+        SwitchToK();
+        _nodes.Change(B, new TakeIn(J));
+
+        _nodes.Finish(J, B, A, C, K);
+
+        AssertEndsWith(A, B, C, J, K);
+    }
+
+    [Fact]
+    public void A_member_that_is_down_holds_the_switch_up_until_it_is_removed()
+    {
+        _nodes.Change(B, new TakeIn(K));
+        _nodes.Enter(K, B);
+        _nodes.Gossip(B, C, J, K);
+        Assert.Equal(RingStatus.Joining, _nodes[B].Find(J)!.Status);
+
+        _nodes.Change(B, new DeclareDead(A));
+        _nodes.Finish(B, C, J, K);
+
+        AssertEndsWith(B, C, J, K);
+    }
+
+    [Fact]
+    public void Joiners_finish_the_move_if_all_members_are_removed()
+    {
+        _nodes.Enter(K, J);
+        _nodes.Tell(K, J);
+        _nodes.Change(J, new DeclareDead(A), new DeclareDead(B), new DeclareDead(C));
+
+        _nodes.Finish(J, K);
+
+        AssertEndsWith(J, K);
+    }
+
+    [Fact]
+    public void An_only_member_gets_its_switch_back_from_the_joiner()
+    {
+        _nodes.Start(RingState.Of(A).Started().Identified(copies: 1).Switched(new TakeIn(J)), J);
+
+        _nodes.Enter(A, J);
+        _nodes.Gossip(A, J);
+
+        Assert.Equal(RingStatus.Arriving, _nodes[A].Find(J)!.Status);
+    }
+
+    /// <summary>J's join is cancelled, and K joins. All nodes of that move but B learn of its switch.</summary>
+    private RingState SwitchToK()
+    {
+        _nodes.Change(B, new CancelMove());
+        _nodes.Enter(K, B);
+        _nodes.Gossip(A, B, C, K);
+        Assert.True(_nodes.TryEndStage(C));
+        _nodes.Tell(C, A, K);
+        return _nodes[C];
+    }
+
+    private void AssertKeeps(RingState written)
+    {
+        _nodes.Gossip([.. _nodes.Addresses]);
+        Assert.All([A, B, C, K], node => Assert.Empty(PartitionsThatMissWrites(written, _nodes[node])));
+        Assert.All([A, B, K], node => Assert.Equal(_nodes[C].Version, _nodes[node].Version));
+    }
+
+    private void AssertEndsWith(params string[] members) => Assert.All(members, node =>
+    {
+        Assert.Equal(members, _nodes[node].Members.Select(member => member.Address));
+        Assert.Equal(_nodes[node].Version, RingMove.EndOf(_nodes[node]).Version);
+    });
 
     /// <summary>Where a read's former and serving quorums can both avoid the two owners that took a write.</summary>
     private static IEnumerable<int> PartitionsThatMissWrites(RingState written, RingState read)
@@ -102,19 +230,9 @@ public sealed class ForgottenSwitchTests
             var owners = OwnersIn(writing);
             return owners.Select(absent => owners.Except([absent])).Any(holders =>
                 OwnersIn(reading).Except(holders).Count() >= 2
-                && OwnersIn(reading.Former!).Except(holders).Count() >= 2);
+                && OwnersIn(reading.Former ?? reading).Except(holders).Count() >= 2);
 
             RingMember[] OwnersIn(HashRing ring) => ring.Owners(partition, Copies).AsSpan().ToArray();
         });
     }
-
-    private static RingState Hear(string self, RingState own, string sender, RingState its)
-    {
-        var rules = new GossipRules(self, own, new RingConsent(self));
-        rules.Hear(new RingNews(sender, its.ToString()) { Level = (int)its.Level }, its);
-        return rules.Known;
-    }
-
-    private static RingState Changed(RingState ring, params RingChange[] changes) =>
-        new Together(changes).ApplyTo(ring, ring.Find(A)!, now: 50);
 }

@@ -21,7 +21,7 @@ public sealed class CoreTests
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry", "Narrowing", "TreeParts",
         "BackupWatermarks", "KnownDeletions",
         "StartChecks", "StartFacts", "Verdict",
-        "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone",
+        "SwitchRules", "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone",
         "ZoneFounding", "FoundingRules", "PreferenceLists", "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
         "OutcomeRules", "OutcomeWindow", "FailureHistory", "AbsenceHistory", "PeerHistory", "CoordinatorHistory",
