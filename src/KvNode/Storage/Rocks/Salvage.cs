@@ -20,7 +20,7 @@ internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksS
     /// <summary>The most keys, and the most ranges, that are logged.</summary>
     private const int MaxReports = 100;
 
-    /// <summary>In key order.</summary>
+    /// <summary>In key order, without the ranges that earlier salvages have lost.</summary>
     private readonly List<DamagedRange> _lost = [];
 
     private readonly HashSet<Key> _unreadable = [];
@@ -31,7 +31,7 @@ internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksS
     {
         var meta = new RocksMeta(source);
         using var batch = new RocksBatch(target);
-        using (var rows = new RocksCursor(source, RocksTable.FirstKey, to: null, meta.Lost))
+        using (var rows = new RocksCursor(source, RocksTable.FirstKey, to: null, lost: []))
         {
             foreach (var entry in Readable(rows, _lost))
                 Copy(entry, batch);
@@ -39,9 +39,10 @@ internal sealed class Salvage(RocksDatabase source, RocksDatabase target, RocksS
 
         if (_lost.Count > 0)
             LookUpSkipped(batch);
-        foreach (var range in _lost.Take(MaxReports))
+        var lost = DamagedRange.Union(meta.Lost.Concat(_lost));
+        foreach (var range in lost.Take(MaxReports))
             Report($"some keys {range}");
-        meta.CopyTo(batch, _lost);
+        meta.CopyTo(batch, lost);
         batch.Write();
         target.Flush();
     }

@@ -7,6 +7,21 @@ namespace KvNode.Storage.Scrub;
 /// <param name="To">Included; null = to the last key.</param>
 internal sealed record DamagedRange(Key? From, Key? To)
 {
+    /// <summary>The same keys in ranges that do not overlap, in key order.</summary>
+    public static List<DamagedRange> Union(IEnumerable<DamagedRange> ranges)
+    {
+        var union = new List<DamagedRange>();
+        foreach (var range in ranges.OrderBy(range => range.From))
+        {
+            if (union is not [.., var last] || (range.From is not null && !last.Covers(range.From)))
+                union.Add(range);
+            else if (range.To is null || !last.Covers(range.To))
+                union[^1] = last with { To = range.To };
+        }
+
+        return union;
+    }
+
     public bool Covers(Key key) =>
         (From is null || From.CompareTo(key) <= 0) && (To is null || To.CompareTo(key) >= 0);
 

@@ -183,8 +183,10 @@ public sealed class RocksDamageTests : IDisposable
         Assert.Empty(_folder.SetAside);
     }
 
-    [Fact]
-    public void What_was_lost_stays_known_and_a_key_that_is_written_anew_is_found()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void What_was_lost_stays_known_and_a_key_that_is_written_anew_is_found(bool isSalvagedAgain)
     {
         _folder.Fill(Rows);
         RocksFolder.Damage(_folder.Rows(), 0.5);
@@ -196,12 +198,31 @@ public sealed class RocksDamageTests : IDisposable
             table.Flush();
         }
 
+        if (isSalvagedAgain)
+            RocksRescue.Request(_folder.State, "damage");
         using var again = _folder.Open(checkBelow: 100 << 20);
 
         Assert.Equal(1, again.LostRanges);
         Assert.True(IsFound(again, lost));
         HasAllButLost(again);
-        Assert.Single(_folder.SetAside);
+        Assert.Equal(isSalvagedAgain ? 2 : 1, _folder.SetAside.Count);
+    }
+
+    /// <param name="ranges">Each is its first and its last key; - is an open end.</param>
+    [Theory]
+    [InlineData("mp ac", "ac mp")]
+    [InlineData("az bc xy", "az")]
+    [InlineData("cm ad mp", "ap")]
+    [InlineData("bd -c -a", "-d")]
+    [InlineData("m- ab np kn", "ab k-")]
+    public void The_ranges_of_two_salvages_are_merged_where_they_overlap(string ranges, string union)
+    {
+        Assert.Equal(Parse(union), DamagedRange.Union(Parse(ranges)));
+
+        static IEnumerable<DamagedRange> Parse(string text) =>
+            text.Split(' ').Select(ends => new DamagedRange(End(ends[0]), End(ends[1])));
+
+        static Key? End(char name) => name == '-' ? null : Key.Of($"{name}");
     }
 
     [Fact]
