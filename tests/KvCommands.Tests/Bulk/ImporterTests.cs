@@ -217,6 +217,18 @@ public sealed class ImporterTests : IDisposable
     }
 
     [Fact]
+    public async Task A_finished_import_removes_its_state_although_a_save_has_failed()
+    {
+        await Assert.ThrowsAsync<InvalidDataException>(() => Import(["a,1", "bad"]));
+        _folder.CreateSubdirectory("state.new");
+
+        await Import(["a,1", "bad,mended"], resume: true);
+
+        Assert.Contains("Cannot save progress", _said.ToString());
+        Assert.Empty(_folder.GetFiles());
+    }
+
+    [Fact]
     public async Task A_failed_batch_is_sent_again_although_later_ones_had_succeeded()
     {
         _ring.Fault = (key, _) => key == "k1100" ? 403 : null;

@@ -99,10 +99,20 @@ internal sealed class Checkpoints(
             Save();
     }
 
+    /// <summary>A failure is only reported, so that an input in a read-only folder is still imported.</summary>
     public void Save()
     {
-        if (_state is { } reached)
-            Keep(state => state.Save(reached));
+        if (file is null || _state is null || _cannotSave || settings.IsDryRun)
+            return;
+        try
+        {
+            file.Save(_state);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            _cannotSave = true;
+            note($"Cannot save progress for --resume: {e.Message} To save it elsewhere, give --state FILE.");
+        }
     }
 
     /// <summary>The import ends early, and the outcome of each of its puts is known.</summary>
@@ -118,7 +128,21 @@ internal sealed class Checkpoints(
     /// <exception cref="CommandFailure">A node may still hold a put of this run.</exception>
     public Task RuleOutLatePutsAsync() => _latePuts.RuleOutAsync(probe.Nodes);
 
-    public void Finish() => Keep(state => state.Delete());
+    /// <summary>Removes the state even after a failed save, which leaves the one before it in place.</summary>
+    public void Finish()
+    {
+        if (file is null || settings.IsDryRun)
+            return;
+        try
+        {
+            file.Delete();
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            note($"Cannot remove {file.Path}: {e.Message} Remove that file yourself. Otherwise a later --resume "
+                + "writes the entries again, and may overwrite newer values.");
+        }
+    }
 
     public void Dispose() => _hash.Dispose();
 
@@ -167,21 +191,5 @@ internal sealed class Checkpoints(
     {
         _hash.AppendData(_pending.WrittenSpan);
         _pending.ResetWrittenCount();
-    }
-
-    /// <summary>An input in a read-only folder is still imported.</summary>
-    private void Keep(Action<StateFile<ImportState>> change)
-    {
-        if (file is null || _cannotSave || settings.IsDryRun)
-            return;
-        try
-        {
-            change(file);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            _cannotSave = true;
-            note($"Cannot save progress for --resume: {e.Message} To save it elsewhere, give --state FILE.");
-        }
     }
 }
