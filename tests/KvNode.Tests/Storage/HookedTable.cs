@@ -13,6 +13,9 @@ internal sealed class HookedTable(IDirectTable table) : IDirectTable
     /// <summary>Gets the entries of a commit, and the call that really applies them.</summary>
     public Action<IReadOnlyList<Entry>, Action> AroundApply { get; set; } = (_, apply) => apply();
 
+    /// <summary>What every flush throws.</summary>
+    public EntryTableException? FlushFault { get; set; }
+
     public string Id => table.Id;
 
     public string Place => table.Place;
@@ -36,7 +39,7 @@ internal sealed class HookedTable(IDirectTable table) : IDirectTable
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr) =>
         AroundApply(entries, () => table.Apply(entries, sequenceNr));
 
-    public long Flush() => table.Flush();
+    public long Flush() => FlushFault is { } fault ? throw fault : table.Flush();
 
     public void BeginJournal() => table.BeginJournal();
 

@@ -34,7 +34,7 @@ internal sealed class BufferedState(
 
     private DigestIndex? _index;
 
-    /// <summary>A failed sync in <see cref="Persist"/>. No later flush may succeed and trim the journal.</summary>
+    /// <summary>A failed sync. A later one proves nothing, so no flush may succeed and trim the journal.</summary>
     private TableStoppedException? _stopped;
 
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
@@ -122,21 +122,7 @@ internal sealed class BufferedState(
 
     public void ForgetLost() => table.ForgetLost();
 
-    public void Persist()
-    {
-        lock (_flushing)
-        {
-            try
-            {
-                Flush();
-            }
-            catch (TableStoppedException e)
-            {
-                _stopped = e;
-                throw;
-            }
-        }
-    }
+    public void Persist() => Flush();
 
     public bool Reclaim()
     {
@@ -187,6 +173,11 @@ internal sealed class BufferedState(
             flush.Run(buffer);
             // Once the journal is trimmed, no replay can bring these entries to the index.
             Digests.CatchUp();
+        }
+        catch (TableStoppedException e)
+        {
+            _stopped = e;
+            throw;
         }
         catch (Exception e) when (e is not EntryTableException)
         {

@@ -13,6 +13,9 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     private readonly Lock _flushing = new();
     private long _applied = (long)(flushBytes * headStart);
 
+    /// <summary>A failed sync. A later one proves nothing, so no flush may succeed and trim the journal.</summary>
+    private TableStoppedException? _stopped;
+
     /// <summary>Ends <see cref="Reclaim"/>.</summary>
     public CancellationToken Stopping { get; init; }
 
@@ -78,24 +81,37 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     {
         Volatile.Write(ref _applied, 0);
         _index.CatchUp();
-        lock (_flushing)
-            return table.Flush();
+        return FlushTable();
     }
 
     public void BeginJournal(long end) => table.BeginJournal();
 
     public void ForgetLost() => table.ForgetLost();
 
-    public void Persist()
-    {
-        lock (_flushing)
-            table.Flush();
-    }
+    public void Persist() => FlushTable();
 
     public bool Reclaim()
     {
         _index.CatchUp();
         table.Reclaim(Stopping);
         return !Stopping.IsCancellationRequested;
+    }
+
+    private long FlushTable()
+    {
+        lock (_flushing)
+        {
+            if (_stopped is not null)
+                throw _stopped;
+            try
+            {
+                return table.Flush();
+            }
+            catch (TableStoppedException e)
+            {
+                _stopped = e;
+                throw;
+            }
+        }
     }
 }

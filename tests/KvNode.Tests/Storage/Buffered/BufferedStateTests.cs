@@ -21,6 +21,18 @@ public sealed class BufferedStateTests
     });
 
     [Fact]
+    public void No_flush_succeeds_after_a_failed_sync()
+    {
+        Apply(Put("a", 1));
+        _table.WriteFault = new SyncFailedException("I/O error");
+        Assert.Throws<SyncFailedException>(() => _state.Flush());
+        _table.WriteFault = null;
+
+        Assert.Throws<SyncFailedException>(() => _state.Flush());
+        Assert.Throws<SyncFailedException>(_state.Persist);
+    }
+
+    [Fact]
     public void A_flush_syncs_the_journal_raises_the_ceilings_and_writes_batches_in_the_order_of_keys()
     {
         Apply(Put("d", 4), Put("b", 2), Put("a", 1));

@@ -1,3 +1,4 @@
+using KvNode.Storage;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.State;
 
@@ -28,6 +29,17 @@ public sealed class RocksFlushTests : IDisposable
         state.Flush();
 
         Assert.InRange(_folder.Rows().Length, events * Group * 1_000, Memory / 2);
+    }
+
+    [Fact]
+    public void No_flush_succeeds_after_a_failed_sync()
+    {
+        using var table = new HookedTable(_folder.Open()) { FlushFault = new SyncFailedException("I/O error") };
+        var state = new DirectState(table, Memory) { MustNotBlock = () => false };
+        Assert.Throws<SyncFailedException>(state.Persist);
+        table.FlushFault = null;
+
+        Assert.Throws<SyncFailedException>(() => state.Flush());
     }
 
     private static void Apply(DirectState state, int number) => state.Apply(
