@@ -84,6 +84,19 @@ public sealed class BackupWatermarksTests
         Assert.Equal(isRefused, Compare(Dump('a', repaired), Dump('b', 100)) is not null);
 
     [Fact]
+    public void A_dump_is_not_current_until_even_the_partitions_of_other_nodes_are_refilled()
+    {
+        var ring = HashRing.Of(RingOf("abcd", 3).Emptied('a'));
+        var self = ring.State!.Find("a:1")!.Member;
+        var givenAway = Enumerable.Range(0, Key.Partitions).Except(RingShares.OwnedBy(self, ring, 3)).First();
+        var refilled = Sheet(100) with { Refilled = [.. Enumerable.Repeat(ring.LossOf(self), Key.Partitions)] };
+        var refilling = refilled with { Refilled = refilled.Refilled.SetItem(givenAway, 0) };
+
+        Assert.InRange(KnownDeletions.Overall(refilled, ring, self), 99 * Day, 100 * Day);
+        Assert.Equal(0, KnownDeletions.Overall(refilling, ring, self));
+    }
+
+    [Fact]
     public void A_dump_of_an_earlier_release_has_none() =>
         Assert.Null(HistoryText.Read("node a:1 1\nfloor 5\nrun 1 0 0\n").ToDump().Watermarks);
 

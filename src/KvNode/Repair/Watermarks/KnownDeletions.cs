@@ -25,6 +25,9 @@ internal static class KnownDeletions
     /// <summary>One time for the whole node, for a database dump.</summary>
     public static long Overall(WatermarkSheet sheet, HashRing ring, RingMember self)
     {
+        // Until its refill, even a partition that the node has given away may hold deleted values.
+        if (!Enumerable.Range(0, Key.Partitions).All(partition => sheet.IsWhole(ring.LossOf(self), partition)))
+            return 0;
         var times = ByPartition(sheet, ring, self).CurrentUntil;
         // A new member has no watermarks for the partitions that it has never held.
         var held = OwnedBy(self, ring).Select(partition => times[partition]).Concat(times.Where(time => time > 0));
