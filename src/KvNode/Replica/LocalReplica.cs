@@ -77,4 +77,20 @@ internal sealed record LocalReplica
             return true;
         }
     }
+
+    /// <summary>Like <see cref="IEntryState.TryFind"/>, but a damaged row of that version is a tombstone.</summary>
+    public bool TryFindToPurge(Key key, Version version, out Entry? entry)
+    {
+        try
+        {
+            return State.TryFind(key, Version.None, out entry);
+        }
+        catch (Exception e) when (ReadErrors.IsDamage(e))
+        {
+            if (State.Index.DigestOf(key)?.Version != version)
+                throw;
+            entry = Entry.Tombstone(key, version);
+            return true;
+        }
+    }
 }

@@ -165,6 +165,7 @@ internal sealed class PartitionReplica : UntypedActor
             KeyLookup.None => true,
             KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),
             KeyLookup.Undamaged => _store.TryFindUndamaged(request.Key, out held),
+            _ when request is PurgeReplica purge => _store.TryFindToPurge(purge.Key, purge.Version, out held),
             _ => _store.State.TryFind(request.Key, Version.None, out held),
         };
     }

@@ -26,6 +26,9 @@ internal interface IEntryIndex
     /// <param name="depth">Above 0, the buckets are the numbers of <see cref="TreeParts"/> of that depth.</param>
     IReadOnlyList<EntryStamp> List(int partition, IReadOnlyList<int> buckets, Key? after, int limit, int depth = 0);
 
+    /// <summary>The digest of the key's last write; null if there is none. It answers even during the build.</summary>
+    EntryStamp? DigestOf(Key key);
+
     /// <summary>The digests of the first rows known to be damaged, in <see cref="EntryStamp.Order"/>.</summary>
     IReadOnlyList<EntryStamp> Damaged(IReadOnlyList<int> partitions);
 

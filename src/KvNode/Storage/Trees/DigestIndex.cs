@@ -85,8 +85,6 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
         return keys.Length == 0 ? [] : Answer(() => Recheck([.. keys.Take(CheckedAtOnce)]));
     }
 
-    /// <summary>The digest of the key's last write; null if there is none. It does not wait for the build.</summary>
-    /// <exception cref="EntryTableException">The index cannot be read.</exception>
     public EntryStamp? DigestOf(Key key)
     {
         lock (_gate)

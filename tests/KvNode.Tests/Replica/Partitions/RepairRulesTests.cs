@@ -4,8 +4,11 @@ using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
+using KvNode.Storage.Rocks;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.State;
 using KvNode.Tests.Storage;
+using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Replica.Partitions;
 
@@ -133,6 +136,41 @@ public sealed class RepairRulesTests : PartitionTest
 
         ReplicaRequest Request(int version) =>
             isPurge ? new PurgeReplica(Key, V(version)) : new RepairReplica(Value(version), Version.None);
+    }
+
+    [Fact]
+    public void A_row_in_RocksDB_that_cannot_be_decoded_yields_to_a_purge_of_its_version_only()
+    {
+        using var folder = new RocksFolder();
+        WriteUndecodable(folder, Value(5));
+        using var table = folder.Open();
+        var state = new DirectState(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
+        var store = TestStore.Of(state, journal: TestActor);
+        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+
+        replica.Tell(new PurgeReplica(Key, V(4)), TestActor);
+        ExpectMsg<ReplicaFailed>();
+        replica.Tell(new PurgeReplica(Key, V(5)), TestActor);
+
+        Assert.Equal(Entry.Purge(Key, V(5)), ExpectMsg<JournalWrite>().Entry);
+    }
+
+    /// <summary>Leaves the entry's digest in the index, and garbage in its row.</summary>
+    private static void WriteUndecodable(RocksFolder folder, Entry entry)
+    {
+        using (var table = folder.Open())
+        {
+            var state = new DirectState(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
+            state.Apply([entry], 1);
+            state.Flush();
+        }
+
+        using var database = new RocksDatabase(
+            new RocksSettings(folder.State, 1 << 20, 1 << 20, CheckBelow: 0, MustExist: true));
+        using var batch = new RocksBatch(database);
+        batch.Put(RocksFamily.Entries, entry.Key.Utf8.Span, [0xff]);
+        batch.Write();
+        database.Flush();
     }
 
     private static Version V(int version) => Version.Of(version, 0, 0);
