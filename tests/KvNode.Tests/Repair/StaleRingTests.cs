@@ -19,6 +19,9 @@ public sealed class StaleRingTests
     [InlineData("-w", true)]
     [InlineData("e-", false)]
     [InlineData("--", false)]
+    [InlineData("x-", false)]
+    [InlineData("xx", true)]
+    [InlineData("ex", true)]
     [InlineData("ww-", true)]
     [InlineData("-ww", true)]
     [InlineData("w--", false)]
@@ -28,7 +31,7 @@ public sealed class StaleRingTests
     [InlineData("w-w-w", true)]
     [InlineData("w--ww", false)]
     public void A_partition_of_other_nodes_needs_a_witness_of_each_of_their_quorums(string owners, bool isRefilled) =>
-        Assert.Equal(isRefilled, IsRefilled(RingOf(owners.Length), owners, isCleanedUp: true));
+        Assert.Equal(isRefilled, IsRefilled(RingOf(owners.Length), owners, isCleanedUp: owners.Length > 2));
 
     [Theory]
     [InlineData("none", true, true)]
@@ -38,19 +41,21 @@ public sealed class StaleRingTests
     [InlineData("copies", true, false)]
     [InlineData("cancelled copies", true, false)]
     [InlineData("finished copies", true, true)]
-    public void An_only_owner_is_awaited_only_if_it_may_have_switched(string move, bool isCleanedUp, bool isRefilled)
+    public void One_or_two_owners_are_awaited_only_if_they_may_have_switched(
+        string move, bool isCleanedUp, bool isRefilled)
     {
-        var ring = move switch
-        {
-            "leave" => RingOf(1).Copying(new TakeOut("c:1")),
-            "cancelled leave" => RingOf(1).Copying(new TakeOut("c:1"), new CancelMove()),
-            "copies" => RingOf(1).Copying(new SetCopies(3)),
-            "cancelled copies" => RingOf(1).Copying(new SetCopies(3), new CancelMove()),
-            "finished copies" => RingOf(3).Moved(new SetCopies(1)),
-            _ => RingOf(1),
-        };
+        Assert.Equal(isRefilled, IsRefilled(RingWith(1), "-", isCleanedUp));
+        Assert.Equal(isRefilled, IsRefilled(RingWith(2), "--", isCleanedUp));
 
-        Assert.Equal(isRefilled, IsRefilled(ring, "-", isCleanedUp));
+        RingState RingWith(int copies) => move switch
+        {
+            "leave" => RingOf(copies).Copying(new TakeOut("c:1")),
+            "cancelled leave" => RingOf(copies).Copying(new TakeOut("c:1"), new CancelMove()),
+            "copies" => RingOf(copies).Copying(new SetCopies(3)),
+            "cancelled copies" => RingOf(copies).Copying(new SetCopies(3), new CancelMove()),
+            "finished copies" => RingOf(3).Moved(new SetCopies(copies)),
+            _ => RingOf(copies),
+        };
     }
 
     [Theory]

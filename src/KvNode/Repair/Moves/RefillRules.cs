@@ -61,14 +61,14 @@ internal static class RefillRules
     private static bool RulesOutSwitch(TreeRoots roots, int partition, Participant[] participants)
     {
         var owners = roots.Owners(roots.Ring, partition);
-        return owners.Count > 1
-            ? OverlapQuorums(roots.Ring, owners, participants, leastFrom: 2)
-            : OverlapQuorums(roots.Ring, owners, participants, leastFrom: 1) || IsAtRest(roots, participants);
+        return OverlapQuorums(roots.Ring, owners, participants, leastFrom: Math.Min(2, owners.Count))
+            || (owners.Count <= 2 && IsAtRest(roots, participants));
     }
 
     /// <summary>
-    /// Whether an intact member knows of no move that could have switched, so that a ring with one copy need not wait
-    /// for every node. A cancelled move may have switched elsewhere, until a cleanup has heard all members.
+    /// Whether an intact member knows of no move that could have switched, so that a ring with one or two copies need
+    /// not wait for the owners of other partitions. No move switches before every member knows of it, but a cancelled
+    /// one may have switched elsewhere, until a cleanup has heard all members.
     /// </summary>
     private static bool IsAtRest(TreeRoots roots, Participant[] participants) =>
         roots.Ring is { IsMoving: false } ring && ring.State?.Header.Copies is not { HasUnusedTurn: true }
