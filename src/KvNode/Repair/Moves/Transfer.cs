@@ -77,7 +77,7 @@ internal sealed class Transfer(
         var fault = await ExchangeAsync(caller, work);
         Save();
         if (_left.Count > 0)
-            throw new RepairException(fault ?? roots.Absence ?? "an operator to run 'pbm kv accept-loss'");
+            throw new RepairException(TransferRules.WhyUnfinished(stage, roots, fault));
     }
 
     /// <summary>Asks all nodes whether they have finished the stage.</summary>

@@ -23,6 +23,16 @@ internal static class TransferRules
         _ => null,
     };
 
+    /// <summary>What the node waits for, after an attempt that has left some partitions.</summary>
+    /// <param name="fault">The first failure of an exchange, if any.</param>
+    public static string WhyUnfinished(TransferStage stage, TreeRoots roots, string? fault) => fault switch
+    {
+        null => roots.Absence ?? "an operator to run 'pbm kv accept-loss'",
+        _ when stage == TransferStage.Restoring && roots.Answers.Any(answer => answer.Roots.Damaged.Count > 0) =>
+            $"{fault}. If damaged rows keep the backups from being merged, run 'pbm kv accept-loss'",
+        _ => fault,
+    };
+
     /// <summary>Whether the stage has work for the node in this partition.</summary>
     public static bool Concerns(TransferStage stage, TreeRoots roots, RingMember self, int partition) => stage switch
     {

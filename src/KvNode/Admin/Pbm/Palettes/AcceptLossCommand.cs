@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KvNode.Access;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Moves;
 using KvNode.Replica;
@@ -9,6 +10,9 @@ namespace KvNode.Admin.Pbm.Palettes;
 /// <summary><c>kv accept-loss</c>: describes a loss of data, and gives the lost writes up.</summary>
 internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
 {
+    /// <summary>The most damaged rows that an answer names.</summary>
+    private const int MaxRows = 100;
+
     private readonly Option<bool> _force = new("--force")
     {
         Description = "give up the lost writes; without this option, only describe the loss",
@@ -33,6 +37,8 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
             throw new CommandFailedException(sources.Restore.Check.Objection!);
         if (roots.Restoring.Length > 0)
         {
+            if (roots.Absence is null && await sources.FindLostRowsAsync(roots, isForced, end) is [_, ..] rows)
+                return Report(rows, isForced);
             throw new CommandFailedException(
                 "the ring is still being restored, so it is too early to tell what is lost. See 'pbm kv moves'");
         }
@@ -99,6 +105,20 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
 
         await sources.ChangeAsync(loss.Acceptance, end);
         return new Answer($"{Describe(loss)}\nThe loss is accepted. Follow the refills with 'pbm kv moves --wait'");
+    }
+
+    private static Answer Report(IReadOnlyList<DamagedRow> rows, bool isAccepted)
+    {
+        var loss = $"the backups cannot be merged, because damaged rows ({rows.Count}) held writes that no node has:\n"
+            + string.Concat(
+                rows.Take(MaxRows).Select(row => $"  {AccessFile.Quote(row.Digest.Key.ToString())} on {row.Node}\n"))
+            + (rows.Count > MaxRows ? $"  and {rows.Count - MaxRows} more\n" : "")
+            + "Without those rows, their keys will be missing or have an older value, even if they were deleted.";
+        return isAccepted
+            ? new Answer($"{loss}\nThe loss is accepted. Follow the merge with 'pbm kv moves --wait'")
+            : throw new CommandFailedException(
+                $"{loss}\nNothing was accepted. If you have intact backups, restore the whole ring again. To give up "
+                + "these rows permanently, add --force");
     }
 
     private static string Describe(Loss loss) =>

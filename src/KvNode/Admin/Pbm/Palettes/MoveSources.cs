@@ -4,6 +4,7 @@ using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Repair;
 using KvNode.Repair.Exchange;
+using KvNode.Repair.Moves;
 using KvNode.Repair.Rounds;
 using KvNode.Requests;
 using KvNode.Restore;
@@ -51,6 +52,18 @@ internal sealed class MoveSources(
     /// <summary>Fetches the tree roots of all partitions on all nodes. Its requests have their own timeout.</summary>
     public async Task<TreeRoots> SurveyAsync(CancellationToken end) =>
         (await repair.Surveys.Ask<Surveyor.Taken>(new Surveyor.Take(), Timeout.InfiniteTimeSpan, end)).Roots;
+
+    /// <summary>The damaged rows whose entries no node has. Its requests have their own timeout.</summary>
+    public async Task<IReadOnlyList<DamagedRow>> FindLostRowsAsync(
+        TreeRoots survey, bool givesUp, CancellationToken end)
+    {
+        var found = await repair.Surveys.Ask<Surveyor.FoundRows>(
+            new Surveyor.FindLostRows(survey, givesUp), Timeout.InfiniteTimeSpan, end);
+        return found.Fault is null
+            ? found.Rows
+            : throw new CommandFailedException(
+                $"a request about the damaged rows has failed: {found.Fault}. Run the command again");
+    }
 
     /// <param name="copies">The number of copies of each key, if the ring does not hold that number.</param>
     public MoveGuards GuardsOf(HashRing ring, ClusterReport cluster, int copies) =>
