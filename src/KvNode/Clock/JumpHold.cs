@@ -27,10 +27,12 @@ internal sealed class JumpHold(long maxDrift)
         (_jump, Counted) is (var (to, until), { } held) ? new SavedHold(to - held, until + to) : null;
 
     /// <summary>Goes on with a hold of the previous run, unless it is over or the clock has been corrected.</summary>
-    public void Resume(SavedHold saved, ClockPoll poll)
+    /// <param name="reached">The ring's time in that run. Only a corrected clock gives an earlier held time.</param>
+    public void Resume(SavedHold saved, long reached, ClockPoll poll)
     {
-        var left = saved.EndsAt - (poll.Steady + poll.Own);
-        if (left <= 0 || left > Duration + maxDrift)
+        var wall = poll.Steady + poll.Own;
+        var left = saved.EndsAt - wall;
+        if (left <= 0 || left > Duration + maxDrift || wall - saved.Jump < reached)
             return;
         Counted = poll.Own - saved.Jump;
         _jump = (poll.Own, poll.Steady + left);

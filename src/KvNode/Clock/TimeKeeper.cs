@@ -78,7 +78,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
             if (saved.Ring == poll.Ring || isOnlyMember)
                 _floor.Reach(saved.Time);
             if (saved.Hold is { } hold)
-                _hold.Resume(hold, poll);
+                _hold.Resume(hold, saved.Time, poll);
         }
 
         // Its own versions are those of a majority, even if no poll has seen the time at which they were made.

@@ -131,6 +131,22 @@ public sealed class TimeKeeperTests
         AssertTime(clock, lead: 0);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_restart_resumes_no_hold_that_would_take_the_time_back(int members)
+    {
+        Found(members);
+        Set(members, 2 * Drift);
+
+        Array.ForEach(_nodes, node => node.Error = 0);
+        _now += 3 * Drift / 2;
+        Array.ForEach(_nodes, Start);
+        Pass(0);
+
+        AssertTime(0, lead: 0);
+    }
+
     [Fact]
     public void Nodes_that_start_during_a_jump_share_the_hold()
     {
