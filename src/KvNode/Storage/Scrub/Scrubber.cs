@@ -123,7 +123,7 @@ internal sealed class Scrubber(
         }
     }
 
-    /// <summary>Publishes new damage. The previous scrub's findings stay until this scrub is complete.</summary>
+    /// <summary>Publishes and logs new damage. The previous scrub's findings stay until this scrub is complete.</summary>
     private void Report()
     {
         if (_reported == _run.Ranges.Count)
@@ -131,7 +131,7 @@ internal sealed class Scrubber(
         damage.Set(_before.Concat(_run.Ranges), _run.DamagedRows);
         for (; _reported < _run.Ranges.Count; _reported++)
         {
-            if (_reported < MaxReports)
+            if (_reported < MaxReports && !_before.Contains(_run.Ranges[_reported]))
                 _log.Error(StorageEvents.RangeDamaged, table.Place, _run.Ranges[_reported]);
         }
     }
