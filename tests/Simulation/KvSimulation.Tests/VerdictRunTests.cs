@@ -21,6 +21,11 @@ public sealed class VerdictRunTests
     public void One_wrong_clock_shows_in_the_verdict() => RunUntilReached(FaultKinds.FarClock, Failed, Recovered);
 
     [SimulatedFact, Needs(Need.Time)]
+    public void A_replica_whose_reads_fail_for_some_keys_shows_in_the_verdict() => RunUntilReached(
+        FaultKinds.Disk, "replica whose reads fail for some keys", "replica whose reads meet damage",
+        "stop refused beside a replica whose reads fail", Recovered);
+
+    [SimulatedFact, Needs(Need.Time)]
     public void The_ring_is_healthy_a_minute_after_all_clocks_have_stepped() =>
         RunUntilReached(FaultKinds.Clock, Recovered);
 

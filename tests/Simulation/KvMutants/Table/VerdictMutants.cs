@@ -20,6 +20,13 @@ internal static class VerdictMutants
             faults: "network",
             says: "no fault in the last minute"),
         Audited(
+            "failed-lookup-not-reported",
+            "A replica tells only the asker of a failed lookup, and the quorum hides it",
+            new Edit(
+                "src/KvNode/Storage/Errors/MonitoredTable.cs", "Errors.Report(e, new FailedLookup(key));", "_ = e;"),
+            faults: "disk",
+            says: "unable to read some keys"),
+        Audited(
             "short-timeout-blames-the-ring",
             "A client with a short timeout makes a sound ring degraded",
             new Edit(Rules, " && HasUsualTime(request, deadline)", ""),

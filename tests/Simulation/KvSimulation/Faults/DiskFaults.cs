@@ -1,4 +1,5 @@
 using KvSimulation.Plans;
+using KvSimulation.Storage;
 
 namespace KvSimulation.Faults;
 
@@ -33,6 +34,7 @@ internal sealed class DiskFaults(SimulationWorld world, Cluster cluster)
         disk.Journal.IsInDoubt = troubles.Any(trouble => trouble.What == DiskTroubleKind.InDoubt);
         disk.FailsReads = disk.FailsWrites = disk.FailsSyncs =
             troubles.Any(trouble => trouble.What == DiskTroubleKind.Fails);
+        BadRows.Of(disk).Set(troubles.FirstOrDefault(trouble => trouble.FailsSomeReads)?.What);
         var stalls = troubles.Any(trouble => trouble.What == DiskTroubleKind.Stalls);
         if (stalls && !disk.IsStalled)
             Stall(disk);

@@ -1,3 +1,5 @@
+using KvSimulation.Storage;
+
 namespace KvSimulation.Health;
 
 /// <summary>How long a machine's disk has been broken or well. It never asks the node.</summary>
@@ -29,7 +31,8 @@ internal sealed class DiskRecord(SimulationWorld world, SimulatedDisk disk)
     public void Note(bool isTooSlow = false)
     {
         _brokenSince = IsBroken ? _brokenSince ?? world.Now : null;
-        var isBad = IsBroken || isTooSlow || disk.IsNearlyFull || disk.Journal.IsInDoubt;
+        var isBad = IsBroken || isTooSlow || disk.IsNearlyFull || disk.Journal.IsInDoubt
+            || BadRows.Of(disk).Trouble is not null;
         _wellSince = isBad ? null : _wellSince ?? world.Now;
     }
 

@@ -10,8 +10,8 @@ namespace KvSimulation.Health;
 /// </summary>
 internal sealed class HealthWatch(SimulationWorld world, Cluster cluster)
 {
-    private const NodeFaults OfStorage =
-        NodeFaults.CannotRead | NodeFaults.CannotWrite | NodeFaults.DiskFull | NodeFaults.SlowStorage;
+    private const NodeFaults OfStorage = NodeFaults.CannotRead | NodeFaults.CannotWrite | NodeFaults.DiskFull
+        | NodeFaults.SlowStorage | NodeFaults.FailingReads;
 
     /// <summary>A commit may wait for the one before, and for a trim of the journal.</summary>
     private const int SyncsOfACommit = 3;

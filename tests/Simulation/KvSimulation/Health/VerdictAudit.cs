@@ -20,6 +20,7 @@ internal sealed class VerdictAudit(SimulationWorld world, Cluster cluster, Plan 
     private readonly TimeSpan _began = world.Now;
     private readonly List<PlannedFault> _faults = [.. plan.Faults];
     private readonly HashSet<string> _reached = [];
+    private ReadErrorAudit? _readErrors;
     private int _looks;
 
     private TimeSpan Elapsed => world.Now - _began;
@@ -42,6 +43,7 @@ internal sealed class VerdictAudit(SimulationWorld world, Cluster cluster, Plan 
         world.After(LookInterval, Look);
         var running = cluster.Machines.Where(Abilities.Runs).ToList();
         JudgeReadiness(running);
+        (_readErrors ??= new ReadErrorAudit(world, cluster, plan.Options.Copies, Count)).Look();
         var failing = FindFailing();
         if (running.Count == 0 || (failing is null && !MustBeHealthy))
             return;

@@ -22,4 +22,10 @@ internal enum DiskTroubleKind
 
     /// <summary>A sync outlasts a request's timeout. Lookups are as quick as ever.</summary>
     Crawls,
+
+    /// <summary>The reads of some keys fail with an I/O error.</summary>
+    HasBadSectors,
+
+    /// <summary>The reads of some keys, and all scans, meet damage.</summary>
+    Rots,
 }

@@ -111,5 +111,7 @@ internal sealed record ClockDrift(int Node, int PartsPerMillion) : Fault(FaultKi
 internal sealed record DiskTrouble(int Node, DiskTroubleKind What)
     : Fault(What == DiskTroubleKind.InDoubt ? FaultKinds.Doubt : FaultKinds.Disk)
 {
+    public bool FailsSomeReads => What is DiskTroubleKind.HasBadSectors or DiskTroubleKind.Rots;
+
     public override string ToString() => $"disk of n{Node} {What.ToString().ToLowerInvariant()}";
 }

@@ -11,6 +11,9 @@ internal static class HealthProfile
     private static readonly TimeSpan AfterRecovery = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan LengthWithoutFaults = TimeSpan.FromSeconds(45);
 
+    /// <summary>Leaves time for a read to fail, and for the verdict to be checked half a minute later.</summary>
+    private static readonly TimeSpan LengthOfBadRows = TimeSpan.FromSeconds(50);
+
     /// <summary>A clock's step takes no time, so only the requests after it can show whether it does harm.</summary>
     private static readonly TimeSpan LoadAfterStep = TimeSpan.FromSeconds(30);
 
@@ -40,6 +43,13 @@ internal static class HealthProfile
         };
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Nodes, 2, nameof(nodes));
         List<PlannedFault> faults = [.. new ChronicFaultPlanner(options).Plan()];
+        if (DrawBadRows(options, isOnlyChoice: faults.Count == 0) is { } badRows)
+        {
+            faults = [badRows];
+            // A cache would answer nearly all lookups of so few keys.
+            options = options with { Set = ["kv.storage.entry-cache = 0", .. options.Set] };
+        }
+
         if (faults.Count == 0)
         {
             var sound = options.On(Distant) with { Length = LengthWithoutFaults, Timeout = options.Timeout };
@@ -51,6 +61,18 @@ internal static class HealthProfile
         // A node that has left the load balancer must recover without requests.
         var ordinaryUntil = chance.Chance(0.5) ? faults.Max(LoadUntil) : options.Length;
         return PlanOf(options, faults, ordinaryUntil, carelessUntil: chance.Chance(0.2) ? mended : TimeSpan.Zero);
+    }
+
+    /// <summary>It comes alone, so that no other fault makes the verdict blame its node.</summary>
+    private static PlannedFault? DrawBadRows(RunOptions options, bool isOnlyChoice)
+    {
+        var chance = new SimulationRandom(options.Seed, "bad rows");
+        if (!options.Faults.HasFlag(FaultKinds.Disk) || !(isOnlyChoice || chance.Chance(0.2)))
+            return null;
+        var trouble = new DiskTrouble(
+            chance.Next(options.Nodes), chance.Chance(0.5) ? DiskTroubleKind.Rots : DiskTroubleKind.HasBadSectors);
+        var at = chance.Between(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(16));
+        return new PlannedFault(-1, at, LengthOfBadRows, trouble);
     }
 
     private static TimeSpan LoadUntil(PlannedFault planned) =>

@@ -37,6 +37,7 @@ internal sealed class ExpectedErrors
         FarClock or ClockJump => [2121],
         // A commit that lands late takes the sequence number of the reopened log's first event.
         DiskTrouble { What: DiskTroubleKind.InDoubt } => [2302, 2481],
+        DiskTrouble { What: DiskTroubleKind.Rots } => [2442, 2443],
         // A commit that hangs names no injected fault. The HealthWatch judges whether the node is right.
         DiskTrouble => [2481],
         MemberChange { Step: MemberStep.RollBack } => [2405, 2801, 2803],

@@ -19,6 +19,7 @@ internal sealed class SimulatedState : IDirectTable
     private readonly SimulatedDisk _disk;
     private readonly TableDisk _access;
     private readonly SimulatedFile<FlushedState> _file;
+    private readonly BadRows _badRows;
     private readonly Random _chance;
     private readonly ReplicaChecker? _checker;
     private readonly ReplicaDelays? _delays;
@@ -30,6 +31,7 @@ internal sealed class SimulatedState : IDirectTable
         _disk = node.Disk;
         _access = new TableDisk(_disk);
         _file = FileOf(_disk);
+        _badRows = BadRows.Of(_disk);
         _chance = node.Process.Random;
         _checker = node.Attached<ReplicaChecker>();
         _delays = node.Attached<ReplicaDelays>();
@@ -62,6 +64,7 @@ internal sealed class SimulatedState : IDirectTable
 
     public Entry? Find(Key key)
     {
+        _badRows.Check(key);
         var entry = _content.Rows.GetValueOrDefault(key);
         // What is not flushed is in memory.
         if (ReferenceEquals(entry, _file.State.Content.Rows.GetValueOrDefault(key)))
@@ -75,6 +78,7 @@ internal sealed class SimulatedState : IDirectTable
         if (_hasFailedToFlush && (_disk.IsFull || _disk.IsNearlyFull))
             throw new EntryTableException($"{Place}: no space left on device (simulated)");
         _content = _content.With(entries, sequenceNr, (entry, row) => _checker?.OnApplied(entry, row));
+        _badRows.OnWritten(entries);
         if (_chance.NextDouble() < OwnFlushes)
         {
             _disk.Perform(DiskOperation.Sync, fault =>
@@ -110,7 +114,7 @@ internal sealed class SimulatedState : IDirectTable
         }
     }
 
-    public IEntryReader OpenReader() => new StateReader(() =>
+    public IEntryReader OpenReader() => new StateReader(_badRows, () =>
     {
         _access.Perform(DiskOperation.Read);
         return _content;

@@ -13,12 +13,14 @@ internal sealed class SimulatedTable : IEntryTable
     public const string Name = "simulated";
 
     private readonly TableDisk _disk;
+    private readonly BadRows _badRows;
     private readonly SimulatedFile<TableState> _file;
 
     public SimulatedTable(SimulatedDisk disk, bool keepsTags)
     {
         KeepsTags = keepsTags;
         _disk = new TableDisk(disk);
+        _badRows = BadRows.Of(disk);
         _file = FileOf(disk);
         _disk.Perform(DiskOperation.Read);
         Marks = [.. _file.State.Marks.Values];
@@ -70,12 +72,16 @@ internal sealed class SimulatedTable : IEntryTable
         {
             var rows = Rows;
             for (var i = 0; i < keys.Count; i++)
+            {
+                table._badRows.Check(keys[i]);
                 found[i] = rows.GetValueOrDefault(keys[i]);
+            }
+
             table.Delays?.OnLookup(() => keys.Where((key, i) => found[i] != rows.GetValueOrDefault(key)).Any());
         }
 
-        public IEntryCursor Scan(Key from, Key? to) => new RowCursor(
-            [.. Rows.Values.Where(row => row.Key.CompareTo(from) >= 0 && (to is null || row.Key.CompareTo(to) < 0))]);
+        public IEntryCursor Scan(Key from, Key? to) => table._badRows.Check(new RowCursor(
+            [.. Rows.Values.Where(row => row.Key.CompareTo(from) >= 0 && (to is null || row.Key.CompareTo(to) < 0))]));
 
         public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) =>
         [
