@@ -45,6 +45,14 @@ internal static class ClockMutants
             Limit = 20,
         },
         new(
+            "brief-jump-followed",
+            "Ring time follows a jump ahead of all clocks after a second, and values expire for good",
+            new Edit("src/KvNode/Clock/JumpHold.cs", "poll.Steady + Duration)", "poll.Steady + 1000)"))
+        {
+            Options = "--health --faults clock",
+            Limit = 10,
+        },
+        new(
             "version-without-its-node",
             "Two nodes may make the same version",
             new Edit(Clock, "(int)(next & Version.MaxField), _node)", "(int)(next & Version.MaxField), 0)"))

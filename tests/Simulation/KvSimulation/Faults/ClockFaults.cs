@@ -9,6 +9,7 @@ internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
     /// <summary>By then all nodes know that a clock is right again.</summary>
     private static readonly TimeSpan Heard = TimeSpan.FromSeconds(2);
 
+    private readonly Dictionary<Machine, (SimulatedProcess Process, TimeSpan Since)> _suspended = [];
     private TimeSpan _lastFar = -Heard;
 
     public void Jump(Machine machine, TimeSpan by)
@@ -36,6 +37,24 @@ internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
             return;
         machine.Clock.JumpFar(-machine.Clock.FarError);
         _lastFar = world.Now;
+    }
+
+    /// <param name="by">Negative = the jump is over.</param>
+    public void JumpAll(IEnumerable<Machine> all, TimeSpan by)
+    {
+        errors.AreAllAhead = by > TimeSpan.Zero;
+        foreach (var machine in all)
+            machine.Clock.JumpFar(by);
+    }
+
+    /// <summary>The machine's process has just been paused.</summary>
+    public void Suspend(Machine machine) => _suspended[machine] = (machine.Hardware.Process, world.Now);
+
+    /// <summary>Call it before the process goes on. One that has started meanwhile has seen the clock run.</summary>
+    public void Resume(Machine machine)
+    {
+        if (_suspended.Remove(machine, out var suspended) && !suspended.Process.IsDead)
+            machine.Hardware.Clock.Omit(world.Now - suspended.Since);
     }
 
     public void Drift(Machine machine, int partsPerMillion, TimeSpan length)

@@ -102,6 +102,21 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             case Pause pause:
                 cluster.Machines[pause.Node].Hardware.Pause();
                 cluster.Machines[pause.Node].Disk.Excuse(planned.For);
+                if (pause.StopsClock)
+                    _clocks.Suspend(cluster.Machines[pause.Node]);
+                break;
+            default:
+                InjectIntoClocks(planned);
+                break;
+        }
+    }
+
+    private void InjectIntoClocks(PlannedFault planned)
+    {
+        switch (planned.Fault)
+        {
+            case ClocksAhead ahead:
+                _clocks.JumpAll(cluster.Machines, ahead.By);
                 break;
             case ClockJump jump:
                 _clocks.Jump(cluster.Machines[jump.Node], jump.By);
@@ -129,7 +144,11 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 _restarts[planned].End();
                 break;
             case Pause pause when !IsActive<Pause>(other => other.Node == pause.Node):
+                _clocks.Resume(cluster.Machines[pause.Node]);
                 cluster.Machines[pause.Node].Hardware.Resume();
+                break;
+            case ClocksAhead ahead:
+                _clocks.JumpAll(cluster.Machines, -ahead.By);
                 break;
             case FarClock far:
                 _clocks.EndFar(cluster.Machines[far.Node]);

@@ -18,7 +18,11 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
     public IEnumerable<PlannedFault> Plan()
     {
         var kinds = Kinds.Where(kind => options.Faults.HasFlag(kind)).OrderBy(_ => _chance.NextDouble()).Distinct();
-        return kinds.Take(_chance.Chance(0.3) ? 2 : 1).SelectMany(PlanOne);
+        List<PlannedFault> faults = [.. kinds.Take(_chance.Chance(0.3) ? 2 : 1).SelectMany(PlanOne)];
+        // A machine has one far error at a time.
+        if (faults.Exists(planned => planned.Fault is ClocksAhead))
+            faults.RemoveAll(planned => planned.Fault is FarClock);
+        return faults;
     }
 
     private IEnumerable<PlannedFault> PlanOne(FaultKinds kind)
@@ -28,12 +32,15 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
         var length = DrawSeconds(32, 42);
         return kind switch
         {
+            FaultKinds.Pause when _chance.Chance(0.3) => Suspended(node, at),
             FaultKinds.Pause => Flapping(new Pause(node), at, length),
             FaultKinds.Crash => Flapping(new Crash(node), at, length),
             FaultKinds.Partition when _chance.Chance(0.4) => Flapping(DrawCut(node), at, length),
             FaultKinds.Partition => [Planned(DrawCut(node), at, length)],
             FaultKinds.Network => [Planned(DrawSizeLimit(node), at, length)],
             FaultKinds.FarClock => [Planned(DrawFarClock(node), at, length)],
+            FaultKinds.Clock when _chance.Chance(0.6) =>
+                new ClockJumpPlanner(options).PlanFaults(at, isLasting: _chance.Chance(0.25)),
             _ => AllClocksBack(at, length),
         };
     }
@@ -44,6 +51,14 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
         var back = DrawSeconds(0.5, 4);
         for (var at = from; at < from + length; at += away + back)
             yield return Planned(fault, at, away);
+    }
+
+    /// <summary>One node or all the others, for longer than the allowed drift.</summary>
+    private List<PlannedFault> Suspended(int node, TimeSpan at)
+    {
+        var length = DrawSeconds(70, 80);
+        var nodes = _chance.Chance(0.5) ? [node] : AllNodes.Except([node]);
+        return [.. nodes.Select(one => Planned(new Pause(one) { StopsClock = true }, at, length))];
     }
 
     /// <summary>They follow their time server one after the other. In half of the runs it stays wrong.</summary>

@@ -58,7 +58,10 @@ internal sealed record PowerLoss(IReadOnlyList<int> Nodes) : Fault(FaultKinds.Po
 
 internal sealed record Pause(int Node) : Fault(FaultKinds.Pause)
 {
-    public override string ToString() => $"pause n{Node}";
+    /// <summary>Whether the monotonic clock stands still meanwhile, as on a suspended VM.</summary>
+    public bool StopsClock { get; init; }
+
+    public override string ToString() => $"{(StopsClock ? "suspend" : "pause")} n{Node}";
 }
 
 /// <summary>The node's partitions fall behind its other actors, by up to so much for each message or lookup.</summary>
@@ -101,6 +104,12 @@ internal sealed record FarClock(int Node, TimeSpan By) : Fault(FaultKinds.FarClo
 {
     public override string ToString() =>
         $"clock of n{Node} is {Number(By.Duration().TotalMilliseconds)} ms {(By < TimeSpan.Zero ? "behind" : "ahead")}";
+}
+
+/// <summary>All wall clocks jump ahead together, and are set right again.</summary>
+internal sealed record ClocksAhead(TimeSpan By) : Fault(FaultKinds.Clock)
+{
+    public override string ToString() => $"all clocks are {Number(By.TotalMilliseconds)} ms ahead";
 }
 
 internal sealed record ClockDrift(int Node, int PartsPerMillion) : Fault(FaultKinds.Clock)

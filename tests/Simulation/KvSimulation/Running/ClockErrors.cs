@@ -24,6 +24,9 @@ internal sealed class ClockErrors(
     /// </summary>
     public TimeSpan MostAhead => _near.Most;
 
+    /// <summary>Whether the far errors are a jump ahead of all clocks, which even a ring of one must ignore.</summary>
+    public bool AreAllAhead { get; set; }
+
     private TimeSpan MaxDrift => machines[0].MaxDrift;
 
     /// <summary>Without its far error.</summary>
@@ -39,7 +42,7 @@ internal sealed class ClockErrors(
             (_near, _any) = (Widen(_near, near), Widen(Widen(_any, near), near + far));
             // Two clocks that seem to agree count as right, and the earlier one gives the time.
             var seemsRight = far < TimeSpan.Zero && _near.Least - (near + far) <= MaxDrift + _longestDelay;
-            if (seemsRight || (far != TimeSpan.Zero && IsOnlyMember(machine)))
+            if (seemsRight || (far != TimeSpan.Zero && !AreAllAhead && IsOnlyMember(machine)))
                 _near = Widen(_near, near + far);
         }
     }

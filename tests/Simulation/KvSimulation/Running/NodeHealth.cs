@@ -33,7 +33,11 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
                 world.Now + planned.For + (planned.For < JournalBackoff ? planned.For : JournalBackoff),
             _ => world.Now + planned.For,
         };
-        foreach (var node in Victims(planned.Fault).Where(node => _faultyUntil[node] < until))
+        // Requests must go on while a jump of all clocks is held, but some may fail when ring time follows it.
+        var victims = planned.Fault is ClocksAhead && !ClockJumpPlanner.IsBriefJump(planned)
+            ? Enumerable.Range(0, options.Machines)
+            : Victims(planned.Fault);
+        foreach (var node in victims.Where(node => _faultyUntil[node] < until))
             _faultyUntil[node] = until;
     }
 

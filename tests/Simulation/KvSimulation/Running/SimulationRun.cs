@@ -102,6 +102,7 @@ internal sealed class SimulationRun
         _cluster.HealthWatch.Begin();
         if (_plan.Options.AuditsVerdict)
             new VerdictAudit(_world, _cluster, _plan, _history).Begin();
+        new RingTimeAudit(_world, _cluster, _plan).Begin();
         var loadBegan = _world.Now;
         _world.RunFor(_plan.Options.Length);
         Wait(() => _clients.All(client => client.IsIdle), "the clients have not come to an end");

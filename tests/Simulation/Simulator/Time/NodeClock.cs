@@ -35,6 +35,15 @@ internal sealed class NodeClock(SimulationWorld world)
     /// <summary>Moves the wall clock forwards or backwards.</summary>
     public void Jump(TimeSpan by) => Offset += by;
 
+    /// <summary>
+    /// Takes the time of a pause out of the monotonic clock, as on a suspended VM. Timers keep their true time.
+    /// </summary>
+    public void Omit(TimeSpan pause)
+    {
+        _shown -= pause.Ticks;
+        Offset += pause;
+    }
+
     /// <summary>Lets both clocks run too fast, or too slowly; timers that wait keep their true time.</summary>
     /// <param name="partsPerMillion">above -1,000,000</param>
     public void Drift(int partsPerMillion)

@@ -1,0 +1,82 @@
+using KvNode.Clock;
+using KvSimulation.Health;
+using KvSimulation.Plans;
+
+namespace KvSimulation.Running;
+
+/// <summary>
+/// Compares the nodes' ring time with the true time, in runs where all clocks jump ahead or machines are suspended. It
+/// sees a wrong time even if no request or sweep happens to use it.
+/// </summary>
+internal sealed class RingTimeAudit(SimulationWorld world, Cluster cluster, Plan plan)
+{
+    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Allows for probes, and is far less than any jump or suspension.</summary>
+    private static readonly TimeSpan Tolerance = TimeSpan.FromSeconds(5);
+
+    private readonly TimeSpan _began = world.Now;
+    private readonly List<PlannedFault> _faults = [.. plan.Faults];
+    private readonly HashSet<string> _reached = [];
+
+    private TimeSpan Elapsed => world.Now - _began;
+
+    /// <summary>Call it when the load begins.</summary>
+    public void Begin()
+    {
+        if (_faults.Exists(planned => planned.Fault is ClocksAhead or Pause { StopsClock: true }))
+            Look();
+    }
+
+    private void Look()
+    {
+        if (Elapsed >= plan.Options.Length)
+            return;
+        world.After(LookInterval, Look);
+        foreach (var machine in cluster.Machines.Where(Abilities.Runs))
+        {
+            var clock = machine.Node!.Replication.Clock;
+            if (!clock.Keeper.WasAgreed)
+                continue;
+            if (_faults.Find(planned => planned.Fault is ClocksAhead) is { } jump)
+                JudgeJump(machine, clock, jump);
+            else if (_faults.TrueForAll(planned => planned.Fault is Pause && Elapsed > End(planned) + Tolerance))
+                Expect(machine, clock, TimeSpan.Zero, "suspended node has caught up");
+        }
+    }
+
+    private static TimeSpan End(PlannedFault planned) => planned.At + planned.For;
+
+    private void JudgeJump(Machine machine, HybridClock clock, PlannedFault jump)
+    {
+        var lasted = (Elapsed < End(jump) ? Elapsed : End(jump)) - jump.At;
+        var length = ClockJumpPlanner.IsBriefJump(jump) ? "brief" : "lasting";
+        if (lasted < ClockJumpPlanner.Hold)
+        {
+            var latest = Math.Max(clock.Keeper.Saved!.Time, Math.Max(clock.Now, clock.Expiry.Now));
+            if (Lead(latest) > Tolerance)
+                cluster.HealthWatch.Object($"n{machine.Number} has followed a jump of the clocks before it had lasted");
+            if (clock.Comparison.Lead < 0)
+                Count(machine.ServesSince > _began + jump.At ? "jump held after a restart" : $"{length} jump held");
+        }
+        else if (lasted > ClockJumpPlanner.Hold + Tolerance
+            && _faults.TrueForAll(planned => planned == jump || End(planned) < jump.At + ClockJumpPlanner.Hold))
+        {
+            Expect(machine, clock, ((ClocksAhead)jump.Fault).By, "lasting jump followed");
+        }
+    }
+
+    private void Expect(Machine machine, HybridClock clock, TimeSpan lead, string situation)
+    {
+        Count(situation);
+        if ((Lead(clock.Expiry.Now) - lead).Duration() > Tolerance)
+            cluster.HealthWatch.Object($"the ring time of n{machine.Number} is wrong; expected: {situation}");
+    }
+
+    private TimeSpan Lead(long time) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(time) - (world.Options.Epoch + world.Now);
+
+    /// <summary>Once in a run, so that the sums count seeds.</summary>
+    private void Count(string situation) =>
+        cluster.Reached.Add($"ring time: {situation}", _reached.Add(situation) ? 1 : 0);
+}
