@@ -54,11 +54,11 @@ static class Tiers
             "bubblewrap curl docker-compose etcd git iproute2 kubernetes-client kubernetes-helm kubernetes-server "
             + "nftables openssl promtool systemd"),
         ["long"] = new(
-            Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !Packages,
+            Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !(Packages | Filter.Needs("Releases")),
             "e2fsprogs gcc iproute2 libc6-dev nftables postgresql"),
         ["packages"] = new(Packages, "curl js-client nodejs python3 redis-tools typescript") { Packs = true },
         ["postgres"] = new(Filter.Needs("Postgres"), "e2fsprogs postgresql"),
-        ["releases"] = new(Filter.Needs("Releases"), "git") { Releases = Releases },
+        ["releases"] = new(Filter.Needs("Releases"), "gcc git libc6-dev") { Releases = Releases },
         ["s3"] = new(S3, "curl seaweedfs"),
         ["web"] = new(Web, "chromium-headless-shell curl"),
     };

@@ -39,7 +39,7 @@ public enum Need
     /// <summary>Git, and the released commits to build from.</summary>
     Releases,
 
-    /// <summary>A C compiler on Linux, for the library that delays syncs.</summary>
+    /// <summary>A C compiler on Linux, for the libraries that delay syncs and set clocks.</summary>
     SlowDisks,
 
     Linux,
