@@ -60,9 +60,20 @@ internal sealed class PrefixCopy(IEnumerable<HeldEntry> known)
     }
 
     /// <summary>The ring cannot report the expiry of an entry that it has lost.</summary>
-    public void DropExpired(DateTimeOffset now)
+    public void DropExpired(TimeProvider time)
     {
-        foreach (var (key, _) in _held.Where(pair => pair.Value.IsLost && pair.Value.Entry.ExpiresAt <= now).ToList())
-            _held.Remove(key);
+        foreach (var (key, held) in _held.Where(pair => pair.Value.Entry.ExpiresAt is not null).ToList())
+        {
+            var seenAt = held.SeenAt ?? time.GetTimestamp();
+            if (held.IsLost && HasExpired(held.Entry, time.GetUtcNow(), time.GetElapsedTime(seenAt)))
+                _held.Remove(key);
+            else
+                _held[key] = held with { SeenAt = seenAt };
+        }
     }
+
+    /// <summary>Ring time may be far ahead of the wall clock. It has then run on from the entry's version.</summary>
+    private static bool HasExpired(KvEntry entry, DateTimeOffset wallClock, TimeSpan heldFor) =>
+        entry.ExpiresAt <= wallClock
+        || entry.ExpiresAt?.ToUnixTimeMilliseconds() <= VersionTime.Of(entry.Version) + heldFor.TotalMilliseconds;
 }

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvExtensions.Tests;
 
@@ -10,6 +11,7 @@ public sealed class LostSettingsTests : IDisposable
     private readonly Channel<KvChange?> _changes = Channel.CreateUnbounded<KvChange?>();
     private readonly Channel<bool> _applied = Channel.CreateUnbounded<bool>();
     private readonly ConcurrentQueue<string> _errors = new();
+    private readonly FakeTimeProvider _time = new();
     private readonly ConfigurationManager _settings = new();
 
     public LostSettingsTests()
@@ -17,7 +19,11 @@ public sealed class LostSettingsTests : IDisposable
         Queue("reset A1 B2 synced");
         _settings.AddKv(
             StandIn.For((_, arguments) => Watch((CancellationToken)arguments[1]!)), "config/",
-            options => options.OnError = error => _errors.Enqueue(error.Message));
+            options =>
+            {
+                options.OnError = error => _errors.Enqueue(error.Message);
+                options.TimeProvider = _time;
+            });
     }
 
     private string Settings =>
@@ -46,6 +52,25 @@ public sealed class LostSettingsTests : IDisposable
 
         Assert.Equal((settings, reports), (Settings, _errors.Count));
         Assert.All(_errors, error => Assert.Contains("lost the settings under 'config/'", error));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task A_lost_setting_expires_in_time_although_ring_time_was_ahead(int leadInDays)
+    {
+        var written = _time.GetUtcNow().AddDays(leadInDays);
+        var version = new KvVersion((ulong)written.ToUnixTimeMilliseconds() << 20);
+        _changes.Writer.TryWrite(new KvChange.Put(new("config/C", [(byte)'3'], version, written.AddHours(1))));
+        await Play("synced reset synced");
+
+        _time.Advance(TimeSpan.FromMinutes(59));
+        await Play("synced");
+        Assert.Equal("A1 B2 C3", Settings);
+
+        _time.Advance(TimeSpan.FromMinutes(1));
+        await Play("synced");
+        Assert.Equal("A1 B2", Settings);
     }
 
     private static KvChange ChangeOf(string step) => step switch

@@ -82,7 +82,7 @@ internal sealed class SourceCopy(
             copy.Apply(change);
             if (change is not KvChange.Synced)
                 continue;
-            copy.DropExpired(source.Options.TimeProvider.GetUtcNow());
+            copy.DropExpired(source.Options.TimeProvider);
             synced(copy.Entries);
         }
     }
