@@ -317,6 +317,14 @@ groups:
           summary: "An API key expires in {{ $value | humanizeDuration }}"
           description: "Its clients will then get 401. 'akka-kv status' names the API key to an admin. Give the clients a new one, and remove the old one. See docs/operate/security.md."
 
+      - alert: KvAuditRecordsDropped
+        expr: increase(kv_audit_dropped_records_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has dropped audit records"
+          description: "Its log was not read in time or could not be written, and event 13 says how many records are missing. Check the log's collector. See docs/operate/audit.md."
+
       - alert: KvAccessFileRejected
         expr: kv_access_files_rejected > 0
         for: 2m

@@ -36,6 +36,18 @@ public sealed class AuditTests
         Assert.Equal(["m|127.0.0.1|text echo hi|refused", "|127.0.0.1||refused"], RecordsOf(node));
     }
 
+    [Fact]
+    public async Task The_refusal_of_an_expired_api_key_names_it()
+    {
+        await using var node = new SecuredNode();
+        var expired = node.Folder.AddKey("old", "admin = true", DateTimeOffset.UtcNow.AddDays(-1));
+        await node.StartAsync();
+
+        await node.RunAsync(expired, "text echo hi");
+
+        Assert.Equal(["old|127.0.0.1||refused"], RecordsOf(node));
+    }
+
     private static IEnumerable<string> RecordsOf(SecuredNode node) =>
         from line in node.Log
         where line.StartsWith('{')

@@ -72,6 +72,24 @@ public sealed class UnreadLogTests : IDisposable
         Assert.Contains($"\nkv_audit_dropped_records_total {lost}\n", metrics);
     }
 
+    [Fact]
+    public async Task The_last_line_of_a_stop_counts_the_audit_records_that_were_not_read()
+    {
+        using var node = Start("run --set kv.audit.read-prefixes=a");
+        await Serves();
+        // It keeps the pipe open, but reads only when the node has gone.
+        const string Script = "exec < pipe; echo open; until [ -e stopped ]; do sleep 0.1; done; cat";
+        using var reader = new ChildProcess(["-c", Script], program: "bash", folder: _folder.Path);
+        await Shell.Says(reader, "open");
+        await OverfillLog();
+
+        await Stop(node);
+        await File.WriteAllTextAsync(Path.Combine(_folder.Path, "stopped"), "");
+        await reader.WaitForExit(Eventually.Patience);
+
+        Assert.Contains("Dropped 2000 log line(s) of Akka.Kv.Audit", reader.Output.TrimEnd().Split('\n')[^1]);
+    }
+
     /// <summary>A folder as standard input makes the loop that reads it throw.</summary>
     [Theory]
     [InlineData("run --end-with-stdin < /", 137)]

@@ -11,6 +11,7 @@ public sealed class AlertTests
     private const string UpInA = "kv_zone_members_up{ring_zone='a'}";
     private const string UpInB = "kv_zone_members_up{ring_zone='b'}";
     private const string Refusals = "kv_admission_refusals_total";
+    private const string AuditDrops = "kv_audit_dropped_records_total";
     private const string TimeLeft = "kv_access_certificate_time_left_seconds";
 
     private static readonly string Rules = Repository.PathOf("docs/monitoring/kv-rules.yml");
@@ -30,6 +31,7 @@ public sealed class AlertTests
         Ring("lone-import").With(Refusals, "0+120x40"),
         Ring("one-burst").With(Refusals, "0+0x34 9000+0x5"),
         Ring("overload-is-over").With(Refusals, "0+600x37 22200+0x2"),
+        Ring("old-audit-gap").With(AuditDrops, "0+0x10 7+0x29"),
         Ring("zone-a-degraded").WithAll(UpInA, 1),
         Ring("zone-b-degraded").WithAll(UpInB, 1),
         Ring("one-doubts").Judged(Degraded, "healthy", "healthy"),
@@ -81,6 +83,7 @@ public sealed class AlertTests
         Ring("expiring", "KvCertificateExpiring").With(TimeLeft, 86400),
         Ring("expired", "KvCertificateExpired").With(TimeLeft, "600-60x40"),
         Ring("api-key-expiring", "KvApiKeyExpiring").With("kv_access_api_key_time_left_seconds", 13 * 86400),
+        Ring("audit-gap", "KvAuditRecordsDropped").With(AuditDrops, "0+0x34 7+0x5"),
         Ring("bad-file", "KvAccessFileRejected").With("kv_access_files_rejected", 1),
     ];
 
