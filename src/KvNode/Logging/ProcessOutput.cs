@@ -59,7 +59,9 @@ internal static class ProcessOutput
         if (!Log.Flush(MaxPause, FlushLimit))
         {
             Log.Close(lastCategory: AuditRecord.Category);
-            StandardStreams.TryEnlargeErrorPipe();
+            // The count of lost audit records must reach even a reader that resumes only after the exit.
+            if (DroppedOf(AuditRecord.Category) > 0)
+                StandardStreams.TryEnlargeErrorPipe();
             Log.Flush(MaxPause, MaxPause);
         }
 
