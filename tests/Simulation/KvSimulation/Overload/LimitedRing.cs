@@ -103,5 +103,7 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
         machine.Hardware.Clock.Jump(_clocks.Between(-LargestClockError, LargestClockError));
         machine.Config = machine.Config with { Assignments = [.. Settings, .. plan.Set] };
         machine.Start();
+        // Otherwise lookups would be free until a queue had formed by chance, and the flood would begin only then.
+        machine.Hardware.Process.RestsWhenIdle = plan.Kind == FloodKind.Reads;
     }
 }

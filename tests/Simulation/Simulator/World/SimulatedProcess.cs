@@ -12,6 +12,7 @@ internal sealed class SimulatedProcess
     private readonly List<IRunnable> _ready = [];
     private readonly ExecutionContext _flow;
     private readonly Queue<WorldEvent> _missed = new();
+    private readonly Dictionary<IRunnable, TimeSpan> _restsUntil = [];
     private TimeSpan _rest;
     private IRunnable? _running;
 
@@ -60,6 +61,9 @@ internal sealed class SimulatedProcess
     /// <summary>Happens when the process dies, before anything else can.</summary>
     public event Action? Died;
 
+    /// <summary>Whether a <see cref="Rest"/> also delays the messages that arrive after the actor's turn.</summary>
+    public bool RestsWhenIdle { get; set; }
+
     public int ReadyCount => _ready.Count;
 
     /// <summary>When the processor is free again, in ticks of the world.</summary>
@@ -94,9 +98,12 @@ internal sealed class SimulatedProcess
         World.VerifyThread();
         if (IsDead)
             return;
-        if (_rest > TimeSpan.Zero && ReferenceEquals(work, _running))
+        var rest = ReferenceEquals(work, _running) ? _rest
+            : _restsUntil.Remove(work, out var until) ? until - World.Now
+            : TimeSpan.Zero;
+        if (rest > TimeSpan.Zero)
         {
-            World.After(_rest, () => MakeReady(work), this);
+            World.After(rest, () => MakeReady(work), this);
             return;
         }
 
@@ -117,6 +124,8 @@ internal sealed class SimulatedProcess
             BeginBlocking(work);
         else
             Enter(work.Run);
+        if (RestsWhenIdle && _rest > TimeSpan.Zero)
+            _restsUntil[work] = World.Now + _rest;
         _running = null;
         _rest = TimeSpan.Zero;
     }
