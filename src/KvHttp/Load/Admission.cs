@@ -32,40 +32,50 @@ internal sealed class Admission
 
     public int Waiting => Room.Count + Windows.Queue.Count;
 
-    /// <summary>
-    /// Reads a page or a chunk. A scan asks for its turn first, since a queue of scans would hold all the memory. If
-    /// the memory is short, the scan gives its turn back while it waits.
-    /// </summary>
+    /// <summary>Reads a page or a chunk.</summary>
     /// <param name="read">Gets the time that is left.</param>
     public async ValueTask<ClientReply> ScanAsync(
         Requester from, Work work, MemoryNeed need, TimeSpan timeout, Func<TimeSpan, ValueTask<ClientReply>> read)
     {
-        using (var turn = await Windows.Reads.EnterAsync(from, work, timeout))
-        {
-            if (turn.Refusal is not null || Room.TryEnter(need))
-                return turn.Refusal ?? await ReadAsync(turn);
-            timeout = turn.LeftOf(timeout);
-        }
-
         try
         {
-            var pass = await Room.EnterAsync(need, from, timeout);
-            if (pass.Refusal is { } reason)
-                return Windows.Queue.Overloaded with { Detail = reason };
-            timeout = pass.LeftOf(timeout);
-            using var turn = await Windows.Reads.EnterAsync(from, work, timeout);
-            return turn.Refusal ?? await ReadAsync(turn);
+            using var turn = await EnterScanAsync(from, work with { HoldsMemory = from.IsUnderway }, need, timeout);
+            if (turn.Refusal is { } refusal)
+                return refusal;
+            var reply = await read(turn.LeftOf(timeout));
+            turn.Report(reply);
+            return reply;
         }
         finally
         {
             Room.EndOvertaking(need.Lease);
         }
+    }
 
-        async ValueTask<ClientReply> ReadAsync(Turn turn)
+    /// <summary>
+    /// A scan asks for its turn first, since a queue of scans would hold all the memory. If the memory is short, it
+    /// gives the turn back, but its permits stay closed to the scans that have no memory yet.
+    /// </summary>
+    private async ValueTask<Turn> EnterScanAsync(Requester from, Work work, MemoryNeed need, TimeSpan timeout)
+    {
+        var first = await Windows.Reads.EnterAsync(from, work, timeout);
+        if (first.Refusal is not null || Room.TryEnter(need))
+            return first;
+        work.Ceiling!.Park(work.Permits);
+        first.Dispose();
+        try
         {
-            var reply = await read(turn.LeftOf(timeout));
-            turn.Report(reply);
-            return reply;
+            var pass = await Room.EnterAsync(need, from, first.LeftOf(timeout));
+            if (pass.Refusal is { } reason)
+                return new Turn { Refusal = Windows.Queue.Overloaded with { Detail = reason } };
+            var waited = first.Waited + pass.Waited;
+            var turn = await Windows.Reads.EnterAsync(from, work with { HoldsMemory = true }, timeout - waited);
+            return turn with { Waited = waited + turn.Waited };
+        }
+        finally
+        {
+            work.Ceiling.Park(-work.Permits);
+            Windows.Queue.Admit(changed: null);
         }
     }
 }

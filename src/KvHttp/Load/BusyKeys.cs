@@ -7,16 +7,12 @@ namespace KvHttp.Load;
 /// <param name="charged">How many requests of a key are charged before further ones are not.</param>
 internal sealed class BusyKeys(int charged)
 {
-    private const int Stripes = 32;
-
-    private readonly Dictionary<Key, (int All, int Charged)>[] _stripes =
-        [.. Enumerable.Range(0, Stripes).Select(_ => new Dictionary<Key, (int, int)>())];
+    private readonly Dictionary<Key, (int All, int Charged)> _counts = [];
 
     public bool IsBusy(Key key)
     {
-        var counts = StripeOf(key);
-        lock (counts)
-            return counts.GetValueOrDefault(key).Charged >= charged;
+        lock (_counts)
+            return _counts.GetValueOrDefault(key).Charged >= charged;
     }
 
     /// <returns>Whether a rival is ahead. In either case the caller must <see cref="Leave"/>.</returns>
@@ -26,17 +22,14 @@ internal sealed class BusyKeys(int charged)
 
     private int Add(Key key, int change, bool isCharged)
     {
-        var counts = StripeOf(key);
-        lock (counts)
+        lock (_counts)
         {
-            var before = counts.GetValueOrDefault(key);
+            var before = _counts.GetValueOrDefault(key);
             if (before.All + change == 0)
-                counts.Remove(key);
+                _counts.Remove(key);
             else
-                counts[key] = (before.All + change, before.Charged + (isCharged ? change : 0));
+                _counts[key] = (before.All + change, before.Charged + (isCharged ? change : 0));
             return before.All + change;
         }
     }
-
-    private Dictionary<Key, (int All, int Charged)> StripeOf(Key key) => _stripes[(uint)key.GetHashCode() % Stripes];
 }

@@ -5,6 +5,7 @@ namespace KvHttp.Load;
 internal sealed class Ceiling(long limit, string whyFull)
 {
     private long _taken;
+    private int _parked;
 
     public long Limit => limit;
 
@@ -15,7 +16,12 @@ internal sealed class Ceiling(long limit, string whyFull)
     /// <summary>The permits that are kept for requests in the <see cref="FairQueue"/>, free or not.</summary>
     public int Reserved { get; set; }
 
-    public bool CanSpare(int permits) => permits == 0 || permits <= Free - Reserved;
+    /// <summary>Work that holds memory may use any free permit: those who keep one may need that memory.</summary>
+    public bool CanSpare(int permits, bool holdsMemory = false) =>
+        permits == 0 || permits <= Free - (holdsMemory ? 0 : Reserved + Volatile.Read(ref _parked));
+
+    /// <summary>Changes how many permits are kept for scans that wait for memory.</summary>
+    public void Park(int permits) => Interlocked.Add(ref _parked, permits);
 
     public bool TryTake(long permits)
     {

@@ -17,20 +17,14 @@ internal sealed class DiscardPace(HttpSettings settings)
         {
             var maxWait = (timeout < settings.DefaultTimeout ? timeout.Value : settings.DefaultTimeout) / 2;
             var waited = settings.TimeProvider.GetElapsedTime(Exchange.Of(context).BeganAt);
-            await WaitAsync(Reserve(unread, maxWait - waited));
+            if (Reserve(unread, maxWait - waited) is { TotalMilliseconds: >= 1 } wait)
+            {
+                using var timer = new PeriodicTimer(wait, settings.TimeProvider);
+                await timer.WaitForNextTickAsync();
+            }
         }
 
         await context.RefuseAsync(problem);
-    }
-
-    private async Task WaitAsync(TimeSpan wait)
-    {
-        if (wait == TimeSpan.Zero)
-            return;
-        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        using var timer =
-            settings.TimeProvider.CreateTimer(_ => turn.SetResult(), null, wait, Timeout.InfiniteTimeSpan);
-        await turn.Task;
     }
 
     private TimeSpan Reserve(long bytes, TimeSpan maxWait)

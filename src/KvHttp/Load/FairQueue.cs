@@ -87,7 +87,7 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         if (ceiling is not null && !window.HasRoom(queued.Work))
             window.OnFull(queued.Work);
         var work = window.Fit(queued.Work);
-        var lacksCeiling = ceiling?.CanSpare(work.Permits) == false;
+        var lacksCeiling = work.LacksPermits;
         if (!lacksCeiling && TryDecide(queued, now, isItsTurn: true))
             return true;
 
@@ -131,15 +131,8 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
             foreach (var lanes in _lanes.ToLookup(lane => lane.Window.Group))
             {
                 var promptWait = lanes.Key.PromptWait();
-                Dictionary<Target, FairWindow> ofScans = [];
                 foreach (var queued in lanes.SelectMany(lane => lane.Flows).SelectMany(flow => flow.Waiting).ToList())
-                {
-                    var work = queued.Work;
-                    var window = ofScans.GetValueOrDefault(work.Target) ?? lanes.Key.WindowOf(work, promptWait);
-                    if (work.Target is { Key: null, Keys: null })
-                        ofScans[work.Target] = window;
-                    Move(queued, window);
-                }
+                    Move(queued, lanes.Key.WindowOf(queued.Work, promptWait));
             }
 
             Admit(changed: null);
@@ -173,7 +166,7 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     private void Refuse(QueuedWork queued, TimeSpan now)
     {
         Remove(queued);
-        var lane = LaneOf(queued.Flow);
+        var lane = queued.Flow.Lane;
         if (now - queued.Arrived >= LongWait)
             lane.Window.OnRefused(queued, now, isOverload: !lane.LacksOnlyCeiling);
         var refusal = stopping.IsCancellationRequested ? Overloaded with { Detail = Admission.Stopping }
@@ -185,11 +178,13 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     private void Add(QueuedWork queued)
     {
         var flow = queued.Flow;
+        if (!_lanes.Contains(flow.Lane))
+            _lanes.Add(flow.Lane);
         if (flow.Waiting.Count == 0)
-            LaneOf(flow).Flows.AddLast(flow.Place);
+            flow.Lane.Flows.AddLast(flow.Place);
         flow.Waiting.AddLast(queued.Place);
         // Work with a ceiling may lack only that, which shows in its turn.
-        if (flow.Ceiling is null)
+        if (flow.Lane.Ceiling is null)
             flow.Window.OnFull(queued.Work);
         flow.Window.WaitingCost += queued.Work.Cost;
         // A full fence: whoever returns room either sees the waiter, or has returned it before Admit looks.
@@ -201,30 +196,16 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
         var flow = queued.Flow;
         flow.Waiting.Remove(queued.Place);
         if (flow.Waiting.Count == 0)
-            LaneOf(flow).Flows.Remove(flow.Place);
+            flow.Lane.Flows.Remove(flow.Place);
         flow.Window.WaitingCost -= queued.Work.Cost;
         _count--;
     }
 
     private void MoveToEnd(Flow flow)
     {
-        var lane = LaneOf(flow);
-        lane.Flows.Remove(flow.Place);
-        lane.Flows.AddLast(flow.Place);
-        _lanes.Remove(lane);
-        _lanes.Add(lane);
-    }
-
-    private Lane LaneOf(Flow flow)
-    {
-        if (_lanes.Find(known => known.Window == flow.Window && known.Ceiling == flow.Ceiling) is not { } lane)
-            _lanes.Add(lane = new Lane(flow.Window, flow.Ceiling, []));
-        return lane;
-    }
-
-    private sealed record Lane(FairWindow Window, Ceiling? Ceiling, LinkedList<Flow> Flows)
-    {
-        /// <summary>The lane was last held up by its ceiling, while its window had room.</summary>
-        public bool LacksOnlyCeiling { get; set; }
+        flow.Lane.Flows.Remove(flow.Place);
+        flow.Lane.Flows.AddLast(flow.Place);
+        _lanes.Remove(flow.Lane);
+        _lanes.Add(flow.Lane);
     }
 }

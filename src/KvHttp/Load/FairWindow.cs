@@ -15,7 +15,8 @@ internal sealed class FairWindow(
 
     private const int FewFlows = 1024;
 
-    private readonly ConcurrentDictionary<(string Client, bool IsLarge, bool HasBallots, Ceiling?), Flow> _flows = [];
+    private readonly ConcurrentDictionary<(string, bool, bool, Ceiling?, bool), Flow> _flows = [];
+    private readonly ConcurrentDictionary<(Ceiling?, bool HoldsMemory), Lane> _lanes = [];
     private readonly WindowSize? _size = limits.OverloadWait is { } wait ? new(limits, wait) : null;
     private int _untilSweep = FewFlows;
     private int _activeFlows;
@@ -24,6 +25,8 @@ internal sealed class FairWindow(
     public WindowGroup Group => group;
 
     public long Size => _size?.Current ?? limits.MaxSize;
+
+    public TimeSpan UsualLatency => _size?.UsualLatency ?? TimeSpan.Zero;
 
     /// <summary>The cost in flight.</summary>
     public long Load => Volatile.Read(ref _load);
@@ -37,12 +40,13 @@ internal sealed class FairWindow(
     /// <summary>Large requests and ballots have their own flows, so an import does not cost a client a lease.</summary>
     public Flow FlowOf(string client, in Work work)
     {
-        var name = (client, work.IsLarge, work.HasBallots, work.Ceiling);
+        var name = (client, work.IsLarge, work.HasBallots, work.Ceiling, work.HoldsMemory);
         if (_flows.TryGetValue(name, out var flow))
             return flow;
         if (Interlocked.Decrement(ref _untilSweep) == 0)
             ForgetIdleFlows();
-        return _flows.GetOrAdd(name, new Flow(this, client, work.Ceiling));
+        var lane = _lanes.GetOrAdd((work.Ceiling, work.HoldsMemory), new Lane(this, work.Ceiling, []));
+        return _flows.GetOrAdd(name, new Flow(client, lane));
     }
 
     /// <summary>Takes room that is nobody else's due.</summary>
@@ -109,8 +113,8 @@ internal sealed class FairWindow(
         // No request needs the last sixteenth, so a flow's share of it is never reserved.
         var isUnreserved = group.Requests.CanSpare(work.Requests)
             || flow.Requests + work.Requests <= ShareOf(flow, limits.MaxRequests - MaxRequestsOfFlow);
-        if (!isUnreserved || !IsWithinFlowLimit(flow, work)
-            || (work.Ceiling is { } ceiling && !(ceiling.CanSpare(work.Permits) && ceiling.TryTake(work.Permits))))
+        if (!isUnreserved || !IsWithinFlowLimit(flow, work) || work.LacksPermits
+            || work.Ceiling?.TryTake(work.Permits) == false)
             return false;
         if (!group.Requests.TryTake(work.Requests))
         {

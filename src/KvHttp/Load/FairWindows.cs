@@ -38,65 +38,46 @@ internal sealed class FairWindows
 
     /// <summary>Runs a request for one key, or a transaction, when its turn has come.</summary>
     /// <param name="ask">Gets the request with the time that it has left.</param>
-    public ValueTask<ClientReply> RunAsync(
-        ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask) =>
-        request is TransactionRequest or { NeedsBallot: true }
-            ? CompeteAsync(request, from, ask)
-            : RunPlainAsync(request, from, ask);
-
-    private static Work WorkOf(ClientRequest write) =>
-        Work.OfWrite((write as PutEntity)?.Value.Length ?? 0, write.NeedsBallot);
-
-    private static ClientRequest After(in Turn turn, ClientRequest request) =>
-        turn.Waited == TimeSpan.Zero ? request : request with { Timeout = turn.LeftOf(request.Timeout) };
-
-    /// <summary>A value's size is not known in advance, so a read costs as much as its client's last ones.</summary>
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
-    private async ValueTask<ClientReply> RunPlainAsync(
+    public async ValueTask<ClientReply> RunAsync(
         ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask)
     {
+        // A value's size is not known in advance, so a read costs as much as its client's last ones.
         var reader = request is GetEntity ? Reads.Main.FlowOf(from.Client, Work.OfRead(0)) : null;
-        var (windows, work) = reader is null ? (Writes, WorkOf(request)) : (Reads, Work.OfRead(reader.ReadSize));
+        var (windows, work, rivals, contested) =
+            reader is null ? Classify(request) : (Reads, Work.OfRead(reader.ReadSize), Ballots, []);
         using var turn = await windows.EnterAsync(from, work with { Target = Target.Of(request) }, request.Timeout);
         if (turn.Refusal is { } refusal)
             return refusal;
-        var reply = await ask(After(turn, request));
-        turn.Report(reply);
-        if (reply is Found or NotFound)
-            reader?.LearnReadSize((reply as Found)?.Entry.Value.Length ?? 0);
-        return reply;
-    }
-
-    /// <summary>The wait for a rival is no sign of load, so only a request without one reports its latency.</summary>
-    private async ValueTask<ClientReply> CompeteAsync(
-        ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask)
-    {
-        var (windows, work, rivals, written) = ContestOf(request);
-        using var turn = await windows.EnterAsync(from, work with { Target = Target.Of(request) }, request.Timeout);
-        if (turn.Refusal is { } refusal)
-            return refusal;
+        if (turn.Waited > TimeSpan.Zero)
+            request = request with { Timeout = turn.LeftOf(request.Timeout) };
         var hasRival = false;
-        foreach (var key in written)
+        foreach (var key in contested)
             hasRival |= rivals.Enter(key, isCharged: windows != _busyKeys);
         try
         {
-            var reply = await ask(After(turn, request));
+            var reply = await ask(request);
+            // The wait for a rival is no sign of load.
             if (!hasRival)
                 turn.Report(reply);
+            if (reply is Found or NotFound)
+                reader?.LearnReadSize((reply as Found)?.Entry.Value.Length ?? 0);
             return reply;
         }
         finally
         {
-            foreach (var key in written)
+            foreach (var key in contested)
                 rivals.Leave(key, isCharged: windows != _busyKeys);
         }
     }
 
-    private (WindowGroup Windows, Work Work, BusyKeys Rivals, Key[] Written) ContestOf(ClientRequest request)
+    private (WindowGroup Windows, Work Work, BusyKeys Rivals, Key[] Contested) Classify(ClientRequest request)
     {
         if (request is not TransactionRequest { Operations: var operations } transaction)
         {
-            var work = WorkOf(request);
+            var work = Work.OfWrite((request as PutEntity)?.Value.Length ?? 0, request.NeedsBallot);
+            if (!work.HasBallots)
+                return (Writes, work, Ballots, []);
             return (!work.IsLarge && Ballots.IsBusy(request.Key) ? _busyKeys : Writes, work, Ballots, [request.Key]);
         }
 

@@ -1,16 +1,16 @@
 namespace KvHttp.Load;
 
 /// <summary>One client's requests of one kind, which together have one share of a <see cref="FairWindow"/>.</summary>
-internal sealed class Flow(FairWindow window, string client, Ceiling? ceiling)
+internal sealed class Flow(string client, Lane lane)
 {
     private long _cost;
     private int _requests;
 
-    public FairWindow Window => window;
+    public FairWindow Window => lane.Window;
 
     public string Client => client;
 
-    public Ceiling? Ceiling => ceiling;
+    public Lane Lane => lane;
 
     /// <summary>The oldest is first. Changed only by the <see cref="FairQueue"/>, under its lock.</summary>
     public LinkedList<QueuedWork> Waiting { get; } = [];

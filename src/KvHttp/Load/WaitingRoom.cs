@@ -133,12 +133,8 @@ internal sealed class WaitingRoom(
 
     private sealed record Waiter(MemoryNeed Need, TaskCompletionSource Admitted);
 
-    private sealed class Line(object name, bool isUnderway)
+    private sealed record Line(object Name, bool IsUnderway)
     {
-        public object Name => name;
-
-        public bool IsUnderway => isUnderway;
-
         public LinkedListNode<Line> Turn => field ??= new(this);
 
         public LinkedList<Waiter> Waiters { get; } = [];

@@ -26,7 +26,7 @@ internal sealed class WindowGroup
         _queue = queue;
         Requests = new Ceiling(limits.MaxRequests, FairWindows.Overloaded);
         Main = new FairWindow(this, limits, queue, settings.TimeProvider, onRefused);
-        var smaller = limits with { FirstSize = limits.FirstSize / 4 };
+        var smaller = limits with { Coordinators = () => 4 * limits.Coordinators() };
         _bypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
         _transactionBypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
     }
@@ -35,7 +35,8 @@ internal sealed class WindowGroup
 
     public FairWindow Main { get; }
 
-    public long Size => Main.Size;
+    /// <summary>A bypass counts while it is in use.</summary>
+    public long Size => Main.Size + new[] { _bypass, _transactionBypass }.Sum(one => one.Load > 0 ? one.Size : 0);
 
     public long Load => Main.Load + _bypass.Load + _transactionBypass.Load;
 
@@ -66,11 +67,13 @@ internal sealed class WindowGroup
         if (_limits.OverloadWait is not { } overloadWait)
             return TimeSpan.Zero;
         var slowest = WaitOf(new Target(new Quorum(0, _spare)));
-        return TimeSpan.FromTicks(Math.Min(overloadWait.Ticks, (slowest - overloadWait / 8).Ticks / 2));
+        var timely = Main.UsualLatency + overloadWait;
+        return TimeSpan.FromTicks(Math.Min(timely.Ticks, (slowest - overloadWait / 8).Ticks / 2));
     }
 
     /// <param name="target">Has one key, or none.</param>
-    public TimeSpan WaitOf(Target target) => _settings.QuorumWait(target.Key, target.Quorum, _limits.IsOfWrites);
+    public TimeSpan WaitOf(Target target) =>
+        _settings.QuorumWait(target.Key, target.IsLocal ? null : target.Quorum, _limits.IsOfWrites);
 
     private bool IsSlow(Work work, TimeSpan promptWait) => work.Target.Keys is { } keys
         ? keys.Any(key => WaitOf(new Target(work.Target.Quorum, key)) >= promptWait)

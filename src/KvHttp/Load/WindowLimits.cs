@@ -2,10 +2,13 @@ namespace KvHttp.Load;
 
 /// <summary>The bounds of a <see cref="FairWindow"/>. Sizes are in the unit of <see cref="Work.Cost"/>.</summary>
 /// <param name="MaxRequests">The limit of <see cref="Work.Requests"/>, which is never exceeded.</param>
-/// <param name="FirstSize">The size before any answer.</param>
+/// <param name="BaseSize">The <see cref="FirstSize"/> in a ring of three nodes.</param>
 /// <param name="OverloadWait">See <see cref="HttpSettings.OverloadWait"/>; null = always the largest size.</param>
-internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSize, TimeSpan? OverloadWait)
+internal sealed record WindowLimits(int MaxRequests, long BaseSize, long MaxSize, TimeSpan? OverloadWait)
 {
+    /// <summary>Enough small requests to keep a node busy, and too few to form a queue.</summary>
+    public const long Smallest = 64 * Work.Unit;
+
     /// <summary>Three coordinators may send this much to a disk of 2 MB/s before the first answer warns them.</summary>
     private const long FirstWrites = 1 << 20;
 
@@ -17,15 +20,20 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
     /// <summary>The most bytes a second that a burst may expect before any answer has come.</summary>
     private const long AssumedRate = 24 << 20;
 
-    /// <summary>With three copies, each disk takes as much as three coordinators send.</summary>
-    private const int WindowsPerDisk = 3;
-
     /// <summary>Two cores serve this many first windows of small requests in about a second.</summary>
     private const int SmallWindows = 3;
 
     public bool IsOfWrites { get; init; }
 
     public Func<Hardware> Hardware { get; init; } = static () => Settings.Hardware.Unknown;
+
+    /// <summary>The most nodes whose windows may add up at one replica, as when all write the same few keys.</summary>
+    public Func<int> Coordinators { get; init; } = static () => 3;
+
+    /// <summary>The size before any answer.</summary>
+    public long FirstSize => Math.Max(MinSize, BaseSize * 3 / Coordinators());
+
+    public long MinSize => Math.Min(MaxSize, Smallest);
 
     /// <summary>Reads begin with much room, since one that misses its deadline leaves nothing behind.</summary>
     public static WindowLimits OfReads(HttpSettings settings) =>
@@ -38,6 +46,7 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
         {
             IsOfWrites = true,
             Hardware = settings.Hardware,
+            Coordinators = () => Math.Max(3, settings.NodesInRing()),
         };
     }
 
@@ -52,12 +61,12 @@ internal sealed record WindowLimits(int MaxRequests, long FirstSize, long MaxSiz
     {
         var hoped = FirstSize + AssumedRate * Math.Clamp(2 * (Hardware().Latency.TotalSeconds - 0.1), 0, 0.4);
         var size = Math.Min(RoomOfDisks(), (long)hoped);
-        return work.IsLarge ? size : Math.Clamp(size, FirstSize, SmallWindows * FirstSize);
+        return work.IsLarge ? size : Math.Clamp(size, FirstSize, SmallWindows * BaseSize);
     }
 
     /// <summary>This node's share of what the disks write in a second.</summary>
     public long RoomOfDisks() =>
-        (long)Math.Clamp(Hardware().BytesPerSecond / WindowsPerDisk, FirstSize / 2, MaxSize);
+        (long)Math.Clamp(Hardware().BytesPerSecond / Coordinators(), Math.Max(MinSize, FirstSize / 2), MaxSize);
 
     /// <summary>Leaves a sixteenth of a peer's limit to hints, repairs and the reads of watches.</summary>
     private static int RequestsOf(HttpSettings settings) =>

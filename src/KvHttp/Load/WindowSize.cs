@@ -8,9 +8,6 @@ namespace KvHttp.Load;
 /// </summary>
 internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
 {
-    /// <summary>Enough small requests to keep a node busy, and too few to form a queue.</summary>
-    public const long Smallest = 64 * Work.Unit;
-
     /// <summary>No window is inferred from a load that is smaller by more than this factor.</summary>
     private const int MaxGrowth = 4;
 
@@ -21,10 +18,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     private const int MissFactor = 3;
 
     private readonly double _allowance = overloadWait.TotalSeconds / 2;
-    private readonly long _max = limits.MaxSize;
-    private readonly long _min = Math.Min(Smallest, limits.MaxSize);
     private readonly Baseline _baseline = new(overloadWait);
-    private long _size = limits.FirstSize;
     private Averages? _recent;
 
     /// <summary>Up to here the window grows quickly: half of the load at which answers last turned late.</summary>
@@ -36,7 +30,13 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     private long _period;
     private bool _wasMeasuredSlow;
 
-    public long Current => _baseline.IsMeasuring ? _min : _size;
+    public long Current => _baseline.IsMeasuring ? limits.MinSize : Size;
+
+    /// <summary>What a trip takes without a queue. Any thread may read it.</summary>
+    public TimeSpan UsualLatency => TimeSpan.FromSeconds(UsualFor(trips: 1));
+
+    /// <summary>The first size depends on the ring, which a starting node has not loaded yet.</summary>
+    private long Size { get => field > 0 ? field : limits.FirstSize; set; }
 
     /// <summary>Whether a request has recently waited in vain, or missed its deadline.</summary>
     public bool IsOverloaded(TimeSpan now) => now < _overloadedUntil;
@@ -48,12 +48,12 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
             return null;
         // The latest answers are quicker than the next ones while a window fills.
         var expected = Math.Max(recent.Latency * Math.Max(1, load / recent.Load), TargetFor(recent.Trips));
-        return TimeSpan.FromSeconds(BusyFactor * expected * Math.Min(1, work.Trips / recent.Trips));
+        return recent.Scale(BusyFactor * expected, work);
     }
 
-    /// <summary>Without overload, late work may still try. A late transaction would leave its keys locked.</summary>
+    /// <summary>Without overload, work needs less of a margin. A late transaction would leave keys locked.</summary>
     public bool WouldMiss(in Work work, TimeSpan deadline, TimeSpan now) =>
-        (IsOverloaded(now) || work.IsTransaction) && TimeFor(work) >= deadline - now;
+        (IsOverloaded(now) || work.IsTransaction ? TimeFor(work) : SteadyTimeFor(work)) >= deadline - now;
 
     /// <summary>Whether the window has had room for so long that its size says little about the ring.</summary>
     public bool IsOutdated(TimeSpan now) => now >= _calmAt;
@@ -63,8 +63,8 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     {
         if (IsOutdated(now))
         {
-            _size = Math.Max(limits.StartSizeFor(work), work.IsLarge ? Math.Min(_size, limits.RoomOfDisks()) : _size);
-            _safeSize = _max;
+            Size = Math.Max(limits.StartSizeFor(work), work.IsLarge ? Math.Min(Size, limits.RoomOfDisks()) : Size);
+            _safeSize = limits.MaxSize;
             _lateSince = null;
         }
 
@@ -87,7 +87,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         var (period, intoPeriod) = Math.DivRem(timeOfDay.UtcTicks, 10 * overloadWait.Ticks);
         var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
         var isDue = period != _period && intoPeriod < overloadWait.Ticks;
-        var isRequired = _size == _min || (IsOverloaded(now) && period % 4 == 0);
+        var isRequired = Size == limits.MinSize || (IsOverloaded(now) && period % 4 == 0);
         if (isDue && (isRequired || (IsOverloaded(now) && !IsMeasuringCostly())))
             _baseline.BeginMeasuring(now, drain, mayRise: isRequired || _lateSince is not null);
         else if (_baseline.TryEndMeasuring(now, out var hasSample))
@@ -105,13 +105,13 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         if (!isServed)
             OnOverload(now);
         // Half of the last request, and other clients within their shares, may exceed the smallest window.
-        var isLight = Math.Max(request.Load, load) <= Math.Max(_min, work.Cost) + _min / 2;
+        var isLight = Math.Max(request.Load, load) <= Math.Max(limits.MinSize, work.Cost) + limits.MinSize / 2;
         if (isServed && (request.IsAlone || isLight))
             _baseline.Learn(latency / work.Trips, request.At, isIdle: IsOutdated(now));
 
         var seen = new Averages(request.Load, work.Cost, isServed ? latency : MissFactor * latency, work.Trips);
         // The averages span about half a window. A timely answer in the smallest one shows that the queue is gone.
-        var isOver = _size == _min && isLight && !IsLate(latency, work.Trips);
+        var isOver = Size == limits.MinSize && isLight && !IsLate(latency, work.Trips);
         var recent = _recent?.Toward(seen, Math.Min(isOver ? 1 : 0.5, 2.0 * work.Cost / request.Load)) ?? seen;
         _recent = recent;
         _baseline.LimitTo(recent.Latency / recent.Trips);
@@ -121,19 +121,24 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
             Shrink(recent, load, request.At, now);
     }
 
+    /// <summary>The latest latency, with a margin only on the part that is spent in queues.</summary>
+    private TimeSpan? SteadyTimeFor(in Work work) => _recent is { } recent
+        ? recent.Scale(double.Lerp(recent.Trips * _baseline.Seconds, recent.Latency, BusyFactor), work)
+        : null;
+
     /// <summary>An empty window idles for long on slow hardware, and interrupts the growth of a new one.</summary>
     private bool IsMeasuringCostly() => _recent is { } recent
         && (_wasMeasuredSlow
             || UsualFor(recent.Trips) > 5 * _allowance
-            || (_safeSize == _max && recent.Latency < TargetFor(recent.Trips)));
+            || (_safeSize == limits.MaxSize && recent.Latency < TargetFor(recent.Trips)));
 
     /// <summary>A stall makes all that is in flight late, so at first the window is at most halved.</summary>
     private void Shrink(in Averages recent, long load, TimeSpan departed, TimeSpan now)
     {
         if (_lateSince is null)
-            (_lateSince, _safeSize) = (now, Math.Min(_size, Math.Max(load, (long)recent.Load)) / 2);
-        var least = departed < _lateSince ? Math.Max(_min, _safeSize) : _min;
-        _size = Math.Min(_size, Math.Max(least, (long)FittingFor(recent)));
+            (_lateSince, _safeSize) = (now, Math.Min(Size, Math.Max(load, (long)recent.Load)) / 2);
+        var least = departed < _lateSince ? Math.Max(limits.MinSize, _safeSize) : limits.MinSize;
+        Size = Math.Min(Size, Math.Max(least, (long)FittingFor(recent)));
         PostponeCalm(now);
     }
 
@@ -146,7 +151,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         // On a slow link, a burst would be over before the window had grown by the ratio of the latencies.
         var added = Math.Max(recent.Latency - recent.Trips * _baseline.Seconds, allowance / MaxGrowth);
         var hoped = Math.Min((recent.Load - recent.Cost) * allowance / added, _safeSize);
-        _size = Math.Clamp((long)Math.Max(FittingFor(recent), hoped), _size, _max);
+        Size = Math.Clamp((long)Math.Max(FittingFor(recent), hoped), Size, limits.MaxSize);
     }
 
     private double FittingFor(in Averages recent) =>
@@ -171,6 +176,8 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <summary>The averages of the latest answers, weighted by their cost. The latency is in seconds.</summary>
     private readonly record struct Averages(double Load, double Cost, double Latency, double Trips)
     {
+        public TimeSpan Scale(double time, Work work) => TimeSpan.FromSeconds(time * Math.Min(1, work.Trips / Trips));
+
         public Averages Toward(in Averages seen, double weight) => new(
             double.Lerp(Load, seen.Load, weight),
             double.Lerp(Cost, seen.Cost, weight),

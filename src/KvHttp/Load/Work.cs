@@ -18,6 +18,9 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>A batch can make do with less, by running fewer operations at once.</summary>
     public bool IsDivisible { get; init; }
 
+    /// <summary>A scan that has memory already. It does not queue behind those that may wait for that memory.</summary>
+    public bool HoldsMemory { get; init; }
+
     public Target Target { get; init; }
 
     /// <summary>The limit of this kind of work; null = it has none of its own.</summary>
@@ -27,6 +30,8 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     public int Weight { get; init; } = 1;
 
     public int Permits => Ceiling is null ? 0 : Requests * Weight;
+
+    public bool LacksPermits => Ceiling?.CanSpare(Permits, HoldsMemory) == false;
 
     public bool IsTransaction => Trips == TransactionTrips;
 

@@ -53,6 +53,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     public static HttpSettings InRing(HttpSettings http, Replication replication, CommitTimer commits) => http with
     {
         Hardware = () => new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond),
+        NodesInRing = () => replication.Ring.Members.Length,
         QuorumWait = new QuorumWaits(replication.Peers, replication.Time).Of,
         TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
     };
@@ -195,7 +196,6 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         var http = WithinMemory(InRing(Configured(settings), replication, node.Commits), settings.Memory);
         return WithinDescriptors(http, DescriptorBudget.OfProcess) with
         {
-            NodesInRing = () => replication.Ring.Members.Length,
             RingIdentity = () => replication.Ring.State?.Identity ?? 0,
             Outage = () => LocalVerdict.Of(replication) is { Outage: { } outage } verdict
                 ? (RingVerdict.TextOf(outage), verdict.ServesNothing)

@@ -114,6 +114,46 @@ public sealed class AdmissionTests
     }
 
     [Fact]
+    public async Task A_shortage_of_memory_does_not_drain_the_queue_of_scans()
+    {
+        var work = new Work(1) { Ceiling = new(2, "full") };
+        var held = Memory(10);
+        await Enter(held);
+        var page = new TaskCompletionSource<ClientReply>();
+        var reading = 0;
+        var scans = Enumerable.Range(0, 10).Select(_ => Scan(new("a"), work, Memory(2), Read)).ToList();
+        Assert.Equal((2, 8), (_admission.Room.Count, _admission.Windows.Queue.Count));
+
+        held.Lease.Dispose();
+
+        await Eventually.Holds(() => Volatile.Read(ref reading) == 2, "two scans read their page");
+        Assert.Equal(4 * Mebibyte, _budget.Used);
+        page.SetResult(new NotFound(2, 3));
+        Assert.All(await Task.WhenAll(scans), reply => Assert.IsType<NotFound>(reply));
+
+        Task<ClientReply> Read()
+        {
+            Interlocked.Increment(ref reading);
+            return page.Task;
+        }
+    }
+
+    [Fact]
+    public async Task A_range_that_is_underway_passes_the_new_ones_that_wait_for_its_memory()
+    {
+        var work = new Work(1) { Ceiling = new(1, "full") };
+        var held = Memory(10);
+        await Enter(held);
+        var waiting = Enumerable.Range(0, 2).Select(_ => Scan(new("a"), work, Memory(2), Read)).ToList();
+
+        Assert.IsType<NotFound>(await Scan(new("a", IsUnderway: true), work, held, Read));
+
+        Assert.All(await Task.WhenAll(waiting), reply => Assert.IsType<NotFound>(reply));
+
+        static Task<ClientReply> Read() => Task.FromResult<ClientReply>(new NotFound(2, 3));
+    }
+
+    [Fact]
     public async Task Responses_that_are_underway_pass_those_who_wait_for_their_memory_one_at_a_time()
     {
         var (first, second) = (Memory(2), Memory(2));
@@ -168,6 +208,13 @@ public sealed class AdmissionTests
     }
 
     private MemoryNeed Memory(double mebibytes) => new(MemoryUse.Body, _budget.Lease(), (long)(mebibytes * Mebibyte));
+
+    private async Task<ClientReply> Scan(Requester from, Work work, MemoryNeed need, Func<Task<ClientReply>> read)
+    {
+        using var lease = need.Lease;
+        var scan = _admission.ScanAsync(from, work, need, Second, _ => new(read()));
+        return await scan.AsTask().WaitAsync(Eventually.Patience);
+    }
 
     private Task<Pass> Enter(MemoryNeed need, int seconds = 2, Requester? from = null) =>
         _admission.Room.EnterAsync(need, from ?? new("a"), seconds * Second).AsTask().WaitAsync(Eventually.Patience);

@@ -26,6 +26,20 @@ public sealed class BurstTests
     }
 
     [Theory]
+    [InlineData(1, 16)]
+    [InlineData(3, 16)]
+    [InlineData(12, 4)]
+    public void The_first_windows_of_a_large_ring_add_up_to_those_of_three_nodes(int nodes, int admitted)
+    {
+        var settings = Listener.Settings with { TimeProvider = _time, NodesInRing = () => nodes };
+        var writes = new FairWindows(settings, (_, _) => { }, default).Writes;
+
+        Send(writes, 80, Size / 16);
+
+        Assert.Equal(admitted * Size / 16, writes.Load);
+    }
+
+    [Theory]
     [InlineData(2, 2)]
     [InlineData(3, 1)]
     public async Task A_queue_starts_beyond_the_window_only_if_all_of_it_can_finish_in_time(int burst, int started)

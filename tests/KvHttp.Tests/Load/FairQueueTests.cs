@@ -2,7 +2,7 @@ using KvHttp.Load;
 
 namespace KvHttp.Tests.Load;
 
-/// <summary>Requests that wait for several things. Only the key <c>prompt</c> has prompt replicas.</summary>
+/// <summary>Requests that wait for several things. Only this node and the key <c>prompt</c> are prompt.</summary>
 public sealed class FairQueueTests
 {
     private const long Size = 1 << 20;
@@ -18,6 +18,8 @@ public sealed class FairQueueTests
     private readonly WindowGroup _reads;
     private readonly WindowGroup _writes;
     private Hardware _hardware = Hardware.Unknown;
+    private TimeSpan _promptWait;
+    private TimeSpan _slowWait = Second;
     private int _lookups;
     private int _refused;
 
@@ -32,7 +34,7 @@ public sealed class FairQueueTests
 
     [Theory]
     [InlineData(1, Size)]
-    [InlineData(Size, WindowSize.Smallest)]
+    [InlineData(Size, WindowLimits.Smallest)]
     public async Task A_refusal_at_a_ceiling_starts_a_measurement_only_if_the_window_is_full_too(long cost, long size)
     {
         await Enter(_reads, Batch(cost, 3));
@@ -105,18 +107,56 @@ public sealed class FairQueueTests
     }
 
     [Fact]
-    public async Task A_review_asks_once_for_all_scans_and_stops_at_the_first_slow_key_of_a_batch()
+    public async Task A_review_stops_at_the_first_slow_key_of_a_batch()
     {
         await Enter(_reads, new(Size));
-        for (var i = 0; i < 50; i++)
-            _ = Enter(_reads, new(Size) { Target = new(Majority) });
         _ = Enter(_reads, new(Size) { Target = new(Majority, Keys: Enumerable.Repeat(Key.Of("slow"), 50)) });
         _lookups = 0;
 
         _time.Advance(FairQueue.LongWait);
 
         // One more lookup finds the slowest quorum.
-        Assert.Equal(3, _lookups);
+        Assert.Equal(2, _lookups);
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(600, true)]
+    public async Task Replicas_that_are_as_slow_as_without_load_are_prompt(int milliseconds, bool isAdmitted)
+    {
+        using (var lone = await Enter(_writes, new(Work.Unit)))
+        {
+            _time.Advance(TimeSpan.FromMilliseconds(milliseconds));
+            lone.Report(new Written(default, 2, 3));
+        }
+
+        _promptWait = 0.7 * Second;
+        _slowWait = 2 * Second;
+        await Enter(_writes, new(Size));
+
+        Assert.Equal(isAdmitted, Enter(_writes, new(Size) { Target = new(Majority, Prompt) }).IsCompleted);
+    }
+
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task A_local_range_does_not_wait_for_other_nodes(bool isCluster, bool isAdmitted)
+    {
+        var range = new RangeEntities(Prompt, null, 1, isCluster, new Quorum(1, 1), Second);
+        await Enter(_reads, new(Size));
+
+        Assert.Equal(isAdmitted, Enter(_reads, Work.OfScan(range, Size, _ceiling)).IsCompleted);
+    }
+
+    [Fact]
+    public async Task The_reported_size_includes_a_bypass_while_it_is_in_use()
+    {
+        await Enter(_writes, new(Size));
+
+        using (await Enter(_writes, new(Work.Unit) { Target = new(Majority, Prompt) }))
+            Assert.Equal(Size + Size / 4, _writes.Size);
+
+        Assert.Equal(Size, _writes.Size);
     }
 
     private static Task<Turn> Enter(WindowGroup windows, Work work, string client = "a") =>
@@ -124,9 +164,9 @@ public sealed class FairQueueTests
 
     private Work Batch(long cost, int permits) => new(cost, permits) { Ceiling = _ceiling };
 
-    private TimeSpan WaitOf(Key? key, Quorum quorum, bool isWrite)
+    private TimeSpan WaitOf(Key? key, Quorum? quorum, bool isWrite)
     {
         _lookups++;
-        return Prompt.Equals(key) ? TimeSpan.Zero : Second;
+        return quorum is null || Prompt.Equals(key) ? _promptWait : _slowWait;
     }
 }

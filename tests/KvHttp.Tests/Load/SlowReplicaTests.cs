@@ -118,8 +118,8 @@ public sealed class SlowReplicaTests : IAsyncLifetime
         Assert.Equal(201, (await waiting).Status);
     }
 
-    private TimeSpan WaitOf(Key? key, Quorum quorum, bool isWrite) =>
-        isWrite && $"{key}" is "k1" or "" && quorum.From - quorum.Ack < _slowNodes ? _slowWait : _otherWait;
+    private TimeSpan WaitOf(Key? key, Quorum? quorum, bool isWrite) =>
+        isWrite && $"{key}" is "k1" or "" && quorum?.From - quorum?.Ack < _slowNodes ? _slowWait : _otherWait;
 
     private Task HangAsync(string key, string? value = null)
     {

@@ -95,6 +95,14 @@ public sealed class WindowSizeTests
     }
 
     [Fact]
+    public void A_queue_that_grows_slowly_starts_no_write_that_would_miss_its_deadline()
+    {
+        var tally = new ModelRing(30, 100_000) { Link = 350 }.Run(seconds: 20, load: 1.1, nodes: 1);
+
+        Assert.True(tally is { Refused: > 0, Unknown: 0 }, $"{tally}");
+    }
+
+    [Fact]
     public void Requests_that_fail_at_once_do_not_hide_a_queue()
     {
         for (var request = 0; request < 100; request++)
@@ -114,7 +122,7 @@ public sealed class WindowSizeTests
         Answer(2 * Second, isServed: false, departed: 2 * Second);
 
         _size.OnFull(5 * Second, new Work(Work.Unit));
-        Assert.Equal(WindowSize.Smallest, _size.Current);
+        Assert.Equal(WindowLimits.Smallest, _size.Current);
         _size.OnFull(7 * Second, new Work(Work.Unit));
         Assert.Equal(First, _size.Current);
     }

@@ -32,6 +32,18 @@ public sealed class QuorumWaitsTests
     }
 
     [Fact]
+    public void A_local_request_waits_only_for_this_node()
+    {
+        var waits = new QuorumWaits(_peers, _time);
+        _peers[Five.Members[1]].Lost("down");
+
+        Assert.True(_peers.Self.TryBegin(new PendingRequest(ActorRefs.Nobody), out _));
+        _time.Advance(Second);
+
+        Assert.Equal(Second, waits.Of(key: null, quorum: null, isWrite: true));
+    }
+
+    [Fact]
     public void Only_an_answer_shortens_the_wait_and_a_poll_never_counts()
     {
         Open(position: 1, isPoll: true);
