@@ -2,19 +2,8 @@ using KvNode.Clock;
 
 namespace KvNode.Tests.Clock;
 
-/// <summary>
-/// Whole rings of keepers, which tell each other what probes do. Times are milliseconds ahead of the true time.
-/// </summary>
-public sealed class TimeKeeperTests
+public sealed class TimeKeeperTests : KeeperRing
 {
-    private const long Day = 86_400_000;
-    private const long Drift = 60_000;
-
-    private Node[] _nodes = [];
-    private long _now = 1_700_000_000_000;
-
-    private IEnumerable<Node> Running => _nodes.Where(node => node.IsUp);
-
     [Theory]
     [InlineData(1, 1)]
     [InlineData(2, 2)]
@@ -28,8 +17,8 @@ public sealed class TimeKeeperTests
         Set(jumping, Day);
         Pass(JumpHold.Duration - 1);
         AssertTime(0, lead: -Day);
-        Assert.All(_nodes, node => Assert.NotEqual(ClockVerdict.OddOneOut, node.Comparison.Verdict));
-        Assert.All(_nodes, node => Assert.Equal(_now, node.Keeper.Saved!.Time));
+        Assert.All(Nodes, node => Assert.NotEqual(ClockVerdict.OddOneOut, node.Comparison.Verdict));
+        Assert.All(Nodes, node => Assert.Equal(Now, node.Keeper.Saved!.Time));
 
         Set(jumping, 0);
         Pass(Day);
@@ -86,7 +75,7 @@ public sealed class TimeKeeperTests
     {
         Found(3);
         Set(1, Day);
-        Assert.Equal(ClockVerdict.OddOneOut, _nodes[0].Comparison.Verdict);
+        Assert.Equal(ClockVerdict.OddOneOut, Nodes[0].Comparison.Verdict);
         Pass(Day);
 
         Set(2, Day);
@@ -100,13 +89,13 @@ public sealed class TimeKeeperTests
     [InlineData(1, Day, Day)]
     [InlineData(3, 0, 0)]
     [InlineData(3, Day, Day)]
-    public void A_hold_survives_a_restart_of_all_nodes_and_ends_on_time(int members, long later, long expected)
+    public void A_hold_survives_a_restart_of_allNodes_and_ends_on_time(int members, long later, long expected)
     {
         Found(members);
         Set(members, Day);
 
-        _now += Drift;
-        Array.ForEach(_nodes, Start);
+        Now += Drift;
+        Array.ForEach(Nodes, Start);
         Pass(JumpHold.Duration - Drift - 1);
         AssertTime(0, lead: -Day);
 
@@ -123,9 +112,9 @@ public sealed class TimeKeeperTests
         Found(1);
         Set(1, Day);
 
-        _nodes[0].Error = clock;
-        _now += downtime;
-        Start(_nodes[0]);
+        Nodes[0].Error = clock;
+        Now += downtime;
+        Start(Nodes[0]);
         Pass(0);
 
         AssertTime(clock, lead: 0);
@@ -139,9 +128,9 @@ public sealed class TimeKeeperTests
         Found(members);
         Set(members, 2 * Drift);
 
-        Array.ForEach(_nodes, node => node.Error = 0);
-        _now += 3 * Drift / 2;
-        Array.ForEach(_nodes, Start);
+        Array.ForEach(Nodes, node => node.Error = 0);
+        Now += 3 * Drift / 2;
+        Array.ForEach(Nodes, Start);
         Pass(0);
 
         AssertTime(0, lead: 0);
@@ -151,10 +140,10 @@ public sealed class TimeKeeperTests
     public void Nodes_that_start_during_a_jump_share_the_hold()
     {
         Found(3);
-        _nodes[1].IsUp = _nodes[2].IsUp = false;
+        Nodes[1].IsUp = Nodes[2].IsUp = false;
         Set(3, Day);
 
-        foreach (var node in _nodes[1..])
+        foreach (var node in Nodes[1..])
         {
             Start(node);
             Pass(0);
@@ -169,10 +158,10 @@ public sealed class TimeKeeperTests
     public void Resumed_machines_follow_a_peer_that_kept_running_at_once(int members, int suspended)
     {
         Found(members);
-        Array.ForEach(_nodes[..suspended], node => node.IsUp = false);
+        Array.ForEach(Nodes[..suspended], node => node.IsUp = false);
         Pass(Day);
 
-        foreach (var node in _nodes[..suspended])
+        foreach (var node in Nodes[..suspended])
         {
             node.StartedAt += Day;
             node.IsUp = true;
@@ -186,8 +175,8 @@ public sealed class TimeKeeperTests
     [Fact]
     public void A_clock_that_no_majority_has_agreed_with_is_corrected_at_once()
     {
-        _nodes = [new Node { Error = -Day }, new Node()];
-        Array.ForEach(_nodes, Start);
+        Nodes = [new Node { Error = -Day }, new Node()];
+        Array.ForEach(Nodes, Start);
         Pass(0);
 
         Set(1, 0);
@@ -215,101 +204,26 @@ public sealed class TimeKeeperTests
     public void Nodes_of_an_older_release_decide_if_they_are_a_majority(int older, long expected)
     {
         Found(3);
-        Array.ForEach(_nodes[..older], node => node.IsOlder = true);
+        Array.ForEach(Nodes[..older], node => node.IsOlder = true);
 
         Set(3, Day);
 
-        Assert.Equal(expected, TimeOf(_nodes[2]));
+        Assert.Equal(expected, TimeOf(Nodes[2]));
     }
 
     [Fact]
     public void A_minority_that_has_started_during_the_jump_ends_no_hold()
     {
         Found(5);
-        _nodes[3].IsUp = _nodes[4].IsUp = false;
+        Nodes[3].IsUp = Nodes[4].IsUp = false;
         Set(5, Day);
-        Array.ForEach(_nodes[3..], Start);
-        Poll(_nodes[3], [_nodes[4]]);
-        Poll(_nodes[4], [_nodes[3]]);
+        Array.ForEach(Nodes[3..], Start);
+        Poll(Nodes[3], [Nodes[4]]);
+        Poll(Nodes[4], [Nodes[3]]);
 
-        Poll(_nodes[0], _nodes[3..]);
+        Poll(Nodes[0], Nodes[3..]);
         Pass(0);
 
         AssertTime(0, lead: -Day);
-    }
-
-    private void Found(int members)
-    {
-        _nodes = [.. Enumerable.Range(0, members).Select(_ => new Node())];
-        Array.ForEach(_nodes, Start);
-        Pass(0);
-    }
-
-    private void Start(Node node)
-    {
-        node.Keeper = new TimeKeeper(Drift, restored: 0, node.Keeper?.Saved);
-        node.StartedAt = _now;
-        node.IsUp = true;
-        Poll(node, peers: []);
-    }
-
-    /// <summary>Sets the wall clocks of the first nodes.</summary>
-    private void Set(int count, long error)
-    {
-        Array.ForEach(_nodes[..count], node => node.Error = error);
-        Pass(0);
-    }
-
-    /// <summary>Then all poll, until each has heard what the others have learned.</summary>
-    private void Pass(long time)
-    {
-        _now += time;
-        foreach (var node in Running.Concat(Running).Concat(Running))
-            Poll(node, Running.Where(peer => peer != node));
-    }
-
-    private void Poll(Node node, IEnumerable<Node> peers)
-    {
-        PeerClock[] clocks = [.. peers.Select(peer => ClockOf(peer, node))];
-        var poll = new ClockPoll(_nodes.Length, _now - node.StartedAt, node.Own, clocks);
-        node.Comparison = node.Keeper.Apply(poll, lastVersion: 0);
-    }
-
-    private static PeerClock ClockOf(Node peer, Node reader)
-    {
-        var shift = reader.StartedAt - peer.StartedAt;
-        var held = !peer.IsOlder && peer.Own > peer.Keeper.Counted + Drift ? peer.Keeper.Counted!.Value : peer.Own;
-        var told = peer.Keeper.Told + shift is { } time ? new ClockReading(time, time) : (ClockReading?)null;
-        return new PeerClock("peer", new ClockReading(held + shift, held + shift), IsHeard: true, told)
-        {
-            Jump = peer.Own - held,
-            Floor = peer.Keeper.Floor + shift,
-            IsGuessing = !peer.Keeper.WasAgreed,
-        };
-    }
-
-    private static long TimeOf(Node node) =>
-        node.Comparison.AtLeast.With(node.Keeper.Counted ?? node.Own) - node.StartedAt;
-
-    private void AssertTime(long time, long lead) =>
-        Assert.All(Running, node => Assert.Equal((time, lead), (TimeOf(node), node.Comparison.Lead)));
-
-    private sealed class Node
-    {
-        public TimeKeeper Keeper { get; set; } = null!;
-
-        public ClockComparison Comparison { get; set; } = ClockComparison.None;
-
-        /// <summary>The true time minus the steady clock.</summary>
-        public long StartedAt { get; set; }
-
-        public long Error { get; set; }
-
-        public bool IsUp { get; set; }
-
-        /// <summary>Whether it tells its wall clock as it is.</summary>
-        public bool IsOlder { get; set; }
-
-        public long Own => StartedAt + Error;
     }
 }

@@ -123,7 +123,7 @@ internal sealed class Scrubber(
         }
     }
 
-    /// <summary>Publishes and logs new damage. The previous scrub's findings stay until this scrub is complete.</summary>
+    /// <summary>Publishes and logs new damage. The previous scrub's findings stay until this scrub ends.</summary>
     private void Report()
     {
         if (_reported == _run.Ranges.Count)
