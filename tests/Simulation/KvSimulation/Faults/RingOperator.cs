@@ -30,6 +30,7 @@ internal sealed class RingOperator
     private readonly HashSet<string> _removed = [];
 
     private int _looks;
+    private bool _mayHaveHiddenWrites;
     private int _size;
 
     public RingOperator(SimulationWorld world, Cluster cluster, RunOptions options, History history)
@@ -58,10 +59,12 @@ internal sealed class RingOperator
     /// <summary>Looks after the ring from now on.</summary>
     public void Poll()
     {
-        if (Playbook.MayHideWrites)
+        // A routine that has ended since the last look may have hidden the writes after that look too.
+        if (Playbook.MayHideWrites || _mayHaveHiddenWrites)
             _copies?.Forget();
         else
             Fleet.Objections.UnionWith(_copies?.Objections() ?? []);
+        _mayHaveHiddenWrites = Playbook.MayHideWrites;
         if (++_looks % LooksPerBackup == 0)
             _losses.BackUpAll();
         else if (_looks % LooksPerBackup == 1)
