@@ -117,10 +117,14 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
     void IBallotHost.AskAll(Ballot ballot, int round, ReplicaRequest request)
     {
         request = request with { Ring = _replication.VersionOf(ballot.Ring), Deadline = _until };
-        foreach (var (position, node) in ballot.Quorum.Acceptors.Nodes.Index())
+        var acceptors = ballot.Quorum.Acceptors;
+        foreach (var (position, node) in acceptors.Nodes.Index())
         {
-            _asks.AskWithoutTransfer(new AskArguments(_replication.Peers[node], request, round, position)
+            var isFormerOwner = position >= acceptors.Owners.From;
+            var message = isFormerOwner ? request with { Ring = ballot.Ring.Version } : request;
+            _asks.AskWithoutTransfer(new AskArguments(_replication.Peers[node], message, round, position)
             {
+                IsOfFormerOwner = isFormerOwner,
                 Ring = ballot.Ring,
                 Replication = _replication,
                 Span = _span,

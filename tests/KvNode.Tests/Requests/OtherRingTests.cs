@@ -96,6 +96,27 @@ public class OtherRingTests : ActorTest
         Assert.Contains(reason, ExpectMsg<ReplicaAnswer>().Fault);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_the_catch_up_only_the_present_owners_are_asked_again(bool isFormerOwner)
+    {
+        var switched = Stage.First.Switched(new TakeIn("d:1"), new TakeOut("c:1"));
+        var write = new WriteReplica(Entry.Tombstone(Stage.Key, new Version(1))) { Ring = switched.Version };
+        var ask = new AskArguments(_stage.PeerAt(0), write, 1, 0)
+        {
+            Ring = HashRing.Of(switched),
+            Replication = _stage.Replication,
+            IsOfFormerOwner = isFormerOwner,
+        }.After(OtherRing(Moved.Version));
+        _stage.Peers.Follow(HashRing.Of(switched));
+        Assert.Equal(switched.Version, ask.Renewed?.Ring);
+
+        _stage.Peers.Follow(HashRing.Of(Moved));
+
+        Assert.Equal(isFormerOwner ? null : Moved.Version, ask.Renewed?.Ring);
+    }
+
     [Fact]
     public void A_write_whose_ring_has_other_members_by_now_goes_to_those_under_its_version()
     {

@@ -22,10 +22,17 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
     /// <summary>The request whose quorum applies; null = a majority of the key's replicas.</summary>
     public ClientRequest? Client { get; init; }
 
+    /// <summary>
+    /// The replica is asked only as a former owner. Once the catch-up is over it must get no more entries: they could
+    /// arrive after its cleanup, and would stay.
+    /// </summary>
+    public bool IsOfFormerOwner { get; init; }
+
     /// <summary>The request with the current ring version; null when the key's replicas may have changed.</summary>
     public ReplicaRequest? Renewed => Replication!.Ring is var now && Replication.Settings.HasSameReplicas(now, Ring!)
-        ? Request with { Ring = now.Version }
-        : null;
+        && !(IsOfFormerOwner && now.HasCaughtUpSince(Ring!))
+            ? Request with { Ring = now.Version }
+            : null;
 
     /// <summary>The coordinator's span; null = the request is not traced.</summary>
     public Activity? Span { get; init; }
@@ -88,6 +95,7 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
         Ring = Ring,
         Replication = Replication,
         Client = Client,
+        IsOfFormerOwner = IsOfFormerOwner,
         Span = Span,
         Server = Server,
         TurnedAway = reply,
