@@ -62,6 +62,27 @@ public sealed class MoveGuardsTests
     }
 
     [Fact]
+    public void Of_two_removals_that_were_allowed_together_the_second_is_judged_again()
+    {
+        var self = Five.Find("a:1")!;
+        var afterFirst = Removal("e:1").ApplyTo(Five, self, now: 0);
+
+        var refusal = Assert.Throws<InvalidOperationException>(() => Removal("d:1").ApplyTo(afterFirst, self, now: 0));
+
+        Assert.Contains(Loss, refusal.Message);
+
+        static GuardedChange Removal(string node)
+        {
+            return new GuardedChange(HashRing.Of(Five), Decide(HashRing.Of(Five)), Decide);
+
+            RingChange Decide(HashRing ring) =>
+                Guards(ring.State!, "d:1", "e:1").WhyNotRemove(node, isForced: false) is { } reason
+                    ? throw new InvalidOperationException(reason)
+                    : new DeclareDead(node);
+        }
+    }
+
+    [Fact]
     public void The_owner_of_the_only_copy_needs_force() =>
         Assert.Contains(Loss, Guards(Three, Three.Report("c:1"), copies: 1).WhyNotRemove("c:1", isForced: false));
 

@@ -92,13 +92,25 @@ internal sealed class MemberCommands(MoveSources sources)
         var guards = sources.GuardsOf(ring, cluster, settings.ConfiguredCopies);
         var change = decide(guards, cluster);
         var after = sources.Preview(ring.State!, change);
-        await sources.ChangeAsync(change, end);
+        await sources.ChangeAsync(new GuardedChange(ring, change, DecideAgain), end);
 
         var notes = new MoveNotes(ring.State!, after, cluster, settings.DefaultFrom);
         var losses = going.Where(node => after.Find(node) is { IsDead: true }).Select(guards.OnRemoval);
         var warnings = losses.OfType<string>().Concat(notes.Warnings(joiners))
             .Concat(ZoneNotes.OfChange(after, cluster.ZonesByNode(joiners.Values)));
         return new Answer(MoveTables.Change(notes.Effects([.. coming, .. going]), warnings, after));
+
+        RingChange DecideAgain(HashRing changed)
+        {
+            try
+            {
+                return decide(sources.GuardsOf(changed, cluster, settings.ConfiguredCopies), cluster);
+            }
+            catch (CommandFailedException refusal)
+            {
+                throw new InvalidOperationException(refusal.Message, refusal);
+            }
+        }
     }
 
     private static RingChange Unless(string? refusal, RingChange change) =>
