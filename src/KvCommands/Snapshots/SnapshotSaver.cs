@@ -101,7 +101,7 @@ internal sealed class SnapshotSaver(
 
     private SnapshotReader Finish(string id, SnapshotManifest manifest)
     {
-        if (manifest.Fault() is { } fault)
+        if (manifest.WhyUnreadable() is { } fault)
             throw new InvalidDataException($"The snapshot could not be restored: {fault}. Use 'akka-kv backup'.");
         _catalog.RequireUntouched(id, manifest);
         var saved = new SnapshotReader(store, id, manifest);
@@ -111,11 +111,27 @@ internal sealed class SnapshotSaver(
         _mayBeComplete = true;
         Write(id, SnapshotNames.Manifest, json);
         _catalog.RequireUntouched(id, manifest);
-        _mayBeComplete = store.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes.SequenceEqual(json) == true;
-        return _mayBeComplete
-            ? saved
-            : throw new InvalidDataException(
-                $"{store.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
+        RequireManifest(id, json);
+        return saved;
+    }
+
+    /// <summary>One bad answer proves no damage, and others may have been pruned for this snapshot already.</summary>
+    private void RequireManifest(string id, byte[] json)
+    {
+        var first = ReadBack();
+        if (AreEqual(first, json))
+            return;
+        var second = ReadBack();
+        if (AreEqual(second, json))
+            return;
+        _mayBeComplete = !AreEqual(first, second);
+        throw new InvalidDataException(
+            $"{store.PathOf(id, SnapshotNames.Manifest)} differs from what was written. Check the storage.");
+
+        byte[]? ReadBack() => store.Read(id, SnapshotNames.Manifest, json.Length)?.Bytes;
+
+        static bool AreEqual(byte[]? one, byte[]? other) =>
+            one is not null && other is not null && one.SequenceEqual(other);
     }
 
     private void Withdraw(string id)

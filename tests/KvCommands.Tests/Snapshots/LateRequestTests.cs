@@ -83,6 +83,23 @@ public sealed class LateRequestTests : S3Test
         await AssertRestores(id, store);
     }
 
+    [Fact]
+    public async Task One_wrong_answer_for_the_manifest_removes_no_snapshot_that_has_displaced_others()
+    {
+        using var store = Open();
+        await Save(store: store);
+        Once("GET", SnapshotNames.Manifest, http =>
+        {
+            KeepOne(store);
+            return FakeBucket.Refuse(http, 404, "NoSuchKey");
+        });
+
+        var saved = await Save(store: store);
+
+        Assert.Single(new SnapshotCatalog(store).List());
+        await AssertRestores(saved.Id, store);
+    }
+
     [Theory]
     [InlineData(SnapshotNames.Manifest)]
     [InlineData("00001.jsonl.gz")]

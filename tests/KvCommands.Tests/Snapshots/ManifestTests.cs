@@ -31,6 +31,20 @@ public sealed class ManifestTests
     public void A_damaged_manifest_is_refused(string old, string changed, string message) => Assert.Contains(
         message, Assert.Throws<FormatException>(() => Parse(FormatOne.Replace(old, changed))).Message);
 
+    [Fact]
+    public void A_manifest_that_is_too_large_to_be_read_is_not_saved()
+    {
+        var keys = Enumerable.Range(1, 6000).Select(number => $"k{number:D5}{new string('+', 1000)}");
+        var manifest = Samples.Manifest with
+        {
+            Parts = [.. keys.Select((key, i) => new SnapshotPart(SnapshotNames.Part(i + 1), key, key, 1, 1, "aa"))],
+            Entries = 6000,
+        };
+
+        Assert.Contains("the limit is 67,108,864", manifest.WhyUnreadable());
+        Assert.Null(Samples.Manifest.WhyUnreadable());
+    }
+
     [Theory]
     [InlineData("b1", "d1", "", true)]
     [InlineData("b1", "d1", "b0", false)]

@@ -73,6 +73,11 @@ internal sealed record SnapshotManifest
     public DateTimeOffset LastWrite() =>
         DateTimeOffset.FromUnixTimeMilliseconds((long)(Convert.ToUInt64(HighestVersion, 16) >> 20));
 
+    /// <returns>Why <see cref="ToJson"/> could not be read again; null if it could.</returns>
+    public string? WhyUnreadable() => Fault() ?? (ToJson().Length is > MaxSize and var size
+        ? $"its manifest has {size:N0} bytes, and the limit is {MaxSize:N0}"
+        : null);
+
     /// <returns>How it contradicts itself or a limit; null if it does not.</returns>
     public string? Fault()
     {
