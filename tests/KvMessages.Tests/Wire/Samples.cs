@@ -108,6 +108,7 @@ internal static class Samples
         ["ReadReplica.awaits-promise"] = new ReadReplica(Key) { AwaitsPromise = true },
         ["ReadRoots.awaits-promises"] = new ReadRoots([7]) { AwaitsPromises = true },
         ["ReadRoots.wants-restore"] = new ReadRoots([]) { WantsRestore = true },
+        ["Roots.uncleaned"] = new Roots([], 3, Version.None, HasMoved: true) { SkipsCleanup = true },
         ["Roots.restore"] = new Roots([], 3, Version.None, HasMoved: true) { IsRestoring = true, Restore = "{}" },
         ["Superseded.promised"] = new Superseded(Ballot, MayHaveBeenShown: true) { IsPromised = true },
         ["Superseded.overwritten"] = new Superseded(Version) { IsOverwritten = true },
