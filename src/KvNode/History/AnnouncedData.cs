@@ -26,7 +26,8 @@ internal sealed class AnnouncedData
     /// <exception cref="IOException">
     /// The database was restored from a dump, and the record of that restore cannot be saved.
     /// </exception>
-    public static async Task<AnnouncedData> AnnounceAsync(RecoveredData data, RingStartup ring, IActorRef gossiper)
+    public static async Task<AnnouncedData> AnnounceAsync(
+        RecoveredData data, RingStartup ring, GcWatermarks marks, IActorRef gossiper)
     {
         // If the database has a history, but the data folder and the ring are new, it was restored from a dump.
         if (data.Facts is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
@@ -37,7 +38,8 @@ internal sealed class AnnouncedData
 
         var state = data.Store.State;
         var own = new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, OwnData.LevelOf(state.Table));
-        await ring.OpenAsync(gossiper, own with { HasTransactions = data.Folder.HasTransactions });
+        await ring.OpenAsync(
+            gossiper, own with { HasTransactions = data.Folder.HasTransactions, IsRefilled = marks.IsRefilled });
         return new AnnouncedData(data, gossiper);
     }
 

@@ -79,7 +79,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             CachedVersion = store.State.CachedVersion,
         };
 
-        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, identity.Gossiper);
+        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, marks, identity.Gossiper);
         var context = new RepairContext(node, settings.Repair, replication, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
         var readings = new RepairReadings(context, node.Status.StartedAt);

@@ -26,6 +26,9 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
     /// <summary>The news of another ring that this node is about to enter; null while it stays in its own.</summary>
     public RingNews? Offer { get; private set; }
 
+    /// <summary><see cref="OwnData.IsRefilled"/>, once the data is open.</summary>
+    public Func<long, bool> IsRefilled { get; set; } = _ => false;
+
     /// <summary>Merges a peer's ring into <see cref="Known"/>, unless the verdict says why not.</summary>
     /// <param name="other">The ring in the news.</param>
     public NewsVerdict Hear(RingNews news, RingState other)
@@ -38,7 +41,7 @@ internal sealed class GossipRules(string address, RingState initial, RingConsent
             return NewsVerdict.SenderOutdated;
         if (RingLineage.IsDead(Known, news.Node, other))
             return NewsVerdict.SenderDead;
-        var merged = SwitchRules.Merge(Known, address, other, news.Node, consent.SpeaksForMembers);
+        var merged = SwitchRules.Merge(Known, address, other, news.Node, consent, IsRefilled);
         Known = WithOwnIncarnation(WithOwnJoin(merged));
         return NewsVerdict.Merged;
     }

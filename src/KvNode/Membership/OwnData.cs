@@ -20,6 +20,9 @@ internal sealed record OwnData(Func<bool> HasEntries, Action<RingState> CheckFor
     /// </summary>
     public bool HasTransactions { get; init; }
 
+    /// <summary>Whether all partitions have been refilled since the loss that began this incarnation.</summary>
+    public Func<long, bool> IsRefilled { get; init; } = _ => false;
+
     /// <summary>The highest level of a ring in which the table can be used.</summary>
     public static RingLevel LevelOf(IEntryTable table) => !table.KeepsTags ? RingLevel.Identified
         : !table.KeepsIntents ? RingLevel.Zones

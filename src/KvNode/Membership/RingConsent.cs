@@ -84,6 +84,9 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
             _levels.Remove(message.Node);
     }
 
+    /// <summary>The version of the ring that the node has reported last; 0 if none.</summary>
+    public ulong VersionOf(string node) => _reports.GetValueOrDefault(node).Version;
+
     /// <inheritdoc cref="RingMessage.CommonLevel"/>
     public RingLevel CommonLevel(RingState ring) =>
         CountedIn(ring).Select(node => LevelOf(node) ?? RingLevel.Initial).DefaultIfEmpty().Min();
@@ -116,7 +119,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
     public bool SpeaksForMembers(RingState ring) =>
         Array.FindAll(CountedIn(ring), node => node.IsMember) is not [var first, .. var others]
         || (first.Address == self
-            && Array.TrueForAll(others, node => _reports.GetValueOrDefault(node.Address).Version == ring.Version));
+            && Array.TrueForAll(others, node => VersionOf(node.Address) == ring.Version));
 
     /// <summary>
     /// Why this node may not raise the ring to the level; null if it may. Of several reasons, it returns the gravest.

@@ -100,6 +100,7 @@ internal sealed class RingGossiper(
     private void Open(OwnData data)
     {
         (_data, _gossipSender.DefaultFrom) = (data, requests.Copies);
+        _rules.IsRefilled = data.IsRefilled;
         start.Consent.Open(data.Supported, settings.Zone);
         founding.Open(data);
         founding.Follow(_rules.Saved);

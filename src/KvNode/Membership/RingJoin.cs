@@ -42,7 +42,7 @@ internal static class RingJoin
 
         var self = ring.Find(address)!;
         self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
-        return SwitchRules.Witnessed(ring.With(hasData ? self.Renew(self.Incarnation + 1) : self), source);
+        return SwitchRules.Enter(ring.With(hasData ? self.Renew(self.Incarnation + 1) : self), address, source);
     }
 
     public static void Report(NodeContext node, RingState joined)

@@ -12,22 +12,46 @@ internal static class SwitchRules
 {
     /// <summary>Merges a peer's ring into this node's, and leaves out a switch that may be forgotten.</summary>
     /// <param name="its">The ring of the <paramref name="sender"/>.</param>
-    /// <param name="speaksForMembers">See <see cref="RingConsent.SpeaksForMembers"/>.</param>
+    /// <param name="consent">Knows which versions the other nodes have reported.</param>
+    /// <param name="isRefilled">Whether this node has refilled the data folder of that incarnation.</param>
     public static RingState Merge(
-        RingState own, string self, RingState its, string sender, Func<RingState, bool> speaksForMembers)
+        RingState own, string self, RingState its, string sender, RingConsent consent, Func<long, bool> isRefilled)
     {
-        var heard = IsOnOldFolder(sender, its, own) ? RingMove.WithoutSwitch(its) : Witnessed(its, sender);
+        var bare = own.Merge(RingMove.WithoutSwitch(its));
+        var isDoubted = IsOnOldFolder(sender, its, own)
+            || (LossOf(self, bare) is { } loss && !isRefilled(loss) && !IsSeconded(self, bare, its, sender, consent));
+        var heard = isDoubted ? RingMove.WithoutSwitch(its) : Witnessed(its, sender);
         var givesWay = IsOnOldFolder(self, own, its)
             || (!IsMember(self, own) && RingMove.IsAhead(heard, RingMove.WithoutSwitch(own)));
         var merged = (givesWay ? RingMove.WithoutSwitch(own) : own).Merge(heard);
         var isAdopted = heard.Version != its.Version && its.Includes(merged)
-            && CannotSwitchWithout(sender, merged) && speaksForMembers(merged);
+            && CannotSwitchWithout(sender, merged) && consent.SpeaksForMembers(merged);
         return isAdopted ? its : merged;
     }
 
+    /// <summary>The ring with which a node starts, if it has entered the ring of the source.</summary>
+    public static RingState Enter(RingState ring, string self, string source) =>
+        LossOf(self, ring) is null ? Witnessed(ring, source) : RingMove.WithoutSwitch(ring);
+
     /// <summary>A node's ring, with its switch only if that node is a member.</summary>
-    public static RingState Witnessed(RingState ring, string holder) =>
+    private static RingState Witnessed(RingState ring, string holder) =>
         IsMember(holder, ring) ? ring : RingMove.WithoutSwitch(ring);
+
+    /// <summary>The incarnation of a member that has lost data; null for any other node.</summary>
+    private static long? LossOf(string node, RingState ring) =>
+        IsMember(node, ring) && ring.Find(node) is { HasLostData: true } lost ? lost.Incarnation : null;
+
+    /// <summary>
+    /// An emptied member cannot tell a witness from a node that has yet to learn of its own rollback or removal. So a
+    /// second member must hold the switch, or all others must have shown that they hold no different one.
+    /// </summary>
+    /// <param name="bare">This node's ring, with all of the sender's but its switch.</param>
+    private static bool IsSeconded(string self, RingState bare, RingState its, string sender, RingConsent consent)
+    {
+        var versions = bare.Present.Select(node => node.Address)
+            .Where(node => node != self && node != sender && IsMember(node, bare)).Select(consent.VersionOf).ToList();
+        return versions.Contains(its.Version) || versions.TrueForAll(version => version == bare.Version);
+    }
 
     /// <summary>Whether the node was a member before the switch of its own ring, if that has one.</summary>
     private static bool IsMember(string node, RingState its) =>

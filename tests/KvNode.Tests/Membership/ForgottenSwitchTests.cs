@@ -117,6 +117,52 @@ public sealed class ForgottenSwitchTests
         AssertKeeps(written);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void It_keeps_them_if_an_emptied_member_hears_the_lost_folder_first(bool joins)
+    {
+        var written = SwitchToK();
+        var first = RingState.Of(A, B, C);
+        _nodes.Start(_lostFolder, A);
+        _nodes.Refilling.Add(B);
+
+        if (joins)
+            _nodes.Enter(B, A);
+        else
+            _nodes.Start(first.With(first.Find(B)!.Renew(60)), B);
+        _nodes.Gossip(A, B);
+
+        AssertKeeps(written);
+    }
+
+    [Theory]
+    [InlineData(A, false)]
+    [InlineData($"{A} {C}", true)]
+    public void An_emptied_member_takes_a_switch_from_two_witnesses(string witnesses, bool isTaken)
+    {
+        SwitchToK();
+        _nodes.Refilling.Add(B);
+        _nodes.Enter(B, A);
+
+        _nodes.Gossip([B, .. witnesses.Split(' ')]);
+
+        Assert.Equal(isTaken, _nodes[B].Find(K)!.Status == RingStatus.Arriving);
+    }
+
+    [Fact]
+    public void Two_emptied_members_take_it_from_the_only_other_one()
+    {
+        SwitchToK();
+        _nodes.Refilling.UnionWith([A, B]);
+        _nodes.Enter(A, C);
+        _nodes.Enter(B, C);
+
+        _nodes.Gossip(A, B, C);
+
+        Assert.All([A, B], node => Assert.Equal(_nodes[C].Version, _nodes[node].Version));
+    }
+
     [Fact]
     public void The_joiner_gives_up_its_switch_for_a_later_one()
     {

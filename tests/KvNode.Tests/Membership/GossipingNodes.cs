@@ -11,6 +11,9 @@ internal sealed class GossipingNodes
 
     public IEnumerable<string> Addresses => _nodes.Keys;
 
+    /// <summary>The nodes that are still being refilled if they have lost their data.</summary>
+    public HashSet<string> Refilling { get; } = [];
+
     public RingState this[string node] => _nodes[node].Rules.Saved;
 
     /// <summary>Starts or restarts the nodes on folders with this ring.</summary>
@@ -19,7 +22,8 @@ internal sealed class GossipingNodes
         foreach (var node in nodes)
         {
             var consent = new RingConsent(node, ring.Level);
-            _nodes[node] = (new GossipRules(node, ring, consent), consent);
+            var rules = new GossipRules(node, ring, consent) { IsRefilled = _ => !Refilling.Contains(node) };
+            _nodes[node] = (rules, consent);
         }
     }
 

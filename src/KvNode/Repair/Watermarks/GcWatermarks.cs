@@ -25,6 +25,10 @@ internal sealed class GcWatermarks(IMarkStore? store, ulong ringId, RingMember s
 
     public bool IsWhole(HashRing ring, int partition) => _sheet.IsWhole(ring.LossOf(self), partition);
 
+    /// <param name="loss">The incarnation with which the node has lost its data.</param>
+    public bool IsRefilled(long loss) =>
+        Enumerable.Range(0, Key.Partitions).All(partition => _sheet.IsWhole(loss, partition));
+
     /// <summary>The partitions that wait for their refill.</summary>
     public int[] Lost(HashRing ring) => ring.LossOf(self) == 0
         ? []
