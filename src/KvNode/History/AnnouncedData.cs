@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvNode.Clock;
 using KvNode.Lifecycle;
 using KvNode.Membership;
 using KvNode.Peers;
@@ -19,15 +20,21 @@ internal sealed class AnnouncedData
     private readonly NodeContext _node;
     private readonly RecoveredData _data;
     private readonly IActorRef _gossiper;
+    private readonly HeldTimeProvider _time;
 
-    private AnnouncedData(RecoveredData data, IActorRef gossiper) =>
-        (_node, _data, _gossiper) = (data.Folder.Node, data, gossiper);
+    private AnnouncedData(RecoveredData data, IActorRef gossiper, HeldTimeProvider time)
+    {
+        _node = data.Folder.Node;
+        _data = data;
+        _gossiper = gossiper;
+        _time = time;
+    }
 
     /// <exception cref="IOException">
     /// The database was restored from a dump, and the record of that restore cannot be saved.
     /// </exception>
     public static async Task<AnnouncedData> AnnounceAsync(
-        RecoveredData data, RingStartup ring, GcWatermarks marks, IActorRef gossiper)
+        RecoveredData data, RingStartup ring, GcWatermarks marks, IActorRef gossiper, HeldTimeProvider time)
     {
         // If the database has a history, but the data folder and the ring are new, it was restored from a dump.
         if (data.Facts is { History.Runs.IsEmpty: true, Past: { Runs.IsEmpty: false } past }
@@ -37,10 +44,12 @@ internal sealed class AnnouncedData
         }
 
         var state = data.Store.State;
-        var own = new OwnData(() => state.Highest > Version.None, data.CheckForOtherRing, OwnData.LevelOf(state.Table));
+        var own = new OwnData(
+            () => state.Highest > Version.None, former => data.CheckForOtherRing(former, time),
+            OwnData.LevelOf(state.Table));
         await ring.OpenAsync(
             gossiper, own with { HasTransactions = data.Folder.HasTransactions, IsRefilled = marks.IsRefilled });
-        return new AnnouncedData(data, gossiper);
+        return new AnnouncedData(data, gossiper, time);
     }
 
     /// <summary>
@@ -56,11 +65,11 @@ internal sealed class AnnouncedData
         await CheckReplicaAsync(replication, marks);
 
         var peers = replication.Peers;
-        var begun = _data.BeginRun(_node.Time.GetUtcNow().ToUnixTimeMilliseconds());
+        var begun = _data.BeginRun(_time.GetUtcNow().ToUnixTimeMilliseconds());
         var detector =
             new RollbackDetector(begun, _data.Journal, () => peers.Ring.State!, peers.Self.Member.Ordinal, OnRollback);
         var live = new LiveHistory(
-            peers, marks, restore, _node.Time, _data.Folder.Stores, detector, _data.NewRestoreCheck(),
+            peers, marks, restore, _time, _data.Folder.Stores, detector, _data.NewRestoreCheck(_time),
             _data.Folder.HasTransactions);
         live.CheckRestore();
         var props = Props.Create(() => new HistoryRecorder(_node, live, _gossiper, interval));

@@ -94,7 +94,7 @@ internal sealed class CheckedFolder
         if (stored is not null)
         {
             StartGuard.Require(new JoinFacts(address, stored, other));
-            (await OpenOnceAsync(other)).CheckForOtherRing(stored);
+            (await OpenOnceAsync(other)).CheckForOtherRing(stored, Node.Time);
         }
 
         var entered = RingJoin.Enter(other, news.Node, address, Node.Time, hasData: stored is not null);
@@ -111,7 +111,7 @@ internal sealed class CheckedFolder
     private async Task CheckJoinerAsync(RingState ring)
     {
         if (ring.Find(Address) is { Status: RingStatus.Joining } self)
-            (await OpenOnceAsync(ring)).NewRestoreCheck().Run(ring, self, needsRefill: false);
+            (await OpenOnceAsync(ring)).NewRestoreCheck(Node.Time).Run(ring, self, needsRefill: false);
     }
 
     private async Task<RecoveredData> OpenOnceAsync(RingState ring) =>

@@ -1,4 +1,5 @@
 using KvMessages.Repair;
+using KvNode.Clock;
 using KvNode.Peers;
 using KvNode.Repair.Watermarks;
 using KvNode.Restore;
@@ -11,7 +12,7 @@ namespace KvNode.History;
 /// </summary>
 /// <param name="hasTransactions">See <see cref="CheckedFolder.HasTransactions"/>.</param>
 internal sealed class LiveHistory(
-    PeerTable peers, GcWatermarks marks, RingRestore ringRestore, TimeProvider wallClock, HistoryStores stores,
+    PeerTable peers, GcWatermarks marks, RingRestore ringRestore, HeldTimeProvider wallClock, HistoryStores stores,
     RollbackDetector detector, RestoreCheck restore, bool hasTransactions)
 {
     private static readonly ReplicaFailed RolledBack = new("the node has lost data: its data folder is an older copy");

@@ -62,11 +62,11 @@ internal sealed class RecoveredData
     /// <exception cref="IOException">
     /// The entries must not be taken into another ring, or the table cannot be read.
     /// </exception>
-    public void CheckForOtherRing(RingState own) => StartGuard.Require(new ForeignDataFacts(
-        OldValues.Find(Store.State.Table, Folder.Grace.Shortest, Folder.Node.Time.GetUtcNow()),
+    public void CheckForOtherRing(RingState own, TimeProvider time) => StartGuard.Require(new ForeignDataFacts(
+        OldValues.Find(Store.State.Table, Folder.Grace.Shortest, time.GetUtcNow()),
         Folder.HasTransactions || own.Allows(RingLevel.Transactions)));
 
-    public RestoreCheck NewRestoreCheck()
+    public RestoreCheck NewRestoreCheck(TimeProvider time)
     {
         var (past, state) = (Facts.Past, Store.State);
         // Data without a history is as old as its newest entry.
@@ -74,7 +74,7 @@ internal sealed class RecoveredData
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
             : null;
         var checkedFor = past.Origin is null ? past.Incarnation : 0;
-        return new RestoreCheck(lineage, checkedFor, state.Table, Folder.Grace, Folder.Node.Time)
+        return new RestoreCheck(lineage, checkedFor, state.Table, Folder.Grace, time)
         {
             AwaitsIdentity = Folder.FoundsTogether,
         };

@@ -57,8 +57,10 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         var peers = new PeerStartup(
             node, settings.Replication.Health, ring.Ring, ring.Self, clock, settings.LegacyFrameSize);
         var requests = new RequestDefaults(copies, settings.Replication.AskAgainAfter);
+        // The gossiper dates the node's incarnations, which the history compares with its own dates.
+        var held = node with { Time = new HeldTimeProvider(clock, node.Time) };
         var gossiper = ring.Start(
-            node, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
+            held, settings.RingKeeping, settings.Ring, peers.Table, grace, requests, settings.Storage.NewBackoff());
         return new Identity(folder, ring, clock, peers, gossiper);
     }
 
@@ -79,7 +81,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             CachedVersion = store.State.CachedVersion,
         };
 
-        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, marks, identity.Gossiper);
+        var heldTime = new HeldTimeProvider(clock, node.Time);
+        var announced = await AnnouncedData.AnnounceAsync(recovered, ring, marks, identity.Gossiper, heldTime);
         var context = new RepairContext(node, settings.Repair, replication, store.State, marks, ring.Restore);
         var repair = new RepairStartup(context, store.Promises);
         var readings = new RepairReadings(context, node.Status.StartedAt);

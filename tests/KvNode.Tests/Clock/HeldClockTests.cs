@@ -40,6 +40,20 @@ public sealed class HeldClockTests : IDisposable
         Assert.Equal(True, _ceiling.Reached!.Time);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void It_reaches_no_date_of_the_history(bool isPolled)
+    {
+        Poll();
+
+        _time.Set(Day);
+        if (isPolled)
+            Poll();
+
+        Assert.Equal(True, new HeldTimeProvider(_clock, _time).GetUtcNow().ToUnixTimeMilliseconds());
+    }
+
     [Fact]
     public void A_new_hold_is_saved_although_the_ceiling_is_not_due()
     {
