@@ -20,7 +20,9 @@ internal sealed class NodeDescription(
         var status = node.Status;
         var peers = replication.Peers;
         var (state, reason) = status.Condition;
-        return new NodeReport
+        var wallTime = replication.Now;
+        var ringTime = replication.Clock.Now;
+        var report = new NodeReport
         {
             Address = peers.Self.Member.Address,
             Url = status.Url,
@@ -28,7 +30,7 @@ internal sealed class NodeDescription(
             Reason = reason,
             Version = Build.Version,
             StartedAt = status.StartedAt.ToUnixTimeMilliseconds(),
-            Time = replication.Now,
+            Time = wallTime,
             RingVersion = replication.Ring.Version.ToString("x16", null),
             RingId = replication.Ring.Id.ToString("x16", null),
             DefaultFrom = replication.Settings.DefaultFrom,
@@ -47,6 +49,7 @@ internal sealed class NodeDescription(
             Peers = [.. peers.Others.Select(PeerOf)],
             Observed = health.Sightings.Report(node.Time.GetElapsedTime(0)),
         };
+        return WallTimes.Of(report, ringTime);
     }
 
     internal static HintReport HintsOf(HintCounters? counters) => counters is null
