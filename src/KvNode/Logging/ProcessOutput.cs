@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using KvMessages.Access;
 using KvPlatform;
 using Microsoft.Extensions.Logging.Console;
@@ -71,13 +70,7 @@ internal static class ProcessOutput
     /// <summary>The runtime prints the exception itself before it aborts, and would wait for a reader.</summary>
     private static void OnCrash()
     {
-        BackgroundThread.Start("crash timer", nice: 0, () =>
-        {
-            using var never = new ManualResetEventSlim();
-            never.Wait(CrashLimit);
-            using var process = Process.GetCurrentProcess();
-            process.Kill();
-        });
+        AbortTimer.Start(CrashLimit);
         Flush();
     }
 

@@ -92,7 +92,7 @@ public sealed class UnreadLogTests : IDisposable
 
     /// <summary>A folder as standard input makes the loop that reads it throw.</summary>
     [Theory]
-    [InlineData("run --end-with-stdin < /", 137)]
+    [InlineData("run --end-with-stdin < /", 134)]
     [InlineData("run --set kv.log.format=none", 2)]
     public async Task A_failure_ends_the_process_although_nobody_reads_its_output(string command, int exitCode)
     {
