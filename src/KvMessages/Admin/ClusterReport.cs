@@ -20,13 +20,23 @@ public sealed record ClusterReport(string Node, long Time, RingReport Ring, IRea
     /// <summary>The nodes that keep refusing requests for lack of capacity; null = none.</summary>
     public IReadOnlyList<string>? Overloaded { get; init; }
 
-    /// <summary>The warnings with the names of clients; null if they have none to name. Never in the JSON.</summary>
+    /// <summary>The warnings with what only admins may learn; null if there is nothing. Never in the JSON.</summary>
     internal IReadOnlyList<string>? AdminWarnings { get; init; }
 
-    /// <summary>Only the role admin may learn who the clients are.</summary>
-    internal ClusterReport ForAdmins() => this with { Warnings = AdminWarnings ?? Warnings };
+    /// <summary>The verdict with the texts of failures; null if it has none to quote. Never in the JSON.</summary>
+    internal HealthReport? AdminHealth { get; init; }
 
-    /// <param name="forAdmins">The same warning with the names of clients; null if it has none to name.</param>
+    internal bool HasMoreForAdmins => AdminWarnings is not null || AdminHealth is not null;
+
+    /// <summary>Only the role admin may learn who the clients are, and the keys that a failure may name.</summary>
+    internal ClusterReport ForAdmins() => this with
+    {
+        Warnings = AdminWarnings ?? Warnings,
+        Health = AdminHealth ?? Health,
+        Members = [.. Members.Select(member => member with { Report = member.Report?.ForAdmins() })],
+    };
+
+    /// <param name="forAdmins">The same warning with what only admins may learn; null if there is nothing.</param>
     internal ClusterReport WithWarning(string warning, string? forAdmins = null) => this with
     {
         Warnings = [.. Warnings ?? [], warning],

@@ -30,4 +30,14 @@ public sealed record HealthReason(string Code, IReadOnlyList<string> Nodes, stri
 /// <param name="Code">As <see cref="HealthReason.Code"/>.</param>
 /// <param name="AgeMs">How long it has lasted.</param>
 /// <param name="Detail">For a fault that the observer has found by failed requests or absences; otherwise null.</param>
-public sealed record ObservedFault(string Node, string Code, long AgeMs, string? Detail = null);
+public sealed record ObservedFault(string Node, string Code, long AgeMs, string? Detail = null)
+{
+    /// <summary>
+    /// The text of the commonest failure; null = none. It may name a key, and so is never in the JSON, which the role
+    /// monitor may read.
+    /// </summary>
+    internal string? Failure { get; init; }
+
+    /// <summary>The detail with the failure, for the log and the role admin.</summary>
+    internal string? FullDetail => Failure is null ? Detail : $"{Detail}, most often with: {Failure}";
+}

@@ -70,4 +70,10 @@ public sealed record NodeReport
 
     /// <summary>Null unless the node is overloaded. It names clients, and so is not in the JSON either.</summary>
     internal RefusedWork? Overload { get; init; }
+
+    /// <summary>Moves the texts of failures into the details of the observed faults.</summary>
+    internal NodeReport ForAdmins() => this with
+    {
+        Observed = Observed?.Select(fault => fault with { Detail = fault.FullDetail, Failure = null }).ToList(),
+    };
 }

@@ -156,12 +156,16 @@ internal static class FromProto
             {
                 Load = proto.Load is { } load ? LoadFormat.Read(load) : null,
                 Overload = proto.Overload is { } overload ? LoadFormat.Read(overload) : null,
+                Observed = proto.Failures.Count > 0 ? report.Observed?.Select(WithFailure).ToList() : report.Observed,
             };
         }
         catch (JsonException cause)
         {
             throw new SerializationException($"invalid NodeReport: {cause.Message}", cause);
         }
+
+        ObservedFault WithFailure(ObservedFault fault, int index) =>
+            proto.Failures.ElementAtOrDefault(index) is { Length: > 0 } text ? fault with { Failure = text } : fault;
     }
 
     public static TimeSpan DeadlineOf(bool hasTimeout, uint timeoutMs, TimeSpan now) =>

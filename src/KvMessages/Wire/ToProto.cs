@@ -197,6 +197,7 @@ internal static class ToProto
         Json = Wrap(JsonSerializer.SerializeToUtf8Bytes(report, AdminJson.Default.NodeReport)),
         Load = report.Load is { } load ? LoadFormat.Write(load) : null,
         Overload = report.Overload is { } overload ? LoadFormat.Write(overload) : null,
+        Failures = { FailuresIn(report.Observed ?? []) },
     };
 
     /// <summary>Milliseconds until the deadline, rounded down; null = there is no deadline.</summary>
@@ -205,6 +206,9 @@ internal static class ToProto
         : (uint)Math.Clamp((request.Deadline - now).Ticks / TimeSpan.TicksPerMillisecond, 0, uint.MaxValue);
 
     public static ByteString Wrap(Key? key) => key is null ? ByteString.Empty : Wrap(key.Utf8);
+
+    private static IEnumerable<string> FailuresIn(IReadOnlyList<ObservedFault> faults) =>
+        faults.Any(fault => fault.Failure is not null) ? faults.Select(fault => fault.Failure ?? "") : [];
 
     private static ByteString Wrap(ReadOnlyMemory<byte> bytes) => UnsafeByteOperations.UnsafeWrap(bytes);
 

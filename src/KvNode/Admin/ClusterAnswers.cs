@@ -53,13 +53,21 @@ internal sealed class ClusterAnswers(HashRing ring, RingMember self)
         var cluster = new ClusterReport(self.Address, now, RingOf(from), members);
         var awaitsZones = cluster.IsFoundingZones() || (ring.State is { } state && RingZones.Waiting(state).Length > 0);
         var health = RingVerdict.Of(cluster).Report();
-        return OverloadWarning.AddTo(cluster with
+        cluster = cluster with
         {
             Health = health,
+            AdminHealth = HealthWithFailures(cluster),
             Moving = ring.IsMoving || awaitsZones || members.Any(member => member.Report?.Transfer is not null),
             Warnings = WarningsOn(members, health),
-        });
+        };
+        return BackgroundWarning.AddTo(OverloadWarning.AddTo(cluster));
     }
+
+    /// <inheritdoc cref="ClusterReport.AdminHealth"/>
+    private static HealthReport? HealthWithFailures(ClusterReport cluster) =>
+        cluster.Members.SelectMany(member => member.Report?.Observed ?? []).Any(fault => fault.Failure is not null)
+            ? RingVerdict.Of(cluster.ForAdmins()).Report()
+            : null;
 
     private RingReport RingOf(int from) => new(Hex(ring.Id), Hex(ring.Version), Owners(from))
     {

@@ -59,12 +59,12 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
         else if (IsDue(ref _symptoms, string.Join(' ', symptoms.Select(one => $"{one.Node} {one.Code}"))))
         {
             var reasons = symptoms.Select(one =>
-                new Fault(FaultKind.All.First(kind => kind.Code == one.Code), one.Detail).Describe(one.Node));
+                new Fault(FaultKind.All.First(kind => kind.Code == one.Code), one.FullDetail).Describe(one.Node));
             log.Warning(HealthEvents.SymptomsFound, string.Join("; ", reasons));
         }
     }
 
-    public void ReportBackground(IReadOnlyList<BackgroundFailure> failures)
+    public void ReportBackground(IReadOnlyList<Sighting> failures)
     {
         if (failures.Count == 0)
         {
@@ -72,9 +72,9 @@ internal sealed class HealthLog(ILoggingAdapter log, TimeProvider time, TimeSpan
                 log.Info(HealthEvents.BackgroundOver);
             _background = null;
         }
-        else if (IsDue(ref _background, string.Join(' ', failures.Select(one => $"{one.Node} {one.Work}"))))
+        else if (IsDue(ref _background, string.Join(' ', failures.Select(one => $"{one.Node} {one.Code}"))))
         {
-            var reasons = failures.Select(one => $"at {one.Node}, {one.Detail}");
+            var reasons = failures.Select(one => $"at {one.Node}, {one.FullDetail}");
             log.Warning(HealthEvents.BackgroundFailing, string.Join("; ", reasons));
         }
     }

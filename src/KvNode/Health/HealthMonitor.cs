@@ -4,6 +4,7 @@ using KvNode.Membership;
 using KvNode.Replica;
 using KvNode.Requests;
 using KvNode.Storage;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Health;
 
@@ -32,7 +33,8 @@ internal sealed class HealthMonitor(
         own.Commits.OnLost();
         own.Reads.OnLost();
         own.Retries.OnLost();
-        var reader = Props.Create(() => new ReadProber(store.Table, store.ReadErrors));
+        var index = (DigestIndex)store.State.Index;
+        var reader = Props.Create(() => new ReadProber(store.Table, index, store.ReadErrors));
         _reader = Context.ActorOf(reader.WithDispatcher(StorageDispatchers.Blocking), ReadProber.Name);
         Self.Tell(new Tick(), Self);
     }
@@ -84,9 +86,10 @@ internal sealed class HealthMonitor(
         AnnounceFaults();
         var verdict = LocalVerdict.Of(replication);
         _mayFailKeys = verdict.MayFailKeys;
-        own.Observe(now, symptoms, verdict);
+        var background = _background.OnTick(now);
+        own.Observe(now, [.. symptoms, .. background], verdict);
         _log.ReportSymptoms(symptoms);
-        _log.ReportBackground(_background.OnTick(now));
+        _log.ReportBackground(background);
         _log.ReportWithdrawal(node.Status.IsWithdrawn);
         _log.ReportStorage(own.Probed, own.IsDiskFull);
         var isMember = replication.Ring.Find(replication.Peers.Self.Member.Address) is not null;

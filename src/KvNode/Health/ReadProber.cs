@@ -1,12 +1,13 @@
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Errors;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Health;
 
 /// <summary>Answers a probe with reads of the table. It blocks on the storage, so it has its own thread.</summary>
 /// <param name="table">Reports its errors to <paramref name="errors"/>.</param>
-internal sealed class ReadProber(IEntryTable table, ReadErrors errors) : UntypedActor
+internal sealed class ReadProber(IEntryTable table, DigestIndex index, ReadErrors errors) : UntypedActor
 {
     public const string Name = "read-prober";
 
@@ -21,6 +22,7 @@ internal sealed class ReadProber(IEntryTable table, ReadErrors errors) : Untyped
         {
             case StorageProbe { Kind: ProbeKind.Retry } probe:
                 RepeatFailedReads();
+                RepeatIndexRead();
                 probe.Answer(errors.TakeFailure());
                 break;
             case StorageProbe probe:
@@ -44,6 +46,18 @@ internal sealed class ReadProber(IEntryTable table, ReadErrors errors) : Untyped
             if (Try(read) is { } error && !ReadErrors.IsDamage(error))
                 return;
             errors.Forget(read);
+        }
+    }
+
+    private void RepeatIndexRead()
+    {
+        try
+        {
+            errors.TakeIndexRead()?.Invoke(index);
+        }
+        catch (Exception)
+        {
+            // A read has reported its error itself. Any other failure of a fold is left to the flush that it fails.
         }
     }
 

@@ -22,12 +22,16 @@ internal sealed class Sightings(IReadOnlyList<Sighting> all)
         ]);
     }
 
-    public ObservedFault[] Report(TimeSpan now) =>
-    [
-        .. all.Select(
-            one => new ObservedFault(one.Node, one.Code, (long)(now - one.Since).TotalMilliseconds, one.Detail)),
-    ];
+    public ObservedFault[] Report(TimeSpan now) => [.. all.Select(one => one.Report(now))];
 }
 
 /// <param name="Detail">Only for a symptom that this node has observed itself.</param>
-internal sealed record Sighting(string Node, string Code, TimeSpan Since, string? Detail = null);
+/// <param name="Failure">As <see cref="Symptom.Failure"/>.</param>
+internal sealed record Sighting(string Node, string Code, TimeSpan Since, string? Detail = null, string? Failure = null)
+{
+    /// <inheritdoc cref="ObservedFault.FullDetail"/>
+    public string? FullDetail => Report(Since).FullDetail;
+
+    public ObservedFault Report(TimeSpan now) =>
+        new(Node, Code, (long)(now - Since).TotalMilliseconds, Detail) { Failure = Failure };
+}

@@ -29,7 +29,7 @@ public sealed class FailureHistoryTests
 
     [Fact]
     public void The_fault_has_its_first_failure_and_its_commonest() => Assert.Equal(
-        new Symptom(TimeSpan.FromSeconds(5), "830 of 930 recent writes failed, most often with: no answer"),
+        new Symptom(TimeSpan.FromSeconds(5), "830 of 930 recent writes failed", "no answer"),
         After("5. 100x 5t"));
 
     [Theory]

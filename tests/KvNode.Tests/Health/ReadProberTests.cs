@@ -1,9 +1,11 @@
 using KvMessages;
+using KvMessages.Repair;
 using KvNode.Health;
 using KvNode.Replica;
 using KvNode.Storage;
 using KvNode.Storage.Errors;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 using KvNode.Tests.Storage.Scrub;
 using static KvNode.Tests.Storage.Scrub.ScriptedTable;
 
@@ -13,6 +15,8 @@ public sealed class ReadProberTests : ActorTest
 {
     private readonly ScriptedTable _rows = new(Good("a"));
     private readonly KnownDamage _damage = new();
+    private readonly FailingDigests _digests = new();
+    private readonly DigestIndex _index;
     private readonly ReadErrors _errors;
     private readonly MonitoredTable _table;
     private readonly IActorRef _prober;
@@ -22,7 +26,8 @@ public sealed class ReadProberTests : ActorTest
     {
         _errors = new ReadErrors(_damage, TimeProvider.System, Sys.Log);
         _table = MonitoredTable.Of(_rows, _errors);
-        _prober = Sys.ActorOf(Props.Create(() => new ReadProber(_table, _errors)));
+        _index = new DigestIndex(new MonitoredDigests(_digests, _errors), _table);
+        _prober = Sys.ActorOf(Props.Create(() => new ReadProber(_table, _index, _errors)));
     }
 
     [Fact]
@@ -64,6 +69,28 @@ public sealed class ReadProberTests : ActorTest
         Assert.Equal((4, 0), (_errors.Failed, _errors.Damaged));
     }
 
+    [Theory]
+    [InlineData(nameof(IDigestStore.Drain))]
+    [InlineData(nameof(IDigestStore.Find))]
+    [InlineData(nameof(IDigestStore.List))]
+    public void A_failed_read_of_the_index_is_repeated_until_it_succeeds(string failing)
+    {
+        _digests.Failing = failing;
+        Assert.ThrowsAny<EntryTableException>(() =>
+        {
+            _index.DigestOf(Key.Of("a"));
+            _index.List(partition: 0, buckets: [0], after: null, limit: 1);
+        });
+
+        for (var i = 0; i < 3; i++)
+            Assert.Equal("bad sector", Probe(ProbeKind.Retry).Failure);
+        Assert.False(_errors.AreOver);
+        _digests.Failing = null;
+
+        Assert.Null(Probe(ProbeKind.Retry).Failure);
+        Assert.True(_errors.AreOver);
+    }
+
     [Fact]
     public void One_bad_key_fails_only_one_ordinary_probe()
     {
@@ -102,5 +129,39 @@ public sealed class ReadProberTests : ActorTest
     {
         _prober.Tell(new StorageProbe(kind, TestActor, 0), ActorRefs.NoSender);
         return ExpectMsg<ProbeResult>();
+    }
+
+    /// <summary>A complete and empty index.</summary>
+    private sealed class FailingDigests : IDigestStore
+    {
+        private readonly MemoryDigests _inner = new();
+
+        /// <summary>The name of the method that fails.</summary>
+        public string? Failing { get; set; }
+
+        public int BatchSize => _inner.BatchSize;
+
+        public void Enqueue(IReadOnlyList<Entry> entries) => _inner.Enqueue(entries);
+
+        public void Drain(Action<ArraySegment<EntryStamp>> fold)
+        {
+            if (Failing == nameof(Drain))
+                throw new UnreadableQueueException(new EntryTableException("bad sector"));
+        }
+
+        public Key? ReadPosition() => null;
+
+        public void WritePosition(Key? next) => throw new NotSupportedException();
+
+        public IReadOnlyList<TreeBranch> ReadBranches() => [];
+
+        public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests) =>
+            Failing == nameof(Find) ? throw new EntryTableException("bad sector") : _inner.Find(digests);
+
+        public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches) =>
+            throw new NotSupportedException();
+
+        public IReadOnlyList<EntryStamp> List(DigestRange range, int limit) =>
+            Failing == nameof(List) ? throw new EntryTableException("bad sector") : [];
     }
 }

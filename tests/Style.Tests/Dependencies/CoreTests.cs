@@ -24,6 +24,7 @@ public sealed class CoreTests
         "SwitchRules", "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone",
         "ZoneFounding", "FoundingRules", "PreferenceLists", "ZoneChecks", "ZoneNotes", "ZoneOverview",
         "ProbeHistory", "RingVerdict", "MemberHealth", "FaultKind", "HealthReasons", "TombstoneCensus",
+        "BackgroundHistory",
         "OutcomeRules", "OutcomeWindow", "FailureHistory", "AbsenceHistory", "PeerHistory", "CoordinatorHistory",
         "Withdrawal", "Sightings", "Observations",
         "ReadWindow", "PrefixPage", "TransferPolling", "HintTurns", "StorageSizes",

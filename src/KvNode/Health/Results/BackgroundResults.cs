@@ -11,12 +11,15 @@ namespace KvNode.Health;
 /// </summary>
 internal sealed class BackgroundResults(PeerTable peers)
 {
-    private Dictionary<BackgroundCounter, FailureHistory> _histories = [];
+    private Dictionary<BackgroundCounter, BackgroundHistory> _histories = [];
+
+    /// <summary>The code under which a node reports that this work keeps failing.</summary>
+    public static string CodeOf(BackgroundWork work) => $"failing-{BackgroundCounter.NameOf(work)}";
 
     /// <param name="now">On a steady clock.</param>
-    public List<BackgroundFailure> OnTick(TimeSpan now)
+    public List<Sighting> OnTick(TimeSpan now)
     {
-        var found = new List<BackgroundFailure>();
+        var found = new List<Sighting>();
         var former = _histories;
         _histories = [];
         foreach (var peer in peers.Others.Append(peers.Self))
@@ -28,17 +31,15 @@ internal sealed class BackgroundResults(PeerTable peers)
                 var history = former.GetValueOrDefault(counter);
                 if (isExplained || (history is null && second.Failed == 0))
                     continue;
-                history ??= new FailureHistory($"requests for {counter.Name}");
-                history.Add(now, second, blamesRing: true);
-                if (now - history.FailedAt <= OutcomeWindow.Length)
+                history ??= new BackgroundHistory(counter.Name);
+                history.Add(now, second);
+                if (!history.IsEmpty)
                     _histories[counter] = history;
-                if (history.Symptom is { } symptom)
-                    found.Add(new BackgroundFailure(peer.Member.Address, counter.Name, symptom.Detail));
+                if (history.Symptom is var (since, detail, failure))
+                    found.Add(new Sighting(peer.Member.Address, CodeOf(counter.Work), since, detail, failure));
             }
         }
 
         return found;
     }
 }
-
-internal sealed record BackgroundFailure(string Node, string Work, string Detail);

@@ -50,8 +50,7 @@ internal sealed class FailureHistory(string requests, bool needsMost = false)
         Symptom = now - FailedAt <= OutcomeWindow.Length ? Judge() : null;
     }
 
-    private bool IsBad(OutcomeCounts second) =>
-        needsMost ? second.HaveMostlyFailed : second.Failed > 0 && 4 * second.Failed >= second.Count;
+    private bool IsBad(OutcomeCounts second) => needsMost ? second.HaveMostlyFailed : second.IsBad;
 
     private Symptom? Judge()
     {
@@ -65,12 +64,12 @@ internal sealed class FailureHistory(string requests, bool needsMost = false)
         if (!keepsFailing && Symptom is null)
             return null;
         return new Symptom(
-            Symptom?.Since ?? bad[0],
-            $"{total.Failed} of {total.Count} recent {requests} failed, most often with: {CommonestFailure}");
+            Symptom?.Since ?? bad[0], $"{total.Failed} of {total.Count} recent {requests} failed", CommonestFailure);
     }
 }
 
 /// <summary>Something that keeps going wrong, whatever its cause.</summary>
 /// <param name="Since">On a steady clock.</param>
 /// <param name="Detail">What was observed.</param>
-internal sealed record Symptom(TimeSpan Since, string Detail);
+/// <param name="Failure">The text of the commonest failure, which may name a key.</param>
+internal sealed record Symptom(TimeSpan Since, string Detail, string? Failure = null);

@@ -55,7 +55,7 @@ internal sealed class RecentResults(NodeContext node, Replication replication)
         {
             if (symptom is null)
                 return NodeFaults.None;
-            found.Add(new Sighting(peer.Member.Address, of.Code, symptom.Since, symptom.Detail));
+            found.Add(new Sighting(peer.Member.Address, of.Code, symptom.Since, symptom.Detail, symptom.Failure));
             return of.Flag;
         }
     }

@@ -37,8 +37,7 @@ internal sealed class Withdrawal
         if (_requests.FailedAt == now && (Symptom ?? _requests.Symptom) is not null)
         {
             _failedAt = now;
-            Symptom = new Symptom(
-                Symptom?.Since ?? now, $"most requests failed, most often with: {_requests.CommonestFailure}");
+            Symptom = new Symptom(Symptom?.Since ?? now, "most requests failed", _requests.CommonestFailure);
         }
         else if (now - _failedAt >= Pause + Trial)
         {

@@ -6,11 +6,16 @@ internal sealed class BackgroundCounter(BackgroundWork work)
     private readonly OutcomeCounter _recent = new();
     private long _failed;
 
-    /// <summary>The name of the work in metrics and in the log.</summary>
-    public string Name { get; } = work.ToString().ToLowerInvariant();
+    public BackgroundWork Work => work;
+
+    /// <inheritdoc cref="NameOf"/>
+    public string Name => NameOf(work);
 
     /// <summary>Since this node's start.</summary>
     public long Failed => Volatile.Read(ref _failed);
+
+    /// <summary>The name of the work in metrics, reports and the log.</summary>
+    public static string NameOf(BackgroundWork work) => work.ToString().ToLowerInvariant();
 
     /// <summary>A failure of a known kind, such as a change of the ring, says nothing against the peer.</summary>
     public void Add(ReplicaReply reply)

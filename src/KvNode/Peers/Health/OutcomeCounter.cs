@@ -12,8 +12,7 @@ internal sealed class OutcomeCounter
 
     public void AddSuccess() => Interlocked.Increment(ref _succeeded);
 
-    /// <param name="key">Null for background work, whose failures only the log quotes.</param>
-    /// <param name="failure">With a key, it must name none: the role monitor reads it in the verdict.</param>
+    /// <param name="key">Null for background work.</param>
     public void AddFailure(Key? key, string failure)
     {
         _failure = failure;

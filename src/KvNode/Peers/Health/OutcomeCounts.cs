@@ -7,6 +7,9 @@ internal readonly record struct OutcomeCounts(int Succeeded, int Failed, ulong F
 {
     public int Count => Succeeded + Failed;
 
+    /// <summary>Whether a quarter or more have failed.</summary>
+    public bool IsBad => Failed > 0 && 4 * Failed >= Count;
+
     public bool HaveMostlyFailed => Failed > Succeeded;
 
     public OutcomeCounts Plus(OutcomeCounts other) => new(

@@ -147,7 +147,8 @@ internal sealed class BufferedState(
 
     private DigestIndex OpenIndex()
     {
-        var scanned = new BufferedTable((table as GuardedTable)?.Unguarded ?? table, () => Buffers);
+        // Without the guard, a scan continues past damaged rows.
+        var scanned = new BufferedTable((table as GuardedTable)?.Inner ?? table, () => Buffers);
         lock (_filling)
             return _index ??= new DigestIndex(table.OpenDigests(), scanned);
     }

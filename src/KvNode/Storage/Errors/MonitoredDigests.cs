@@ -10,7 +10,7 @@ internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : 
 
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
-    /// <summary>Reports only damage to the queue. A fold reports its own reads, and a drain also writes.</summary>
+    /// <summary>Reports the reads of the queue. A fold reports its own reads, and a drain also writes.</summary>
     public void Drain(Action<ArraySegment<EntryStamp>> fold)
     {
         var isFolding = false;
@@ -23,9 +23,9 @@ internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : 
                 isFolding = false;
             });
         }
-        catch (Exception e) when (!isFolding && ReadErrors.IsDamage(e))
+        catch (Exception e) when (!isFolding && (e is UnreadableQueueException || ReadErrors.IsDamage(e)))
         {
-            errors.ReportOfIndex(e);
+            errors.ReportOfIndex(e, static index => index.CatchUp());
             throw;
         }
     }
@@ -36,7 +36,20 @@ internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : 
 
     public IReadOnlyList<TreeBranch> ReadBranches() => Read(store.ReadBranches);
 
-    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests) => Read(() => store.Find(digests));
+    public EntryStamp[] Find(IReadOnlyList<EntryStamp> digests)
+    {
+        try
+        {
+            return store.Find(digests);
+        }
+        catch (Exception e)
+        {
+            // The caller reuses its buffer.
+            EntryStamp[] copy = [.. digests];
+            errors.ReportOfIndex(e, index => index.Repeat(() => Find(copy)));
+            throw;
+        }
+    }
 
     public void Write(IReadOnlyList<EntryStamp> digests, IReadOnlyList<TreeBranch> branches) =>
         store.Write(digests, branches);
@@ -51,7 +64,7 @@ internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : 
         }
         catch (Exception e)
         {
-            errors.ReportOfIndex(e);
+            errors.ReportOfIndex(e, index => index.Repeat(() => Read(read)));
             throw;
         }
     }

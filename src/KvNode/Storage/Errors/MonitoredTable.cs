@@ -1,3 +1,4 @@
+using KvNode.Storage.Tables;
 using KvNode.Storage.Trees;
 
 namespace KvNode.Storage.Errors;
@@ -6,51 +7,20 @@ namespace KvNode.Storage.Errors;
 /// Wraps the table of a running node, whatever its class, and reports each error of a read to the
 /// <see cref="ReadErrors"/> before the caller gets it.
 /// </summary>
-internal class MonitoredTable(IEntryTable table, ReadErrors errors) : IEntryTable
+internal class MonitoredTable(IEntryTable table, ReadErrors errors) : ForwardingTable(table)
 {
-    public IEntryTable Inner => table;
-
-    public string Id => table.Id;
-
-    public string Place => table.Place;
-
-    public IReadOnlyList<FlushMark> Marks => table.Marks;
-
-    public TableSize Size => table.Size;
-
-    public int LostRanges => table.LostRanges;
-
-    public bool CanPurge => table.CanPurge;
-
-    public bool KeepsTags => table.KeepsTags;
-
-    public bool KeepsIntents => table.KeepsIntents;
-
-    public long CompactionBacklog => table.CompactionBacklog;
-
     protected ReadErrors Errors => errors;
 
     /// <summary>The result is an <see cref="IDirectTable"/> if the table is one.</summary>
-    public static MonitoredTable Of(IEntryTable table, ReadErrors errors) =>
-        table is IDirectTable direct ? new Direct(direct, errors) : new MonitoredTable(table, errors);
+    public static MonitoredTable Of(IEntryTable table, ReadErrors errors)
+    {
+        table.ReportOwnReadsTo((key, error) => errors.Report(error, new FailedLookup(key)));
+        return table is IDirectTable direct ? new Direct(direct, errors) : new MonitoredTable(table, errors);
+    }
 
-    public IEntryReader OpenReader() => Open(table.OpenReader);
+    public override IDigestStore OpenDigests() => new MonitoredDigests(Inner.OpenDigests(), errors);
 
-    public IEntryReader OpenMainReader() => Open(table.OpenMainReader);
-
-    public IEntryReader OpenScanner() => Open(table.OpenScanner);
-
-    public IEntryWriter OpenWriter() => table.OpenWriter();
-
-    public void ForgetLost() => table.ForgetLost();
-
-    public void Reclaim(CancellationToken stop) => table.Reclaim(stop);
-
-    public IDigestStore OpenDigests() => new MonitoredDigests(table.OpenDigests(), errors);
-
-    public void Dispose() => table.Dispose();
-
-    private MonitoredReader Open(Func<IEntryReader> open)
+    protected override IEntryReader Open(Func<IEntryReader> open)
     {
         try
         {

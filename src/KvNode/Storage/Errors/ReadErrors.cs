@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Trees;
 
 namespace KvNode.Storage.Errors;
 
@@ -22,6 +23,7 @@ internal sealed class ReadErrors(KnownDamage damage, TimeProvider time, ILogging
     private readonly Tally _failed = new();
     private string? _newFailure;
     private Key? _newKey;
+    private Action<DigestIndex>? _indexRead;
 
     /// <summary>The reads that have met damage since the node's start.</summary>
     public long Damaged => CountOf(_damaged);
@@ -35,7 +37,7 @@ internal sealed class ReadErrors(KnownDamage damage, TimeProvider time, ILogging
         get
         {
             lock (_lock)
-                return _newFailure is null && _kept.Count == 0;
+                return _newFailure is null && _kept.Count == 0 && _indexRead is null;
         }
     }
 
@@ -62,12 +64,26 @@ internal sealed class ReadErrors(KnownDamage damage, TimeProvider time, ILogging
             Keep(read);
     }
 
-    /// <summary>Reports a failed read of the index, which neither the scrub nor a probe reads.</summary>
-    public void ReportOfIndex(Exception error)
+    /// <summary>Reports a failed read of the index, which no scrub reads.</summary>
+    /// <param name="repeat">Makes the same read again, and reports it here if it fails again.</param>
+    public void ReportOfIndex(Exception error, Action<DigestIndex> repeat)
     {
         Count(error);
         if (IsDamage(error))
+        {
             damage.MeetInIndex();
+            return;
+        }
+
+        lock (_lock)
+            _indexRead = repeat;
+    }
+
+    /// <summary>The last read of the index that has failed without damage since the last call, or null.</summary>
+    public Action<DigestIndex>? TakeIndexRead()
+    {
+        lock (_lock)
+            return Interlocked.Exchange(ref _indexRead, null);
     }
 
     /// <summary>The read has succeeded, or has turned out to meet damage.</summary>

@@ -27,6 +27,9 @@ internal sealed class BlobCollector(RocksDatabase database, RocksMeta meta, Rock
         database.Number("rocksdb.live-blob-file-garbage-size"), database.Number("rocksdb.num-blob-files"),
         settings.BlobFileSize);
 
+    /// <inheritdoc cref="IEntryTable.ReportOwnReadsTo"/>
+    public void ReportReadsTo(Action<Key, Exception> onFailed) => _replaced.OnFailed = onFailed;
+
     /// <summary>Each new blob may have replaced another, which a merge that is under way would take for live.</summary>
     public void OnWritten(IReadOnlyList<Entry> entries)
     {

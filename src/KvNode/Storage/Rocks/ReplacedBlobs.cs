@@ -16,6 +16,9 @@ internal sealed class ReplacedBlobs(RocksDatabase database)
     private readonly Lock _lock = new();
     private KeySample _written = new();
 
+    /// <summary>Gets the key of each row that cannot be read.</summary>
+    public Action<Key, Exception>? OnFailed { get; set; }
+
     public void OnWritten(IReadOnlyList<Entry> entries)
     {
         lock (_lock)
@@ -42,8 +45,17 @@ internal sealed class ReplacedBlobs(RocksDatabase database)
         return database.Number("rocksdb.num-blob-files") == 0 ? 0 : sample.Weight * sample.Keys.Sum(BlobSizeOf);
     }
 
-    private long BlobSizeOf(Key key) =>
-        database.Get(RocksFamily.Entries, key.Utf8.Span, Flushed) is { Length: >= RocksOptions.BlobSize } row
-            ? row.Length
-            : 0;
+    private long BlobSizeOf(Key key)
+    {
+        try
+        {
+            var size = database.Get(RocksFamily.Entries, key.Utf8.Span, Flushed)?.Length ?? 0;
+            return size >= RocksOptions.BlobSize ? size : 0;
+        }
+        catch (EntryTableException e)
+        {
+            OnFailed?.Invoke(key, e);
+            throw;
+        }
+    }
 }

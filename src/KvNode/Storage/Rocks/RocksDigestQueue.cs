@@ -64,12 +64,20 @@ internal sealed class RocksDigestQueue(RocksDatabase database)
     {
         _part.Clear();
         _numbers.Clear();
-        _rows.Scan(_head, last, (number, _, row) =>
+        try
         {
-            _numbers.Add(number);
-            _part.Add(row);
-            return !_part.IsFull;
-        });
+            _rows.Scan(_head, last, (number, _, row) =>
+            {
+                _numbers.Add(number);
+                _part.Add(row);
+                return !_part.IsFull;
+            });
+        }
+        catch (EntryTableException e) when (e is not (TableDamagedException or TableStoppedException))
+        {
+            throw new UnreadableQueueException(e);
+        }
+
         return _numbers.Count > 0;
     }
 

@@ -129,6 +129,8 @@ internal sealed class RocksTable : IDirectTable
             return new RocksDigests(_database, _queue ??= new RocksDigestQueue(_database));
     }
 
+    public void ReportOwnReadsTo(Action<Key, Exception> onFailed) => _blobs.ReportReadsTo(onFailed);
+
     public void Dispose()
     {
         _blobs.Dispose();

@@ -86,4 +86,10 @@ public interface IEntryTable : IDisposable
 
     /// <summary>Called once, by the state. The table disposes the result.</summary>
     internal IDigestStore OpenDigests() => new MemoryDigests();
+
+    /// <summary>Sets who is told, on any thread, when a lookup fails that the table makes for its own upkeep.</summary>
+    internal void ReportOwnReadsTo(Action<Key, Exception> onFailed)
+    {
+        // Most tables read only when they are asked.
+    }
 }

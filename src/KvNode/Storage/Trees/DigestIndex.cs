@@ -113,6 +113,13 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
             store.Drain(Fold);
     }
 
+    /// <summary>Repeats a failed read of the store, which serves one thread at a time.</summary>
+    public void Repeat(Action read)
+    {
+        lock (_gate)
+            read();
+    }
+
     /// <summary>
     /// Indexes the next page of the table. No fold runs meanwhile, so a write that the scan misses is folded later.
     /// </summary>

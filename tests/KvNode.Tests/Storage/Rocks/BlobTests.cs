@@ -1,5 +1,7 @@
+using Akka.Event;
 using KvMessages;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Scrub;
 
@@ -126,6 +128,23 @@ public sealed class BlobTests : IDisposable
         table.Apply([Entry.Tombstone(Assert.Single(Unreadable(table)), Version.Of(Rows + 1, 0, 0))], 2);
 
         Assert.Equal(2, table.Flush());
+    }
+
+    [Fact]
+    public void Damage_that_the_collector_meets_is_counted_and_left_to_the_scrub()
+    {
+        _folder.Fill(Rows, Size);
+        RocksFolder.Damage(Files[3], 0.3);
+        using var table = _folder.Open();
+        table.SetAutoCompaction(false);
+        var damage = new KnownDamage();
+        var errors = new ReadErrors(damage, TimeProvider.System, NoLogger.Instance);
+        var monitored = (IDirectTable)MonitoredTable.Of(table, errors);
+        monitored.Apply([Entry.Tombstone(Assert.Single(Unreadable(table)), Version.Of(Rows + 1, 0, 0))], 2);
+
+        monitored.Flush();
+
+        Assert.Equal((1, 1), (errors.Damaged, damage.Count));
     }
 
     [Fact]

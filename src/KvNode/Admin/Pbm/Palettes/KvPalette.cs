@@ -60,7 +60,7 @@ internal sealed class KvPalette(KvSources sources)
         var report = await AskAsync<ClusterReport>(form);
         yield return AnswerOf(report, show) with
         {
-            ForAdmins = report.AdminWarnings is null ? null : AnswerOf(report.ForAdmins(), show),
+            ForAdmins = report.HasMoreForAdmins ? AnswerOf(report.ForAdmins(), show) : null,
         };
         _check.ThrowIfUnhealthy(given, report);
     }
