@@ -18,6 +18,8 @@ internal sealed class CommandOptions(Command command)
         return () => _parsed!.GetValue(option);
     }
 
+    public void Add(Command subcommand) => command.Add(subcommand);
+
     public Func<int> Number(string name, string description, int usual, int least = 1) =>
         Add(AtLeast(least, new Option<int>(name) { DefaultValueFactory = _ => usual }), description);
 
@@ -46,8 +48,6 @@ internal sealed class CommandOptions(Command command)
     public Func<int> Rounds(int usual) => Number("--rounds", "how often each load is measured", usual);
 
     public Func<int> Connections() => Number("--connections", "open connections", 64);
-
-    public Func<int> Rate(int usual) => Number("--rate", "requests a second", usual);
 
     public Func<string[]> Settings(string description = "key=value for the nodes") =>
         Add(new Option<string[]>("--set"), description)!;

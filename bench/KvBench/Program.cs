@@ -23,6 +23,10 @@ foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);
 var invocation = root.Parse(args);
 // After Ctrl+C these need time to end their servers, of which a paused one does not act on the signal.
-if (careful.Append(root).Contains(invocation.CommandResult.Command))
+if (careful.Concat(careful.SelectMany(command => command.Subcommands)).Append(root)
+    .Contains(invocation.CommandResult.Command))
+{
     invocation.InvocationConfiguration.ProcessTerminationTimeout = TimeSpan.FromSeconds(30);
+}
+
 return await invocation.InvokeAsync();

@@ -4,11 +4,9 @@ using KvBench.Conditions;
 using KvBench.Listing;
 using KvBench.Moves;
 using KvBench.Outage;
-using KvBench.Overload;
 using KvBench.Profiling;
 using KvBench.Routing;
 using KvBench.Shapes;
-using KvBench.Storage;
 using KvBench.Watches;
 
 namespace KvBench;
@@ -24,17 +22,29 @@ internal static class Subcommands
         Listing(Named("listing", "the cost of a page of /v0/keys, by the store's size")),
         Watches(Named("watches", "the time from a write to its watcher, and the cost of idle watches")),
         Routing(Named("routing", "nine nodes in three zones, with and without the client's PreferReplicas")),
-        Storage(Named("storage", "more and more data against all in memory: speed, disk, memory, restarts")),
-        Refill(Named("refill", "how fast an emptied node is refilled, idle and under load")),
-        Move(Named("move", "latency while a node joins and leaves a ring of 100 MB")),
         Repair(Named("repair", "the traffic and CPU time of a repair")),
         Outage(Named("outage", "one of three nodes is down under full write load, and comes back")),
-        Sick(Named("sick", "one of three nodes is stopped or slow: what the others notice")),
-        Step(Named("step", "three times the load for a while: how soon the nodes recover")),
         Profile(Named("profile", "where PUT and GET spend their CPU time and memory; needs perf")),
+        Replaced("storage", "bench volume"),
+        Replaced("refill", "bench volume"),
+        Replaced("move", "bench volume"),
+        Replaced("sick", "bench --only faults"),
+        Replaced("step", "bench overload"),
     ];
 
     private static CommandOptions Named(string name, string description) => new(new Command(name, description));
+
+    /// <summary>A former benchmark, which says what measures the same now, whatever its options.</summary>
+    private static Command Replaced(string name, string successor)
+    {
+        var command = new Command(name) { Hidden = true, TreatUnmatchedTokensAsErrors = false };
+        command.SetAction(_ =>
+        {
+            Console.Error.WriteLine($"The benchmark '{name}' has been replaced. Run './build.sh {successor}' instead.");
+            return 2;
+        });
+        return command;
+    }
 
     private static Command Shapes(CommandOptions options)
     {
@@ -90,34 +100,6 @@ internal static class Subcommands
         return options.Runs(() => new RoutingBenchmark(turn(), warmUp(), rounds()).Run());
     }
 
-    private static Command Storage(CommandOptions options)
-    {
-        var turn = options.Seconds(10);
-        var rounds = options.Rounds(3);
-        var connections = options.Connections();
-        var entries = options.Numbers("--entries", "the store sizes to measure", [10_000, 100_000]);
-        var size = options.Number("--value-size", "bytes of each value; 0 = 6 to 9", 0, least: 0);
-        var nodes = options.Number("--nodes", "members of the ring", 1);
-        var tenTimes = options.Add(new Option<bool>("--ten-times"), "give memtables and caches a tenth of the data");
-        return options.Runs(() => new StorageBenchmark(nodes(), connections(), turn(), rounds(), tenTimes())
-            .Run(entries().Select(count => new DataSet(count, size()))));
-    }
-
-    private static Command Refill(CommandOptions options)
-    {
-        var keys = options.Number("--keys", "how many values of 1,000 bytes are written", 200_000);
-        var rate = options.Rate(500);
-        var settings = options.Settings();
-        return options.Runs(() => new RefillBenchmark(new DataSet(keys(), 1_000), rate(), settings()).Run());
-    }
-
-    private static Command Move(CommandOptions options)
-    {
-        var rate = options.Rate(500);
-        var settings = options.Settings();
-        return options.Runs(() => MoveBenchmark.Run(rate(), settings()));
-    }
-
     private static Command Repair(CommandOptions options)
     {
         var keys = options.Number("--keys", "how many keys are written", 1_000_000);
@@ -131,19 +113,6 @@ internal static class Subcommands
         var connections = options.Connections();
         return options.Runs(() =>
             new OutageBenchmark(new DataSet(keys()).Puts with { Callers = connections() }, length()).Run());
-    }
-
-    private static Command Sick(CommandOptions options)
-    {
-        var rate = options.Rate(2_000);
-        return options.Runs(() => new SickBenchmark(rate()).Run());
-    }
-
-    private static Command Step(CommandOptions options)
-    {
-        var rate = options.OptionalNumber("--rate", "requests a second [default: half of what a closed loop reaches]");
-        var load = options.Add(new Option<string>("--load").AcceptOnlyFromAmong("put", "get"), "[default: put]");
-        return options.Runs(() => StepBenchmark.Run(load() == "get" ? DataSet.Usual.Gets : DataSet.Usual.Puts, rate()));
     }
 
     private static Command Profile(CommandOptions options)

@@ -17,6 +17,7 @@ internal static class GrowthCommand
         var build = options.Build();
         var settings = options.Settings();
         var chart = options.Add(new Option<string>("--chart"), "also draw the chart in this SVG file");
+        options.Add(Capacity());
         return options.Runs(async () =>
         {
             var report = new Report("growth");
@@ -42,6 +43,25 @@ internal static class GrowthCommand
                 await File.WriteAllTextAsync(file, figures.Chart());
             return report.ToMarkdown();
         });
+    }
+
+    private static Command Capacity()
+    {
+        const int small = CapacityBenchmark.SmallRing;
+        var options = new CommandOptions(new Command(
+            "capacity", "the rate of one large ring, beside rings of three with as many nodes together"));
+        var rings = options.Number("--rings", "how many rings of three", 3, least: 2);
+        var callers = options.Number("--callers", "for each node", 64);
+        var turn = options.Seconds(4);
+        var warmUp = options.Seconds(240, "--warm-up", "unmeasured seconds of load, for each side");
+        var rounds = options.Rounds(4);
+        var build = options.Build();
+        var settings = options.Settings();
+        return options.Runs(() => new CapacityBenchmark(rings() * small, callers(), turn(), warmUp(), rounds())
+            .Run(NewRing, options.Cancellation));
+
+        NodeRing NewRing(int nodes) =>
+            new($"a ring of {nodes}", new RingOptions { Nodes = nodes, Settings = settings() }, build());
     }
 
     /// <summary>Recompiling would fill the cores for minutes, and hide what a request adds.</summary>

@@ -13,6 +13,12 @@ internal sealed class ClosedLoop(IReadOnlyList<Func<ValueTask<Answer>>> callers)
     /// <summary>Keeps the callers of a dead server from spinning.</summary>
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromMilliseconds(5);
 
+    private IReadOnlyList<Func<ValueTask<Answer>>> Callers => callers;
+
+    /// <summary>The callers of several loops as one load.</summary>
+    public static ClosedLoop Together(IEnumerable<ClosedLoop> loops) =>
+        new([.. loops.SelectMany(loop => loop.Callers)]);
+
     /// <summary>Callers that use the .NET client.</summary>
     public static ClosedLoop Of(IEnumerable<KvClient> clients, Func<KvClient, Task> call) =>
         new([.. clients.Select<KvClient, Func<ValueTask<Answer>>>(kv => () => AnswerOf(call(kv)))]);

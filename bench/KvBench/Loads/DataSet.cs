@@ -47,5 +47,5 @@ internal sealed record DataSet(int Count, int ValueSize = 0, string Prefix = "ke
         ? SmallValues[random.Next(SmallValues.Length)]
         : Noise.AsMemory(random.Next(Noise.Length - ValueSize), ValueSize));
 
-    private string KeyOf(int index) => $"{Prefix}{index + 1}";
+    public string KeyOf(int index) => $"{Prefix}{index + 1}";
 }
