@@ -38,7 +38,8 @@ internal sealed class BadRows
     /// <exception cref="EntryTableException">The key cannot be read.</exception>
     public void Check(Key key)
     {
-        if (Trouble is null || key.Partition % 2 == 0 || _rewritten.Contains(key))
+        // The key of the node's own probe is in an odd partition. It must not meet the trouble by itself.
+        if (Trouble is null || key.Partition % 2 == 1 || _rewritten.Contains(key))
             return;
         WasMet = true;
         throw Trouble == DiskTroubleKind.Rots
