@@ -27,6 +27,7 @@ internal static class MoveTables
         var held = string.Concat(cluster.Members.Select(member => member.WaitsFor is { } why ? $"\n{why}" : ""));
         var head = cluster switch
         {
+            { Moving: false } when silent.Length > 0 => "The nodes that answer have no move, refill or cleanup",
             { Moving: false } => "No move, refill or cleanup is in progress",
             { Ring.Stage: { } stage } => $"The ring is moving: {stage}",
             _ when all.Length > 0 => $"Nodes are {stages}",
