@@ -48,7 +48,13 @@ internal sealed class VerdictAudit(SimulationWorld world, Cluster cluster, Plan 
         if (running.Count == 0 || (failing is null && !MustBeHealthy))
             return;
         foreach (var machine in running)
-            Judge("local verdict", machine, LocalVerdict.Of(machine.Node!.Replication).Report(), failing);
+        {
+            // A restart takes a node's memory of its own failures. Its peers and its report must still show them.
+            var hasForgotten = failing?.Node == machine.Number && machine.ServesSince > world.Now - Window;
+            var local = LocalVerdict.Of(machine.Node!.Replication).Report();
+            Judge("local verdict", machine, local, hasForgotten ? null : failing);
+        }
+
         if (++_looks % LooksPerReport == 0)
             AskForReport(running[_looks / LooksPerReport % running.Count]);
     }

@@ -11,6 +11,12 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
     /// <summary>The longest pause of a journal between two tries to start again.</summary>
     private static readonly TimeSpan JournalBackoff = TimeSpan.FromSeconds(5);
 
+    /// <summary>
+    /// The longest timeout of a try to close a promise, and the pause after it. Such a try ends early if a connection
+    /// breaks, but not if its messages are lost without a trace.
+    /// </summary>
+    private static readonly TimeSpan CloserBackoff = TimeSpan.FromSeconds(20);
+
     private readonly TimeSpan[] _faultyUntil = new TimeSpan[options.Machines];
 
     /// <summary>When each node has last refused anything.</summary>
@@ -31,6 +37,8 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
             ClockJump or ClockDrift or FarClock => TimeSpan.MaxValue,
             DiskTrouble { What: not DiskTroubleKind.Stalls } =>
                 world.Now + planned.For + (planned.For < JournalBackoff ? planned.For : JournalBackoff),
+            SizeLimit { Stalls: false } =>
+                world.Now + planned.For + (planned.For < CloserBackoff ? planned.For : CloserBackoff),
             _ => world.Now + planned.For,
         };
         // Requests must go on while a jump of all clocks is held, but some may fail when ring time follows it.
