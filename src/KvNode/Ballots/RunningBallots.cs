@@ -118,12 +118,15 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
     {
         request = request with { Ring = _replication.VersionOf(ballot.Ring), Deadline = _until };
         var acceptors = ballot.Quorum.Acceptors;
+        // With a client, the answers count for the replicas' health.
+        var client = !_plan.IsClosing && _plan.Request.Quorum == acceptors.Owners ? _plan.Request : null;
         foreach (var (position, node) in acceptors.Nodes.Index())
         {
             var isFormerOwner = position >= acceptors.Owners.From;
             var message = isFormerOwner ? request with { Ring = ballot.Ring.Version } : request;
             _asks.AskWithoutTransfer(new AskArguments(_replication.Peers[node], message, round, position)
             {
+                Client = client,
                 IsOfFormerOwner = isFormerOwner,
                 Ring = ballot.Ring,
                 Replication = _replication,

@@ -46,6 +46,18 @@ public sealed class CoordinatorHistoryTests
     }
 
     [Theory]
+    [InlineData("30! 11x", true)]
+    [InlineData("30! 9x 1! 9x 1! 9x", false)]
+    [InlineData("11x 1! 1x", true)]
+    [InlineData("11x 20!", false)]
+    public void Conditional_writes_are_a_fault_as_soon_as_none_has_won_for_ten_seconds(string script, bool isFault)
+    {
+        Play(script, outcomes => new() { Conditional = outcomes });
+
+        Assert.Equal(isFault, _history.Failing is not null);
+    }
+
+    [Theory]
     [InlineData("60t", true, false)]
     [InlineData("10x", true, false)]
     [InlineData("13x", true, true)]

@@ -9,34 +9,44 @@ namespace KvNode.Health;
 /// </remarks>
 internal sealed class CoordinatorHistory
 {
-    /// <summary>Of clients that compete for keys, one wins within this time.</summary>
-    private static readonly TimeSpan Competition = TimeSpan.FromSeconds(10);
+    private const string Conditional = "conditional writes and transactions";
 
     private readonly FailureHistory _reads = new("reads");
     private readonly FailureHistory _writes = new("writes");
-    private readonly FailureHistory _conditional = new("conditional writes and transactions");
-    private TimeSpan? _wonAt;
+    private readonly FailureHistory _conditional = new(Conditional);
+
+    /// <summary>Begins anew with each success: of clients that compete for keys, one wins now and then.</summary>
+    private FailureHistory _withoutWinner = new(Conditional);
 
     public Withdrawal Withdrawal { get; } = new();
 
-    public Symptom? Failing => _writes.Symptom ?? _reads.Symptom ?? _conditional.Symptom ?? Withdrawal.Symptom;
+    public Symptom? Failing =>
+        _writes.Symptom ?? _reads.Symptom ?? _conditional.Symptom ?? _withoutWinner.Symptom ?? Withdrawal.Symptom;
 
     public void Add(TimeSpan now, Second second)
     {
         var blamesRing = second.ArePeersTroubled;
-        if (second.Conditional.Succeeded > 0)
-            _wonAt = now;
-        var mayCompete = now - _wonAt < Competition || second.HasHeavyLoad;
         var writes = second.Writes.Plus(Confirmed(second.Large));
         _reads.Add(now, second.Reads, blamesRing);
         _writes.Add(now, writes, blamesRing);
-        _conditional.Add(now, mayCompete ? Confirmed(second.Conditional) : second.Conditional, blamesRing);
+        _conditional.Add(now, Confirmed(second.Conditional), blamesRing);
+        AddUnconfirmed(now, second);
 
         var all = second.Reads.Plus(writes).Plus(Confirmed(second.Conditional));
         var own = second.HasKnownCause ? all.WithoutFailures() : second.HasHeavyLoad ? Confirmed(all) : all;
         Withdrawal.Add(now, own, blamesRing);
 
         OutcomeCounts Confirmed(OutcomeCounts doubtful) => blamesRing ? doubtful : doubtful.WithoutFailures();
+    }
+
+    private void AddUnconfirmed(TimeSpan now, Second second)
+    {
+        var mayCompete = second.Conditional.Succeeded > 0 || second.HasHeavyLoad;
+        // One success does not end a fault.
+        if (mayCompete && _withoutWinner.Symptom is null)
+            _withoutWinner = new(Conditional);
+        else
+            _withoutWinner.Add(now, mayCompete ? second.Conditional.WithoutFailures() : second.Conditional);
     }
 
     /// <summary>The outcomes of one second by the class of their requests, and their circumstances.</summary>
