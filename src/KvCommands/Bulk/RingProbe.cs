@@ -104,7 +104,7 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
                 SocketException { SocketErrorCode: SocketError.ConnectionRefused } when route == "" => null,
                 _ when e is OperationCanceledException =>
                     new(node, $"no answer in {_http.Timeout.TotalSeconds:0.#} s{route}"),
-                var cause => new(node, cause.Message.TrimEnd('.') + route),
+                var cause => new(node, OutgoingProxy.WithoutPassword(cause.Message).TrimEnd('.') + route),
             };
         }
     }

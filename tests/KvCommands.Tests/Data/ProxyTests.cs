@@ -58,6 +58,19 @@ public sealed class ProxyTests : IDisposable
     }
 
     [Fact]
+    public async Task A_refused_tunnel_does_not_show_the_password_either()
+    {
+        await using var server = await ServeAsync(502, "Bad Gateway");
+        var proxy = new UriBuilder(server.Urls.Single()) { UserName = "user", Password = "sesame" }.Uri;
+        using var client = new KvClient(Through(proxy, new("https://proxied.invalid:8443")));
+
+        var failure = await Assert.ThrowsAsync<KvUnavailableException>(() => client.GetAsync("k"));
+
+        Assert.Contains("tunnel", failure.Message);
+        Assert.DoesNotContain("sesame", failure.Message);
+    }
+
+    [Fact]
     public async Task A_proxy_that_refuses_connections_does_not_pass_for_a_stopped_node()
     {
         using var probe = RingProbe.For(Through(DeadProxy, Remote));

@@ -76,7 +76,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
     private static Failure FailureOf(Node node, Exception cause, bool wroteNothing, TimeSpan? timeout)
     {
         var kind = wroteNothing ? FailureKind.NotApplied : FailureKind.Unknown;
-        var reason = cause.GetBaseException().Message.TrimEnd('.');
+        var reason = OutgoingProxy.WithoutPassword(cause.GetBaseException().Message).TrimEnd('.', '"');
         Failure failure = cause switch
         {
             _ when timeout is { TotalSeconds: var seconds } => new(

@@ -1,10 +1,12 @@
+using System.Text.RegularExpressions;
+
 namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>
 /// The process's default proxy, such as that of <c>http_proxy</c>, except for loopback. .NET would send requests for
 /// <c>localhost</c> to the proxy too, where that name means another machine.
 /// </summary>
-internal sealed class OutgoingProxy : IWebProxy
+internal sealed partial class OutgoingProxy : IWebProxy
 {
     public ICredentials? Credentials
     {
@@ -20,8 +22,14 @@ internal sealed class OutgoingProxy : IWebProxy
         // The proxy's URL may hold a password, which Authority leaves out.
         new OutgoingProxy().GetProxy(url) is { } proxy ? $" through the proxy {proxy.Authority}" : "";
 
+    /// <summary>An error's text without credentials in URLs. .NET quotes a proxy's URL when a tunnel fails.</summary>
+    public static string WithoutPassword(string text) => UserInfo().Replace(text, "");
+
     public Uri? GetProxy(Uri destination) =>
         IsBypassed(destination) ? null : HttpClient.DefaultProxy.GetProxy(destination);
 
     public bool IsBypassed(Uri host) => host.IsLoopback || HttpClient.DefaultProxy.IsBypassed(host);
+
+    [GeneratedRegex(@"(?<=://)[^/\s]*@")]
+    private static partial Regex UserInfo();
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using Akka.Kv.Client.Transport.Http;
 using Amazon.Runtime;
 
 namespace KvCommands.Snapshots.Stores;
@@ -41,8 +42,11 @@ internal static class S3Failures
         };
     }
 
-    public static string OneLine(Exception failure) =>
-        failure.Message[..Math.Min(failure.Message.Length, MaxQuoteLength)].ReplaceLineEndings(" ").TrimEnd(' ', '.');
+    public static string OneLine(Exception failure)
+    {
+        var text = OutgoingProxy.WithoutPassword(failure.Message);
+        return text[..Math.Min(text.Length, MaxQuoteLength)].ReplaceLineEndings(" ").TrimEnd(' ', '.');
+    }
 
     private static (StoreTrouble, string) JudgeAnswer(AmazonServiceException answer)
     {
