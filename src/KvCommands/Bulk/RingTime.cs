@@ -16,6 +16,9 @@ internal sealed class RingTime(KvClient client, TimeProvider machine) : TimeProv
     /// <summary>False before the first reading, and for releases whose ring time never leads their clocks.</summary>
     public bool IsKnown => _last?.Time is not null;
 
+    /// <summary>How far ring time is ahead of this machine's clock.</summary>
+    public TimeSpan Lead => GetUtcNow() - machine.GetUtcNow();
+
     public override long TimestampFrequency => machine.TimestampFrequency;
 
     /// <summary>Asks the ring, unless the last reading is recent.</summary>

@@ -10,6 +10,10 @@ internal sealed class SnapshotSaver(
     private const string NothingSaved = "No snapshot was saved. Earlier snapshots are untouched.";
 
     private readonly SnapshotCatalog _catalog = new(store);
+
+    /// <summary>Dates the snapshots. By a wall clock that jumps, an older one could pass for the newest.</summary>
+    private readonly RingTime _ringTime = new(client, time);
+
     private volatile WholeListing? _listing;
 
     /// <summary>The manifest was sent, and is not known to have arrived damaged.</summary>
@@ -35,9 +39,10 @@ internal sealed class SnapshotSaver(
         if (identity is null)
             progress.Note("The ring has no identity yet, so this snapshot will never be pruned, nor replace another.");
 
+        await _ringTime.RefreshAsync();
         Aftermath = NothingSaved;
         Sweep(snapshot => SnapshotRetention.IsAbandoned(snapshot, time.GetUtcNow()));
-        var listing = new WholeListing(client, prefix, ViewTimeout, progress.Note, time);
+        var listing = new WholeListing(client, prefix, ViewTimeout, progress.Note, _ringTime);
         _listing = listing;
         // Each attempt has its own id, since the files of the one before may resist removal.
         return await listing.RunAsync(
@@ -53,7 +58,8 @@ internal sealed class SnapshotSaver(
             return;
         Aftermath = $"The snapshot {id} is complete, but pruning is not. The next save tries again.";
         var snapshots = _catalog.List();
-        new SnapshotPruner(store, progress.Note).Prune(snapshots, retention.AfterSave(snapshots, id, time.GetUtcNow()));
+        var plan = retention.AfterSave(snapshots, id, _ringTime.GetUtcNow());
+        new SnapshotPruner(store, progress.Note).Prune(snapshots, plan);
     }
 
     private async Task<SnapshotReader> AttemptAsync(
@@ -65,7 +71,8 @@ internal sealed class SnapshotSaver(
                 new SnapshotTarget((file, content) => Write(id, file, content), prefix, PartLength, PartsAtOnce);
             progress.Begin("Saving");
             await new Exporter(target, progress).RunAsync(client, entries);
-            return Finish(id, target.Describe(identity, start, time.GetUtcNow()) with { WholeTransactions = true });
+            var manifest = target.Describe(identity, start, _ringTime.GetUtcNow());
+            return Finish(id, manifest with { WholeTransactions = true });
         }
         catch (Exception e) when (e is not StoreFailure { Trouble: StoreTrouble.Outage })
         {

@@ -94,6 +94,20 @@ public sealed class RingTimeTests : SnapshotTest
             .RunAsync(input, resume: false, () => null);
 
         Assert.Equal(("a", "1", 3_600_000), Assert.Single(Target.Puts));
+        Assert.Equal(leadInDays > 0, Said.ToString().Contains("172,800 s ahead"));
+    }
+
+    [Fact]
+    public async Task A_snapshot_that_is_saved_while_the_clocks_are_ahead_does_not_outrank_later_ones()
+    {
+        var now = Time.GetUtcNow();
+        Source.RingTime = now;
+        Time.Advance(TimeSpan.FromDays(2));
+
+        var saved = await Save();
+
+        Assert.Equal(SnapshotNames.Id(now, 0), saved.Id);
+        Assert.Equal(now, saved.Manifest.StartedAt);
     }
 
     [Fact]

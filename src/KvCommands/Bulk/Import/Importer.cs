@@ -6,12 +6,16 @@ internal sealed class Importer(
 {
     private const int Window = 3;
 
+    /// <summary>The default of <c>kv.clock.max-drift</c>.</summary>
+    private static readonly TimeSpan NotableLead = TimeSpan.FromMinutes(1);
+
     private readonly Queue<(ImportBatch Batch, Task Writing, ImportPosition Mark)> _running = new();
     private readonly Tally _tally = new();
     private readonly HashSet<string> _inDoubt = new(StringComparer.Ordinal);
     private readonly BlankingCheck _blanking = new(client, settings);
     private readonly DryRun? _dryRun = settings.DryRunOutput is { } print ? new(client, settings, print, time) : null;
     private bool _hasBegun;
+    private bool _hasWarnedOfLead;
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
     public string? Aftermath => _hasBegun
@@ -100,7 +104,11 @@ internal sealed class Importer(
         }
 
         if (batch.Entries.Exists(item => item.ExpiresAt is not null))
+        {
             await time.RefreshAsync();
+            WarnOfLead(batch);
+        }
+
         await _blanking.RequireHarmlessAsync(batch.Keys);
         if (_dryRun is not null)
         {
@@ -111,6 +119,20 @@ internal sealed class Importer(
 
         _hasBegun |= batch.HasEntries;
         _running.Enqueue((batch, batch.WriteAsync(client), checkpoints.Mark()));
+    }
+
+    /// <summary>Input from elsewhere was dated by other clocks, and its entries may still be alive there.</summary>
+    private void WarnOfLead(ImportBatch batch)
+    {
+        var (now, lead) = (time.GetUtcNow(), time.Lead);
+        if (_hasWarnedOfLead || lead < NotableLead
+            || !batch.Entries.Exists(item => item.IsExpiredAt(now) && !item.IsExpiredAt(now - lead)))
+            return;
+        _hasWarnedOfLead = true;
+        progress.Warn(
+            $"The ring's time is {lead.TotalSeconds:N0} s ahead of this machine's clock. Some entries have expired "
+            + "only by the ring's time, and are skipped. See 'Clocks that stepped back' in "
+            + "docs/operate/troubleshoot.md.");
     }
 
     private async Task FinishOldestAsync()
