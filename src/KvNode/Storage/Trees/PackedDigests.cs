@@ -28,6 +28,16 @@ internal sealed class PackedDigests
             Pack(DigestRow.After(entries[i]), row);
     }
 
+    public static void Pack(EntryStamp digest, ArrayBufferWriter<byte> row)
+    {
+        var key = digest.Key.Utf8.Span;
+        var packed = row.GetSpan(Overhead + key.Length);
+        BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
+        key.CopyTo(packed[sizeof(ushort)..]);
+        DigestRow.Write(digest, packed[(sizeof(ushort) + key.Length)..]);
+        row.Advance(Overhead + key.Length);
+    }
+
     public void Clear()
     {
         _bytes.ResetWrittenCount();
@@ -57,16 +67,6 @@ internal sealed class PackedDigests
             if (IsLastOfKey(i))
                 yield return DigestAt(_order[i].Offset);
         }
-    }
-
-    private static void Pack(EntryStamp digest, ArrayBufferWriter<byte> row)
-    {
-        var key = digest.Key.Utf8.Span;
-        var packed = row.GetSpan(Overhead + key.Length);
-        BinaryPrimitives.WriteUInt16BigEndian(packed, (ushort)key.Length);
-        key.CopyTo(packed[sizeof(ushort)..]);
-        DigestRow.Write(digest, packed[(sizeof(ushort) + key.Length)..]);
-        row.Advance(Overhead + key.Length);
     }
 
     private bool IsLastOfKey(int index)
