@@ -62,7 +62,7 @@ internal static class DiskSync
     /// <exception cref="IOException">The file may still have its old content.</exception>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
-        var made = path + ".new";
+        var made = DraftOf(path);
         using (var file = BusyFiles.Retry(() => File.Create(made)))
         {
             file.Write(content);
@@ -72,6 +72,9 @@ internal static class DiskSync
         BusyFiles.Move(made, path);
         SyncFolder(Path.GetDirectoryName(path)!);
     }
+
+    /// <summary>The file that a failed or interrupted <see cref="Replace"/> may leave behind.</summary>
+    public static string DraftOf(string path) => path + ".new";
 
     /// <summary>Makes the creation and renaming of files in the folder durable.</summary>
     /// <exception cref="IOException">The sync failed; the changes may not be durable.</exception>

@@ -31,13 +31,14 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
 
     /// <param name="id">Null for the newest.</param>
     /// <exception cref="CommandFailure">There is no such snapshot, or it has no usable manifest.</exception>
-    public SnapshotReader Open(string? id, Action<string> note) => (id is null ? Newest(note) : Get(id)) switch
+    public SnapshotReader Open(string? id, Action<string> note) => ReaderOf(id is null ? Newest(note) : Get(id));
+
+    /// <summary>Like <see cref="Open"/>, but also fails if a part is missing or has the wrong size.</summary>
+    public SnapshotReader OpenWhole(string? id, Action<string> note)
     {
-        { Manifest: { } manifest } found => new(store, found.Id, manifest),
-        { Problem: { } problem } => throw Unusable(problem),
-        var found => throw Unusable(
-            $"{store.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
-    };
+        var found = id is null ? Newest(note) : Get(id);
+        return found.Problem is { } problem ? throw Unusable(problem) : ReaderOf(found);
+    }
 
     /// <summary>Deletes a snapshot that cannot displace another: it is surplus, or will never get a manifest.</summary>
     public Removal Delete(string id)
@@ -111,6 +112,14 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
 
     private static CommandFailure Unusable(string why) =>
         new(ExitCode.Failure, $"{why} To choose another with --id, see 'akka-kv snapshot list'.");
+
+    private SnapshotReader ReaderOf(StoredSnapshot found) => found switch
+    {
+        { Manifest: { } manifest } => new(store, found.Id, manifest),
+        { Problem: { } problem } => throw Unusable(problem),
+        _ => throw Unusable(
+            $"{store.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
+    };
 
     /// <summary>The manifest goes first, so that what an interruption leaves does not pass for complete.</summary>
     private Removal DeleteContent(string id, bool needsMark)

@@ -52,6 +52,26 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
     public IEnumerable<Item> Read(KeySet keys) =>
         PartsFor(keys).SelectMany(Checked).Where(item => keys.Contains(item.Key));
 
+    /// <summary>All entries. The next part is fetched while those of one part are being used.</summary>
+    /// <inheritdoc cref="Read(string)"/>
+    public IEnumerable<Item> ReadAhead() => Prefetched().SelectMany(next => Checked(next.Part, next.Content));
+
+    private IEnumerable<(SnapshotPart Part, byte[] Content)> Prefetched()
+    {
+        var fetched = new Queue<(SnapshotPart, byte[])>();
+        using var workers = new PartWorkers<(SnapshotPart, byte[])>(SnapshotPart.AtOnce, fetched.Enqueue);
+        foreach (var part in manifest.Parts)
+        {
+            workers.Start(() => (part, Load(part)));
+            while (fetched.TryDequeue(out var next))
+                yield return next;
+        }
+
+        workers.Finish();
+        foreach (var last in fetched)
+            yield return last;
+    }
+
     private List<SnapshotPart> PartsFor(KeySet keys) => [.. manifest.Parts.Where(keys.Overlaps)];
 
     private List<SnapshotPart> PartsFor(string prefix) => [.. manifest.Parts.Where(part => part.MayHold(prefix))];
@@ -98,9 +118,11 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
         }
     }
 
-    private IEnumerable<Item> Checked(SnapshotPart part)
+    private IEnumerable<Item> Checked(SnapshotPart part) => Checked(part, Load(part));
+
+    private IEnumerable<Item> Checked(SnapshotPart part, byte[] content)
     {
-        using var lines = new GZipStream(new MemoryStream(Load(part)), CompressionMode.Decompress);
+        using var lines = new GZipStream(new MemoryStream(content), CompressionMode.Decompress);
         using var items = new PartLines(lines, manifest.LongestLine).Items().GetEnumerator();
         var (count, last) = (0L, "");
         while (MoveNext(items, part))

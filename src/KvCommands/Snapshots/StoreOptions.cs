@@ -28,7 +28,7 @@ internal static class StoreOptions
         HelpName = "FILE",
     };
 
-    private static readonly Option<string>[] S3Options = [Endpoint, Region, Addressing, Authority];
+    public static IReadOnlyList<Option<string>> S3Options { get; } = [Endpoint, Region, Addressing, Authority];
 
     public static Option<string> Id { get; } =
         new("--id") { Description = "the snapshot [default: the newest complete one]", HelpName = "ID" };
@@ -43,7 +43,11 @@ internal static class StoreOptions
 
     /// <param name="note">Told of an outage that the store is waiting out.</param>
     /// <exception cref="CommandFailure">The options are wrong.</exception>
-    public static ISnapshotStore Open(ParseResult parsed, Action<string> note) => parsed.GetValue(Location) switch
+    public static ISnapshotStore Open(ParseResult parsed, Action<string> note) =>
+        Open(parsed.GetValue(Location), parsed, note);
+
+    /// <inheritdoc cref="Open(ParseResult, Action{string})"/>
+    public static ISnapshotStore Open(string? place, ParseResult parsed, Action<string> note) => place switch
     {
         null or "" or "-" =>
             throw CommandFailure.Usage("Name a folder or s3://bucket/path. For a pipe, use export or import."),

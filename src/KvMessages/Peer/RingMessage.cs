@@ -22,6 +22,9 @@ public abstract record RingMessage(string Node)
     /// <summary>The sender has yet to merge the backups of a restored ring.</summary>
     internal bool IsRestoring { get; init; }
 
+    /// <summary>The sender has loaded a snapshot, and does not know yet that most founders have loaded it.</summary>
+    internal bool AwaitsAdmission { get; init; }
+
     /// <summary>The sender's <c>kv.node.zone</c>; null = it has none, or its data is not open yet.</summary>
     internal string? Zone { get; init; }
 

@@ -221,6 +221,7 @@ internal static class ToProto
         DefaultFrom = (uint)digest.DefaultFrom,
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
         IsRestoring = digest.IsRestoring,
+        AwaitsAdmission = digest.AwaitsAdmission,
         Zone = digest.Zone ?? "",
         LacksIntents = digest.LacksIntents,
     };
@@ -235,6 +236,7 @@ internal static class ToProto
         DefaultFrom = (uint)news.DefaultFrom,
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
         IsRestoring = news.IsRestoring,
+        AwaitsAdmission = news.AwaitsAdmission,
         Zone = news.Zone ?? "",
         LacksIntents = news.LacksIntents,
     };

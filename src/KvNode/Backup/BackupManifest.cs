@@ -98,13 +98,13 @@ internal sealed record BackupManifest(
         {
             throw new IOException(
                 $"{folder} is not a complete backup: it has no {FileName}, which is written last. The backup was "
-                + "interrupted, or this is the wrong folder", e);
+                + "interrupted, or this is the wrong folder. It holds no snapshots either", e);
         }
         catch (UnauthorizedAccessException e)
         {
             throw new IOException(
-                $"access to {path} is denied. Only its owner can read a backup: give it to the node's user, as with "
-                + "'chown -R'", e);
+                $"access to {path} is denied. Only its owner can read a backup or a snapshot: give it to the node's "
+                + "user, as with 'chown -R'", e);
         }
         catch (JsonException e)
         {

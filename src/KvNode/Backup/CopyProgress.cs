@@ -1,3 +1,4 @@
+using KvPlatform.Text;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode.Backup;
@@ -9,6 +10,7 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
 
     private long _loggedAt = time.GetTimestamp();
+    private (string Name, long BeganAt) _step = ("", 0);
 
     public ILogger Log => log;
 
@@ -18,11 +20,35 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
     /// <exception cref="OperationCanceledException">The copy was cancelled.</exception>
     public void Report(string file, long done, string unit)
     {
+        if (IsDue())
+            BackupLog.Progress(log, file, done, unit);
+    }
+
+    /// <summary>Reports a step of a snapshot's load, with the time that is left at the step's pace so far.</summary>
+    /// <param name="done">In entries.</param>
+    /// <exception cref="OperationCanceledException">The load was cancelled.</exception>
+    public void ReportStep(string step, long done, long total)
+    {
+        if (step != _step.Name)
+        {
+            _step = (step, time.GetTimestamp());
+            _loggedAt = _step.BeganAt;
+        }
+
+        if (!IsDue() || done == 0)
+            return;
+        var seconds = time.GetElapsedTime(_step.BeganAt).TotalSeconds * (total - done) / done;
+        var left = TimeSpan.FromSeconds(Math.Max(1, seconds));
+        SnapshotLog.Progress(log, step, done, total, Display.Share(done, total), Display.Duration(left));
+    }
+
+    private bool IsDue()
+    {
         if (isStopped())
             throw new OperationCanceledException("interrupted");
         if (time.GetElapsedTime(_loggedAt) < Interval)
-            return;
+            return false;
         _loggedAt = time.GetTimestamp();
-        BackupLog.Progress(log, file, done, unit);
+        return true;
     }
 }

@@ -75,12 +75,6 @@ internal static class CommandLine
     private static readonly Option<string> Zone =
         new("--zone") { Description = "rack or availability zone of this node [default: off]" };
 
-    private static readonly Option<string> Restore = new("--restore")
-    {
-        Description = "restore this backup before starting; the data folder must be empty",
-        HelpName = "FOLDER",
-    };
-
     private static readonly Option<string> SecureFiles = new("--secure")
     {
         Description = "folder with this node's certificates and access.conf; turns on TLS and API keys",
@@ -166,9 +160,10 @@ internal static class CommandLine
     {
         var command = new Command("run", "Runs one node")
         {
-            Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Zone, Restore, Stdin,
+            Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Zone, Stdin,
             BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles, PrintConfig,
         };
+        RestoreOptions.AddToRun(command);
         command.SetAction(parsed =>
         {
             var files = parsed.GetValue(Config) ?? [];
@@ -176,8 +171,8 @@ internal static class CommandLine
             string[] assignments = [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)];
             return parsed.GetValue(PrintConfig)
                 ? RunCommand.PrintConfigAsync(files, assignments, streams.Output, streams.Error)
-                : ProcessOutput.RunAsync(
-                    () => RunCommand.RunAsync(files, assignments, parsed.GetValue(Restore), parsed.GetValue(Stdin)));
+                : ProcessOutput.RunAsync(() => RunCommand.RunAsync(
+                    files, assignments, RestoreOptions.SourceIn(parsed), parsed.GetValue(Stdin)));
         });
         return command;
     }
@@ -188,11 +183,13 @@ internal static class CommandLine
         {
             Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
         };
+        RestoreOptions.AddToLocal(command);
         command.SetAction(parsed => ProcessOutput.RunAsync(() => LocalCommand.RunAsync(
             parsed.GetValue(Nodes),
             parsed.GetValue(Config) ?? [],
             [.. parsed.GetValue(Set) ?? [], .. Assignments(parsed)],
-            parsed.GetValue(SecureLocal))));
+            parsed.GetValue(SecureLocal),
+            RestoreOptions.ArgumentsIn(parsed))));
         return command;
     }
 

@@ -8,8 +8,9 @@ internal static class LocalCommand
     private static readonly TimeSpan StartLimit = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan StopLimit = TimeSpan.FromSeconds(10);
 
+    /// <param name="restore">The arguments that name a snapshot for every node; empty without one.</param>
     public static async Task<int> RunAsync(
-        int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure)
+        int nodes, IReadOnlyList<string> files, IReadOnlyList<string> assignments, bool secure, string[] restore)
     {
         var now = TimeProvider.System.GetUtcNow();
         LocalCluster cluster;
@@ -25,10 +26,12 @@ internal static class LocalCommand
 
         // SIGHUP ends this process at once, except under nohup. The nodes then stop, because their input closes.
         using var signal = new StopSignal();
-        var processes = cluster.Nodes.Select(NodeProcess.Start).ToList();
+        var processes = cluster.Nodes
+            .Select(node => NodeProcess.Start(node with { Arguments = [.. node.Arguments, .. restore] })).ToList();
+        var limit = restore.Length > 0 ? Timeout.InfiniteTimeSpan : StartLimit;
         try
         {
-            if (!await WaitUntilReadyAsync(processes, signal))
+            if (!await WaitUntilReadyAsync(processes, limit, signal))
                 return signal.WasGiven ? ExitCode.CleanStop : ExitCode.Failure;
             await Console.Out.WriteLineAsync(LocalWelcome.Of(cluster, now));
             return await WatchAsync(processes, signal);
@@ -40,9 +43,9 @@ internal static class LocalCommand
         }
     }
 
-    private static async Task<bool> WaitUntilReadyAsync(List<NodeProcess> processes, StopSignal signal)
+    private static async Task<bool> WaitUntilReadyAsync(List<NodeProcess> processes, TimeSpan limit, StopSignal signal)
     {
-        var ready = Task.WhenAll(processes.Select(process => process.WaitUntilReadyAsync(StartLimit)));
+        var ready = Task.WhenAll(processes.Select(process => process.WaitUntilReadyAsync(limit)));
         return await Task.WhenAny(ready, signal.Given) == ready && (await ready).All(isReady => isReady);
     }
 

@@ -18,9 +18,9 @@ namespace KvNode.Commands;
 /// </summary>
 internal static class RunCommand
 {
-    /// <param name="restore">The folder of a backup to start from, if any.</param>
+    /// <param name="restore">The backup or snapshot to start from, if any.</param>
     public static async Task<int> RunAsync(
-        IEnumerable<string> files, IEnumerable<string> assignments, string? restore, bool endWithStdin)
+        IEnumerable<string> files, IEnumerable<string> assignments, RestoreSource? restore, bool endWithStdin)
     {
         using var hangup = new ReloadSignal();
         NodeSettings settings;
@@ -30,7 +30,7 @@ internal static class RunCommand
             // The node loads these files itself, but a restore would have filled the data folder by then.
             _ = NodeAccess.Load(settings.Access, settings.Host, TimeProvider.System);
             if (restore is not null)
-                BackupProvider.Check(settings);
+                BackupProvider.Check(settings, restore);
         }
         catch (SettingsException e)
         {
@@ -74,7 +74,7 @@ internal static class RunCommand
         }
     }
 
-    private static IHost BuildHost(NodeSettings settings, string? restore, StopSignal signal)
+    private static IHost BuildHost(NodeSettings settings, RestoreSource? restore, StopSignal signal)
     {
         // The other builders read appsettings.json and environment variables; a node is configured in HOCON.
         var builder = Host.CreateEmptyApplicationBuilder(settings: null);
@@ -90,6 +90,7 @@ internal static class RunCommand
             .AddSingleton(services => services.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(RunCommand)))
             .AddSingleton<IHostLifetime, SignalLifetime>()
             .AddSingleton<CurrentAccess>()
+            .AddSingleton<SnapshotStart>()
             .AddSingleton<NodeService>();
         if (restore is not null)
             builder.Services.AddHostedService(services => CreateInstance<RestoreService>(services, restore));

@@ -16,7 +16,7 @@ public sealed class DataFolder : IDisposable
     private const string TaggedFormat = "4";
 
     /// <summary>Like <see cref="TaggedFormat"/>, but the state may have blob files.</summary>
-    private const string BlobFormat = "5";
+    internal const string BlobFormat = "5";
 
     /// <summary>Like <see cref="BlobFormat"/>, but the data may hold intents and hidden keys.</summary>
     internal const string IntentFormat = "6";
@@ -97,9 +97,26 @@ public sealed class DataFolder : IDisposable
             return folder;
         folder.Dispose();
         throw new IOException(
-            $"the data folder {path} already holds data ({name}): a backup can only be restored into an empty folder. "
+            $"the data folder {path} already holds data ({name}): --restore works only on an empty folder. "
             + "If it was restored already, start the node without --restore. Otherwise move the folder aside, and keep "
             + "it until the restore has succeeded");
+    }
+
+    /// <summary>Locks the folder, creating it if necessary. Its contents are not checked.</summary>
+    /// <exception cref="IOException">It cannot be made, or another node uses it.</exception>
+    internal static DataFolder Take(string path)
+    {
+        try
+        {
+            DiskSync.CreateFolder(path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            throw new IOException($"the data folder {path} cannot be created: {e.Message}", e);
+        }
+
+        var files = new FolderFiles(path);
+        return new DataFolder(files, TakeLock(files));
     }
 
     /// <returns>The locked folder, its contents unchecked; null if a node uses it or it is not writable.</returns>
@@ -206,21 +223,6 @@ public sealed class DataFolder : IDisposable
         Held.ThrowIfLost();
         DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
         _format = format;
-    }
-
-    private static DataFolder Take(string path)
-    {
-        try
-        {
-            DiskSync.CreateFolder(path);
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            throw new IOException($"the data folder {path} cannot be created: {e.Message}", e);
-        }
-
-        var files = new FolderFiles(path);
-        return new DataFolder(files, TakeLock(files));
     }
 
     /// <summary>The lock is the open handle, not the file's existence, so any process exit releases it.</summary>

@@ -14,6 +14,7 @@ internal sealed record FolderFiles(string Folder)
     public const string RestoreName = "restore";
     public const string ScrubName = "scrub";
     public const string FormatName = "format";
+    public const string LoadingName = "loading";
     public const string LockName = "lock";
     public const string AddressName = "address";
     public const string ReserveName = "reserve";
@@ -22,7 +23,7 @@ internal sealed record FolderFiles(string Folder)
     public const string MigrationName = "takeover";
 
     /// <summary>Whether a node has stored data in the folder.</summary>
-    public bool HasData => new[] { Journal, Entries, State, Clock }.Any(Path.Exists);
+    public bool HasData => new[] { Journal, Entries, State, Clock, Loading }.Any(Path.Exists);
 
     /// <summary>Events that are not in <see cref="State"/> yet.</summary>
     public string Journal => At(JournalName);
@@ -51,7 +52,7 @@ internal sealed record FolderFiles(string Folder)
     /// <summary>How far the node's data has come, and how far that of its peers.</summary>
     public string History => At(HistoryName);
 
-    /// <summary>Whose backup the node was restored from, and whether it has merged the others.</summary>
+    /// <summary>The backup or snapshot that the node was restored from, and whether it has merged the others.</summary>
     public string Restore => At(RestoreName);
 
     /// <summary>How far the scrub has read.</summary>
@@ -59,6 +60,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>The version of the folder's format.</summary>
     public string Format => At(FormatName);
+
+    /// <summary>Takes the place of <see cref="Format"/> while a snapshot is being loaded, or dropped again.</summary>
+    public string Loading => At(LoadingName);
 
     /// <summary>Open as long as a process uses the folder.</summary>
     public string Lock => At(LockName);

@@ -58,6 +58,9 @@ internal sealed class CheckedFolder
     /// <inheritdoc cref="OwnData.HasTransactions"/>
     public bool HasTransactions => _storage.AllowsIntents || _restore.Record?.Backup?.HasTransactions == true;
 
+    /// <inheritdoc cref="ForeignDataFacts.IsFromSnapshot"/>
+    public bool IsFromSnapshot => _restore.Record?.Backup?.Snapshot is not null;
+
     /// <summary>Takes the ring of <c>kv.ring.join</c>, else the stored one, else the configured one.</summary>
     /// <param name="configured">The first members that the configuration names; none = this node alone.</param>
     /// <exception cref="IOException">The node is refused, or the ring cannot be fetched or saved.</exception>

@@ -13,6 +13,12 @@ internal static class HistoryText
 {
     private const string Transactions = "transactions";
 
+    /// <summary>
+    /// Follows <see cref="Transactions"/>, and cancels it. An earlier release reads only that word, and so keeps a
+    /// loaded snapshot out of a running ring too.
+    /// </summary>
+    private const string Snapshot = "snapshot";
+
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
     public static string Write(FolderHistory history)
@@ -80,12 +86,13 @@ internal static class HistoryText
 
     private static string WordsOf(Lineage lineage) =>
         string.Create(Invariant, $"{lineage.Ring:x16} {lineage.Time} {lineage.Dead}")
-        + (lineage.HasTransactions ? $" {Transactions}" : "");
+        + (lineage.IsSnapshot ? $" {Transactions} {Snapshot}" : lineage.HasTransactions ? $" {Transactions}" : "");
 
     private static Lineage LineageIn(string ring, string time, string dead, string[] flags) =>
         new(ulong.Parse(ring, NumberStyles.HexNumber, Invariant), Number(time), int.Parse(dead, Invariant))
         {
-            HasTransactions = flags.Contains(Transactions),
+            HasTransactions = flags.Contains(Transactions) && !flags.Contains(Snapshot),
+            IsSnapshot = flags.Contains(Snapshot),
         };
 
     private static long Number(string word) => long.Parse(word, Invariant);

@@ -11,6 +11,9 @@ internal sealed record Lineage(ulong Ring, long Time, int Dead = 0)
     /// <summary>Whether the ring allowed transactions by then.</summary>
     public bool HasTransactions { get; init; }
 
+    /// <summary>Whether the data was loaded from a snapshot, and so has never been part of any ring.</summary>
+    public bool IsSnapshot { get; init; }
+
     /// <summary>
     /// The lineage of a current member's data. Other nodes' clocks may be ahead, so the time is at least that of the
     /// ring's founding and of its last accepted loss. Otherwise these could seem to be later than the data.

@@ -51,7 +51,9 @@ internal sealed class LiveHistory(
     public void CheckRestore()
     {
         var ring = peers.Ring;
-        restore.Run(ring.State!, SelfIn(ring.State!), marks.Lost(ring).Length > 0);
+        // A stale snapshot is not refilled: the node drops it, or refuses all requests.
+        if (ringRestore.LoadIn(ring.State!) == LoadState.Usable)
+            restore.Run(ring.State!, SelfIn(ring.State!), marks.Lost(ring).Length > 0);
     }
 
     /// <summary>Saves the history if it has changed.</summary>

@@ -64,7 +64,10 @@ internal sealed class RecoveredData
     /// </exception>
     public void CheckForOtherRing(RingState own, TimeProvider time) => StartGuard.Require(new ForeignDataFacts(
         OldValues.Find(Store.State.Table, Folder.Grace.Shortest, time.GetUtcNow()),
-        Folder.HasTransactions || own.Allows(RingLevel.Transactions)));
+        Folder.HasTransactions || own.Allows(RingLevel.Transactions))
+    {
+        IsFromSnapshot = Folder.IsFromSnapshot,
+    });
 
     public RestoreCheck NewRestoreCheck(TimeProvider time)
     {

@@ -28,6 +28,11 @@ internal static class StartChecks
         + "ring of its own, and copy them with a snapshot. A backup of this ring may be restored again, and must then "
         + "be started with --join";
 
+    private const string ForeignSnapshot =
+        "this node's data was loaded from a snapshot, and its entries could replace newer ones in a running ring. Give "
+        + "the node an empty data folder, and start it with --join. To write a snapshot into a running ring, use "
+        + "'akka-kv snapshot restore'";
+
     /// <summary>
     /// In the order in which a start makes them. Only a join departs from this order: it may open the data (steps 4 to
     /// 6) early.
@@ -56,6 +61,9 @@ internal static class StartChecks
             f => f.Stored.Allows(RingLevel.Conditions) && !f.Other.Allows(RingLevel.Identified),
             _ => "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
                 + "Upgrade all nodes of the new ring first"),
+        RefuseIf<ForeignDataFacts>(
+            f => f.IsFromSnapshot,
+            _ => $"kv.ring.join: {ForeignSnapshot}"),
         RefuseIf<ForeignDataFacts>(
             f => f.HasTransactions,
             _ => $"kv.ring.join: {ForeignTransactions}"),
@@ -141,6 +149,9 @@ internal static class StartChecks
             _ => "its file 'repairs' was deleted, or is an older copy"),
 
         // 8. May restored data mix with the ring's? A joining node checks this before the members hear of its join.
+        RefuseIf<RestoreFacts>(
+            f => f.IsToBeFilled && f.Origin.IsSnapshot,
+            _ => ForeignSnapshot),
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.HasTransactions && f.Origin.IsForeignTo(f.Ring),
             f => $"{DoubtOf(f)}{ForeignTransactions}. To restore the whole cluster instead, see "

@@ -20,7 +20,11 @@ internal sealed record JoinFacts(string Address, RingState Stored, RingState Oth
 /// <summary>The node is about to take its entries into another ring.</summary>
 /// <param name="OldValue">See <see cref="OldValues.Find"/>.</param>
 /// <param name="HasTransactions">Whether the entries may include intents and hidden keys.</param>
-internal sealed record ForeignDataFacts(Entry? OldValue, bool HasTransactions) : StartFacts;
+internal sealed record ForeignDataFacts(Entry? OldValue, bool HasTransactions) : StartFacts
+{
+    /// <summary>Whether the data folder began with a snapshot.</summary>
+    public bool IsFromSnapshot { get; init; }
+}
 
 /// <param name="IsNew">Whether the ring comes from the configuration, and has yet to be saved.</param>
 internal sealed record RingFacts(string Address, RingState Ring, bool IsNew) : StartFacts

@@ -9,6 +9,19 @@ internal static class BackupProvider
         "akka.persistence.journal.sql.connection-string",
     ];
 
+    /// <inheritdoc cref="Check(NodeSettings)"/>
+    public static void Check(NodeSettings settings, RestoreSource source)
+    {
+        if (source.Snapshots is { IsCertain: true } && settings.Database is { IsPostgres: true } or { Class: not null })
+        {
+            throw new SettingsException(
+                "--restore loads a snapshot only with kv.storage.provider = sqlite. Start the ring without it, and run "
+                + "'akka-kv snapshot restore'");
+        }
+
+        Check(settings);
+    }
+
     /// <exception cref="SettingsException">The node's data is not in its data folder.</exception>
     public static void Check(NodeSettings settings)
     {

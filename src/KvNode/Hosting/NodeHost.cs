@@ -1,5 +1,6 @@
 using KvHttp;
 using KvNode.Access;
+using KvNode.Backup;
 using KvNode.Hosting;
 using KvNode.Lifecycle;
 using KvNode.Logging;
@@ -73,6 +74,7 @@ public sealed class NodeHost : IAsyncDisposable
     internal static async Task<NodeHost> StartWithAsync(
         NodeSettings settings, NodeAccess? access, ILoggerFactory loggers, TimeProvider time)
     {
+        LoadFolder.DropIfStale(settings.DataFolder, settings.Address);
         var storage = NodeStorage.Open(settings);
         var system = CreateSystem(settings, loggers, storage, access, time);
         try
@@ -85,6 +87,18 @@ public sealed class NodeHost : IAsyncDisposable
             await NodeStop.Of(system).AbandonAsync(time);
             throw;
         }
+    }
+
+    /// <summary>A node that has only its remoting. The caller ends it with its <see cref="NodeStop"/>.</summary>
+    internal static NodeContext CreateBare(
+        NodeSettings settings, NodeAccess? access, ILoggerFactory loggers, TimeProvider time)
+    {
+        var config = AkkaLayer.For(settings);
+        var setup = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time));
+        var system = ActorSystem.Create("kv", setup);
+        _ = NodeStop.Of(system);
+        LogTarget.Set(system, loggers);
+        return NodeStartup.ContextOf(system, settings, loggers, time).Node;
     }
 
     /// <summary>Refuses new requests, finishes those in flight, flushes, ends.</summary>

@@ -43,6 +43,22 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         return await startup.ServeClientsAsync(identity, data, services, traffic);
     }
 
+    public static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
+        ActorSystem system, NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
+    {
+        var traffic = new TrafficRecorder(time);
+        var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
+        var node = new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
+        {
+            ClientMemory = BudgetOf(settings, Shortage.ClientMemory),
+            PeerMemory = BudgetOf(settings, Shortage.PeerMemory),
+            Limits = settings.Limits,
+            Load = traffic.Load,
+            Shortages = settings.Shortages,
+        };
+        return (node, traffic);
+    }
+
     /// <summary>Loads or joins the ring, and starts the clock, the peer table and the gossiper.</summary>
     private async Task<Identity> LoadIdentityAsync()
     {
@@ -145,22 +161,6 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
             settings.Pbm, replication, data.Repair, identity.Gossiper, store, services.Cluster, backup.Take);
         http.Announce(listener);
         return new NodeHost(node, front, services.Coordinators, listener, replication);
-    }
-
-    private static (NodeContext Node, TrafficRecorder Traffic) ContextOf(
-        ActorSystem system, NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
-    {
-        var traffic = new TrafficRecorder(time);
-        var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
-        var node = new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
-        {
-            ClientMemory = BudgetOf(settings, Shortage.ClientMemory),
-            PeerMemory = BudgetOf(settings, Shortage.PeerMemory),
-            Limits = settings.Limits,
-            Load = traffic.Load,
-            Shortages = settings.Shortages,
-        };
-        return (node, traffic);
     }
 
     private static MemoryBudget BudgetOf(NodeSettings settings, Shortage shortage) => new(settings.Memory.InFlight)

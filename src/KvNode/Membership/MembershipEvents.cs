@@ -103,4 +103,12 @@ internal static class MembershipEvents
     public const string PeerLacksIntents =
         "the storage class of {peer} cannot keep the intents that this ring's transactions need, so that node cannot "
         + "take part. Give it another storage class, or remove it from the ring";
+
+    [LogEvent(2230)]
+    public const string DropsSnapshot =
+        "the ring existed before this node loaded its snapshot. Restarting without the loaded entries, to get the "
+        + "ring's data instead";
+
+    [LogEvent(2231)]
+    public const string KeepsStaleSnapshot = "this node serves nothing: {reason}";
 }

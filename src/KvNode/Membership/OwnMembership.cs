@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvNode.Lifecycle;
+using KvNode.Restore;
 
 namespace KvNode.Membership;
 
@@ -9,6 +10,11 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
 {
     private const string Transactions = "transactions";
     private const string Unsaved = "unsaved ring";
+    private const string Snapshot = "snapshot";
+
+    private const string StaleWithWrites =
+        "the ring existed before this node loaded its snapshot, but the node has served that snapshot, and may have "
+        + "taken writes. To keep the ring's data and give up those writes, start this node with an empty data folder";
 
     private readonly RingMember _self = start.Self;
 
@@ -42,6 +48,8 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             node.Status.Set(Transactions, refusal: null);
         if (own is not null && own.Ordinal != _self.Ordinal && node.Status.HasStarted)
             Restart();
+        else
+            Follow(start.Restore.LoadIn(ring));
     }
 
     /// <summary>Keeps the node from serving clients until it follows a ring that allows transactions.</summary>
@@ -90,6 +98,24 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
         if (!_hasRefusedLevel)
             log.Error(MembershipEvents.LevelUnsupported, caller, reason);
         _hasRefusedLevel = true;
+    }
+
+    /// <summary>The next start drops a stale snapshot, since the files are in use now.</summary>
+    private void Follow(LoadState load)
+    {
+        if (load == LoadState.StaleWithWrites && !node.Status.HasRefusal(Snapshot))
+        {
+            log.Error(MembershipEvents.KeepsStaleSnapshot, StaleWithWrites);
+            node.Status.Set(Snapshot, new Refusal(StaleWithWrites));
+        }
+
+        if (load != LoadState.Stale)
+            return;
+        node.Status.Set(Snapshot, new Refusal("this node is about to drop its snapshot, and to get the ring's data"));
+        if (!node.Status.HasStarted || IsRestarting)
+            return;
+        log.Warning(MembershipEvents.DropsSnapshot);
+        node.Stop.Restart(node.Time);
     }
 
     private bool TryEnter(JoinVerdict verdict, RingState other, string caller, OwnData? data, bool hasData)

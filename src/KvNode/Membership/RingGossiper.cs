@@ -30,6 +30,9 @@ internal sealed class RingGossiper(
 
     private OwnData? _data;
 
+    /// <summary>News of a loaded snapshot that came before the data was open.</summary>
+    private RingMessage? _earlyLoad;
+
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
@@ -103,6 +106,8 @@ internal sealed class RingGossiper(
         _rules.IsRefilled = data.IsRefilled;
         start.Consent.Open(data.Supported, settings.Zone);
         founding.Open(data);
+        if (_earlyLoad is { } message)
+            HearOfRestore(message);
         founding.Follow(_rules.Saved);
         Save();
         _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
@@ -194,8 +199,17 @@ internal sealed class RingGossiper(
     {
         agreement.RecordSameRing(message.Node);
         start.Consent.Record(message, version);
-        start.Restore.Hear(message, _rules.Known);
+        HearOfRestore(message);
         _warnings.CheckCopiesOf(message, _rules.Known);
+    }
+
+    /// <summary>A node with entries goes on serving them until most founders have loaded the snapshot.</summary>
+    private void HearOfRestore(RingMessage message)
+    {
+        if (!message.AwaitsAdmission || _data?.HasEntries() == false)
+            start.Restore.Hear(message, _rules.Known);
+        else if (_data is null)
+            _earlyLoad = message;
     }
 
     private void HearForeign(RingNews news, RingState other)

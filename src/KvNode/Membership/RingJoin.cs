@@ -22,6 +22,16 @@ internal static class RingJoin
         return stored is not null && (stored.WhyForeign(ring) is null || IsEmptied(ring, stored)) ? null : (ring, news);
     }
 
+    /// <summary>Asks for a ring without entering it, and waits only as long as a connection may take.</summary>
+    /// <returns>The first answer, and its sender; null if there is none.</returns>
+    /// <exception cref="IOException">The ring is of a later release.</exception>
+    public static async Task<(RingState Ring, string Node)?> PeekAsync(
+        NodeContext node, RingSettings settings, string[] contacts)
+    {
+        var outcome = await InquireAsync(node, settings, contacts, hasJoined: _ => false, node.Remoting.LongestDial);
+        return outcome.News is { } news ? (RingIn(news), news.Node) : null;
+    }
+
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
     /// <param name="source">The node that has sent the ring.</param>
     /// <param name="hasData">
@@ -72,10 +82,7 @@ internal static class RingJoin
         var limit = node.Remoting.LongestDial + (hasPeers ? TimeSpan.Zero : settings.JoinTimeout);
         if (!hasPeers)
             node.System.Log.Info(MembershipEvents.SeeksRing, string.Join(", ", contacts), (long)limit.TotalSeconds);
-        var outcome = new TaskCompletionSource<RingInquiry.Outcome>(TaskCreationOptions.RunContinuationsAsynchronously);
-        node.System.ActorOf(
-            Props.Create(() => new RingInquiry(node, contacts, hasJoined, settings.GossipInterval, limit, outcome)));
-        var (news, findings) = await outcome.Task;
+        var (news, findings) = await InquireAsync(node, settings, contacts, hasJoined, limit);
         if (news is null)
         {
             return hasPeers ? null : throw new IOException(
@@ -84,6 +91,15 @@ internal static class RingJoin
         }
 
         return news;
+    }
+
+    private static Task<RingInquiry.Outcome> InquireAsync(
+        NodeContext node, RingSettings settings, string[] contacts, Func<string, bool> hasJoined, TimeSpan limit)
+    {
+        var outcome = new TaskCompletionSource<RingInquiry.Outcome>(TaskCreationOptions.RunContinuationsAsynchronously);
+        node.System.ActorOf(
+            Props.Create(() => new RingInquiry(node, contacts, hasJoined, settings.GossipInterval, limit, outcome)));
+        return outcome.Task;
     }
 
     private static RingState RingIn(RingNews news)

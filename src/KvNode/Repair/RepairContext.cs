@@ -24,7 +24,7 @@ internal sealed record RepairContext(
     /// <summary>The work that this node has to do with that ring, begun or not; null = none.</summary>
     public TransferStage? StageIn(HashRing ring)
     {
-        if (ring.IsDead(Self))
+        if (ring.IsDead(Self) || Restore.LoadIn(ring.State!) != LoadState.Usable)
             return null;
         if (Marks.Lost(ring).Length > 0)
             return TransferStage.Refilling;

@@ -57,4 +57,7 @@ internal static class RepairEvents
 
     [LogEvent(2725)]
     public const string TransactionsMerged = $"the merged backups include transactions. {RestoredBackup.Caveat}";
+
+    [LogEvent(2726)]
+    public const string SnapshotRefused = "this node does not found the ring, and serves nothing: {reason}";
 }

@@ -90,7 +90,7 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
             Damaged = roots.Partitions.Count == 0 ? [] : Damaged(roots.Partitions),
             IsRestoring = repair.Restore.IsMerging(repair.Ring),
             SkipsCleanup = !repair.State.CanPurge && repair.Ring.State is { Changes: > 0 },
-            Restore = roots.WantsRestore ? repair.Restore.Record?.ToString() : null,
+            Restore = roots.WantsRestore ? repair.Restore.SavedRecord()?.ToString() : null,
         },
         ReadLeaves leaves => Hashes(repair.State.Index, leaves),
         ReadStamps digests => Page(repair.State.Index, digests, repair.Node.Limits.StampPage),

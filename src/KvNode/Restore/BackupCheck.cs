@@ -17,6 +17,9 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     /// <summary>Some backup has transactions, and the ring does not allow them yet.</summary>
     public bool AwaitsLevel { get; init; }
 
+    /// <summary>Why the loaded snapshots cannot found the ring, and what to do.</summary>
+    public string? SnapshotFault { get; init; }
+
     /// <summary>Whether the node's entries may meet those of others, in a quorum or a repair.</summary>
     public bool IsPassed => HasMajority && !AwaitsLevel && Objection is null;
 
@@ -27,6 +30,6 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
         (_, { } apart) =>
             $"{apart}. Restore the ring again, and replace or leave out the outdated backup. "
             + "To merge it anyway, run 'pbm kv accept-loss --force'",
-        _ => null,
+        _ => SnapshotFault,
     };
 }

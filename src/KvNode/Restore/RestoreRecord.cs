@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace KvNode.Restore;
 
@@ -8,6 +9,10 @@ namespace KvNode.Restore;
 /// <param name="Loss">What it found missing then.</param>
 internal sealed record RestoreRecord(RestoredBackup? Backup, bool IsMerged = false, RestoreLoss? Loss = null)
 {
+    /// <summary>Most founders have loaded this node's snapshot, so the node may have served it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAdmitted { get; init; }
+
     /// <returns>Null if there is no text.</returns>
     /// <exception cref="IOException">The text is not such a record.</exception>
     public static RestoreRecord? Read(string? text) => text is null ? null : Parse(text);

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace KvNode.Restore;
 
 /// <summary>Whose backup a node was restored from.</summary>
@@ -20,4 +22,8 @@ internal sealed record RestoredBackup(string Node, ulong Ring, BackupShare? Shar
 
     /// <summary>Whether it may hold intents and hidden keys.</summary>
     public bool HasTransactions { get; init; }
+
+    /// <summary>Null unless the node has loaded its <see cref="Share"/> from a snapshot instead.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LoadedSnapshot? Snapshot { get; init; }
 }

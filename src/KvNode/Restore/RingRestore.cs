@@ -26,6 +26,8 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
     private static readonly ReplicaFailed Lost =
         new("the ring was restored without enough backups of this partition: see 'pbm kv accept-loss'");
 
+    private static readonly ReplicaFailed Stale = new("the node has loaded a snapshot that its ring does not take");
+
     private readonly Lock _saving = new();
     private volatile RestoreRecord? _record = RestoreRecord.Read(store?.Load());
     private volatile Verdict? _verdict;
@@ -40,6 +42,31 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
     {
         get => _check;
         set => _check = value;
+    }
+
+    /// <inheritdoc cref="RingMessage.AwaitsAdmission"/>
+    public bool AwaitsAdmission => _record is { Backup.Snapshot: not null, IsAdmitted: false };
+
+    /// <summary>The <see cref="Record"/>, for a peer that will rely on it.</summary>
+    /// <exception cref="IOException">It cannot be saved.</exception>
+    public RestoreRecord? SavedRecord()
+    {
+        lock (_saving)
+        {
+            SaveWhatWasHeard();
+            return _record;
+        }
+    }
+
+    /// <inheritdoc cref="SnapshotRules.StateOf"/>
+    public LoadState LoadIn(RingState ring) => SnapshotRules.StateOf(_record, ring, address);
+
+    /// <summary>Records that a loaded snapshot has passed. Call it before setting <see cref="Check"/>.</summary>
+    /// <exception cref="IOException">The check must not count.</exception>
+    public void Admit(IWriteBarrier barrier)
+    {
+        if (AwaitsAdmission)
+            barrier.AfterSync(() => Save(_record! with { IsAdmitted = true }));
     }
 
     /// <summary>Gives the node a backup that came without a record, as a database dump does.</summary>
@@ -85,6 +112,7 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
     /// <summary>The same for the requests of other coordinators, and what a loss keeps closed afterwards.</summary>
     public ReplicaFailed? Refusal(HashRing ring, ReplicaRequest request) =>
         IsMerging(ring) ? WhileMerging(ring, request)
+        : LoadIn(ring.State!) != LoadState.Usable ? Stale
         : UnacceptedLoss(ring.State!) is { Closed.Count: > 0 } loss && IsClosed(loss, request) ? Lost
         : null;
 

@@ -61,6 +61,25 @@ public sealed class S3Tests(SharedRing ring, Seaweed s3) : IClassFixture<Seaweed
         Assert.Equal(2, Regex.Count(versions, @"<Version><Key>[^<]*snapshot\.json<"));
     }
 
+    [Fact]
+    public async Task A_ring_is_founded_from_a_bucket()
+    {
+        await s3.CreateBucket(_shell, "founding");
+        Assert.Contains("Saved 1 entry", await Run(
+            $"""
+            akka-kv put founding/k saved
+            akka-kv snapshot save s3://founding/kv {s3.Options} --prefix founding/ --timeout 1m
+            """));
+
+        using var founded = Cluster.Of(1);
+        foreach (var (name, value) in Seaweed.Variables)
+            founded[0].Variables[name] = value;
+        await founded.StartStopped(["--restore", "s3://founding/kv", .. s3.Options.Split(' ')]);
+
+        using var client = new RawClient(founded[0].Url);
+        Assert.Equal("saved", (await client.Get("founding/k")).Body);
+    }
+
     private static string Refusal(int status, string code) =>
         ScriptedServer.Answer(status, "application/xml", $"<Error><Code>{code}</Code><Message>No</Message></Error>");
 

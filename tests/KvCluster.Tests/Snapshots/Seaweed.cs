@@ -39,6 +39,16 @@ public sealed class Seaweed : IDisposable
         "unset ${!AWS_@}; export HOME=$PWD AWS_EC2_METADATA_DISABLED=true "
         + "AWS_ACCESS_KEY_ID=id AWS_SECRET_ACCESS_KEY=key";
 
+    /// <summary>The same keys, for a process that no script starts.</summary>
+    public static IReadOnlyDictionary<string, string> Variables { get; } = new Dictionary<string, string>
+    {
+        ["AWS_EC2_METADATA_DISABLED"] = "true",
+        ["AWS_ACCESS_KEY_ID"] = "id",
+        ["AWS_SECRET_ACCESS_KEY"] = "key",
+        ["AWS_SESSION_TOKEN"] = "",
+        ["no_proxy"] = "*",
+    };
+
     public int Port { get; } = FreePorts.Next();
 
     public string Options => $"--s3-endpoint http://127.0.0.1:{Port} --s3-region us-east-1";

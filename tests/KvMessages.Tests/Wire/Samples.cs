@@ -170,6 +170,8 @@ internal static class Samples
         ["RingNews.grace"] = new RingNews("127.0.0.1:4053", "ring") { Grace = TimeSpan.FromDays(10) },
         ["RingDigest.restoring"] = new RingDigest("127.0.0.1:4053", 5) { IsRestoring = true },
         ["RingNews.restoring"] = new RingNews("127.0.0.1:4053", "ring") { IsRestoring = true },
+        ["RingDigest.loaded"] = new RingDigest("127.0.0.1:4053", 5) { IsRestoring = true, AwaitsAdmission = true },
+        ["RingNews.loaded"] = new RingNews("127.0.0.1:4053", "ring") { IsRestoring = true, AwaitsAdmission = true },
         ["RingDigest.zone"] = new RingDigest("127.0.0.1:4053", 5) { Zone = "a" },
         ["RingNews.zone"] = new RingNews("127.0.0.1:4053", "ring") { Zone = "a" },
         ["RingDigest.lacks-intents"] = new RingDigest("127.0.0.1:4053", 5) { LacksIntents = true },

@@ -58,6 +58,17 @@ public sealed class StartChecksTests
     }
 
     [Fact]
+    public void A_loaded_snapshot_neither_joins_another_ring_nor_is_refilled()
+    {
+        const string Refused = "refuse: was loaded from a snapshot";
+        var (loaded, none) = (new Lineage(8, 2000) { IsSnapshot = true }, new Lazy<Entry?>(() => null));
+
+        AssertVerdict(Refused, new ForeignDataFacts(null, HasTransactions: false) { IsFromSnapshot = true });
+        AssertVerdict(Refused, new RestoreFacts(loaded, Three, IsToBeFilled: true, none));
+        AssertVerdict(Serve, new RestoreFacts(loaded, Three, IsToBeFilled: false, none));
+    }
+
+    [Fact]
     public void Transactions_do_not_join_another_ring() =>
         AssertVerdict("refuse: includes transactions", new ForeignDataFacts(null, HasTransactions: true));
 

@@ -18,5 +18,11 @@ internal static class Restores
     public static RestoredBackup[] BackupsOf(string nodes, RingState ring) =>
         [.. nodes.Select(node => BackupOf(node, ring))];
 
+    /// <summary>The node has loaded its share of this snapshot, for a ring with so many copies.</summary>
+    public static RestoredBackup LoadOf(char node, RingState ring, string id = "S", int copies = 3) =>
+        SnapshotRules.AsBackup(
+            $"{node}:1", new LoadedSnapshot(id, SnapshotRules.VersionOf(1000, allowsLowerTokens: false).Value),
+            SnapshotRules.ShareOf(ring, $"{node}:1", copies));
+
     public static RingState Emptied(this RingState ring, char node) => ring.With(ring.Find($"{node}:1")!.Renew(2));
 }

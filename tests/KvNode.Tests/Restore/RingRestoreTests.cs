@@ -124,6 +124,38 @@ public sealed class RingRestoreTests
         Assert.Null(Start().Refusal(Placed, Read));
     }
 
+    [Fact]
+    public void A_load_in_a_ring_that_knows_an_earlier_folder_answers_nothing_at_all()
+    {
+        var restore = Start();
+        restore.Begin(LoadOf('a', Three));
+        var older = HashRing.Of(Three.Emptied('a'));
+
+        Assert.NotNull(restore.Refusal(older, Read));
+        Assert.NotNull(restore.Refusal(older, new ReadRoots([])));
+    }
+
+    [Fact]
+    public void The_admission_of_a_load_outlasts_a_restart()
+    {
+        Start().Begin(LoadOf('a', Three));
+        Assert.True(Start().AwaitsAdmission);
+
+        Start().Admit(JournalBarrier.OfSyncedCommits);
+
+        Assert.False(Start().AwaitsAdmission);
+    }
+
+    [Fact]
+    public void A_peer_gets_the_record_only_once_it_is_saved()
+    {
+        var restore = Start();
+        restore.Hear(Restoring, Three);
+
+        Assert.NotNull(restore.SavedRecord());
+        Assert.NotNull(Start().Record);
+    }
+
     private RingRestore Start() => new(_store, "a:1", configuredCopies: 3, () => _enlisted++);
 
     private sealed class Store : ITextStore, IRingStore

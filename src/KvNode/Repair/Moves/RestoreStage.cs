@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvMessages.Repair;
+using KvNode.Membership;
 using KvNode.Repair.Exchange;
 using KvNode.Restore;
 
@@ -19,39 +20,32 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         var request = new ReadRoots([]) { WantsRestore = true };
         var calls = await new Caller(repair, ring).CallAsync(
             ring.Nodes.Where(node => !ring.IsDead(node)).Select(node => new RepairCall(node, request)));
-        var answered = Array.FindAll(calls, call => call.Fault is null);
-        var held = (
-            from call in answered
-            let backup = RestoreRecord.Read(call.Answer<Roots>().Restore)?.Backup
-            where backup is not null
-            select (call.Node.Address, Backup: backup)).ToList();
-        RestoredBackup[] backups = [.. held.Select(one => one.Backup)];
-        var (former, isComplete) = (repair.Restore.Check, answered.Length == calls.Length);
-        var isAccepted = ring.State!.Find(repair.Self.Address)!.AcceptedLoss > 0;
+        var answers = calls.Where(call => call.Fault is null)
+            .ToDictionary(call => call.Node.Address, call => RestoreRecord.Read(call.Answer<Roots>().Restore));
+        RestoredBackup[] backups = [.. answers.Values.Select(record => record?.Backup).OfType<RestoredBackup>()];
         _hasTransactions = Array.Exists(backups, backup => backup.HasTransactions);
-        var check = repair.Restore.Check = new BackupCheck(
-            RestoreRules.WhyForeign(held),
-            isAccepted ? null : RestoreRules.WhyTooFarApart(backups, repair.Settings.Grace),
-            former.HasMajority || 2 * answered.Length > calls.Length)
-        {
-            IsComplete = isComplete,
-            AwaitsLevel = _hasTransactions && !ring.Allows(RingLevel.Transactions),
-            Loss = isComplete ? RestoreRules.LossOf(backups) : null,
-        };
         _backups = backups.DistinctBy(backup => backup.Node).Count();
+        var isFromSnapshot = answers.Values.Append(repair.Restore.Record).Any(one => one?.Backup?.Snapshot is not null);
+        var former = repair.Restore.Check;
+        var check = repair.Restore.Check =
+            isFromSnapshot ? CheckSnapshots(ring, answers) : CheckBackups(ring, answers, calls.Length);
 
         if (check.Objection is { } objection)
         {
             if (objection != former.Objection)
-                log.Error(RepairEvents.BackupsRefused, objection);
+                LogRefusal(objection, isFromSnapshot);
             throw new RepairException($"an operator: {objection}");
         }
 
-        if (!isComplete)
+        if (answers.Count < calls.Length)
             throw new RepairException(string.Join("; ", calls.Select(call => call.Fault).OfType<string>()));
         // The nodes that were restored from such backups raise it, and say what is in the way.
         if (check.AwaitsLevel)
             throw new RepairException("the ring to allow transactions, which the backups include");
+        if (isFromSnapshot && !check.IsPassed)
+            throw new RepairException("the founders to rule out an existing ring");
+        if (isFromSnapshot && SnapshotRules.Unaware(ring.State!, answers) is [_, ..] unaware)
+            throw new RepairException($"{string.Join(", ", unaware)} to learn that the ring is being restored");
     }
 
     /// <param name="fetched">Bytes.</param>
@@ -72,5 +66,49 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
     {
         if (repair.Restore.UnacceptedLoss(repair.Ring.State!) is { } loss)
             log.Error(RepairEvents.BackupsMissing, loss.ToString());
+    }
+
+    private void LogRefusal(string objection, bool isFromSnapshot)
+    {
+        if (isFromSnapshot)
+            log.Error(RepairEvents.SnapshotRefused, objection);
+        else
+            log.Error(RepairEvents.BackupsRefused, objection);
+    }
+
+    /// <param name="asked">The number of nodes that were asked.</param>
+    private BackupCheck CheckBackups(HashRing ring, Dictionary<string, RestoreRecord?> answers, int asked)
+    {
+        var held = (
+            from answer in answers
+            let backup = answer.Value?.Backup
+            where backup is not null
+            select (answer.Key, Backup: backup)).ToList();
+        RestoredBackup[] backups = [.. held.Select(one => one.Backup)];
+        var isComplete = answers.Count == asked;
+        var isAccepted = ring.State!.Find(repair.Self.Address)!.AcceptedLoss > 0;
+        return new BackupCheck(
+            RestoreRules.WhyForeign(held),
+            isAccepted ? null : RestoreRules.WhyTooFarApart(backups, repair.Settings.Grace),
+            repair.Restore.Check.HasMajority || 2 * answers.Count > asked)
+        {
+            IsComplete = isComplete,
+            AwaitsLevel = _hasTransactions && !ring.Allows(RingLevel.Transactions),
+            Loss = isComplete ? RestoreRules.LossOf(backups) : null,
+        };
+    }
+
+    private BackupCheck CheckSnapshots(HashRing ring, Dictionary<string, RestoreRecord?> answers)
+    {
+        // All calls fail once the ring has changed, and that must not undo a check that has passed.
+        if (!answers.ContainsKey(repair.Self.Address))
+            return repair.Restore.Check;
+        var check = SnapshotRules.Check(ring.State!, answers, repair.Replication.Clock.Now);
+        // The founders may yet give a tentative ring up for an existing one, and must then be free to drop their loads.
+        if (Founding.IsUnderWay(repair.Node.Status))
+            return check with { HasMajority = false };
+        if (check.IsPassed)
+            repair.Restore.Admit(repair.Marks.Barrier);
+        return check;
     }
 }

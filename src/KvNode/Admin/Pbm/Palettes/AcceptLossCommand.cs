@@ -33,7 +33,7 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
             return await AcceptAsync(ofCopies, roots, isForced, end);
         if (sources.Restore.Check is { IsComplete: true, Foreign: null, TooFarApart: { } apart } check)
             return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", roots, isForced, end);
-        if (sources.Restore.Check.Foreign is not null)
+        if (sources.Restore.Check is { Foreign: not null } or { SnapshotFault: not null })
             throw new CommandFailedException(sources.Restore.Check.Objection!);
         if (roots.Restoring.Length > 0)
         {
