@@ -36,6 +36,35 @@ public sealed class ChartFoundingSpecs
         Assert.Contains("must be at least ring.founders = 4", refusal.Message);
     }
 
+    [Fact]
+    public async Task A_ring_from_a_snapshot_in_S3_gets_the_options_and_the_credentials_of_the_saves()
+    {
+        const string Id = "20270104T020000.120Z-3fa94c";
+        const string Store = "snapshots.place=s3://b/kv,snapshots.secret=aws,snapshots.s3.region=r";
+        var chart = await Chart.Render($"--set=fromSnapshot={Id},{Store},snapshots.s3.caSecret=ca");
+
+        Assert.Equal(
+            ["--restore=s3://b/kv", $"--id={Id}", "--s3-region=r", "--s3-ca=/etc/akka-kv/s3/ca.pem"],
+            chart.Container.Args);
+        Assert.Contains(chart.Container.EnvFrom, source => source.SecretRef?.Name == "aws");
+        Assert.Contains(chart.Container.VolumeMounts, mount => mount.MountPath == "/etc/akka-kv/s3");
+        Assert.Contains(chart.Pod.Volumes, volume => volume.Secret?.SecretName == "ca");
+        Assert.Equal(
+            KubernetesYaml.Serialize((await Chart.Render()).Set.Spec.Template),
+            KubernetesYaml.Serialize((await Chart.Render($"--set={Store}")).Set.Spec.Template));
+    }
+
+    [Theory]
+    [InlineData("fromSnapshot=newest", "needs snapshots.place")]
+    [InlineData("fromSnapshot=monday,snapshots.place=s3://b/kv", "fromSnapshot")]
+    [InlineData("fromSnapshot=newest,snapshots.place=s3://b/kv,ring.restoreFrom=/backups", "clear one of them")]
+    public async Task A_snapshot_that_no_pod_could_load_is_refused(string values, string reason)
+    {
+        var refusal = await Assert.ThrowsAsync<CommandExecutionException>(() => Chart.Render($"--set={values}"));
+
+        Assert.Contains(reason, refusal.Message);
+    }
+
     [Theory]
     [InlineData("auto", 0, false, "peers join together")]
     [InlineData("auto", 3, false, "join")]

@@ -77,6 +77,26 @@ public sealed class ContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
         await AssertWhole(pods[0], pods[1], pods[2]);
     }
 
+    [Fact, Needs(Need.Helm)]
+    public async Task A_lost_ring_is_founded_from_its_snapshot_which_an_emptied_pod_then_ignores()
+    {
+        const string Saves = "snapshots.schedule=@daily,snapshots.place=/snapshots,snapshots.claim=snapshots";
+        var pods = new Pods(_host, await Chart.Quick($"replicas=1,{Saves}"));
+        await pods.Reconcile();
+        await Fill(pods[0], ack: 1);
+        await pods.RunSnapshotJob();
+
+        await pods.Delete([0], withVolumes: true);
+        pods.Chart = await Chart.Quick($"{Saves},fromSnapshot=newest");
+        await pods.Reconcile();
+        await AssertWhole(pods[0], pods[1], pods[2]);
+
+        await pods.Delete([1], withVolumes: true);
+        await pods.Reconcile();
+        await Says(pods[1].Process, "refill complete");
+        await AssertWhole(pods[0], pods[1], pods[2]);
+    }
+
     [Fact, Needs(Need.DockerCompose)]
     public async Task The_compose_services_form_a_ring_and_pass_their_health_checks()
     {

@@ -27,8 +27,9 @@ internal sealed class Pods(SandboxHost host, Chart chart)
             var mounts = new Dictionary<string, string>();
             foreach (var mount in Chart.Container.VolumeMounts)
                 mounts[mount.MountPath] = await Provide(mount.Name, pod);
+            string[] command = [.. Chart.Container.Command, .. Chart.Container.Args ?? []];
             _running[pod] = await host.Start(
-                new(Chart.HostOf(pod), user, Chart.Container.Command, Chart.EnvironmentOf(pod, Secrets), mounts));
+                new(Chart.HostOf(pod), user, command, Chart.EnvironmentOf(pod, Secrets), mounts));
         }
     }
 

@@ -31,6 +31,10 @@ ring:
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
 
+# Founds a new ring from this snapshot in snapshots.place: its id, or "newest". Pods of an existing ring ignore it.
+# The nodes then get snapshots.s3, snapshots.secret and snapshots.claim too, and restart when those change.
+fromSnapshot: ""
+
 # Keeps the copies of each key in different zones: docs/operate/kubernetes.md.
 zones:
   # Puts a new pod into the zone with the fewest, if it has room.

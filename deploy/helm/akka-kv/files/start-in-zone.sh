@@ -13,4 +13,4 @@ if [ -z "${KV_ZONE:-}" ]; then
 fi
 
 export KV_ZONE
-exec sh "$(dirname "$0")/start.sh"
+exec sh "$(dirname "$0")/start.sh" "$@"

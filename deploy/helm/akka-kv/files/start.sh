@@ -1,7 +1,7 @@
 #!/bin/sh
 # All pods share one template, so each decides here whether it founds the ring, joins it, or is restored.
 set -eu
-set -- run --config /etc/akka-kv/chart/node.conf
+set -- run --config /etc/akka-kv/chart/node.conf "$@"
 
 case ",$RING_FOUNDERS," in
   *",$KV_HOST:4053,"*)

@@ -10,6 +10,12 @@
 {{- if and $restoresAll (gt $replicas 1) (lt $replicas (int .Values.ring.founders)) -}}
 {{- fail (printf "replicas = %d: must be at least ring.founders = %v in a restore of all pods, or some backups are left out" $replicas .Values.ring.founders) -}}
 {{- end -}}
+{{- if .Values.fromSnapshot -}}
+{{- include "akka-kv.checkPlace" . -}}
+{{- if .Values.ring.restoreFrom -}}
+{{- fail "fromSnapshot and ring.restoreFrom both say what an empty pod starts from: clear one of them" -}}
+{{- end -}}
+{{- end -}}
 {{- range $label, $_ := .Values.podLabels -}}
 {{- if hasKey (include "akka-kv.selector" $ | fromYaml) $label -}}
 {{- fail (printf "podLabels must not set %s, by which the chart selects its pods" $label) -}}

@@ -20,9 +20,22 @@
 {{ replace "$" "$$" . | toJson }}
 {{- end -}}
 
-{{- define "akka-kv.checkSnapshots" -}}
-{{- $snapshots := .Values.snapshots -}}
-{{- $place := required "snapshots.schedule needs snapshots.place: s3://bucket/path, or /snapshots with snapshots.claim" $snapshots.place -}}
+{{/* The options that lead to the store, as the lines of a list. */}}
+{{- define "akka-kv.s3Arguments" -}}
+{{- $s3 := .Values.snapshots.s3 | default dict -}}
+{{- range $option, $value := omit $s3 "caSecret" }}
+{{- if $value }}
+- {{ include "akka-kv.argument" (printf "--s3-%s=%s" $option $value) }}
+{{- end }}
+{{- end }}
+{{- if $s3.caSecret }}
+- --s3-ca=/etc/akka-kv/s3/ca.pem
+{{- end }}
+{{- end -}}
+
+{{- define "akka-kv.checkPlace" -}}
+{{- $snapshots := .Values.snapshots | default dict -}}
+{{- $place := required "snapshots.schedule or fromSnapshot needs snapshots.place: s3://bucket/path, or /snapshots with snapshots.claim" $snapshots.place -}}
 {{- if hasPrefix "s3://" $place -}}
   {{- if $snapshots.claim -}}
   {{- fail "snapshots.claim is for a folder, but snapshots.place is in S3: remove one of them" -}}
@@ -32,7 +45,11 @@
 {{- else if $snapshots.s3 | default dict | values | compact -}}
   {{- fail "snapshots.s3 is set, but snapshots.place is a folder: remove one of them" -}}
 {{- end -}}
-{{- if and (include "akka-kv.secret" .) (not $snapshots.secret) -}}
+{{- end -}}
+
+{{- define "akka-kv.checkSnapshots" -}}
+{{- include "akka-kv.checkPlace" . -}}
+{{- if and (include "akka-kv.secret" .) (not .Values.snapshots.secret) -}}
 {{- fail "a secured ring needs snapshots.secret: a Secret whose KV_API_KEY has the roles read and monitor" -}}
 {{- end -}}
 {{- end -}}

@@ -58,13 +58,8 @@ spec:
               command: [akka-kv, snapshot, save{{ with $snapshots.keep }}, --keep={{ int . }}{{ end }}]
               args:
                 - {{ include "akka-kv.argument" $snapshots.place }}
-                {{- range $option, $value := omit $s3 "caSecret" }}
-                {{- if $value }}
-                - {{ include "akka-kv.argument" (printf "--s3-%s=%s" $option $value) }}
-                {{- end }}
-                {{- end }}
-                {{- if $s3.caSecret }}
-                - --s3-ca=/etc/akka-kv/s3/ca.pem
+                {{- with include "akka-kv.s3Arguments" . | trim }}
+                {{- . | nindent 16 }}
                 {{- end }}
               {{- with $snapshots.secret }}
               envFrom:

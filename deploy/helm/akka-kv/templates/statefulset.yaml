@@ -2,6 +2,7 @@
 {{- include "akka-kv.checkChanges" . }}
 {{- $secret := include "akka-kv.secret" . }}
 {{- $zoneSource := include "akka-kv.zoneSource" . }}
+{{- $snapshots := ternary .Values.snapshots dict (not (empty .Values.fromSnapshot)) }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -59,7 +60,21 @@ spec:
           image: {{ include "akka-kv.image" . | quote }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           command: [sh, /etc/akka-kv/chart/{{ if $zoneSource }}start-in-zone.sh{{ else }}start.sh{{ end }}]
+          {{- with .Values.fromSnapshot }}
+          args:
+            - {{ include "akka-kv.argument" (printf "--restore=%s" $snapshots.place) }}
+            {{- if ne . "newest" }}
+            - --id={{ . }}
+            {{- end }}
+            {{- with include "akka-kv.s3Arguments" $ | trim }}
+            {{- . | nindent 12 }}
+            {{- end }}
+          {{- end }}
           envFrom:
+            {{- with $snapshots.secret }}
+            # A pod with data must start without it.
+            - secretRef: {name: {{ quote . }}, optional: true}
+            {{- end }}
             - configMapRef:
                 name: {{ include "akka-kv.name" . }}-ring
           env:
@@ -143,6 +158,12 @@ spec:
             # No subPath: it would never be updated.
             - {name: secure, mountPath: /etc/akka-kv/secure, readOnly: true}
             {{- end }}
+            {{- if ($snapshots.s3).caSecret }}
+            - {name: s3-authorities, mountPath: /etc/akka-kv/s3, readOnly: true}
+            {{- end }}
+            {{- if $snapshots.claim }}
+            - {name: snapshots, mountPath: /snapshots, readOnly: true}
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -167,6 +188,14 @@ spec:
             defaultMode: 288
             sources:
               {{- include "akka-kv.secureSources" . | nindent 14 }}
+        {{- end }}
+        {{- with ($snapshots.s3).caSecret }}
+        - name: s3-authorities
+          secret: {secretName: {{ quote . }}, items: [{key: ca.crt, path: ca.pem}], optional: true}
+        {{- end }}
+        {{- with $snapshots.claim }}
+        - name: snapshots
+          persistentVolumeClaim: {claimName: {{ quote . }}, readOnly: true}
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
