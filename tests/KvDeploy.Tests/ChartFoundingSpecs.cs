@@ -54,6 +54,14 @@ public sealed class ChartFoundingSpecs
             KubernetesYaml.Serialize((await Chart.Render($"--set={Store}")).Set.Spec.Template));
     }
 
+    [Fact]
+    public async Task The_newest_snapshot_is_named_too_so_that_an_empty_place_is_not_taken_for_a_backup()
+    {
+        var chart = await Chart.Render("--set=fromSnapshot=newest,snapshots.place=/snapshots,snapshots.claim=saves");
+
+        Assert.Equal(["--restore=/snapshots", "--id=newest"], chart.Container.Args);
+    }
+
     [Theory]
     [InlineData("fromSnapshot=newest", "needs snapshots.place")]
     [InlineData("fromSnapshot=monday,snapshots.place=s3://b/kv", "fromSnapshot")]

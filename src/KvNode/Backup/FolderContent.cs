@@ -10,11 +10,15 @@ internal static class FolderContent
     {
         var paths = Directory.GetFileSystemEntries(folder);
         foreach (var path in paths.Where(path => !except.Contains(Path.GetFileName(path))))
-        {
-            if (Directory.Exists(path))
-                BusyFiles.DeleteFolder(path);
-            else
-                BusyFiles.Delete(path);
-        }
+            Delete(path);
+    }
+
+    /// <summary>Deletes a file or a folder, if it exists.</summary>
+    public static void Delete(string path)
+    {
+        if (Directory.Exists(path))
+            BusyFiles.DeleteFolder(path);
+        else
+            BusyFiles.Delete(path);
     }
 }

@@ -11,7 +11,7 @@ namespace KvNode.Backup;
 /// <summary>
 /// A data folder that a snapshot is being loaded into. The format file is written first, under the name
 /// <see cref="FolderFiles.Loading"/>, and renamed last. So at every moment the folder is either complete, or marked as
-/// holding nothing but a part of a snapshot, which no node starts with and which may be deleted.
+/// holding nothing but a part of a snapshot, which no node starts with and whose files may be deleted.
 /// </summary>
 internal sealed class LoadFolder : IDisposable
 {
@@ -31,11 +31,11 @@ internal sealed class LoadFolder : IDisposable
     {
         using var folder = DataFolder.Take(path);
         BusyFiles.Delete(DiskSync.DraftOf(folder.Files.Loading));
-        if (File.Exists(folder.Files.Loading) && !IsComplete(path))
+        if (DataFolder.HoldsFormat(folder.Files.Loading) && !IsComplete(path))
             Wipe(folder.Files);
     }
 
-    /// <summary>Empties the folder if its ring shows that the load is <see cref="LoadState.Stale"/>.</summary>
+    /// <summary>Deletes the node's files if its ring shows that the load is <see cref="LoadState.Stale"/>.</summary>
     /// <exception cref="IOException">The folder cannot be read or written, or another node uses it.</exception>
     /// <exception cref="InvalidDataException">One of its files is damaged.</exception>
     public static void DropIfStale(string path, string address)
@@ -74,15 +74,23 @@ internal sealed class LoadFolder : IDisposable
     public void Dispose() => _folder.Dispose();
 
     /// <summary>
-    /// The state outlasts the files that describe it, since an earlier release takes a folder without data for a new
-    /// one. The mark goes last.
+    /// Deletes only what a load or a node has created, since an operator may keep other things on the volume. The state
+    /// outlasts the files that describe it, since an earlier release takes a folder without data for a new one. The
+    /// mark goes last.
     /// </summary>
     private static void Wipe(FolderFiles files)
     {
-        string[][] kept = [[FolderFiles.LoadingName, FolderFiles.StateName], [FolderFiles.LoadingName], []];
-        foreach (var names in kept)
+        string[] others =
+        [
+            files.Journal, $"{files.Journal}-wal", $"{files.Journal}-shm", $"{files.Journal}-journal", files.Clock,
+            files.Provisional, files.Ring, files.Repairs, files.History, files.Restore, files.Scrub, files.Address,
+            files.Reserve, files.Ballast, files.Hints, files.Scratch,
+        ];
+        var drafts = others.Concat([files.State, files.Format, files.Loading]).Select(DiskSync.DraftOf);
+        string[][] steps = [[.. others, .. drafts], [files.State], [files.Loading]];
+        foreach (var paths in steps)
         {
-            FolderContent.Remove(files.Folder, [.. DataFolder.NoData, .. names]);
+            Array.ForEach(paths, FolderContent.Delete);
             DiskSync.SyncFolder(files.Folder);
         }
     }

@@ -12,8 +12,6 @@ internal sealed class SnapshotLoad(ISnapshot snapshot, LoadPlan plan, StorageSet
     /// <summary>In entries. Few enough that a stop is noticed soon, even among the largest values.</summary>
     private const int ReportEvery = 64;
 
-    private const string ScratchName = "scratch";
-
     private long _skippedUntil;
 
     /// <summary>The entries that were written.</summary>
@@ -49,7 +47,7 @@ internal sealed class SnapshotLoad(ISnapshot snapshot, LoadPlan plan, StorageSet
                 Compresses = settings.Compresses,
                 UsesBlobs = true,
             };
-        using var state = new StateBuilder(rocks, files.At(ScratchName));
+        using var state = new StateBuilder(rocks, files.Scratch);
         foreach (var entry in OwnEntries())
             state.Add(entry);
         state.Finish(indexed => progress.ReportStep("Indexing", indexed, Loaded));

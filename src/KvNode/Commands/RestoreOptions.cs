@@ -11,6 +11,9 @@ namespace KvNode.Commands;
 /// <summary><c>--restore</c>, and the options that choose a snapshot for it.</summary>
 internal static class RestoreOptions
 {
+    /// <summary>As an id, it chooses what the default does, but says for certain that snapshots are meant.</summary>
+    private const string Newest = "newest";
+
     private static readonly Option<string> OfNode = new("--restore")
     {
         Description = "found the ring from the snapshots in this folder or s3://bucket/path, if the data folder is "
@@ -26,7 +29,7 @@ internal static class RestoreOptions
 
     private static readonly Option<string> Id = new("--id")
     {
-        Description = "the snapshot for --restore [default: the newest complete one]",
+        Description = $"the snapshot for --restore, or {Newest} for the newest complete one [default: {Newest}]",
         HelpName = "ID",
     };
 
@@ -48,7 +51,8 @@ internal static class RestoreOptions
         if (parsed.GetValue(OfNode) is not { } place)
             return null;
         var isCertain = Given(parsed.CommandResult).Any() || NamesSnapshots(place);
-        var snapshots = new SnapshotSource(place, parsed.GetValue(Id), parsed)
+        var id = parsed.GetValue(Id);
+        var snapshots = new SnapshotSource(place, id == Newest ? null : id, parsed)
         {
             IsCertain = isCertain,
             AllowsLowerTokens = parsed.GetValue(AllowLowerTokens),
@@ -89,7 +93,7 @@ internal static class RestoreOptions
                 $"{place.Value} is the backup of one node. Name a place with snapshots",
             [var place] when IsBackup(place.Value) && option is not null =>
                 $"{option} is for snapshots, but {place.Value} is a node backup",
-            _ when id is not null && !SnapshotNames.IsId(id) =>
+            _ when id is not (null or Newest) && !SnapshotNames.IsId(id) =>
                 $"'{id}' is not the id of a snapshot. 'akka-kv snapshot list' shows the ids",
             _ => null,
         };

@@ -194,6 +194,10 @@ public sealed class DataFolder : IDisposable
                 + $"{IntentFormat}");
     }
 
+    /// <summary>Whether the file exists, and names a format that this release supports.</summary>
+    internal static bool HoldsFormat(string file) =>
+        File.Exists(file) && Formats.Contains(BusyFiles.ReadText(file).Trim());
+
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
     internal void Remember(string address)

@@ -15,6 +15,7 @@ internal sealed record FolderFiles(string Folder)
     public const string ScrubName = "scrub";
     public const string FormatName = "format";
     public const string LoadingName = "loading";
+    public const string ScratchName = "scratch";
     public const string LockName = "lock";
     public const string AddressName = "address";
     public const string ReserveName = "reserve";
@@ -63,6 +64,9 @@ internal sealed record FolderFiles(string Folder)
 
     /// <summary>Takes the place of <see cref="Format"/> while a snapshot is being loaded, or dropped again.</summary>
     public string Loading => At(LoadingName);
+
+    /// <summary>The folder in which a snapshot's load sorts its digests.</summary>
+    public string Scratch => At(ScratchName);
 
     /// <summary>Open as long as a process uses the folder.</summary>
     public string Lock => At(LockName);

@@ -12,16 +12,26 @@ internal sealed class RestoreService(
     /// <exception cref="OperationCanceledException">The application is stopping.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        // With --join, a folder without snapshots is more likely a mistyped backup, which must not pass unnoticed.
-        if (source.Snapshots is not { } place
-            || (!place.IsCertain && snapshots.OnlyJoins && !LoadFolder.IsComplete(settings.DataFolder)))
-            RestoreBackup(cancellationToken);
-        else if (await snapshots.WhyNotNeededAsync(cancellationToken) is { } reason)
-            SnapshotLog.Skipped(log, source.Place, reason);
-        else if (place.IsCertain)
-            await snapshots.LoadAsync(place, cancellationToken);
-        else
-            RestoreBackup(cancellationToken);
+        switch (source.Snapshots)
+        {
+            case { IsCertain: true } place:
+                if (await snapshots.WhyNotNeededAsync(cancellationToken) is { } reason)
+                    SnapshotLog.Skipped(log, source.Place, reason);
+                else
+                    await snapshots.LoadAsync(place, cancellationToken);
+                break;
+            // The snapshots that founded the ring may be long gone.
+            case not null when LoadFolder.IsComplete(settings.DataFolder):
+                SnapshotLog.Warning(
+                    log,
+                    $"--restore finds neither a backup nor snapshots in {source.Place}. The node starts with the data "
+                    + "that it has");
+                break;
+            // The place may also be a mistyped or unmounted backup, which must not pass unnoticed.
+            default:
+                RestoreBackup(cancellationToken);
+                break;
+        }
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;

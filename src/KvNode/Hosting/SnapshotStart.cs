@@ -15,9 +15,6 @@ internal sealed class SnapshotStart(
 {
     private readonly RingState _configured = RingState.Of(settings.Ring.Count > 0 ? settings.Ring : [settings.Address]);
 
-    /// <summary>Whether the node never founds a ring.</summary>
-    public bool OnlyJoins => settings.RingKeeping is { Join.Count: > 0, FoundTogether: false };
-
     /// <summary>Does not read the snapshot, which may have been pruned long ago.</summary>
     /// <returns>Null if the node is to load its snapshot.</returns>
     /// <exception cref="IOException">The data folder is unusable, or the peers run another ring.</exception>
@@ -26,7 +23,7 @@ internal sealed class SnapshotStart(
         if (LoadFolder.IsComplete(settings.DataFolder))
             return "the data folder is not empty";
         LoadFolder.RemoveRemains(settings.DataFolder);
-        if (OnlyJoins)
+        if (settings.RingKeeping is { Join.Count: > 0, FoundTogether: false })
             return "this node joins a running ring, which gives it its data";
         var answer = await AskPeersAsync().WaitAsync(stop);
         var joinsAnyRing = settings.RingKeeping.FoundTogether;
@@ -47,11 +44,11 @@ internal sealed class SnapshotStart(
     public async Task LoadAsync(ISnapshotSource source, CancellationToken stop)
     {
         using var snapshot = source.Open(log);
-        await AwaitClockAsync(snapshot, source.AllowsLowerTokens, stop);
+        var version = await ChooseVersionAsync(snapshot, source.AllowsLowerTokens, stop);
         var plan = new LoadPlan(
             settings.Address,
             SnapshotRules.ShareOf(_configured, settings.Address, settings.Replication.ConfiguredCopies),
-            SnapshotRules.VersionOf(snapshot.LastWrite.ToUnixTimeMilliseconds(), source.AllowsLowerTokens),
+            version,
             // This clock may be that far ahead of ring time, by which entries expire.
             ExpiredUntil: (time.GetUtcNow() - settings.Clock.MaxDrift).ToUnixTimeMilliseconds(),
             Math.Min(settings.Http.MaxValueSize, settings.Memory.MaxValueSize));
@@ -80,8 +77,24 @@ internal sealed class SnapshotStart(
         }
     }
 
+    private async Task<Version> ChooseVersionAsync(ISnapshot snapshot, bool allowsLowerTokens, CancellationToken stop)
+    {
+        if (allowsLowerTokens)
+        {
+            SnapshotLog.Warning(
+                log,
+                "With --allow-lower-tokens, the loaded entries get a version of 1970, and new writes may get lower "
+                + "fencing tokens than the lost ring gave out. Reset the highest token in every system that checks "
+                + "them");
+            return SnapshotRules.LowVersionOf(snapshot.Id);
+        }
+
+        await AwaitClockAsync(snapshot, stop);
+        return SnapshotRules.VersionOf(snapshot.LastWrite.ToUnixTimeMilliseconds());
+    }
+
     /// <summary>Keeps versions, and so fencing tokens, rising from the lost ring to the new one.</summary>
-    private async Task AwaitClockAsync(ISnapshot snapshot, bool allowsLowerTokens, CancellationToken stop)
+    private async Task AwaitClockAsync(ISnapshot snapshot, CancellationToken stop)
     {
         var now = time.GetUtcNow();
         var lag = snapshot.LastWrite - now;
@@ -89,24 +102,15 @@ internal sealed class SnapshotStart(
             return;
         var gap = FormattableString.Invariant(
             $"The snapshot has a write from {snapshot.LastWrite:u}, but this machine's time is {now:u}.");
-        if (lag <= SnapshotRules.MaxWait)
-        {
-            SnapshotLog.Note(log, $"{gap} Waiting {Math.Ceiling(lag.TotalSeconds)} s for the clock to pass that write");
-            using var timer = new PeriodicTimer(lag + TimeSpan.FromMilliseconds(1), time);
-            await timer.WaitForNextTickAsync(stop);
-        }
-        else if (allowsLowerTokens)
-        {
-            SnapshotLog.Warning(
-                log,
-                $"{gap} New versions and fencing tokens are lower than those of the snapshot. Reset the highest token "
-                + "in every system that checks them");
-        }
-        else
+        if (lag > SnapshotRules.MaxWait)
         {
             throw new IOException(
                 $"{gap} Versions and fencing tokens would go backwards. Correct the clocks, or start after that time. "
                 + "To accept lower fencing tokens, give every founder --allow-lower-tokens");
         }
+
+        SnapshotLog.Note(log, $"{gap} Waiting {Math.Ceiling(lag.TotalSeconds)} s for the clock to pass that write");
+        using var timer = new PeriodicTimer(lag + TimeSpan.FromMilliseconds(1), time);
+        await timer.WaitForNextTickAsync(stop);
     }
 }

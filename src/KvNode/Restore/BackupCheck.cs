@@ -20,6 +20,9 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     /// <summary>Why the loaded snapshots cannot found the ring, and what to do.</summary>
     public string? SnapshotFault { get; init; }
 
+    /// <summary>The <see cref="RestoreRecord.Voters"/> for a snapshot; null without a majority.</summary>
+    public IReadOnlyDictionary<string, long>? Voters { get; init; }
+
     /// <summary>Whether the node's entries may meet those of others, in a quorum or a repair.</summary>
     public bool IsPassed => HasMajority && !AwaitsLevel && Objection is null;
 

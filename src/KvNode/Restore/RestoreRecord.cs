@@ -9,9 +9,16 @@ namespace KvNode.Restore;
 /// <param name="Loss">What it found missing then.</param>
 internal sealed record RestoreRecord(RestoredBackup? Backup, bool IsMerged = false, RestoreLoss? Loss = null)
 {
+    /// <summary>
+    /// The majority of founders that admitted this node's snapshot: the <see cref="RingNode.First"/> of each, by its
+    /// address. Null until then.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, long>? Voters { get; init; }
+
     /// <summary>Most founders have loaded this node's snapshot, so the node may have served it.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
-    public bool IsAdmitted { get; init; }
+    [JsonIgnore]
+    public bool IsAdmitted => Voters is not null;
 
     /// <returns>Null if there is no text.</returns>
     /// <exception cref="IOException">The text is not such a record.</exception>

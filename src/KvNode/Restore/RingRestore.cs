@@ -63,10 +63,10 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
 
     /// <summary>Records that a loaded snapshot has passed. Call it before setting <see cref="Check"/>.</summary>
     /// <exception cref="IOException">The check must not count.</exception>
-    public void Admit(IWriteBarrier barrier)
+    public void Admit(IReadOnlyDictionary<string, long> voters, IWriteBarrier barrier)
     {
         if (AwaitsAdmission)
-            barrier.AfterSync(() => Save(_record! with { IsAdmitted = true }));
+            barrier.AfterSync(() => Save(_record! with { Voters = voters }));
     }
 
     /// <summary>Gives the node a backup that came without a record, as a database dump does.</summary>
@@ -96,7 +96,7 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
     /// </summary>
     public IRingStore Before(IRingStore ring) => new RecordFirst(this, ring);
 
-    public bool IsMerging(RingState ring) => _record is { IsMerged: false } && RestoreRules.IsFounding(ring, address);
+    public bool IsMerging(RingState ring) => _record is { IsMerged: false } record && Merges(record, ring);
 
     public bool IsMerging(HashRing ring) => Judge(ring) is { IsMerging: true };
 
@@ -140,6 +140,9 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
         _ => null,
     };
 
+    private bool Merges(RestoreRecord record, RingState ring) =>
+        RestoreRules.IsFounding(ring, address) && SnapshotRules.StateOf(record, ring, address) == LoadState.Usable;
+
     /// <summary>Every request asks, so the verdict is kept until the ring, the record or the check changes.</summary>
     private Verdict? Judge(HashRing ring)
     {
@@ -149,7 +152,7 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
         if (_verdict is { } known && known.Ring == ring && ReferenceEquals(known.Record, record)
             && known.IsPassed == isPassed)
             return known;
-        var isMerging = RestoreRules.IsFounding(ring.State!, address);
+        var isMerging = Merges(record, ring.State!);
         var suffices = isMerging && isPassed && RestoreRules.Suffices(
             record.Backup, ring, ring.State!.Find(address)!.Member, ring.Copies ?? configuredCopies);
         return _verdict = new Verdict(ring, record, isPassed, isMerging, suffices);

@@ -12,6 +12,9 @@ internal static class SnapshotRules
     /// <summary>How long a founder waits for its clock to pass the snapshot's last write.</summary>
     public static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
 
+    /// <summary>Low versions lie in the first 199 days of 1970.</summary>
+    private const long LowMilliseconds = 1L << 34;
+
     private const string StartOver =
         "Stop all founders, empty their data folders, and start each with the same --restore and --id";
 
@@ -36,9 +39,17 @@ internal static class SnapshotRules
     /// trees agree. No founder has its ordinal.
     /// </summary>
     /// <param name="lastWrite">The time in the snapshot's highest version, in Unix milliseconds.</param>
-    /// <param name="allowsLowerTokens">The last write may lie far ahead, where no new write could beat it.</param>
-    public static Version VersionOf(long lastWrite, bool allowsLowerTokens) =>
-        Version.Of((allowsLowerTokens ? 0 : lastWrite) + 1, Version.MaxField, Version.MaxField);
+    public static Version VersionOf(long lastWrite) => Version.Of(lastWrite + 1, Version.MaxField, Version.MaxField);
+
+    /// <summary>
+    /// The version with <c>--allow-lower-tokens</c>, where the last write may lie so far ahead that no new write could
+    /// beat it. It has 44 bits of the id's hash, so that an ETag from another snapshot's ring does not match.
+    /// </summary>
+    public static Version LowVersionOf(string id)
+    {
+        var bits = new Version(XxHash64.Hash(Encoding.UTF8.GetBytes(id)));
+        return Version.Of(1 + bits.Milliseconds % LowMilliseconds, bits.Counter, Version.MaxField);
+    }
 
     /// <summary>The partitions that a founder loads: its own, in a ring that has not applied zones yet.</summary>
     public static BackupShare ShareOf(RingState configured, string address, int copies)
@@ -63,7 +74,9 @@ internal static class SnapshotRules
     public static LoadState StateOf(RestoreRecord? record, RingState ring, string address)
     {
         if (record is not { Backup.Snapshot: not null, IsMerged: false }
-            || ring.Find(address) is not { IsDead: false } || RestoreRules.IsFounding(ring, address))
+            || ring.Find(address) is not { IsDead: false })
+            return LoadState.Usable;
+        if (RestoreRules.IsFounding(ring, address) && !IsVoteVoid(record, ring))
             return LoadState.Usable;
         return record.IsAdmitted ? LoadState.StaleWithWrites : LoadState.Stale;
     }
@@ -82,26 +95,46 @@ internal static class SnapshotRules
             .OrderBy(answer => answer.Key, StringComparer.Ordinal)
             .Select(answer => new Load(answer.Key, answer.Value!)).ToList();
         string[] empty = [.. founders.Where(answers.ContainsKey).Except(loads.Select(load => load.Node))];
-        var admitted = loads.Find(load => load.Record.IsAdmitted);
-        var hasMajority = admitted is not null || 2 * loads.Count > founders.Length;
+        var areUsable = loads.TrueForAll(load => StateOf(load.Record, ring, load.Node) == LoadState.Usable);
+        var admitted = areUsable ? loads.Find(load => load.Record.IsAdmitted) : null;
+        var voters = admitted?.Record.Voters ?? (areUsable ? MajorityOf(loads, ring, founders.Length) : null);
         // Starting over would lose what a ring has taken since it began to serve.
         var remedy = admitted is null
             ? StartOver
             : $"The ring was founded from {NameOf(admitted.Snapshot)}. Empty the data folder of each founder that is "
                 + "at fault, and start it again, so that it is refilled";
         var isComplete = Array.TrueForAll(founders, answers.ContainsKey);
-        return new BackupCheck(Foreign: null, TooFarApart: null, hasMajority)
+        var loss = isComplete ? LossOf(loads, ring) : null;
+        return new BackupCheck(Foreign: null, TooFarApart: null, HasMajority: voters is not null)
         {
             IsComplete = isComplete,
+            Voters = voters,
+            Loss = loss,
             SnapshotFault = WhyMixed(ring, answers, remedy) ?? WhyClockWasAhead(loads, now, remedy)
-                ?? (hasMajority ? null : WhyTooFew(loads, empty, founders.Length))
-                ?? (isComplete ? WhyUncovered(loads, empty) : null),
+                ?? (voters is null ? WhyTooFew(loads, empty, founders.Length) : null)
+                // Once the ring has served, it closes only the lost partitions.
+                ?? (admitted is null && loss is not null ? WhyUncovered(loss, loads[0].Snapshot, empty) : null),
         };
     }
 
     /// <summary>The founders that do not know yet that they have to fetch their share.</summary>
     public static string[] Unaware(RingState ring, IReadOnlyDictionary<string, RestoreRecord?> answers) =>
         [.. answers.Keys.Where(node => answers[node] is null && RestoreRules.IsFounding(ring, node))];
+
+    /// <summary>
+    /// Whether a voter was an emptied member of an older ring, and so had no vote. A voter that loses its folder later
+    /// keeps its first incarnation.
+    /// </summary>
+    private static bool IsVoteVoid(RestoreRecord record, RingState ring) => record.Voters is { } voters
+        && ring.Nodes.Take(ring.Founders).Any(
+            node => node.First > 0 && node.First < voters.GetValueOrDefault(node.Address));
+
+    private static Dictionary<string, long>? MajorityOf(List<Load> loads, RingState ring, int founders)
+    {
+        var voters = loads.Select(load => ring.Find(load.Node)).OfType<RingNode>().Where(node => node.First > 0)
+            .ToDictionary(node => node.Address, node => node.First);
+        return 2 * voters.Count > founders ? voters : null;
+    }
 
     /// <summary>A founder that has lost its data may hold any backup, which its refill checks.</summary>
     private static string? WhyMixed(RingState ring, IReadOnlyDictionary<string, RestoreRecord?> answers, string remedy)
@@ -129,21 +162,31 @@ internal static class SnapshotRules
             + $"Otherwise start over. {StartOver}"
         : null;
 
-    /// <summary>A founder that has merged has checked this. Whatever is lost later is a matter for refills.</summary>
-    private static string? WhyUncovered(List<Load> loads, string[] empty)
+    /// <summary>
+    /// The partitions that no founder has loaded. The first founder to merge has settled them for all: whatever is lost
+    /// later is a matter for refills.
+    /// </summary>
+    private static RestoreLoss? LossOf(List<Load> loads, RingState ring)
     {
-        var missing = Key.Partitions - loads.SelectMany(load => load.Partitions).Distinct().Count();
-        if (missing == 0 || loads.Exists(load => load.Record.IsMerged))
-            return null;
+        if (loads.Find(load => load.Record.IsMerged) is { } merged)
+            return merged.Record.Loss;
+        var lost = Enumerable.Range(0, Key.Partitions).Except(loads.SelectMany(load => load.Partitions)).ToHashSet();
+        var missing = ring.Nodes.Take(ring.Founders).Select(node => node.Address)
+            .Except(loads.Select(load => load.Node)).Order(StringComparer.Ordinal);
+        return lost.Count > 0 ? new RestoreLoss(lost.Count, [.. missing]) { Closed = lost } : null;
+    }
+
+    private static string WhyUncovered(RestoreLoss loss, LoadedSnapshot snapshot, string[] empty)
+    {
         var cause = empty.Length > 0
             ? $"{string.Join(", ", empty)} started without it"
             : "founders were removed, or have different numbers of copies";
-        return $"no founder has loaded {missing} of the {Key.Partitions} partitions of {NameOf(loads[0].Snapshot)}, "
+        return $"no founder has loaded {loss.Partitions} of the {Key.Partitions} partitions of {NameOf(snapshot)}, "
             + $"because {cause}. {StartOver}";
     }
 
     private static string NameOf(LoadedSnapshot snapshot) => $"the snapshot {snapshot.Id}"
-        + (snapshot.Version == VersionOf(0, allowsLowerTokens: true).Value ? " with --allow-lower-tokens" : "");
+        + (snapshot.Version == LowVersionOf(snapshot.Id).Value ? " with --allow-lower-tokens" : "");
 
     private sealed record Load(string Node, RestoreRecord Record)
     {
@@ -173,6 +216,6 @@ internal enum LoadState
     /// <summary>The ring is older than the load. No other node has seen the entries, so they are dropped.</summary>
     Stale,
 
-    /// <summary>The same, but the node may have acknowledged writes since. An operator has to decide.</summary>
+    /// <summary>The same, but the node was admitted, and may have taken writes. An operator has to decide.</summary>
     StaleWithWrites,
 }

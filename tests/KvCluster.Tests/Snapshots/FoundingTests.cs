@@ -16,17 +16,17 @@ public sealed class FoundingTests
     {
         using var snapshot = new WrittenSnapshot(500);
         using var ring = new Cluster(Usual with { Nodes = 3 });
-        await Start(ring, [0, 1], snapshot.Options);
+        await ring.StartOnly([0, 1], snapshot.Options);
         await Change(ring[0], snapshot);
 
-        await Start(ring, [2], snapshot.Options);
+        await ring.StartOnly([2], snapshot.Options);
         await ring[2].Says(Merged);
         Assert.Contains(Loaded, ring[2].Process.Output);
         await ring[2].Lists(snapshot.Entries);
 
         await ring[1].LoseDisk();
         Directory.Delete(snapshot.PathOf(""), recursive: true);
-        await Start(ring, [1], [.. snapshot.Options, "--id", snapshot.Id]);
+        await ring.StartOnly([1], [.. snapshot.Options, "--id", "newest"]);
         Assert.Contains("exists already, and gives this node its data", ring[1].Process.Output);
         await ring[1].Lists(snapshot.Entries);
     }
@@ -69,7 +69,7 @@ public sealed class FoundingTests
         using var ring = new Cluster(Usual with { Nodes = 4, Zones = ["a", "b", "c"] });
 
         ring.Launch(ring[3]);
-        await ring.StartStopped("--restore", Path.Combine(commands.Folder, "place"));
+        await ring.StartStopped("--restore", Path.Combine(commands.Folder, "place"), "--id", "newest");
         await ring[3].Says(Merged);
         await ring[0].Pbm("moves", "--wait");
 
@@ -99,7 +99,7 @@ public sealed class FoundingTests
         await ring[2].Says("Ready at");
         using var client = new RawClient(ring[2].Url);
         Assert.Equal(503, (int?)(await client.Get(KeyOf(1), "ack=1")).Status);
-        await Start(ring, [0, 1], snapshot.Options);
+        await ring.StartOnly([0, 1], snapshot.Options);
 
         await ring[2].Says("Restarting without the loaded entries");
         await ring[2].Says("refill complete");
@@ -135,7 +135,7 @@ public sealed class FoundingTests
     {
         NodeErrors.Expect(2726);
         using var ring = new Cluster(Usual with { Nodes = 3 });
-        await Start(ring, [0, 1], []);
+        await ring.StartOnly([0, 1], []);
         await ring[0].Serves(http => http.Put(KeyOf(0), "own"));
         using var snapshot = new WrittenSnapshot(300);
 
@@ -212,7 +212,7 @@ public sealed class FoundingTests
         await ring[2].LoseDisk();
         await ring[0].Pbm("backup", "--to", backup);
         await Change(ring[0], snapshot);
-        await Start(ring, [2], ["--restore", backup, "--join", ring[0].Address]);
+        await ring.StartOnly([2], ["--restore", backup, "--join", ring[0].Address]);
 
         await ring[2].Says("refill complete");
         Assert.InRange(await ring[2].Metric(Copied), 0, 2);
@@ -222,13 +222,6 @@ public sealed class FoundingTests
         Assert.Equal("saved", (await ring[2].Serves(http => http.Get(KeyOf(7), "ack=1"))).Body);
         Assert.Equal("changed", (await ring[2].Serves(http => http.Get(KeyOf(0), "ack=1"))).Body);
         Assert.Equal(404, (int?)(await ring[2].Serves(http => http.Get(KeyOf(1), "ack=1"))).Status);
-    }
-
-    private static Task Start(Cluster ring, int[] nodes, string[] options)
-    {
-        foreach (var node in nodes)
-            ring.Launch(ring[node], options);
-        return Task.WhenAll(nodes.Select(node => ring[node].WaitUntilReady()));
     }
 
     /// <summary>Overwrites the first key, and deletes the second.</summary>

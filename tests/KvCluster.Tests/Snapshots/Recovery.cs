@@ -15,6 +15,13 @@ internal static class Recovery
         Assert.Equal(1, node.Process.ExitCode);
     }
 
+    public static Task StartOnly(this Cluster ring, int[] nodes, string[] options)
+    {
+        foreach (var node in nodes)
+            ring.Launch(ring[node], options);
+        return Task.WhenAll(nodes.Select(node => ring[node].WaitUntilReady()));
+    }
+
     public static async Task LoseDisk(this Node node)
     {
         await node.Kill();

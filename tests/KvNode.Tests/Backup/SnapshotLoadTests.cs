@@ -4,7 +4,6 @@ using KvNode.Backup;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.Restore;
-using KvNode.Storage.Rocks;
 using KvNode.Storage.Trees;
 using KvNode.Tests.Restore;
 using KvNode.Tests.Storage;
@@ -20,7 +19,7 @@ public sealed class SnapshotLoadTests : BackupTest
     private static readonly RingState Five = Restores.RingOf("abcde", 3);
 
     private static readonly LoadPlan Plan = new(
-        "a:1", SnapshotRules.ShareOf(Five, "a:1", copies: 3), SnapshotRules.VersionOf(1000, allowsLowerTokens: false),
+        "a:1", SnapshotRules.ShareOf(Five, "a:1", copies: 3), SnapshotRules.VersionOf(1000),
         ExpiredUntil: Now, MaxValueSize: 20_000);
 
     private FolderFiles Files => new(Data);
@@ -50,15 +49,15 @@ public sealed class SnapshotLoadTests : BackupTest
     }
 
     [Fact]
-    public void Long_runs_of_small_entries_go_into_table_files_and_large_values_into_blob_files()
+    public void Many_batches_keep_their_expiries_and_large_values_go_into_blob_files()
     {
-        const int Run = 2 * StateBuilder.LongRun;
+        const int Half = 20_000;
         SnapshotEntry[] all =
         [
-            .. Enumerable.Range(0, 2 * Run + 9).Select(i => new SnapshotEntry(
-                $"k{i:D6}", new byte[i == Run ? 20_000 : i % 7], i % 1000 == 0 ? Now + 1 : null)),
+            .. Enumerable.Range(0, 2 * Half + 9).Select(i => new SnapshotEntry(
+                $"k{i:D6}", new byte[i == Half ? 20_000 : i % 7], i % 1000 == 0 ? Now + 1 : null)),
         ];
-        using var snapshot = new Snapshot(all);
+        using var snapshot = new ListedSnapshot(all);
         var alone = Plan with { Share = SnapshotRules.ShareOf(Five, "a:1", copies: 5) };
 
         new SnapshotLoad(snapshot, alone, Samples.Settings, Progress()).Run(Data);
@@ -135,11 +134,51 @@ public sealed class SnapshotLoadTests : BackupTest
         Load(Few());
         new RingFile(Files.Ring).Save($"{(isEmptied ? Five.Emptied('a') : Five)}");
         var file = new RestoreFile(Files.Restore);
-        file.Save($"{RestoreRecord.Read(file.Load())! with { IsAdmitted = isAdmitted }}");
+        var voters = isAdmitted ? Restores.VotersOf("abc", Five) : null;
+        file.Save($"{RestoreRecord.Read(file.Load())! with { Voters = voters }}");
 
         LoadFolder.DropIfStale(Data, "a:1");
 
         Assert.Equal(stays ? "clock format history lock restore ring state" : "lock", Names());
+    }
+
+    [Theory]
+    [InlineData("5", "lock old")]
+    [InlineData("please wait", "clock history loading lock old restore scratch state")]
+    public void Only_the_files_of_a_load_are_deleted_and_only_under_its_mark(string mark, string left)
+    {
+        Load(Few());
+        File.Delete(Files.Format);
+        File.WriteAllText(Files.Loading, mark);
+        Directory.CreateDirectory(Files.Scratch);
+        Directory.CreateDirectory(Files.At("old"));
+
+        LoadFolder.RemoveRemains(Data);
+
+        Assert.Equal(left, Names());
+    }
+
+    [Fact]
+    public async Task A_dropped_load_leaves_only_foreign_files_and_the_node_starts_beside_them()
+    {
+        await using (var first = await Start(Data))
+        {
+            using var client = ClientOf(first);
+            await Put(client, 0, 10, "stale");
+        }
+
+        var loaded = new RestoreRecord(Restores.LoadOf('a', Five));
+        new RestoreFile(Files.Restore).Save($"{loaded}");
+        new RingFile(Files.Ring).Save($"{Five.Emptied('a')}");
+        foreach (var name in (string[])["notes.txt", "journal.db-wal", "repairs.new"])
+            await File.WriteAllTextAsync(Files.At(name), "text");
+
+        LoadFolder.DropIfStale(Data, "a:1");
+
+        Assert.Equal("lock notes.txt", Names());
+        await using var second = await Start(Data);
+        using var again = ClientOf(second);
+        await Put(again, 0, 1, "new");
     }
 
     [Fact]
@@ -160,7 +199,7 @@ public sealed class SnapshotLoadTests : BackupTest
 
     private SnapshotLoad Load(IEnumerable<SnapshotEntry> entries, CopyProgress? progress = null)
     {
-        using var snapshot = new Snapshot([.. entries]);
+        using var snapshot = new ListedSnapshot([.. entries]);
         var load = new SnapshotLoad(snapshot, Plan, Samples.Settings, progress ?? Progress());
         load.Run(Data);
         return load;
@@ -180,21 +219,5 @@ public sealed class SnapshotLoadTests : BackupTest
 
         Assert.Equal(partitions.Select(expected.Root), partitions.Select(index.Root));
         Assert.Equal(digests, partitions.SelectMany(one => index.List(one, buckets, after: null, int.MaxValue)));
-    }
-
-    private sealed class Snapshot(SnapshotEntry[] entries) : ISnapshot
-    {
-        public string Id => "S";
-
-        public long Entries => entries.Length;
-
-        public DateTimeOffset LastWrite => DateTimeOffset.FromUnixTimeMilliseconds(1000);
-
-        public IEnumerable<SnapshotEntry> Read() => entries;
-
-        public void Dispose()
-        {
-            // It holds no resources.
-        }
     }
 }

@@ -22,9 +22,13 @@ public sealed class RestoreOptionsTests : IDisposable
     [InlineData("run --restore /snapshots", true)]
     [InlineData("run --restore s3://bucket/kv", true)]
     [InlineData($"run --restore /missing --id {Id}", true)]
+    [InlineData("run --restore /missing --id newest", true)]
     [InlineData("run --restore /missing", false)]
-    public void The_place_tells_a_backup_from_snapshots(string line, bool? isCertain) =>
+    public void The_place_tells_a_backup_from_snapshots(string line, bool? isCertain)
+    {
+        Assert.Empty(Parse(line).Errors);
         Assert.Equal(isCertain, RestoreOptions.SourceIn(Parse(line))!.Snapshots?.IsCertain);
+    }
 
     [Theory]
     [InlineData($"run --id {Id}", "--id needs --restore")]

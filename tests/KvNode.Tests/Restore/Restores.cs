@@ -21,8 +21,16 @@ internal static class Restores
     /// <summary>The node has loaded its share of this snapshot, for a ring with so many copies.</summary>
     public static RestoredBackup LoadOf(char node, RingState ring, string id = "S", int copies = 3) =>
         SnapshotRules.AsBackup(
-            $"{node}:1", new LoadedSnapshot(id, SnapshotRules.VersionOf(1000, allowsLowerTokens: false).Value),
+            $"{node}:1", new LoadedSnapshot(id, SnapshotRules.VersionOf(1000).Value),
             SnapshotRules.ShareOf(ring, $"{node}:1", copies));
+
+    /// <summary>The nodes as voters, each on the first folder that this ring knows.</summary>
+    public static Dictionary<string, long> VotersOf(string nodes, RingState ring) =>
+        nodes.ToDictionary(node => $"{node}:1", node => ring.Find($"{node}:1")!.First);
+
+    /// <summary>The ring as its members see it if they all believe that this incarnation is their first.</summary>
+    public static RingState FoundedAt(this RingState ring, long first) =>
+        ring.WithEach(node => node with { First = first, Incarnation = first });
 
     public static RingState Emptied(this RingState ring, char node) => ring.With(ring.Find($"{node}:1")!.Renew(2));
 }

@@ -141,9 +141,22 @@ public sealed class RingRestoreTests
         Start().Begin(LoadOf('a', Three));
         Assert.True(Start().AwaitsAdmission);
 
-        Start().Admit(JournalBarrier.OfSyncedCommits);
+        Start().Admit(VotersOf("ab", Three), JournalBarrier.OfSyncedCommits);
 
         Assert.False(Start().AwaitsAdmission);
+    }
+
+    [Fact]
+    public void An_admitted_load_stops_merging_and_answers_nothing_once_a_voter_proves_to_be_an_emptied_member()
+    {
+        var believed = Three.FoundedAt(5);
+        Start().Begin(LoadOf('a', Three));
+        Start().Admit(VotersOf("ab", believed), JournalBarrier.OfSyncedCommits);
+        var known = believed.With(believed.Find("b:1")! with { First = 1 });
+
+        Assert.Null(Start().Refusal(HashRing.Of(believed), new ReadRoots([])));
+        Assert.NotNull(Start().Refusal(HashRing.Of(known), new ReadRoots([])));
+        Assert.False(Start().IsMerging(known));
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using KvMessages;
 using KvNode.History;
 using KvNode.Restore;
 using static KvNode.Tests.Restore.Restores;
@@ -40,11 +39,20 @@ public sealed class SnapshotRulesTests
     [Fact]
     public void The_version_is_above_the_snapshot_and_below_the_next_millisecond()
     {
-        var version = SnapshotRules.VersionOf(lastWrite: 1000, allowsLowerTokens: false);
+        var version = SnapshotRules.VersionOf(lastWrite: 1000);
 
         Assert.True(version > Version.Of(1000, Version.MaxField, Version.MaxField));
         Assert.True(version < Version.Of(1002, 0, 0));
-        Assert.InRange(SnapshotRules.VersionOf(long.MaxValue >> 20, allowsLowerTokens: true).Milliseconds, 1, 1);
+    }
+
+    [Fact]
+    public void Each_snapshot_has_a_low_version_of_its_own_in_1970()
+    {
+        var versions = Enumerable.Range(0, 1000)
+            .Select(number => SnapshotRules.LowVersionOf($"20270104T020000.120Z-{number:x6}")).ToHashSet();
+
+        Assert.Equal(1000, versions.Count);
+        Assert.All(versions, low => Assert.Equal(1970, DateTimeOffset.FromUnixTimeMilliseconds(low.Milliseconds).Year));
     }
 
     /// <param name="founders">
@@ -70,6 +78,9 @@ public sealed class SnapshotRulesTests
     [InlineData("SSe", 1, "partitions of the snapshot S, because c:1 started without it")]
     [InlineData("SSx", 1, "because founders were removed")]
     [InlineData("MSe", 1, "pass")]
+    [InlineData("AAe", 1, "without a backup of c:1")]
+    [InlineData("ASx", 1, "without a backup of c:1")]
+    [InlineData("AA-", 1, "pass")]
     [InlineData("SST", 3, "the snapshot S on a:1, b:1; the snapshot T on c:1. Stop all founders")]
     [InlineData("S-T", 3, "the snapshot S on a:1; the snapshot T on c:1")]
     [InlineData("AAT", 3, "The ring was founded from the snapshot S. Empty the data folder of each founder that is")]
@@ -92,14 +103,52 @@ public sealed class SnapshotRulesTests
 
         var check = SnapshotRules.Check(ring, answers, Now);
 
-        Assert.Contains(verdict, check.Objection ?? (check.IsPassed ? "pass" : "wait"));
+        Assert.Contains(verdict, check.Objection ?? (check.IsPassed ? check.Loss?.ToString() ?? "pass" : "wait"));
+    }
+
+    [Fact]
+    public void An_admitted_ring_closes_what_no_founder_has_loaded_and_so_does_a_founder_that_merges_later()
+    {
+        var ring = RingOf("abc", 1);
+        var answers = new Dictionary<string, RestoreRecord?>
+        {
+            ["a:1"] = RecordOf('a', 'A', ring, 1),
+            ["b:1"] = RecordOf('b', 'A', ring, 1),
+            ["c:1"] = RecordOf('c', 'e', ring, 1),
+        };
+
+        var loss = SnapshotRules.Check(ring, answers, Now).Loss!;
+        answers["a:1"] = answers["a:1"]! with { IsMerged = true, Loss = loss };
+
+        Assert.Equal(SnapshotRules.ShareOf(ring, "c:1", copies: 1).Partitions.Order(), loss.Closed.Order());
+        Assert.Same(loss, SnapshotRules.Check(ring, answers, Now).Loss);
+    }
+
+    [Fact]
+    public void An_admission_is_inherited_with_its_voters_and_falls_with_any_of_them()
+    {
+        var believed = Three.FoundedAt(5);
+        var answers = new Dictionary<string, RestoreRecord?>
+        {
+            ["a:1"] = new(LoadOf('a', Three)),
+            ["c:1"] = new(LoadOf('c', Three)),
+        };
+        var admitted = answers["c:1"]! with { Voters = SnapshotRules.Check(believed, answers, Now).Voters };
+        answers = new() { ["b:1"] = new(LoadOf('b', Three)), ["c:1"] = admitted };
+        var older = believed.With(believed.Find("a:1")! with { First = 1 });
+        var emptiedLater = believed.With(believed.Find("a:1")!.Renew(9));
+
+        Assert.Equal(VotersOf("ac", believed), SnapshotRules.Check(emptiedLater, answers, Now).Voters!);
+        Assert.Equal(LoadState.Usable, SnapshotRules.StateOf(admitted, emptiedLater, "c:1"));
+        Assert.False(SnapshotRules.Check(older, answers, Now).IsPassed);
+        Assert.Equal(LoadState.StaleWithWrites, SnapshotRules.StateOf(admitted, older, "c:1"));
     }
 
     [Fact]
     public void Founders_that_differ_in_allowing_lower_tokens_refuse_each_other()
     {
         var load = LoadOf('b', Three);
-        var lower = load.Snapshot! with { Version = SnapshotRules.VersionOf(1000, allowsLowerTokens: true).Value };
+        var lower = load.Snapshot! with { Version = SnapshotRules.LowVersionOf("S").Value };
         var answers = new Dictionary<string, RestoreRecord?>
         {
             ["a:1"] = new(LoadOf('a', Three)),
@@ -163,7 +212,7 @@ public sealed class SnapshotRulesTests
             'e' => new(Backup: null),
             'B' or 'r' => new(BackupOf(node, ring)),
             'C' => new(load with { Snapshot = load.Snapshot! with { SkippedUntil = Now + 1 } }),
-            _ => new(load, IsMerged: kind == 'M') { IsAdmitted = kind is 'A' or 'M' },
+            _ => new(load, IsMerged: kind == 'M') { Voters = kind is 'A' or 'M' ? VotersOf("ab", ring) : null },
         };
     }
 }

@@ -63,9 +63,7 @@ spec:
           {{- with .Values.fromSnapshot }}
           args:
             - {{ include "akka-kv.argument" (printf "--restore=%s" $snapshots.place) }}
-            {{- if ne . "newest" }}
             - --id={{ . }}
-            {{- end }}
             {{- with include "akka-kv.s3Arguments" $ | trim }}
             {{- . | nindent 12 }}
             {{- end }}

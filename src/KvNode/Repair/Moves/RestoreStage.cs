@@ -108,7 +108,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         if (Founding.IsUnderWay(repair.Node.Status))
             return check with { HasMajority = false };
         if (check.IsPassed)
-            repair.Restore.Admit(repair.Marks.Barrier);
+            repair.Restore.Admit(check.Voters!, repair.Marks.Barrier);
         return check;
     }
 }
