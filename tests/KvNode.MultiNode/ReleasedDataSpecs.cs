@@ -190,7 +190,13 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 .. Repairs.Quick, .. hasZones ? [$"kv.node.zone={"abc"[node]}"] : Array.Empty<string>(),
             ]));
         if (data != stored)
-            await new RestoreService(stored, settings, time, NullLogger.Instance).StartAsync(CancellationToken.None);
+        {
+            var (loggers, log) = (NodeErrors.Loggers, NullLogger.Instance);
+            var start = new SnapshotStart(settings, new(settings, time, loggers, log), time, loggers, log);
+            await new RestoreService(new(stored, Snapshots: null), settings, start, time, log)
+                .StartAsync(CancellationToken.None);
+        }
+
         var host = await NodeHost.StartAsync(settings, NodeErrors.Loggers, time);
         lock (_nodes)
             _nodes.Add(host);
