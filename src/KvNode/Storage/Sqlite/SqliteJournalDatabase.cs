@@ -10,11 +10,16 @@ namespace KvNode.Storage.Sqlite;
 /// <summary>A journal in a SQLite file.</summary>
 internal sealed class SqliteJournalDatabase : IJournalDatabase
 {
-    /// <summary>SQLite's default is 1,000. A checkpoint copies each page once, however often it changed.</summary>
-    private const int CheckpointPages = 8000;
+    /// <summary>
+    /// The log's size at which SQLite copies it into the database; its default is 1,000. A checkpoint copies each page
+    /// once, however often it changed, and the trimmed journal keeps reusing its pages. So rare checkpoints copy less.
+    /// </summary>
+    private const int MaxLogPages = 32_000;
 
-    /// <summary>On a smaller disk the log gets half as many pages, so that it leaves the reserve to deletes.</summary>
-    private const long SmallDisk = 1L << 30;
+    private const int MinLogPages = 4000;
+
+    /// <summary>In bytes of the disk. The log takes a 32nd of a small disk, and leaves the reserve to deletes.</summary>
+    private const long DiskPerLogPage = 32 * 4096;
 
     private readonly ConditionalWeakTable<object, string> _prepared = [];
     private readonly string _pragmas;
@@ -106,8 +111,12 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         SqliteConnection.ClearPool(own);
     }
 
-    private static int CheckpointPagesOf(string path) =>
-        File.Exists(path) && DiskSpace.Of(path).Size < SmallDisk ? CheckpointPages / 2 : CheckpointPages;
+    /// <param name="diskSize">In bytes.</param>
+    internal static int LogPagesFor(long diskSize) =>
+        (int)Math.Clamp(diskSize / DiskPerLogPage, MinLogPages, MaxLogPages);
+
+    private static int LogPagesOf(string path) =>
+        File.Exists(path) ? LogPagesFor(DiskSpace.Of(path).Size) : MinLogPages;
 
     private static bool TrySyncLog(string path)
     {
@@ -134,7 +143,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
         using var command = connection.CreateCommand();
         _path = connection.DataSource ?? "";
         _pool = (connection as SqliteConnection)?.ConnectionString;
-        command.CommandText = $"{_pragmas}; PRAGMA wal_autocheckpoint={CheckpointPagesOf(_path)}";
+        command.CommandText = $"{_pragmas}; PRAGMA wal_autocheckpoint={LogPagesOf(_path)}";
         command.ExecuteNonQuery();
         _prepared.Add(native, _pragmas);
     }

@@ -1,6 +1,7 @@
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
+using KvPlatform;
 using KvTesting.Platform;
 using LinqToDB;
 using LinqToDB.Data;
@@ -27,6 +28,24 @@ public sealed class SqliteJournalDatabaseTests : IDisposable
 
         Assert.Equal(level, connection.Execute<int>("PRAGMA synchronous"));
         Assert.Equal(1, connection.Execute<int>("PRAGMA fullfsync"));
+    }
+
+    [Theory]
+    [InlineData(64L << 20, 4000)]
+    [InlineData(1L << 30, 8192)]
+    [InlineData(4L << 30, 32_000)]
+    [InlineData(1L << 50, 32_000)]
+    public void The_log_is_smaller_on_a_small_disk(long diskSize, int pages) =>
+        Assert.Equal(pages, SqliteJournalDatabase.LogPagesFor(diskSize));
+
+    [Fact]
+    public void The_first_connection_to_a_new_file_sizes_the_log_by_its_disk()
+    {
+        using var connection = new DataConnection(Database(isSynced: true).Options);
+
+        Assert.Equal(
+            SqliteJournalDatabase.LogPagesFor(DiskSpace.Of(_folder).Size),
+            connection.Execute<int>("PRAGMA wal_autocheckpoint"));
     }
 
     [Fact]
