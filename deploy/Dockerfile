@@ -30,6 +30,8 @@ ENV KV_HTTP_HOST=*
 ENV KV_CLUSTER_PORT=4054
 # By default the node allows malloc one heap per core.
 ENV MALLOC_ARENA_MAX=2
+# .NET optimizes busy code at once, so a restarted node is fast sooner.
+ENV DOTNET_TC_CallCountingDelayMs=0
 
 # The base image's user "app", by number: Kubernetes cannot check runAsNonRoot against a name.
 USER 1654:1654

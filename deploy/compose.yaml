@@ -6,6 +6,8 @@ x-ring: &ring
   # The founders. A later node gets KV_JOIN instead.
   KV_PEERS: kv1:4053,kv2:4053,kv3:4053
   KV_DEFAULT_FROM: "3"
+  # .NET optimizes busy code at once, so a restarted node is fast sooner.
+  DOTNET_TC_CallCountingDelayMs: "0"
   KV_SECURE: ${KV_SECURE_DIR:+/etc/akka-kv/secure}
   KV_CA: ${KV_SECURE_DIR:+/etc/akka-kv/secure/ca.pem}
 
