@@ -37,8 +37,8 @@ internal sealed class LoggedRing(IReadOnlyList<Node> nodes, IEnumerable<string> 
     [
         .. remotePorts.Select((port, index) => new Node($"node{index + 1}", Path.Combine(folder, $"node{index + 1}"))
         {
-            RemotePort = port, Binary = build, UsesDefaults = true,
-        }),
+            RemotePort = port, Binary = build,
+        }).Select(NodeRing.RunAsDeployed),
     ];
 
     public override ChildProcess ProcessOf(int server) => nodes[server].Process;
@@ -74,10 +74,11 @@ internal sealed class LoggedRing(IReadOnlyList<Node> nodes, IEnumerable<string> 
 
     /// <summary>It runs on the pool, since it may block.</summary>
     /// <param name="joins">Whether it asks the first node for the ring, rather than knows the founders.</param>
-    public Task Launch(Node node, bool joins) => Task.Run(() =>
+    /// <param name="options">More options of <c>run</c>.</param>
+    public Task Launch(Node node, bool joins, params string[] options) => Task.Run(() =>
     {
         string[] all = ["kv.replication.default-from=3", $"kv.cluster.port={_clusterPorts[node]}", .. settings];
-        string[] arguments = [.. all.SelectMany(setting => new[] { "--set", setting })];
+        string[] arguments = [.. all.SelectMany(setting => new[] { "--set", setting }), .. options];
         lock (_lock)
         {
             ObjectDisposedException.ThrowIf(_hasEnded, this);

@@ -29,7 +29,7 @@ internal sealed class NodeRing : Ring
         foreach (var node in Nodes)
         {
             node.Binary = build;
-            node.UsesDefaults = true;
+            RunAsDeployed(node);
         }
     }
 
@@ -38,6 +38,14 @@ internal sealed class NodeRing : Ring
     public IReadOnlyList<Node> Nodes => Cluster.Nodes;
 
     public override IReadOnlyList<Way> Ways { get; } = [new("one node"), new("all nodes", IsSpread: true)];
+
+    /// <summary>Gives the node the default settings, and the warm-up that the unit and the image give it.</summary>
+    public static Node RunAsDeployed(Node node)
+    {
+        node.UsesDefaults = true;
+        node.Variables["DOTNET_TC_CallCountingDelayMs"] = "0";
+        return node;
+    }
 
     public void SetVariable(string name, string value)
     {

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using CliWrap;
 using KvBench.Phases;
 
 namespace KvBench.Volume;
@@ -7,7 +6,7 @@ namespace KvBench.Volume;
 /// <summary>The phases of a ring with much data. The join is the last, since it leaves a ring of four.</summary>
 internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stock, VolumePlan plan, Report report)
 {
-    public static readonly string[] Phases = ["fill", "read", "restart", "refill", "snapshot", "join"];
+    public static readonly string[] Phases = ["fill", "read", "restart", "refill", "snapshot", "restore", "join"];
 
     /// <summary>The index of the node that is killed.</summary>
     private const int Victim = 2;
@@ -16,6 +15,7 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
     private static readonly TimeSpan ShortLimit = TimeSpan.FromMinutes(2);
 
     private readonly VolumeChecks _checks = new(ring, logs, stock, report);
+    private readonly VolumeSnapshot _snapshot = new(ring, stock, plan, report);
 
     public async Task Run(string[] chosen, CancellationToken cancellation)
     {
@@ -23,7 +23,7 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
         foreach (var phase in Phases.Intersect(chosen))
         {
             await runner.Run($"getting ready for {phase}", ShortLimit, ring.Start);
-            if (phase == "join" && ring.Members.Contains(ring.Spare))
+            if (phase is "restore" or "join" && ring.Members.Contains(ring.Spare))
                 await runner.Run("undoing the last join", plan.Limit, Leave);
             var limit = phase == "fill" ? plan.Limit + ShortLimit : plan.Limit;
             await runner.Run(phase, limit, end => Measure(phase, end));
@@ -38,16 +38,19 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
         // Gives the journal something to replay.
         if (phase == "restart")
             await ring.Load(new Workload("PUT", (_, random) => stock.Any(random)), Task.Delay(Scale.Seconds(3), end));
-        await _checks.UnderLightLoad(phase, () => phase switch
-        {
-            "fill" => Fill(end),
-            "read" => Read(end),
-            "restart" => Restart(end),
-            "refill" => Refill(end),
-            "snapshot" => Snapshot(end),
-            _ => Join(end),
-        });
+        // No node serves clients during a restore.
+        await (phase == "restore" ? _snapshot.Restore(end) : _checks.UnderLightLoad(phase, () => Work(phase, end)));
     }
+
+    private Task Work(string phase, CancellationToken end) => phase switch
+    {
+        "fill" => Fill(end),
+        "read" => Read(end),
+        "restart" => Restart(end),
+        "refill" => Refill(end),
+        "snapshot" => _snapshot.Save(end),
+        _ => Join(end),
+    };
 
     private async Task Fill(CancellationToken end)
     {
@@ -88,24 +91,6 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
         Set("refill: GB that the node wrote", $"{Disk.WrittenBy([node]) / 1e9:F2}");
     }
 
-    private async Task Snapshot(CancellationToken end)
-    {
-        var place = Directory.CreateDirectory(Path.Combine(plan.Folder, "snapshot")).FullName;
-        try
-        {
-            var urls = string.Join(',', ring.Founders.Select(node => node.Url));
-            var clock = Stopwatch.StartNew();
-            await Execute(
-                [ring.Spare.Binary, "snapshot", "save", place, "--prefix", plan.SnapshotPrefix, "--url", urls], end);
-            Set($"snapshot of {plan.SnapshotPrefix}: s to save it and read it back", clock.Elapsed);
-        }
-        finally
-        {
-            Set("snapshot: GB", $"{Disk.SizeOf(place) / 1e9:F2}");
-            await Task.Run(() => Directory.Delete(place, recursive: true), CancellationToken.None);
-        }
-    }
-
     private async Task Join(CancellationToken end)
     {
         await Disk.UntilQuiet(ring.Members, end);
@@ -127,8 +112,8 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
     private async Task Leave(CancellationToken end)
     {
         string[] pbm = [KvNodeBinary.Pbm, $"127.0.0.1:{ring.Nodes[0].PbmPort}", "kv"];
-        await Execute([.. pbm, "leave", ring.Spare.Address], end);
-        await Execute([.. pbm, "moves", "--wait"], end);
+        await report.Execute([.. pbm, "leave", ring.Spare.Address], end);
+        await report.Execute([.. pbm, "moves", "--wait"], end);
         await ring.Wipe(ring.Size);
     }
 
@@ -139,10 +124,6 @@ internal sealed class VolumeBenchmark(LoggedRing ring, NodeLogs logs, Stock stoc
         await ring.UntilReady(node, end);
         return clock.Elapsed;
     }
-
-    /// <summary>Runs a program of .NET, and prints what it says. It is killed when the phase's time is up.</summary>
-    private async Task Execute(string[] arguments, CancellationToken end) =>
-        await (Cli.Wrap("dotnet").WithArguments(arguments) | (report.Say, report.Say)).ExecuteAsync(end);
 
     private void Set(string row, TimeSpan time) => Set(row, $"{time.TotalSeconds:F1}");
 

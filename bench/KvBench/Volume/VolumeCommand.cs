@@ -18,7 +18,7 @@ internal static class VolumeCommand
     public static Command Create()
     {
         var options = new CommandOptions(new Command(
-            "volume", "three nodes with much data: filling, reading, restart, refill, snapshot, join; needs Linux"));
+            "volume", "three nodes with much data: fill, read, restart, refill, snapshot, restore, join; needs Linux"));
         var megabytes = options.Number("--megabytes", "data on each node; less if the disk is too small", 10_000);
         var size = options.Number("--value-size", "bytes of each value; from 16 KiB on they go to blob files", 30_000);
         var only = options.Add(
@@ -27,10 +27,10 @@ internal static class VolumeCommand
             "run only these phases");
         var data = options.Add(new Option<DirectoryInfo>("--data"), "keep the nodes' data here, and use what is there");
         var reading = options.Seconds(30, description: "length of the reading");
-        var limit = options.Seconds(1_200, "--limit", "seconds after which a phase is given up, or the filling ends");
+        var limit = options.Seconds(2_400, "--limit", "seconds after which a phase is given up, or the filling ends");
         var prefix = options.Add(
-            new Option<string>("--snapshot-prefix") { DefaultValueFactory = _ => Stock.Prefix + "0" },
-            $"what the snapshot saves: by default a sixteenth, and all with {Stock.Prefix}");
+            new Option<string>("--snapshot-prefix"),
+            $"save only these keys, and restore nothing; {Stock.Prefix}0 is a sixteenth");
         var (build, given) = (options.Build(), options.Settings("key=value for the nodes; may be repeated"));
         return options.Runs(async () =>
         {
@@ -42,7 +42,7 @@ internal static class VolumeCommand
             string[] settings = [.. given().Concat(Unthrottled).DistinctBy(setting => setting.Split('=')[0])];
             report.Note($"Values have {stock.ValueSize:N0} bytes. Nodes run with `{string.Join("`, `", settings)}`.");
             var entries = Fitting(megabytes() * 1_000_000L, folder, report) / stock.EntrySize;
-            var plan = new VolumePlan(folder, entries, reading(), limit(), prefix()!);
+            var plan = new VolumePlan(folder, entries, reading(), limit(), prefix());
             var nodes = LoggedRing.NewNodes(folder, stock.RemotePorts, build());
             await using var ring = new LoggedRing(nodes, settings, report, logs);
             await new VolumeBenchmark(ring, logs, stock, plan, report)
@@ -75,4 +75,6 @@ internal static class VolumeCommand
 /// <param name="Folder">Holds the nodes' folders, the stock's file, and for a while the snapshot.</param>
 /// <param name="Entries">How many the filling aims at.</param>
 /// <param name="Limit">For each phase.</param>
-internal sealed record VolumePlan(string Folder, long Entries, TimeSpan Reading, TimeSpan Limit, string SnapshotPrefix);
+/// <param name="SnapshotPrefix">Null to save all keys.</param>
+internal sealed record VolumePlan(
+    string Folder, long Entries, TimeSpan Reading, TimeSpan Limit, string? SnapshotPrefix);
