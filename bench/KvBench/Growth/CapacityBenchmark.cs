@@ -77,7 +77,12 @@ internal sealed class CapacityBenchmark(int nodes, int callers, TimeSpan turn, T
             side.Loops[load] = await Connect(side, load);
         var turns = (int)Math.Ceiling(warmUp / turn);
         for (var number = 0; number < turns && !cancellation.IsCancellationRequested; number++)
+        {
             await side.Loops[Loads[number % Loads.Length]].Run(turn);
+            // Among so many busy threads, the one that recompiles hardly runs until the load pauses.
+            await side.Settle();
+        }
+
         Array.ForEach(side.Rings, ring => ring.Pause());
     }
 

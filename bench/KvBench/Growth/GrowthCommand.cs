@@ -53,7 +53,7 @@ internal static class GrowthCommand
         var rings = options.Number("--rings", "how many rings of three", 3, least: 2);
         var callers = options.Number("--callers", "for each node", 64);
         var turn = options.Seconds(4);
-        var warmUp = options.Seconds(240, "--warm-up", "unmeasured seconds of load, for each side");
+        var warmUp = options.Seconds(100, "--warm-up", "unmeasured seconds of load, for each side");
         var rounds = options.Rounds(4);
         var build = options.Build();
         var settings = options.Settings();
