@@ -17,9 +17,13 @@ internal static class HiddenKeys
     /// <summary>A slot's number is its node's ordinal times this, plus its index.</summary>
     public const int SlotsPerNode = 64;
 
+    /// <summary>So many that some keep a majority in any outage that leaves a good share of the keys one.</summary>
+    public const int VetoKeys = 64;
+
     private const byte ImageKind = (byte)'i';
     private const byte SlotKind = (byte)'s';
     private const byte ViewsKind = (byte)'v';
+    private const byte VetoKind = (byte)'x';
 
     /// <summary>Holds the list of the open views.</summary>
     public static Key Views { get; } = Key.FromUtf8([Marker, ViewsKind]);
@@ -29,6 +33,12 @@ internal static class HiddenKeys
 
     /// <summary>The range of all images; the end is excluded.</summary>
     public static (Key Start, Key End) Images { get; } = RangeOf(ImageKind);
+
+    /// <summary>The range of all veto keys; the end is excluded.</summary>
+    public static (Key Start, Key End) Vetoes { get; } = RangeOf(VetoKind);
+
+    /// <param name="number">Below <see cref="VetoKeys"/>.</param>
+    public static Key Veto(int number) => Key.FromUtf8([Marker, VetoKind, (byte)number]);
 
     public static Key Slot(ushort number) => Key.FromUtf8([Marker, SlotKind, (byte)(number >> 8), (byte)number]);
 
@@ -51,6 +61,7 @@ internal static class HiddenKeys
     public static string NameOf(Key hidden) => hidden.Utf8.Span switch
     {
         [_, ViewsKind] => "(views)",
+        [_, VetoKind, var number] => $"(veto {number})",
         [_, SlotKind, _, _] => $"(slot {NumberOf(hidden) % SlotsPerNode} of node {NumberOf(hidden) / SlotsPerNode})",
         [_, ImageKind, ..] and { Length: > ImageHeader } image =>
             $"(image of {Encoding.UTF8.GetString(image[ImageHeader..])} in view {ViewOf(hidden)})",

@@ -42,8 +42,8 @@ internal sealed class WholeListing(
             }
             catch (KvRefusedException e) when (e.ProblemType == View.ClosedProblem)
             {
-                RequireAnotherAttempt(attempt);
-                note("The ring has closed the save's view. Starting over with a new one.");
+                RequireAnotherAttempt(attempt, e);
+                note($"The ring has closed the save's view. Starting over with a new one. The cause: {e.Message}");
                 await OpenAsync();
             }
         }
@@ -78,7 +78,7 @@ internal sealed class WholeListing(
             throw new ViewNowNeeded();
     }
 
-    private void RequireAnotherAttempt(int attempt)
+    private void RequireAnotherAttempt(int attempt, KvRefusedException closed)
     {
         if (_isInterrupted)
             throw new CommandFailure(ExitCode.Failure, "The save was interrupted.");
@@ -87,7 +87,8 @@ internal sealed class WholeListing(
             throw new CommandFailure(
                 ExitCode.Failure,
                 $"The ring closed the save's view before the listing ended, and the save has started {attempt} times. "
-                + "A view expires after two minutes without a renewal: check the connection and the nodes' clocks.");
+                + "A view ends when transactions miss several nodes, or after two minutes without a renewal. Check "
+                + $"'akka-kv status', the connection and the nodes' clocks. The last cause: {closed.Message}");
         }
     }
 

@@ -144,6 +144,12 @@ internal static class Problems
         Kind + "view-closed", "View Closed", 410,
         "the view is closed or has expired: open another, and list from the start");
 
+    public static readonly ProblemDocument ViewVetoed = ViewClosed with
+    {
+        Detail = "a transaction has ended the view, because too many nodes were down to keep the old values for it: "
+            + "close it, open another, and list from the start",
+    };
+
     public static readonly ProblemDocument OutsideView =
         BadParameter(new("prefix", "prefix must begin with the prefix of the view"));
 

@@ -52,6 +52,7 @@ internal static class EntityReply
         NotAdded refused when request is AddEntity add => Problems.NotAdded(refused, add.By, add.Bounds),
         OutsideView => Problems.OutsideView,
         ViewNotNeeded => Problems.ViewNotNeeded,
+        ViewVetoed => Problems.ViewVetoed,
         ViewClosed => Problems.ViewClosed,
         Unsupported unsupported => Problems.Unsupported(request, unsupported),
         NotEnoughReplicas few => Problems.NotEnoughReplicas(request, few),

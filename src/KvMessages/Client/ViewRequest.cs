@@ -30,7 +30,10 @@ internal sealed record CloseView(Version Id, Func<KeyPrefix, bool> MayRead, Time
 internal sealed record ViewOpen(Version Id) : ClientReply(0, 0);
 
 /// <summary>The view is closed, or has never been open.</summary>
-internal sealed record ViewClosed() : ClientReply(0, 0);
+internal record ViewClosed() : ClientReply(0, 0);
+
+/// <summary>A transaction has gone on without the view, so no further page can be read through it.</summary>
+internal sealed record ViewVetoed : ViewClosed;
 
 /// <summary>When the request began, the ring had never written a transaction.</summary>
 internal sealed record ViewNotNeeded() : ClientReply(0, 0);

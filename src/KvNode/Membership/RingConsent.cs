@@ -10,9 +10,9 @@ namespace KvNode.Membership;
 /// The level rises without a request only when the ring draws its identity. Only the member with the lowest ordinal
 /// draws it, and only after all other nodes have reported the same version of the ring. So no two nodes draw an
 /// identity for one ring, and none is drawn for a ring that some node knows to have one.
-/// <para>The levels above <see cref="RingLevel.Identified"/> exclude some storage classes, so each is raised only when
-/// a feature needs it. That involves no random value, so any member may do it, based on what it has last heard about
-/// each node.</para>
+/// <para>The levels above <see cref="RingLevel.Identified"/> exclude some storage classes or releases, so each is
+/// raised only when a feature needs it. That involves no random value, so any member may do it, based on what it has
+/// last heard about each node.</para>
 /// </remarks>
 /// <param name="self">This node's address.</param>
 /// <param name="saved">The level of the ring that this node has started with.</param>
@@ -134,7 +134,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
             return new(LevelRefusal.Unsettled, $"{self} is no longer a member of the ring. Use another node");
         if (Names(nodes, node => HasUnfitTable(node, level)) is { } unfit)
         {
-            var lack = level == RingLevel.Transactions ? NoIntents : NoTags;
+            var lack = level >= RingLevel.Transactions ? NoIntents : NoTags;
             return new(LevelRefusal.Storage, $"the storage class of {unfit} {lack}, or remove such nodes");
         }
 
@@ -171,6 +171,7 @@ internal sealed class RingConsent(string self, RingLevel saved = RingLevel.Initi
 
     private static string FeatureOf(RingLevel level) => level switch
     {
+        RingLevel.Vetoes => "vetoes",
         RingLevel.Transactions => "transactions",
         RingLevel.Zones => "zones",
         _ => "conditional writes",

@@ -10,6 +10,7 @@ internal static class RingDifference
             .Append(former.Identity == current.Identity ? null : $"assigned identity {current.Identity:x16}")
             .Append(HasReached(RingLevel.Conditions, former, current) ? "conditional writes are now enabled" : null)
             .Append(HasReached(RingLevel.Transactions, former, current) ? "transactions are now enabled" : null)
+            .Append(HasReached(RingLevel.Vetoes, former, current) ? "transactions may now veto snapshots" : null)
             .Append(Describe(former.Header.Copies, current.Header.Copies))
             .OfType<string>();
 

@@ -6,7 +6,7 @@ namespace KvNode.Ring;
 internal sealed record RingHeader(RingLevel Level, ulong Identity, RingCopies? Copies)
 {
     /// <summary>The highest level that this release understands.</summary>
-    public const RingLevel Supported = RingLevel.Transactions;
+    public const RingLevel Supported = RingLevel.Vetoes;
 
     public static readonly RingHeader Initial = new(RingLevel.Initial, 0, null);
 

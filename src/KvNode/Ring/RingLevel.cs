@@ -20,4 +20,7 @@ internal enum RingLevel
 
     /// <summary>Entries carry intents, and tables hold hidden keys. The first transaction that writes asks.</summary>
     Transactions,
+
+    /// <summary>Pages through a view heed vetoes. The first transaction that needs a veto asks.</summary>
+    Vetoes,
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using KvNode.Ballots;
+using KvNode.Membership;
 using KvNode.Requests;
 using KvNode.Transactions.Rules;
 
@@ -44,6 +45,21 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout) =>
         AwaitAsync<ClientReply?>(then => transactions.Steps.RaiseLevel(timeout, then));
+
+    public async Task<string?> AllowVetoesAsync(TimeSpan timeout)
+    {
+        if (_replication.Ring.Allows(RingLevel.Vetoes))
+            return null;
+        var gossiper = transactions.Ballots.RingGossiper;
+        return await AskAsync(timeout, asker => gossiper.Tell(new RaiseLevel(RingLevel.Vetoes), asker)) switch
+        {
+            LevelReached => null,
+            LevelRefused refused => refused.Reason,
+            _ => "this node has not saved the ring in time. Check its disk",
+        };
+    }
+
+    public bool HasMajority(Key key) => transactions.HasMajority(key);
 
     public async Task<ReplicaReply> AskOwnAsync(ReplicaRequest request)
     {

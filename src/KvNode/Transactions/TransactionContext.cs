@@ -1,3 +1,4 @@
+using KvMessages.Peer;
 using KvNode.Ballots;
 using KvNode.Lifecycle;
 using KvNode.Membership;
@@ -13,6 +14,12 @@ namespace KvNode.Transactions;
 /// </summary>
 internal sealed class TransactionContext : IIntentResolver
 {
+    /// <summary>
+    /// What keeps a node that is up from serving a snapshot. A node that only cannot write still serves one, and would
+    /// drop out of all reads if a veto raised the ring's level, since it cannot save the ring.
+    /// </summary>
+    private const NodeFaults OutOfOrder = NodeFaults.CannotRead | NodeFaults.Refilling;
+
     private int _count;
 
     public TransactionContext(NodeContext node, BallotContext ballots, RangeSource ranges, RingGrace grace)
@@ -24,7 +31,10 @@ internal sealed class TransactionContext : IIntentResolver
         Actors = new ActorGroup(node.System);
         Steps = new Steps(node, ballots, ranges, Actors);
         Cleanups = new Cleanups(this);
-        Slots = new SlotQueue(new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal), HasMajority);
+        // A node that is refilling may serve the slot's partition already.
+        Slots = new SlotQueue(
+            new SlotPool(ballots.Replication.Peers.Self.Member.Ordinal),
+            slot => HasMajority(HiddenKeys.Slot(slot), excluded: NodeFaults.None));
         ViewReads = new SharedRead(Steps.ReadViews);
         Metrics = new TransactionMetrics(node.Meter, Slots);
         Forwarder = new Forwarder(this, new TransactionRunner(this));
@@ -96,10 +106,17 @@ internal sealed class TransactionContext : IIntentResolver
     /// <summary>Changes <see cref="Count"/> for requests that have no procedure of their own.</summary>
     public void CountMore(int requests) => Interlocked.Add(ref _count, requests);
 
-    private bool HasMajority(ushort slot)
+    /// <inheritdoc cref="IProcedureHost.HasMajority"/>
+    public bool HasMajority(Key key) => HasMajority(key, OutOfOrder);
+
+    /// <param name="excluded">A node with one of these faults does not count.</param>
+    private bool HasMajority(Key key, NodeFaults excluded)
     {
-        var acceptors =
-            Acceptors.Of(Ballots.Replication.Ring, HiddenKeys.Slot(slot).Partition, Ballots.Replication.Settings);
-        return acceptors.IsMajority(position => Ballots.WhyDown(acceptors.Nodes[position]) is null);
+        var replication = Ballots.Replication;
+        var acceptors = Acceptors.Of(replication.Ring, key.Partition, replication.Settings);
+        return acceptors.IsMajority(position => Counts(acceptors.Nodes[position]));
+
+        bool Counts(RingMember node) =>
+            Ballots.WhyDown(node) is null && (replication.Peers[node].Faults & excluded) == NodeFaults.None;
     }
 }

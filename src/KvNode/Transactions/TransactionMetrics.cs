@@ -23,6 +23,7 @@ internal sealed class TransactionMetrics
         Add("kv.transaction.retries", TransactionEvent.Retry, "Attempts repeated after a conflict.");
         Add("kv.transaction.aborts", TransactionEvent.Abort, "Attempts aborted by a request that they held up.");
         Add("kv.transaction.recoveries", TransactionEvent.Recovery, "Commits finished for a lost or slow coordinator.");
+        Add("kv.transaction.vetoes", TransactionEvent.Veto, "Attempts that ended all open views during an outage.");
         meter.CreateObservableCounter(
             "kv.transaction.groups", () => Volatile.Read(ref _groups), "{group}",
             "Groups of transactions that this node started.");

@@ -58,7 +58,7 @@ public sealed class ViewTests : SnapshotTest
         Assert.Equal(Source.Values, Target.Values);
         Assert.Equal([saved.Id], Store.Folders());
         Assert.Equal(["open", "close 1", "open", "close 2"], Views.Calls);
-        Assert.Contains("Starting over with a new one", Said.ToString());
+        Assert.Matches("Starting over with a new one. The cause: .*as the test wishes", Said.ToString());
     }
 
     [Fact]
@@ -67,7 +67,7 @@ public sealed class ViewTests : SnapshotTest
         var error = await Assert.ThrowsAsync<CommandFailure>(
             () => Save(store: Writing("00001.jsonl.gz", Views.Open.Clear)));
 
-        Assert.Contains("has started 3 times", error.Message);
+        Assert.Matches("has started 3 times.*The last cause: .*as the test wishes", error.Message);
         Assert.Empty(Ids);
     }
 

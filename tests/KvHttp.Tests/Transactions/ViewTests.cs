@@ -119,4 +119,16 @@ public sealed class ViewTests : IAsyncLifetime
         Assert.Equal(status, response.Problem().GetProperty("status").GetInt32());
         Assert.Null(response["Kv-View"]);
     }
+
+    [Fact]
+    public async Task A_vetoed_view_is_a_closed_one_that_says_why()
+    {
+        _listener.Front.Answer = _ => new ViewVetoed();
+
+        var response = await _listener.SendAsync("GET", $"/v0/keys?view={Id}");
+
+        Assert.Equal(410, response.Status);
+        Assert.EndsWith(":view-closed", response.Problem().GetProperty("type").GetString());
+        Assert.Contains("too many nodes were down", response.Problem().GetProperty("detail").GetString());
+    }
 }

@@ -77,7 +77,7 @@ public sealed class RaiseLevelTests : ActorTest
         Open(RingHeader.Supported);
         _gossiper.Tell(News(Raised), _b);
 
-        Assert.Equal((Raised.ToString(), 4), OwnNews());
+        Assert.Equal((Raised.ToString(), 5), OwnNews());
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public sealed class RaiseLevelTests : ActorTest
         {
             _gossiper.Tell(join with { DefaultFrom = 0 }, _b);
             _gossiper.Tell(join, _b);
-            Assert.Equal((Raised.ToString(), 4), OwnNews());
+            Assert.Equal((Raised.ToString(), 5), OwnNews());
         });
     }
 

@@ -57,6 +57,19 @@ public sealed class TransactionConsentTests
         Assert.Contains("Release: an earlier release runs on c:1.", WhyNot());
     }
 
+    [Fact]
+    public void Vetoes_need_a_later_release_than_transactions_and_a_voucher_speaks_for_a_dead_node()
+    {
+        var ring = Three.AtLeast(RingLevel.Transactions);
+        Assert.Contains("an earlier release runs on a:1.", _consent.WhyNot(ring, RingLevel.Vetoes)?.Reason);
+
+        Hear(new RingDigest("a:1", ring.Version) { Level = 5, DefaultFrom = 3 });
+        Assert.Contains("support vetoes: it has not heard from c:1.", _consent.WhyNot(ring, RingLevel.Vetoes)?.Reason);
+
+        Hear(new RingDigest("a:1", ring.Version) { Level = 5, CommonLevel = 5, DefaultFrom = 3 });
+        Assert.Null(_consent.WhyNot(ring, RingLevel.Vetoes));
+    }
+
     private static RingDigest Word(string node, int level) =>
         new(node, Three.Version) { Level = level, DefaultFrom = 3 };
 

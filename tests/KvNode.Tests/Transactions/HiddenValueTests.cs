@@ -58,6 +58,20 @@ public sealed class HiddenValueTests
     }
 
     [Fact]
+    public void The_vetoes_of_a_view_precede_it_in_the_shape_of_an_expired_view()
+    {
+        View[] open = [new(Id, 1, KeyPrefix.Empty) { Vetoes = 0xABCD }, new(new Version(9), 2, KeyPrefix.Empty)];
+
+        var bytes = ViewList.ToBytes(open);
+
+        Assert.Equal(
+            "000000000000ABCD000000000000000000000000" + "0102030405060708000000000000000100000000"
+            + "0000000000000009000000000000000200000000",
+            Convert.ToHexString(bytes));
+        Assert.Equal(open, ViewList.In(Holding(bytes)).Open);
+    }
+
+    [Fact]
     public void An_emptied_list_and_a_missing_one_have_no_views()
     {
         var emptied = ViewList.In(Holding([]).Lift(new Version(2)));

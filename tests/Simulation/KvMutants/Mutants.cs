@@ -12,8 +12,8 @@ internal static class Mutants
         .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. WatchMutants.All,
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,
         .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All, .. ForwardMutants.All,
-        .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. HealthMutants.All,
-        .. OverloadMutants.All, .. VerdictMutants.All,
+        .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. VetoMutants.All,
+        .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);

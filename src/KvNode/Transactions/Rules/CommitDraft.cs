@@ -13,6 +13,9 @@ internal sealed class CommitDraft(Roster roster, Quorum quorum)
 
     public Dictionary<Key, Entry> Entries { get; } = [];
 
+    /// <summary>What the keys of <see cref="Entries"/> hold until the commit.</summary>
+    public IEnumerable<Entry> Replaced => Entries.Keys.Select(key => roster[key].Entry!);
+
     public HashSet<QueuedTransaction> Writers { get; } = [];
 
     /// <summary>The answers that are true only if the commit succeeds.</summary>

@@ -23,6 +23,13 @@ internal static class Fields
         return content;
     }
 
+    public static byte[] BytesOf(ulong number)
+    {
+        var bytes = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64BigEndian(bytes, number);
+        return bytes;
+    }
+
     public static ulong TakeNumber(ref ReadOnlyMemory<byte> rest)
     {
         var number = BinaryPrimitives.ReadUInt64BigEndian(rest.Span);

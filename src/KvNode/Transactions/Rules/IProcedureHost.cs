@@ -39,6 +39,16 @@ internal interface IProcedureHost
     /// <returns>Null once <see cref="AllowsIntents"/> holds; otherwise the client's refusal.</returns>
     Task<ClientReply?> RaiseLevelAsync(TimeSpan timeout);
 
+    /// <summary>Raises the ring's level if it must, without waiting to hear from any node.</summary>
+    /// <returns>Null once all nodes heed a <see cref="Veto"/>; otherwise why they may not.</returns>
+    Task<string?> AllowVetoesAsync(TimeSpan timeout);
+
+    /// <summary>
+    /// False if most of the key's replicas are known to be down or out of order. Slow ones count as up. A wrong answer
+    /// is safe.
+    /// </summary>
+    bool HasMajority(Key key);
+
     /// <summary>Asks this node's own replicas.</summary>
     Task<ReplicaReply> AskOwnAsync(ReplicaRequest request);
 
@@ -85,4 +95,7 @@ internal enum TransactionEvent
 
     /// <summary>A commit was finished for its coordinator.</summary>
     Recovery,
+
+    /// <summary>An attempt has ended all open views, which it could not serve.</summary>
+    Veto,
 }

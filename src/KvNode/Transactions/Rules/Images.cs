@@ -6,24 +6,24 @@ namespace KvNode.Transactions.Rules;
 /// An image preserves a key for a <see cref="View"/>. The first transaction that writes the key after the view has
 /// opened saves the old entry or tombstone, in its stored form, as the image's value. The image itself never expires.
 /// </summary>
-internal static class Images
+internal sealed class Images(Registers registers, Veto veto)
 {
     /// <param name="views">The list as it was read after all intents were written, and before they were
     /// verified.</param>
     /// <param name="replaced">The entries that the transaction is about to replace.</param>
     /// <param name="judgedAt">The time by which the transaction judges expiry. Only the transaction knows whether a
     /// value lived until it was replaced, so it keeps a tombstone for one that did not.</param>
-    public static Task KeepAsync(Registers registers, ViewList views, IReadOnlyList<Entry> replaced, long judgedAt) =>
-        Fork.WhenAll(
-            from view in views.Open
-            from entry in replaced
-            where view.Prefix.Matches(entry.Key)
-            let kept = entry.IsLiveAt(judgedAt) ? entry : entry.Expire()
-            select KeepAsync(registers, HiddenKeys.Image(view.Id, entry.Key), EntryCodec.ToBytes(kept)));
+    public Task KeepAsync(ViewList views, IEnumerable<Entry> replaced, long judgedAt) => Fork.WhenAll(
+        from view in views.Open
+        from entry in replaced
+        where view.Prefix.Matches(entry.Key)
+        let kept = entry.IsLiveAt(judgedAt) ? entry : entry.Expire()
+        let image = HiddenKeys.Image(view.Id, entry.Key)
+        select veto.TryAsync(image, () => WriteAsync(image, EntryCodec.ToBytes(kept))));
 
     public static Entry Read(Entry image) => EntryCodec.Read(HiddenKeys.SubjectOf(image.Key), image.Value);
 
-    private static async Task KeepAsync(Registers registers, Key image, byte[] value)
+    private async Task WriteAsync(Key image, byte[] value)
     {
         while (await registers.WriteAsync(image, Condition.Absent, value) is not (Written or ConditionFailed))
         {

@@ -8,9 +8,51 @@ internal sealed class Slot(ushort number, Registers registers)
 {
     private readonly Key _key = HiddenKeys.Slot(number);
 
-    /// <inheritdoc cref="Registers.WriteAsync"/>
-    public Task<ClientReply> CommitAsync(Commit commit) =>
-        registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes());
+    /// <summary>The keys of the last commit that was found in the slot.</summary>
+    private IEnumerable<Key> _committed = [];
+
+    /// <summary>Whether an outage keeps it from being reopened, although other slots may work.</summary>
+    private bool IsBlocked => !_committed.Append(_key).All(registers.Host.HasMajority);
+
+    /// <summary>Takes a slot of this node, which the caller must return.</summary>
+    /// <returns>A slot with an id.</returns>
+    public static async Task<OwnSlot> TakeOpenAsync(Registers registers)
+    {
+        for (List<ushort> blocked = []; ;)
+        {
+            var own = await registers.Host.TakeSlotAsync(registers.TimeLeft)
+                ?? throw registers.Failure($"this node was busy with {HiddenKeys.SlotsPerNode} other transactions");
+            var slot = new Slot(own.Number, registers);
+            try
+            {
+                return own = own with { Id = own.Id ?? await slot.ReopenAsync(known: null) };
+            }
+            catch (StepFailedException) when (slot.IsBlocked && !blocked.Contains(own.Number))
+            {
+                blocked.Add(own.Number);
+            }
+            finally
+            {
+                if (own.Id is null)
+                    registers.Host.ReturnSlot(own);
+            }
+        }
+    }
+
+    /// <returns><see cref="Written"/>, or a failure with an unknown outcome. Null if nothing is committed, because the
+    /// attempt was aborted or the slot has lost its majority, so that another attempt may succeed.</returns>
+    public async Task<ClientReply?> CommitAsync(Commit commit)
+    {
+        try
+        {
+            var reply = await registers.WriteAsync(_key, Condition.Match(commit.Id), commit.ToBytes());
+            return reply is ConditionFailed ? null : reply;
+        }
+        catch (StepFailedException) when (IsBlocked)
+        {
+            return null;
+        }
+    }
 
     /// <summary>Aborts the slot's last transaction if it is running, and settles it if it has committed.</summary>
     /// <param name="known">The slot's probable tag, which saves a read; null = not known. Pass a tag only if the slot
@@ -39,6 +81,7 @@ internal sealed class Slot(ushort number, Registers registers)
         var record = await registers.ReadAsync(_key);
         if (Commit.In(record) is not { } commit)
             return record;
+        _committed = commit.Entries.Keys;
         var outcome = new Outcome(number, commit.Id, commit);
         await Fork.WhenAll(commit.Entries.Keys.Select(Task (key) => registers.SettleUnlessGoneAsync(key, outcome)));
         return record;

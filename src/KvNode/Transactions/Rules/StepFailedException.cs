@@ -11,6 +11,10 @@ internal sealed class StepFailedException(ClientReply reply) : Exception(reply s
 {
     public ClientReply Reply => reply;
 
+    /// <summary>The same failure, with a sentence after the step's own explanation.</summary>
+    public StepFailedException With(string remark) =>
+        reply is NotEnoughReplicas failure ? new(failure with { Detail = $"{Message}. {remark}" }) : this;
+
     /// <summary>The answer for a request of which nothing is applied, even if the step's outcome is unknown.</summary>
     /// <param name="context">Precedes the step's own explanation.</param>
     public ClientReply NotApplied(string context) => reply is NotEnoughReplicas failure

@@ -10,6 +10,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 {
     private readonly IProcedureHost _host = registers.Host;
     private readonly TimeSpan _began = registers.Host.Now;
+    private readonly Veto _veto = new(registers);
 
     /// <summary>A stalled rival is aborted in time for the transaction with the earliest deadline.</summary>
     private readonly Outcomes _outcomes = new(registers.Until(roster.Transactions.Min(one => one.Until)));
@@ -61,7 +62,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         if (draft.Entries.Count == 0)
             return;
         roster.Doing = "keeping the present values for a snapshot";
-        await Images.KeepAsync(registers, views, [.. draft.Entries.Keys.Select(key => roster[key].Entry!)], latest);
+        await new Images(registers, _veto).KeepAsync(views, draft.Replaced, latest);
+        await _veto.CastIfDueAsync(_intent!.Slot);
         if (!await CommitAsync(draft))
             roster.StartAllOver();
     }
@@ -69,15 +71,14 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     /// <summary>Reopens and returns the slot, and removes the intents. Call it once, after any run.</summary>
     public async Task CleanUpAsync(Registers cleanup)
     {
-        if (_slot is not { } slot)
+        if (_slot is not { } slot || _intent is not { } intent)
             return;
         Version? id = null;
-        if (_intent is not null)
-            await TryAsync(async () => id = await new Slot(slot.Number, cleanup).ReopenAsync(slot.Id));
+        await TryAsync(async () => id = await new Slot(slot.Number, cleanup).ReopenAsync(slot.Id));
         _host.ReturnSlot(slot with { Id = id });
         // Reopening the slot has settled any commit, so the remaining intents can be removed as aborted. If the
         // reopening has failed, that is safe only if the attempt has certainly not committed.
-        if (_intent is { } intent && (id is not null || !MayBeCommitted))
+        if (id is not null || !MayBeCommitted)
         {
             var locked = roster.AllKeys.Where(key => key.MayHaveIntent);
             var aborted = Outcome.Aborted(intent);
@@ -116,8 +117,13 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
     private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key, _intent);
 
-    private async Task<ViewList> ReadViewsAsync() =>
-        roster.Transactions.Any(transaction => transaction.Writes) ? await registers.ReadViewsAsync() : ViewList.Empty;
+    private async Task<ViewList> ReadViewsAsync()
+    {
+        var views = ViewList.Empty;
+        if (roster.Transactions.Any(transaction => transaction.Writes))
+            await _veto.TryAsync(HiddenKeys.Views, async () => views = await registers.ReadViewsAsync());
+        return views;
+    }
 
     private async Task WriteIntentsAsync()
     {
@@ -131,10 +137,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         roster.Doing = "opening a record for the outcome";
         if (!_host.AllowsIntents && await _host.RaiseLevelAsync(registers.TimeLeft) is { } refusal)
             throw new StepFailedException(refusal);
-        _slot = await _host.TakeSlotAsync(registers.TimeLeft)
-            ?? throw registers.Failure($"this node was busy with {HiddenKeys.SlotsPerNode} other transactions");
-        _slot = _slot with { Id = _slot.Id ?? await new Slot(_slot.Number, registers).ReopenAsync(known: null) };
-        _intent = new Intent(_slot.Number, _slot.Id.Value, age);
+        _slot = await Slot.TakeOpenAsync(registers);
+        _intent = new Intent(_slot.Number, _slot.Id!.Value, age);
 
         roster.Doing = "locking the keys";
         await roster.ForEachAsync(key => key.NeedsIntent && key != _pivot, WriteIntentAsync);
@@ -213,7 +217,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         roster.InCommit = draft.Writers;
         var commit = new Commit(_intent!.Id, draft.Entries);
         var reply = await new Slot(_intent.Slot, registers).CommitAsync(commit);
-        if (reply is ConditionFailed)
+        if (reply is null)
             return false;
         MayBeCommitted = true;
         if (reply is not Written written)

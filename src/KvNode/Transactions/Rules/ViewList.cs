@@ -4,6 +4,8 @@ namespace KvNode.Transactions.Rules;
 
 /// <summary>
 /// The value of <see cref="HiddenKeys.Views"/>: for each open view its id, expiry and prefix, as <see cref="Fields"/>.
+/// A view with <see cref="View.Vetoes"/> follows a record that has them as its id, and the expiry 0. A release without
+/// vetoes, which may get the list from a backup, takes that record for an expired view.
 /// </summary>
 internal sealed record ViewList(IReadOnlyList<View> Open)
 {
@@ -16,12 +18,15 @@ internal sealed record ViewList(IReadOnlyList<View> Open)
         if (entry is not { IsTombstone: false, Value: var rest })
             return Empty;
         var open = new List<View>();
+        var vetoes = 0UL;
         while (!rest.IsEmpty)
         {
             var id = new Version(Fields.TakeNumber(ref rest));
             var expiresAt = (long)Fields.TakeNumber(ref rest);
-            var prefix = Fields.Take(ref rest);
-            open.Add(new View(id, expiresAt, KeyPrefix.Of(prefix.IsEmpty ? null : Key.FromUtf8(prefix.Span))));
+            var prefix = Fields.Take(ref rest) is { IsEmpty: false } utf8 ? Key.FromUtf8(utf8.Span) : null;
+            if (expiresAt != 0)
+                open.Add(new View(id, expiresAt, KeyPrefix.Of(prefix)) { Vetoes = vetoes });
+            vetoes = expiresAt == 0 ? id.Value : 0;
         }
 
         return new ViewList(open);
@@ -29,9 +34,10 @@ internal sealed record ViewList(IReadOnlyList<View> Open)
 
     public static byte[] ToBytes(IReadOnlyList<View> open)
     {
-        var bytes = new byte[open.Sum(view => IdAndExpirySize + Fields.Header + view.Prefix.Utf8.Length)];
+        var records = open.SelectMany(RecordsOf).ToList();
+        var bytes = new byte[records.Sum(view => IdAndExpirySize + Fields.Header + view.Prefix.Utf8.Length)];
         var rest = bytes.AsSpan();
-        foreach (var view in open)
+        foreach (var view in records)
         {
             BinaryPrimitives.WriteUInt64BigEndian(rest, view.Id.Value);
             BinaryPrimitives.WriteInt64BigEndian(rest[sizeof(ulong)..], view.ExpiresAt);
@@ -45,6 +51,9 @@ internal sealed record ViewList(IReadOnlyList<View> Open)
     public View? Find(Version id) => Open.FirstOrDefault(view => view.Id == id);
 
     public List<View> UnexpiredAt(long now) => [.. Open.Where(view => view.ExpiresAt > now)];
+
+    private static View[] RecordsOf(View view) =>
+        view.Vetoes == 0 ? [view] : [new View(new Version(view.Vetoes), ExpiresAt: 0, KeyPrefix.Empty), view];
 }
 
 /// <summary>
@@ -52,4 +61,8 @@ internal sealed record ViewList(IReadOnlyList<View> Open)
 /// the keys that they write under the view's prefix.
 /// </summary>
 /// <param name="ExpiresAt">From then on any node may close the view. It stays in force until one does.</param>
-internal sealed record View(Version Id, long ExpiresAt, KeyPrefix Prefix);
+internal sealed record View(Version Id, long ExpiresAt, KeyPrefix Prefix)
+{
+    /// <summary>The <see cref="Veto.DigestAsync">digest of the vetoes</see> from before it opened.</summary>
+    public ulong Vetoes { get; init; }
+}

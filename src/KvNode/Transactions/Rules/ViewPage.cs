@@ -2,7 +2,8 @@ namespace KvNode.Transactions.Rules;
 
 /// <summary>
 /// A page of a listing through a view. A transaction writes its images before its values, and images are swept only
-/// after their view is closed. So the page reads the keys, then their images, and then checks the view.
+/// after their view is closed. So the page reads the keys, then their images, and then checks the view. It reads the
+/// vetoes last too, since even an image may hold a value of a transaction that has cast one.
 /// </summary>
 internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedureHost host)
 {
@@ -18,9 +19,13 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
             if (!host.AllowsIntents)
                 return new ViewClosed();
             var images = await ListAsync(ImagesUpTo(keys.Next));
-            var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();
-            if (views.Find(viewId) is not { } view)
+            var registers = new Registers(host, host.Now + request.Timeout);
+            var (views, vetoes) = (registers.ReadViewsAsync(), Veto.DigestAsync(registers));
+            await Fork.WhenAll([views, vetoes]);
+            if ((await views).Find(viewId) is not { } view)
                 return new ViewClosed();
+            if (await vetoes != view.Vetoes)
+                return new ViewVetoed();
             return Covers(view.Prefix) ? Overlay(keys, images) : new OutsideView();
         }
         catch (StepFailedException failure)

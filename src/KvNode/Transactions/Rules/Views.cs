@@ -65,6 +65,8 @@ internal sealed class Views(Registers registers)
 
     private async Task<ClientReply> OpenAsync(OpenView request)
     {
+        // A transaction whose veto counts here has written all its intents, so the view's pages wait for it.
+        var vetoes = await Veto.DigestAsync(registers);
         var now = _host.Clock.ExpiryTime;
         var expiry = NewExpiry;
         // Any earlier ballot may have added its view. A later one that finds none takes a new id, since an id that has
@@ -78,7 +80,7 @@ internal sealed class Views(Registers registers)
             if (open.Count(view => ViewIds.RankOf(view.Id) == request.Rank) >= ViewRequest.MaxOpen)
                 return list.Open;
             tried.Add(ViewIds.Of(ballot, request.Rank));
-            return [.. open, new View(tried[^1], expiry, request.Prefix)];
+            return [.. open, new View(tried[^1], expiry, request.Prefix) { Vetoes = vetoes }];
         });
         return OwnIn(result) is { } opened ? new ViewOpen(opened.Id) : TooMany;
 

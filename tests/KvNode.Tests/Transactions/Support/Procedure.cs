@@ -34,6 +34,8 @@ internal sealed class Procedure : SynchronizationContext
 
     public bool HasEnded => NextBut(held: null) is null;
 
+    public static NotEnoughReplicas Failure(bool isUnknown) => new(2, 1, 3, isUnknown, Fault);
+
     /// <summary>Does all that it can without this step.</summary>
     public Procedure Before(string name)
     {
@@ -99,8 +101,6 @@ internal sealed class Procedure : SynchronizationContext
     }
 
     public override void Post(SendOrPostCallback d, object? state) => _posted.Enqueue((d, state));
-
-    private static NotEnoughReplicas Failure(bool isUnknown) => new(2, 1, 3, isUnknown, Fault);
 
     private static NotEnoughReplicas Unknown(Step step, bool isApplied)
     {

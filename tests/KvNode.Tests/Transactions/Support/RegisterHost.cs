@@ -9,8 +9,8 @@ namespace KvNode.Tests.Transactions;
 /// <summary>
 /// Gives each step of a <see cref="Procedure"/> its name. For the key <c>a</c> these are <c>read a</c>, <c>lock a</c>,
 /// <c>settle a</c>, <c>write a</c> and <c>image a</c>. The others are <c>read slot</c>, <c>open slot</c> (which also
-/// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>pause</c>,
-/// and <c>scan</c> and <c>tombstone</c> for the node's own rows.
+/// aborts), <c>commit</c>, <c>read views</c>, <c>write views</c>, <c>list keys</c>, <c>list images</c>, <c>veto</c>,
+/// <c>list vetoes</c>, <c>pause</c>, and <c>scan</c> and <c>tombstone</c> for the node's own rows.
 /// </summary>
 internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IProcedureHost
 {
@@ -33,7 +33,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range
         ? await ListAsync(range)
-        : (ClientReply)await procedure.Queue(NameOf(step), () => _ring.Apply(step));
+        : (ClientReply)await procedure.Queue(
+            NameOf(step), () => HasMajority(step.Key) ? _ring.Apply(step) : Procedure.Failure(isUnknown: false));
 
     public Task<ClientReply> ReadViewsAsync(TimeSpan timeout) =>
         RunAsync(new GetEntity(HiddenKeys.Views, Quorum, timeout));
@@ -43,6 +44,10 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
         _ring.AllowsIntents = _ring.LevelRefusal is null;
         return Task.FromResult(_ring.LevelRefusal);
     }
+
+    public Task<string?> AllowVetoesAsync(TimeSpan timeout) => Task.FromResult(_ring.WhyNoVetoes);
+
+    public bool HasMajority(Key key) => !node.Misses(key);
 
     public async Task<ReplicaReply> AskOwnAsync(ReplicaRequest request) =>
         await procedure.Queue(request is ScanPage ? "scan" : "tombstone", () => _ring.Apply(request)) as ReplicaReply
@@ -75,6 +80,7 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
     {
         GetEntity => $"read {NameOf(step.Key)}",
         AmendEntity when step.Key.Equals(HiddenKeys.Views) => "write views",
+        AmendEntity when step.Key.IsHidden => "veto",
         AmendEntity amend when amend.Change(Entry.Tombstone(step.Key, Version.None)).Intent is null =>
             $"settle {step.Key}",
         AmendEntity => $"lock {step.Key}",
@@ -94,7 +100,10 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
             KeysOnly = listing.KeysOnly,
             WantsSizes = true,
         };
-        var reply = await procedure.Queue(range.Start.IsHidden ? "list images" : "list keys", () => _ring.Apply(scan));
+        var subject = !range.Start.IsHidden ? "keys"
+            : range.Start.Equals(HiddenKeys.Vetoes.Start) ? "vetoes"
+            : "images";
+        var reply = await procedure.Queue($"list {subject}", () => _ring.Apply(scan));
         return reply is ScannedPage page ? await MergeAsync(range, listing, page) : (ClientReply)reply;
     }
 

@@ -18,6 +18,9 @@ internal sealed class RegisterNode(RegisterRing ring, int ordinal)
     /// <summary>What the others believe. Its procedures go on all the same if a test moves them.</summary>
     public bool IsDown { get; set; }
 
+    /// <summary>The keys whose majority it cannot reach. Their steps fail, but scans do not.</summary>
+    public Func<Key, bool> Misses { get; set; } = _ => false;
+
     /// <summary>What its requests have left to the background, with the timeout.</summary>
     public Dictionary<Intent, TimeSpan> LeftToAbort { get; } = [];
 

@@ -34,6 +34,9 @@ internal sealed class RegisterRing : IWriteClock
     /// <summary>Why the level cannot be raised; null = it can.</summary>
     public ClientReply? LevelRefusal { get; set; }
 
+    /// <summary>Why some node would not heed a veto; null = all do.</summary>
+    public string? WhyNoVetoes { get; set; }
+
     /// <summary>The bytes that one procedure may hold.</summary>
     public long Memory { get; set; } = long.MaxValue;
 

@@ -63,7 +63,7 @@ internal static class OutcomeMutants
         new(
             "unknown-stays",
             "A commit with an unknown outcome is taken for refused",
-            new Edit(Attempt, "reply is ConditionFailed", "reply is not Written"))
+            new Edit(Attempt, "reply is null", "reply is not Written"))
         {
             Test = "OutcomeTests.A_commit_with_an_unknown_outcome_is_neither_undone_nor_repeated",
         },

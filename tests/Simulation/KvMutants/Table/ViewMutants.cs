@@ -11,11 +11,8 @@ internal static class ViewMutants
     private const string Views = Rules + "Views.cs";
     private const string WriteIntents = "await WriteIntentsAsync();";
     private const string ReadViews = "var views = await ReadViewsAsync();";
-    private const string Keep =
-        "await Images.KeepAsync(registers, views, [.. draft.Entries.Keys.Select(key => roster[key].Entry!)], latest);";
+    private const string Keep = "await new Images(registers, _veto).KeepAsync(views, draft.Replaced, latest);";
     private const string ListKeys = "var keys = await ListAsync(";
-    private const string CheckView =
-        "var views = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();";
     private const string Find = "var images = await rows.NextAsync();";
 
     public static IReadOnlyList<Mutant> All { get; } =
@@ -43,7 +40,7 @@ internal static class ViewMutants
             new Edit(
                 Attempt,
                 ReadViews,
-                ReadViews + "await Images.KeepAsync(registers, views, "
+                ReadViews + "await new Images(registers, _veto).KeepAsync(views, "
                 + "[.. KeysWhere((_, one) => one.Writes).Select(key => key.Entry!)], _host.Clock.ExpiryTime);"))
         {
             Test = "CutTests.No_image_predates_a_write_that_was_acknowledged_before_the_view",
@@ -112,8 +109,11 @@ internal static class ViewMutants
         new(
             "view-checked-last",
             "A page checks its view before it scans",
-            new Edit(Page, CheckView, ""),
-            new Edit(Page, ListKeys, CheckView + ListKeys))
+            new Edit(Page, "(registers.ReadViewsAsync(),", "(Task.FromResult(early),"),
+            new Edit(
+                Page,
+                ListKeys,
+                "var early = await new Registers(host, host.Now + request.Timeout).ReadViewsAsync();" + ListKeys))
         {
             Test = "CutTests.A_page_whose_view_is_closed_meanwhile_shows_nothing",
         },

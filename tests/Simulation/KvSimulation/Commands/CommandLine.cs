@@ -31,6 +31,11 @@ internal static class CommandLine
         Description = "whether steady writes meet slow disks; only --set applies [default: drawn if no option is set]",
     };
 
+    private static readonly Option<bool?> Vetoes = new("--vetoes")
+    {
+        Description = "whether transactions miss two nodes; only --nodes and --set apply [default: as for --laggards]",
+    };
+
     private static readonly Option<double?> Hours =
         new("--hours") { Description = "virtual time under load for each seed [default: 12 to 33 seconds]" };
 
@@ -165,7 +170,7 @@ internal static class CommandLine
             Windows, Async, Ambushes,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
             SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
-            Overload, Floods, Health, Laggards, Shrink, UntilObjection, Serve,
+            Overload, Floods, Health, Laggards, Vetoes, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -212,9 +217,11 @@ internal static class CommandLine
 
     private static Plan PlanOf(ParseResult parsed, ulong seed) => parsed.GetValue(Health)
         ? HealthProfile.Of(seed, FaultsOf(parsed), parsed.GetValue(Nodes), parsed.GetValue(Set))
+        : parsed.GetValue(Vetoes) ?? (IsAllDrawn(parsed) && VetoPlanner.IsDrawn(seed))
+            ? new VetoPlanner(seed, parsed.GetValue(Nodes), parsed.GetValue(Set)).Plan()
         : parsed.GetValue(Laggards) ?? (IsAllDrawn(parsed) && LaggardProfile.IsDrawn(seed))
             ? LaggardProfile.Of(seed, set: parsed.GetValue(Set))
-            : Plan.Of(OptionsOf(parsed, seed));
+        : Plan.Of(OptionsOf(parsed, seed));
 
     private static bool IsAllDrawn(ParseResult parsed) => parsed.CommandResult.Command.Options
         .Except<Option>([Seed, Seeds, Set, Parallel, HistoryFolder, Shrink, UntilObjection, Serve])

@@ -163,6 +163,8 @@ internal sealed record RunOptions
     private bool UsesCopiesOfRing =>
         HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults;
 
+    public static string AddressOf(int machine) => $"node{machine}:4053";
+
     /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>
     public RunOptions On(Latencies latencies) => !latencies.IsSlow ? this : this with
     {

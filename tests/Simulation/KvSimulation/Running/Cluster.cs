@@ -31,7 +31,7 @@ internal sealed class Cluster : IService
         Cues = new Cues(world);
         Tails = new JournalTails(world, Reached);
         Answers = new AnswerChecker(world, options.Latencies.Sync);
-        string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(number => $"node{number}:4053")];
+        string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(RunOptions.AddressOf)];
         var ring = addresses[..options.Nodes];
         Founded = HashRing.Of(ring);
         Memory = new ClientMemory(this);

@@ -151,7 +151,12 @@ internal sealed class OpenSave(
 
     private void GiveUp(ClientReply? refusal)
     {
-        cluster.Reached.Add(refusal is ViewClosed ? "snapshot: view closed" : "snapshot: failed");
+        cluster.Reached.Add("snapshot: " + refusal switch
+        {
+            ViewVetoed => "view vetoed",
+            ViewClosed => "view closed",
+            _ => "failed",
+        });
         if (planned.MustSucceed || refusal is OutsideView or ViewForbidden or Unsupported)
             cluster.Answers.Object($"no progress: {planned}: {refusal}");
         done([new Event(world.Ticks, $"c{planned.Client} gives up its save: {refusal}")]);

@@ -13,6 +13,7 @@ internal static class TransactionCounts
         ["kv.transaction.retries"] = "transaction: started over",
         ["kv.transaction.aborts"] = "transaction: aborted by another request",
         ["kv.transaction.recoveries"] = "transaction: commit finished by another node",
+        ["kv.transaction.vetoes"] = "transaction: veto",
         ["kv.transaction.groups"] = Groups,
         ["kv.transaction.group.members"] = Members,
         ["kv.transaction.forwards"] = "transaction: forward",
