@@ -28,7 +28,7 @@ public sealed class TwoDeadNodesTests : IDisposable
         var page = await Expect(410, () => returned.Call(HttpMethod.Get, $"/v0/keys?view={view}"));
         Assert.Contains("too many nodes were down", page);
         var listed = await Expect(200, async () => await returned.Call(
-            HttpMethod.Get, $"/v0/keys?view={await returned.OpenView("")}"));
+            HttpMethod.Get, $"/v0/keys?values=1&view={await returned.OpenView("")}"));
         Assert.Equal(["new", "new"], JsonNode.Parse(listed)!["entries"]!.AsArray().Select(ValueOf));
     }
 

@@ -18,8 +18,8 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
 
     private const int MinLogPages = 4000;
 
-    /// <summary>In bytes of the disk. The log takes a 32nd of a small disk, and leaves the reserve to deletes.</summary>
-    private const long DiskPerLogPage = 32 * 4096;
+    /// <summary>The log takes a 32nd of a small disk, and so leaves the reserve to deletes.</summary>
+    private const long DiskBytesPerLogPage = 32 * 4096;
 
     private readonly ConditionalWeakTable<object, string> _prepared = [];
     private readonly string _pragmas;
@@ -113,7 +113,7 @@ internal sealed class SqliteJournalDatabase : IJournalDatabase
 
     /// <param name="diskSize">In bytes.</param>
     internal static int LogPagesFor(long diskSize) =>
-        (int)Math.Clamp(diskSize / DiskPerLogPage, MinLogPages, MaxLogPages);
+        (int)Math.Clamp(diskSize / DiskBytesPerLogPage, MinLogPages, MaxLogPages);
 
     private static int LogPagesOf(string path) =>
         File.Exists(path) ? LogPagesFor(DiskSpace.Of(path).Size) : MinLogPages;

@@ -14,7 +14,7 @@ internal static class OutcomeMutants
         new(
             "settle-before-reopen",
             "A slot forgets a commit that is not settled",
-            new Edit(Slot, "commit.Entries.Keys", "commit.Entries.Keys.Take(0)"))
+            new Edit(Slot, "commit.Entries.Keys.Select(", "commit.Entries.Keys.Take(0).Select("))
         {
             Test = "OutcomeTests.A_restarted_node_settles_its_last_commit_before_it_uses_the_slot_again",
         },
