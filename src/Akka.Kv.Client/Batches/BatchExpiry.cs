@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client.Batches;
 
-/// <summary>Tells a node, by its own clock, when the client gives up on a batch. It starts nothing later.</summary>
+/// <summary>Tells a node, in ring time, when the client gives up on a batch. It starts nothing later.</summary>
 internal static class BatchExpiry
 {
     /// <summary><c>akka-kv import</c> relies on this bound when it waits for unconfirmed puts.</summary>

@@ -39,7 +39,7 @@ internal sealed class SnapshotTarget : IExportTarget
 
     public bool IsTerminal => false;
 
-    /// <summary>That is for the save to say, since it may still remove the parts.</summary>
+    /// <summary>The save itself says what is left, since it may still remove the parts.</summary>
     public string? Aftermath => null;
 
     public void Write(ReadOnlySpan<byte> lines, ExportState reached)

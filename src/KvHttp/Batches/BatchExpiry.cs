@@ -19,10 +19,10 @@ internal static class BatchExpiry
     /// <returns>Null while work may start.</returns>
     public static string? WhyLate(long expiry, TimeProvider time) =>
         time.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late
-            ? $"the time in {Header} passed {late} ms ago by this node's clock"
+            ? $"the time in {Header} passed {late} ms ago by the ring's time"
             : null;
 
-    /// <summary>Lets the client state the next expiry by this node's clock. A proxy may replace <c>Date</c>.</summary>
+    /// <summary>Lets the client state the next expiry in ring time. A proxy may replace <c>Date</c>.</summary>
     public static void TellTime(HttpResponse response, TimeProvider time) =>
         response.Headers[TimeHeader] = time.GetUtcNow().ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,7 @@ namespace KvNode.Clock;
 /// <param name="RingTime">What the node takes for the ring's time; null if it does not know yet.</param>
 internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard, ClockReading? RingTime = null)
 {
-    /// <summary>The least that the node's <see cref="TimeFloor"/> is now; null = it has told of none lately.</summary>
+    /// <summary>The least that the node's <see cref="TimeFloor"/> is now; null = none was reported recently.</summary>
     public long? Floor { get; init; }
 
     /// <summary>False if the node's release has no <see cref="TimeFloor"/>.</summary>

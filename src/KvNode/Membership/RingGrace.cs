@@ -13,7 +13,7 @@ internal sealed class RingGrace(TimeSpan? own)
 
     public TimeSpan? Own { get; } = own;
 
-    /// <summary>Of this node and all that it has heard in this run; null = all keep their tombstones.</summary>
+    /// <summary>The shortest grace period of this node and those it has heard in this run; null = no limit.</summary>
     public TimeSpan? Shortest
     {
         get

@@ -23,10 +23,10 @@ internal sealed class SlowSources
     /// <summary>The total time by which the member's pages have been overdue.</summary>
     public TimeSpan DelayOf(int member, TimeSpan now) => Find(member, now)?.Total ?? TimeSpan.Zero;
 
-    /// <summary>Whether a range has lately given the member up.</summary>
+    /// <summary>Whether a range has recently given up on the member.</summary>
     public bool IsSick(int member, TimeSpan now) => now < Find(member, now)?.SickUntil;
 
-    /// <summary>Whether the member has lately <see cref="TimedOut"/>, and has sent no page since.</summary>
+    /// <summary>Whether the member has recently <see cref="TimedOut"/>, and has sent no page since.</summary>
     public bool IsUnresponsive(int member, TimeSpan now)
     {
         lock (_lock)

@@ -25,7 +25,7 @@ internal sealed class RepairStatus
     /// <summary>When the replicas last changed in this run, in Unix milliseconds; 0 = they have not.</summary>
     public long ChangedAt { get => Volatile.Read(ref _changedAt); set => Volatile.Write(ref _changedAt, value); }
 
-    /// <summary>Of the ring that the mover has seen last. Only the mover uses it, across its restarts.</summary>
+    /// <summary>The era that the mover has seen last. Only the mover uses it, across its restarts.</summary>
     public long? Era { get; set; }
 
     /// <summary>Entries that this node has had copied to a replica.</summary>

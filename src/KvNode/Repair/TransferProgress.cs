@@ -7,7 +7,7 @@ internal sealed record TransferProgress(TransferStage Stage)
 
     public int Partitions { get; init; }
 
-    /// <summary>Those whose refill waits for an operator to accept a loss (<see cref="Moves.LossRules"/>).</summary>
+    /// <summary>Partitions that wait for an operator to accept a loss (<see cref="Moves.LossRules"/>).</summary>
     public int PartitionsLost { get; init; }
 
     public long BytesDone { get; init; }

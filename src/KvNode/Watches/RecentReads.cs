@@ -1,7 +1,7 @@
 namespace KvNode.Watches;
 
 /// <summary>
-/// What a stream has lately told its client. Every replica reports each write, and this keeps the later reports from
+/// What a stream recently told its client. Every replica reports each write, and this keeps the later reports from
 /// becoming reads and events. Forgetting only causes repeats.
 /// </summary>
 internal sealed class RecentReads

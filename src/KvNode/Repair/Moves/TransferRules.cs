@@ -5,7 +5,7 @@ namespace KvNode.Repair.Moves;
 /// <summary>Decides which partitions a node fetches or cleans up, and whom it needs for that.</summary>
 internal static class TransferRules
 {
-    /// <summary>A compaction after a cleanup rewrites at most so many bytes for each one that was purged.</summary>
+    /// <summary>A compaction after a cleanup rewrites at most this many bytes for each one that was purged.</summary>
     private const int RewritesPerPurge = 10;
 
     /// <summary>What the node has to wait for before it works on the stage; null = nothing.</summary>

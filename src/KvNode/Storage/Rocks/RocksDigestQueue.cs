@@ -24,7 +24,7 @@ internal sealed class RocksDigestQueue(RocksDatabase database)
     /// <summary>Counts <see cref="Written"/>. It begins above 0, since a former run may have left rows.</summary>
     private long _written = 1;
 
-    /// <summary>That count when the last complete drain began.</summary>
+    /// <summary>The count of writes when the last complete drain began.</summary>
     private long _drained;
 
     /// <summary>The batch must be written, or given up, before the next call.</summary>

@@ -36,7 +36,7 @@ internal sealed class TombstoneCensus
             _tallies[branch] = totals(branch).Tombstones == 0 ? Tally.Empty(Version.None) : null;
     }
 
-    /// <summary>That of the latest survey. It cannot fall, since the ages below it are forgotten.</summary>
+    /// <summary>The latest survey's cutoff. It cannot fall, since the ages below it are forgotten.</summary>
     public long Cutoff { get; private set; }
 
     /// <summary>Takes note of a folded digest.</summary>

@@ -24,7 +24,7 @@ internal sealed record PlannedRange(
     /// <summary>The longest that the reader waits for a move to end. Its client does other work meanwhile.</summary>
     public TimeSpan Stall { get; init; }
 
-    /// <summary>It is a listing, in pages of at most so many entries; null = one range.</summary>
+    /// <summary>It is a listing, in pages of at most this many entries; null = one range.</summary>
     public int? PageSize { get; init; }
 
     /// <summary>Of a listing: where the keys' folders end; null = there are none.</summary>

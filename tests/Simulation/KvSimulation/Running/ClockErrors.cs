@@ -58,7 +58,7 @@ internal sealed class ClockErrors(
     /// <summary>A node that carries on the ring's time by a drifting clock gains or loses this much.</summary>
     public void NoteDrift(TimeSpan error) => _drift += error.Duration();
 
-    /// <summary>The least that the ring's time may have been lately, in milliseconds since the Unix epoch.</summary>
+    /// <summary>The least that the ring's time may have been recently, in milliseconds since the Unix epoch.</summary>
     /// <param name="since">A time of the world.</param>
     /// <param name="countsFar">Whether the node cannot know that a clock is far behind.</param>
     public long Earliest(TimeSpan since, bool countsFar)
