@@ -1,0 +1,52 @@
+namespace KvSimulation.Tests.Clocks;
+
+/// <summary>Wall clocks jump ahead of the monotonic ones. <see cref="RingTimeAudit"/> judges these runs.</summary>
+public sealed class AllClocksJumpAheadTests
+{
+    private static readonly ClocksAhead TwoDays = new(TimeSpan.FromDays(2));
+
+    [SimulatedFact]
+    public void No_request_fails_and_no_value_expires_in_a_brief_jump() => Assert.All((int[])[1, 2, 3], nodes =>
+    {
+        var run = Run(nodes, "brief jump held", Fault(-1, at: 5, lasting: 6, TwoDays));
+
+        Assert.All(run.History.Operations, request => Assert.True(request.IsDecided, request.ToString()));
+    });
+
+    [SimulatedFact]
+    public void The_hold_survives_a_power_loss_of_all_nodes() => Assert.All((int[])[1, 3], nodes => Run(
+        nodes, "jump held after a restart", Fault(-1, at: 5, lasting: 12, TwoDays),
+        Fault(-2, at: 7, lasting: 1, new PowerLoss([.. Enumerable.Range(0, nodes)]))));
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void A_lasting_jump_is_followed() => Assert.All(
+        (int[])[1, 3], nodes => Run(nodes, "lasting jump followed", Fault(-1, at: 5, lasting: 310, TwoDays)));
+
+    [SimulatedFact]
+    public void A_suspended_majority_follows_the_node_that_kept_running() => Run(
+        nodes: 3, "suspended node has caught up",
+        Fault(-1, at: 5, lasting: 70, new Pause(0) { StopsClock = true }),
+        Fault(-2, at: 5, lasting: 70, new Pause(1) { StopsClock = true }));
+
+    private static RunResult Run(int nodes, string situation, params PlannedFault[] faults)
+    {
+        var first = faults[0];
+        var options = new RunOptions
+        {
+            Seed = 1,
+            Nodes = nodes,
+            Length = first.At + first.For + TimeSpan.FromSeconds(8),
+            Set = ["kv.cluster.enabled = off", "kv.storage.sweep-interval = 2s"],
+        };
+        var values = ClockJumpPlanner.IsBriefJump(first) ? new ClockJumpPlanner(options).PlanValues(first, 0) : [];
+
+        var run = SimulationRun.Of(new Plan(options, [.. values, .. faults]));
+
+        Assert.Empty(run.Objections);
+        Assert.Equal(1, run.Reached[$"ring time: {situation}"]);
+        return run;
+    }
+
+    private static PlannedFault Fault(int number, double at, double lasting, Fault fault) =>
+        new(number, TimeSpan.FromSeconds(at), TimeSpan.FromSeconds(lasting), fault);
+}
