@@ -96,6 +96,7 @@ public sealed class UnreadLogTests : IDisposable
     [InlineData("run --set kv.log.format=none", 2)]
     public async Task A_failure_ends_the_process_although_nobody_reads_its_output(string command, int exitCode)
     {
+        NodeErrors.Expect($"crashed with exit code {exitCode}");
         using var node = Start(command);
 
         await node.WaitForExit(Eventually.Patience);

@@ -7,10 +7,13 @@ public sealed class HungNodeTests(SharedRing ring)
     public async Task A_restore_does_not_succeed_while_a_paused_node_holds_its_puts()
     {
         using var shell = new Shell(ring.Cluster[0].Url);
-        var victim = ring.Cluster[2];
-        // A node that hangs earlier is avoided, and gets no put.
-        using var wire = new Tripwire([victim]) { BeforeFirstBatch = victim.Pause };
-        var restore = $"akka-kv snapshot restore place --overwrite --url {ring.Cluster[0].Url},{wire.Urls}";
+        // The command chooses the victim: a node that hangs earlier, or is slow to answer, gets no put.
+        Node? victim = null;
+        using var wire = new Tripwire([ring.Cluster[0], ring.Cluster[2]])
+        {
+            BeforeFirstBatch = node => (victim = node).Pause(),
+        };
+        var restore = $"akka-kv snapshot restore place --overwrite --url {wire.Urls}";
         await shell.Run(
             """
             seq 6000 | sed 's|.*|{"key":"hung/&","value":"saved"}|' | akka-kv import --timeout 1m
@@ -24,7 +27,7 @@ public sealed class HungNodeTests(SharedRing ring)
         }
         finally
         {
-            victim.Resume();
+            victim?.Resume();
             await ring.WaitUntilServing();
         }
 

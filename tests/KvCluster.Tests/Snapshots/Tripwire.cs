@@ -23,8 +23,8 @@ internal sealed class Tripwire : IDisposable
 
     public string Urls => string.Join(',', _proxies.Select(proxy => $"http://{proxy.Address}"));
 
-    /// <summary>Runs just before the first batch is passed on to a node.</summary>
-    public Action? BeforeFirstBatch { get; init; }
+    /// <summary>Runs just before the first batch is passed on, with the node that gets it.</summary>
+    public Action<Node>? BeforeFirstBatch { get; init; }
 
     public bool HasSeenViewClosed => _hasSeenViewClosed;
 
@@ -38,14 +38,14 @@ internal sealed class Tripwire : IDisposable
 
     private TcpProxy ProxyOf(Node node) => new(() => new Route(node.HttpPort)
     {
-        ToServer = (bytes, _) => PassRequest(bytes),
+        ToServer = (bytes, _) => PassRequest(node, bytes),
         ToCaller = (bytes, end) => PassAnswer(node, bytes, end),
     });
 
-    private Task<byte[]> PassRequest(byte[] bytes)
+    private Task<byte[]> PassRequest(Node node, byte[] bytes)
     {
         if (bytes.AsSpan().StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
-            BeforeFirstBatch?.Invoke();
+            BeforeFirstBatch?.Invoke(node);
         if (bytes.AsSpan().StartsWith("DELETE /v0/view"u8))
             _hasSeenViewClosed = true;
         return Task.FromResult(bytes);
