@@ -77,7 +77,8 @@ async function send(call: Call, chunk: Item[]): Promise<boolean> {
   while (pending.length > 0) {
     const attempt = await call.attempt({
       ...postOperations('/v0/batch', pending.map((item) => item.json)),
-      read: async (response) => withResults(pending, await response.json()),
+      effect: pending.every((item) => item.operation.op === 'get') ? 'read' : 'write',
+      read: (answer) => withResults(pending, answer),
     });
     if (!attempt) break;
 

@@ -13,12 +13,12 @@ export function decodeEntry({ key, value, version, expiresAt }: WireEntry): Entr
   return new Entry(key, new Uint8Array(Buffer.from(value, 'base64')), version, decodeExpiry(expiresAt));
 }
 
-export function decodeExpiry(unixTime: number | string | null | undefined): Date | undefined {
+export function decodeExpiry(unixTime: number | string | undefined): Date | undefined {
   return unixTime ? new Date(Number(unixTime)) : undefined;
 }
 
 /** A compressing proxy may have made the ETag weak. */
-export function decodeETag(etag: string | null): string | undefined {
+export function decodeETag(etag: string | undefined): string | undefined {
   return etag?.match(/"([0-9a-f]{16})"/)?.[1];
 }
 

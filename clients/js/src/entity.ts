@@ -1,15 +1,14 @@
-import type { Response } from 'undici';
 import { checkText, decodeETag, decodeExpiry, encodeInteger, encodeTtl, encodeValue } from './encoding.js';
 import { Entry, type Value } from './entry.js';
 import { type Bounds, type Condition, encodeCondition, type Expiry } from './operations.js';
-import type { Query, Request } from './transport/request.js';
+import { type Answer, headerOf, type Query, type Request } from './transport/request.js';
 
 // The requests for a single key.
 
 const path = '/v0/entity';
 
 export function get(key: string): Request<Entry | undefined> {
-  return { path, query: { id: checkText(key) }, effect: 'read', read: (response) => readEntry(key, response) };
+  return { path, query: { id: checkText(key) }, effect: 'read', read: (answer) => readEntry(key, answer) };
 }
 
 /** Answers once the key differs from `seen`, or with `seen` after `wait` milliseconds. */
@@ -18,7 +17,7 @@ export function poll(seen: Entry, wait: number): Request<Entry | undefined> {
     path: '/v0/watch',
     query: { id: seen.key, seen: seen.version, wait },
     effect: 'read',
-    read: (response) => (response.status === 304 ? seen : readEntry(seen.key, response)),
+    read: (answer) => (answer.status === 304 ? seen : readEntry(seen.key, answer)),
   };
 }
 
@@ -27,12 +26,12 @@ export function put(key: string, value: Value, options: Condition & Expiry & { k
   return {
     ...write('PUT', key, options, { ttl: encodeTtl(options.ttl), keepExpiry: options.keepExpiry ? 1 : undefined }),
     body,
-    read: (response) => entryOf(key, body, response),
+    read: (answer) => entryOf(key, body, answer),
   };
 }
 
 export function remove(key: string, condition: Condition): Request<void> {
-  return { ...write('DELETE', key, condition), read: (response) => expectStatus(202, response) };
+  return { ...write('DELETE', key, condition), read: (answer) => expectStatus(202, answer) };
 }
 
 export function expire(key: string, ttl: number, condition: Condition): Request<string> {
@@ -43,7 +42,7 @@ export function add(key: string, by: number | bigint, options: Bounds & Expiry &
   const { min, max, ttl } = options;
   const amount = min === undefined && max === undefined ? 'add' : 'by';
   const query = { [amount]: encodeInteger(by), min: encodeInteger(min), max: encodeInteger(max), ttl: encodeTtl(ttl) };
-  return { ...write('PATCH', key, options, query), read: async (response) => BigInt(await response.text()) };
+  return { ...write('PATCH', key, options, query), read: (answer) => BigInt(answer.body.toString()) };
 }
 
 function write(method: string, key: string, condition: Condition, query?: Query): Omit<Request<never>, 'read'> {
@@ -60,20 +59,21 @@ function write(method: string, key: string, condition: Condition, query?: Query)
   };
 }
 
-async function readEntry(key: string, response: Response): Promise<Entry | undefined> {
-  return response.status === 404 ? undefined : entryOf(key, new Uint8Array(await response.arrayBuffer()), response);
+function readEntry(key: string, answer: Answer): Entry | undefined {
+  // A copy, since small buffers share their memory.
+  return answer.status === 404 ? undefined : entryOf(key, new Uint8Array(answer.body), answer);
 }
 
-function entryOf(key: string, value: Uint8Array, response: Response): Entry {
-  return new Entry(key, value, versionOf(response), decodeExpiry(response.headers.get('kv-expires-at')));
+function entryOf(key: string, value: Uint8Array, answer: Answer): Entry {
+  return new Entry(key, value, versionOf(answer), decodeExpiry(headerOf(answer, 'kv-expires-at')));
 }
 
-function versionOf(response: Response): string {
-  const version = decodeETag(response.headers.get('etag'));
+function versionOf(answer: Answer): string {
+  const version = decodeETag(answer.headers.etag);
   if (!version) throw new Error('the answer has no version. Check the URL and any proxy');
   return version;
 }
 
-function expectStatus(status: number, response: Response): void {
-  if (response.status !== status) throw new Error(`the status is ${response.status}. Check the URL and any proxy`);
+function expectStatus(status: number, answer: Answer): void {
+  if (answer.status !== status) throw new Error(`the status is ${answer.status}. Check the URL and any proxy`);
 }

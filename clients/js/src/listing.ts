@@ -2,7 +2,7 @@ import { checkText, type WireEntry } from './encoding.js';
 import { KvError, KvOutcomeUnknownError } from './errors.js';
 import type { CallOptions } from './options.js';
 import type { SendOptions } from './transport/call.js';
-import type { Request } from './transport/request.js';
+import { jsonOf, type Request } from './transport/request.js';
 import type { Ring } from './transport/ring.js';
 
 export interface ListOptions extends CallOptions {
@@ -48,15 +48,15 @@ async function* pages<Page>(
 ): AsyncGenerator<Page> {
   let { query } = request;
   let preferredNode: string | undefined;
-  const read: Request<unknown>['read'] = (response, node) => {
+  const read: Request<unknown>['read'] = (answer, node) => {
     // A node that has left a slow one out remembers that, whereas each other node would first wait for the slow one.
-    preferredNode = response.headers.has('kv-left-out') ? node : undefined;
-    return response.json();
+    preferredNode = 'kv-left-out' in answer.headers ? node : undefined;
+    return jsonOf(answer);
   };
   for (;;) {
-    const answer = await ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
-    yield answer as Page;
-    const { next } = answer as { next?: string };
+    const page = await ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
+    yield page as Page;
+    const { next } = page as { next?: string };
     if (next === undefined) return;
     query = { ...query, after: next };
   }

@@ -1,6 +1,7 @@
 import { checkText, decodeEntry, encodeBase64, encodeInteger, encodeTtl, type WireEntry } from './encoding.js';
 import type { Entry, Value } from './entry.js';
 import type { Problem } from './transport/problem.js';
+import { type Answer, jsonOf } from './transport/request.js';
 
 /** A write may have one condition. A field that is present but undefined is an error. */
 export interface Condition {
@@ -91,13 +92,13 @@ export function encodeOperation(operation: AnyOperation): string {
 
 /** The request for a batch or transaction of encoded operations. */
 export function postOperations(path: string, operations: string[]) {
-  const body = `{"operations":[${operations.join(',')}]}`;
+  const body = Buffer.from(`{"operations":[${operations.join(',')}]}`);
   return { method: 'POST', path, headers: { 'content-type': 'application/json' }, body };
 }
 
 /** Pairs what was sent with the results in the answer. */
-export function withResults<T>(sent: readonly T[], answer: unknown): [T, WireResult][] {
-  const { results } = answer as { results: WireResult[] };
+export function withResults<T>(sent: readonly T[], answer: Answer): [T, WireResult][] {
+  const { results } = jsonOf(answer) as { results: WireResult[] };
   return sent.map((operation, index) => {
     const result = results[index];
     if (!result) throw new Error(`the answer has ${results.length} results for ${sent.length} operations`);

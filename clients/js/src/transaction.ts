@@ -13,7 +13,7 @@ export function transact(ring: Ring, operations: TransactionOperation[], signal?
     ...postOperations('/v0/transaction', operations.map(encodeOperation)),
     effect: firstWrite ? 'write' : 'read',
     contendedKey: firstWrite?.key,
-    read: async (response) => withResults(operations, await response.json()).map((pair) => decodeResult(...pair)),
+    read: (answer) => withResults(operations, answer).map((pair) => decodeResult(...pair)),
   };
 
   const { timeout, attemptTimeout } = ring.settings;

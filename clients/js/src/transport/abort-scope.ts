@@ -1,5 +1,3 @@
-import { once } from 'node:events';
-
 /** One listener serves all scopes of a signal, since Node.js warns of a leak from the eleventh on. */
 const scopesBySignal = new WeakMap<AbortSignal, Set<AbortScope>>();
 
@@ -7,17 +5,40 @@ const scopesBySignal = new WeakMap<AbortSignal, Set<AbortScope>>();
  * A controller that follows other signals until it is disposed of.
  * In Node.js 20, `AbortSignal.any` keeps memory for as long as its sources live.
  */
-export class AbortScope extends AbortController implements Disposable {
+export class AbortScope implements Disposable {
   readonly #parents: AbortSignal[];
+  #aborted?: { reason: unknown };
+  #listener?: (reason: unknown) => void;
+  #controller?: AbortController;
   #timer?: NodeJS.Timeout;
 
   constructor(...parents: (AbortSignal | undefined)[]) {
-    super();
     this.#parents = parents.filter((parent) => parent !== undefined);
     for (const parent of this.#parents) {
       if (parent.aborted) this.abort(parent.reason);
       else scopesOf(parent).add(this);
     }
+  }
+
+  /** Made on demand, since a signal is too costly for each request. */
+  get signal(): AbortSignal {
+    this.#controller ??= new AbortController();
+    if (this.#aborted) this.#controller.abort(this.#aborted.reason);
+    return this.#controller.signal;
+  }
+
+  /** Sets the only listener, and calls it at once if the scope is aborted. */
+  onAbort(listener: (reason: unknown) => void): void {
+    this.#listener = listener;
+    if (this.#aborted) listener(this.#aborted.reason);
+  }
+
+  /** Only the first reason counts. */
+  abort(reason?: unknown): void {
+    if (this.#aborted) return;
+    this.#aborted = { reason };
+    this.#listener?.(reason);
+    this.#controller?.abort(reason);
   }
 
   abortAfter(timeout: number): this {
@@ -44,7 +65,7 @@ export class AbortScope extends AbortController implements Disposable {
 /** Rejects with the reason of a signal that is aborted. */
 export async function sleep(duration: number, ...signals: (AbortSignal | undefined)[]): Promise<void> {
   using scope = new AbortScope(...signals).abortAfter(duration);
-  if (!scope.signal.aborted) await once(scope.signal, 'abort');
+  await new Promise((resolve) => scope.onAbort(resolve));
   scope.throwIfParentAborted();
 }
 

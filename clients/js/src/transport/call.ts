@@ -2,9 +2,8 @@ import type { KvError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { afterFailures } from './backoff.js';
-import type { Http } from './http.js';
 import type { Node } from './node.js';
-import type { HttpRequest } from './request.js';
+import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import { Schedule } from './schedule.js';
 
@@ -23,9 +22,12 @@ export interface SendOptions {
   outlivesClient?: boolean;
 }
 
+/** Sends a request once, and never rejects. */
+export type Sender = <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
+
 /** The attempts of one call. Each waits until a node is due, and then for a place at that node. */
 export class Call {
-  readonly #http: Http;
+  readonly #sender: Sender;
   readonly #settings: Settings;
   readonly #schedule: Schedule;
   readonly #options: SendOptions;
@@ -35,8 +37,8 @@ export class Call {
   /** The time that must be left after a pause for another attempt to be made. */
   #reserve = 0;
 
-  constructor(http: Http, settings: Settings, nodes: Node[], closed: AbortSignal, options: SendOptions) {
-    this.#http = http;
+  constructor(sender: Sender, settings: Settings, nodes: Node[], closed: AbortSignal, options: SendOptions) {
+    this.#sender = sender;
     this.#settings = settings;
     this.#schedule = new Schedule(nodes);
     this.#options = options;
@@ -49,7 +51,7 @@ export class Call {
   }
 
   /** Returns `undefined` if no node was due and free before the deadline. */
-  async attempt<T>(request: HttpRequest<T>): Promise<{ node: Node; result: T | KvError } | undefined> {
+  async attempt<T>(request: Request<T>): Promise<{ node: Node; result: T | KvError } | undefined> {
     for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
       if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
       if (!node.permits.tryAcquire() && !(await this.#queueAt(node))) continue;
@@ -108,11 +110,11 @@ export class Call {
     return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
   }
 
-  async #send<T>(node: Node, request: HttpRequest<T>): Promise<T | KvError> {
+  async #send<T>(node: Node, request: Request<T>): Promise<T | KvError> {
     const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
     using scope = new AbortScope(...this.#signals).abortAfter(timeout);
     const sentAt = performance.now();
-    const result = await this.#http.send(node.url, request, scope.signal);
+    const result = await this.#sender(node, request, scope);
     this.#lastDuration = performance.now() - sentAt;
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.

@@ -1,6 +1,7 @@
 import type { KvError } from '../errors.js';
 import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
+import type { Endpoint } from './endpoint.js';
 import { Semaphore } from './semaphore.js';
 
 /** Each request takes a connection, so a burst of calls must queue. */
@@ -17,7 +18,11 @@ export class Node {
   #probeAt = 0;
   #isProbing = false;
 
-  constructor(readonly url: string) {}
+  constructor(readonly endpoint: Endpoint) {}
+
+  get url(): string {
+    return this.endpoint.url;
+  }
 
   get isAvoided(): boolean {
     return this.#failures > 0;

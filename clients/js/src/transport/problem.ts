@@ -24,6 +24,10 @@ export function parseProblem(body: string): Problem | undefined {
   }
 }
 
+export function isMiss(problem: Problem | undefined): boolean {
+  return problem?.type === `${TYPE_PREFIX}not-found`;
+}
+
 export function errorOf(
   node: string,
   status: number,

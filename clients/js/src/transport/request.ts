@@ -1,21 +1,38 @@
-import type { Response } from 'undici';
+import type { IncomingHttpHeaders } from 'node:http';
+import type { Readable } from 'node:stream';
 import type { Effect } from './retry-rule.js';
 
 export type Query = Record<string, string | number | undefined>;
 
 /** What to send to a node. Undefined parameters and headers are left out. */
-export interface HttpRequest<T> {
+export interface Request<T> {
   method?: string;
   path: string;
   query?: Query;
   headers?: Record<string, string | undefined>;
-  body?: string | Uint8Array;
-  /** Reads a successful answer, within the attempt's time. If it throws, the answer counts as lost. */
-  read: (response: Response, node: string) => T | Promise<T>;
-}
-
-export interface Request<T> extends HttpRequest<T> {
+  body?: Uint8Array;
   effect: Effect;
   /** The key of a write that depends on the key's state, and so competes with other such writes. */
   contendedKey?: string;
+  /** An answer with server-sent events is handed over before its end. */
+  expectsEvents?: boolean;
+  /** Reads a successful answer. If it throws, the answer counts as lost. */
+  read: (answer: Answer, node: string) => T;
+}
+
+export interface Answer {
+  status: number;
+  headers: IncomingHttpHeaders;
+  /** Decompressed, and empty if there are `events`. */
+  body: Buffer;
+  /** Whoever gets the stream must destroy it. */
+  events?: Readable;
+}
+
+export function headerOf(answer: Answer, name: string): string | undefined {
+  return answer.headers[name]?.toString();
+}
+
+export function jsonOf(answer: Answer): unknown {
+  return JSON.parse(answer.body.toString());
 }

@@ -2,24 +2,24 @@ import { createHash, randomInt } from 'node:crypto';
 import { KvError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
-import { Call, type SendOptions } from './call.js';
-import { Http } from './http.js';
+import { Call, type Sender, type SendOptions } from './call.js';
+import { Endpoint } from './endpoint.js';
+import { send } from './http.js';
 import { Node } from './node.js';
-import type { HttpRequest, Request } from './request.js';
+import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
 
-const PROBE: HttpRequest<string> = { path: '/health/ready', read: (response) => response.text() };
+const PROBE: Request<undefined> = { path: '/health/ready', effect: 'read', read: () => undefined };
 
 /** The nodes of a client. Only calls start probes, so an idle client sends nothing and has no timer. */
 export class Ring {
   readonly #closing = new AbortController();
-  readonly #http: Http;
+  readonly #sender: Sender = (node, request, scope) => send(node.endpoint, request, scope);
   readonly #nodes: Node[];
   #turn: number;
 
   constructor(readonly settings: Settings) {
-    this.#http = new Http(settings);
-    this.#nodes = settings.urls.toSorted().map((url) => new Node(url));
+    this.#nodes = settings.urls.toSorted().map((url) => new Node(new Endpoint(url, settings)));
     this.#turn = randomInt(this.#nodes.length);
   }
 
@@ -50,7 +50,7 @@ export class Ring {
     const preferred = this.#nodes.findIndex((node) => node.url === options.preferredNode);
     const first = preferred >= 0 ? preferred : turn % this.#nodes.length;
     const order = [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];
-    return new Call(this.#http, this.settings, order, this.closed, options);
+    return new Call(this.#sender, this.settings, order, this.closed, options);
   }
 
   /** For a failure that shows only after a call has returned. */
@@ -72,7 +72,7 @@ export class Ring {
 
   async #probe(node: Node): Promise<KvError | undefined> {
     using scope = new AbortScope(this.closed).abortAfter(this.settings.attemptTimeout);
-    const result = await this.#http.send(node.url, PROBE, scope.signal);
+    const result = await this.#sender(node, PROBE, scope);
     // A proxy may not route the probe. Only a real request can tell then.
     return result instanceof KvError && (result.status ?? 500) >= 500 ? result : undefined;
   }

@@ -1,5 +1,6 @@
 import type { KvError } from '../errors.js';
 import { afterFailures, afterRefusals } from './backoff.js';
+import { isCertificateError } from './exchange.js';
 import type { Node } from './node.js';
 
 /** A node's Retry-After keeps a call from other nodes for no longer than this. */
@@ -34,7 +35,7 @@ export class Schedule {
   failed(node: Node, error: KvError, now: number, maxPause = Infinity): void {
     for (const candidate of this.#candidates.filter((one) => one.node === node)) {
       const pause = afterFailures(++candidate.failures) + (error.retryAfter ?? 0);
-      candidate.notBefore = isUntrusted(error) ? Infinity : now + Math.min(pause, maxPause);
+      candidate.notBefore = isCertificateError(error.code) ? Infinity : now + Math.min(pause, maxPause);
     }
   }
 
@@ -61,9 +62,4 @@ export class Schedule {
       }
     }
   }
-}
-
-/** OpenSSL's codes for a certificate that it refuses, which no retry changes. */
-function isUntrusted({ code = '' }: KvError): boolean {
-  return /CERT|UNABLE_TO_VERIFY/.test(code);
 }

@@ -1,9 +1,9 @@
-import { addAbortSignal, Readable } from 'node:stream';
-import type { Response } from 'undici';
+import { addAbortSignal, type Readable } from 'node:stream';
 import { KvError, KvUnavailableError } from '../errors.js';
 import { AbortScope } from '../transport/abort-scope.js';
 import { rootCause } from '../transport/http.js';
 import { errorOf, parseProblem } from '../transport/problem.js';
+import type { Answer } from '../transport/request.js';
 import { isTransient } from '../transport/retry-rule.js';
 import type { Ring } from '../transport/ring.js';
 import { EventParser, type ServerEvent } from './event-parser.js';
@@ -15,11 +15,13 @@ export async function connect(
   lastId: string | undefined,
   signal: AbortSignal,
 ): Promise<AsyncIterable<ServerEvent>> {
+  // A proxy that compresses the events would hold them back.
+  const headers = { 'last-event-id': lastId, 'accept-encoding': 'identity' };
   const { body, node } = await ring.send(
-    { path: '/v0/watch', query: { prefix }, headers: { 'last-event-id': lastId }, effect: 'read', read: open },
+    { path: '/v0/watch', query: { prefix }, headers, effect: 'read', expectsEvents: true, read: open },
     { signal, skipsQueue: true },
   );
-  return read(ring, node, eventsOf(Readable.fromWeb(body), ring.settings.watchIdleTimeout, signal), signal);
+  return read(ring, node, eventsOf(body, ring.settings.watchIdleTimeout, signal), signal);
 }
 
 async function* read(ring: Ring, node: string, events: AsyncIterable<ServerEvent>, signal: AbortSignal) {
@@ -42,11 +44,8 @@ async function* read(ring: Ring, node: string, events: AsyncIterable<ServerEvent
   }
 }
 
-async function open(response: Response, node: string) {
-  if (response.body && response.headers.get('content-type')?.startsWith('text/event-stream')) {
-    return { body: response.body, node };
-  }
-  await response.body?.cancel();
+function open({ events }: Answer, node: string) {
+  if (events) return { body: events, node };
   throw new Error('the answer is not an event stream. Check the URL and any proxy');
 }
 

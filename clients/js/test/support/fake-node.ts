@@ -35,7 +35,7 @@ export async function fakeNode(...replies: Reply[]) {
 export const hang: Reply = () => undefined;
 export const drop: Reply = (response) => response.destroy();
 
-export function answer(status: number, body = '', headers = {}): Reply {
+export function answer(status: number, body: string | Buffer = '', headers = {}): Reply {
   return (response) => response.writeHead(status, { etag: `"${VERSION}"`, ...headers }).end(body);
 }
 
