@@ -17,8 +17,26 @@ export type WatchEvent =
   /** The copy may be stale until the next `synced`. The watch reconnects by itself. */
   | { type: 'disconnected'; error: KvUnavailableError };
 
-export async function* watch(ring: Ring, prefix: string, signal?: AbortSignal): AsyncGenerator<WatchEvent, void> {
-  using scope = new AbortScope(signal, ring.closed);
+/** A generator queues `return` and `throw` behind a pending `next`, which may wait for ever. So they abort it first. */
+export function watch(ring: Ring, prefix: string, signal?: AbortSignal): AsyncGenerator<WatchEvent, void> {
+  const ending = new AbortController();
+  const events = news(ring, prefix, [signal, ring.closed, ending.signal]);
+  for (const name of ['return', 'throw'] as const) {
+    const end = events[name].bind(events);
+    events[name] = (value: undefined) => {
+      ending.abort();
+      return end(value);
+    };
+  }
+  return events;
+}
+
+async function* news(
+  ring: Ring,
+  prefix: string,
+  signals: (AbortSignal | undefined)[],
+): AsyncGenerator<WatchEvent, void> {
+  using scope = new AbortScope(...signals);
   let previous: WatchEvent['type'] | undefined;
   try {
     for await (const event of follow(ring, checkText(prefix, 'prefix'), scope.signal)) {

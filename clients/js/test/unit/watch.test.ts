@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { Kv, KvRefusedError, KvUnavailableError, type WatchEvent } from '../../src/index.js';
 import { EventParser } from '../../src/watches/event-parser.js';
@@ -51,7 +52,15 @@ test('a watch fails if it never connects, or loses access', async () => {
   await expect(take(new Kv({ urls: node.url, timeout: 100 }).watch())).rejects.toThrow(KvUnavailableError);
 });
 
-test.each(['return', 'abort', 'close'] as const)('%s ends a watch and its connection', async (how) => {
+type Watch = AsyncGenerator<WatchEvent, void>;
+
+test.each<[string, (watch: Watch, controller: AbortController, kv: Kv) => unknown]>([
+  ['return', (watch) => watch.return()],
+  ['throw', (watch) => expect(watch.throw('enough')).rejects.toBe('enough')],
+  ['destroying its stream', (watch) => Readable.from(watch).destroy()],
+  ['an abort', (_, controller) => controller.abort()],
+  ['closing the client', (_, __, kv) => kv.close()],
+])('%s ends a watch that waits for an event, and its connection', async (_, end) => {
   let isOpen = true;
   const node = await fakeNode((response, request) => {
     events(SYNCED)(response.on('close', () => (isOpen = false)), request);
@@ -60,9 +69,8 @@ test.each(['return', 'abort', 'close'] as const)('%s ends a watch and its connec
   const controller = new AbortController();
   const watch = kv.watch('', { signal: controller.signal });
   await watch.next();
-  const end = how === 'return' ? watch.return() : watch.next();
-  if (how === 'abort') controller.abort();
-  if (how === 'close') kv.close();
-  expect(await end).toMatchObject({ done: true });
+  const pending = watch.next();
+  await end(watch, controller, kv);
+  expect(await pending).toMatchObject({ done: true });
   await expect.poll(() => isOpen).toBe(false);
 });
