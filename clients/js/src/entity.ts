@@ -42,7 +42,7 @@ export function add(key: string, by: number | bigint, options: Bounds & Expiry &
   const { min, max, ttl } = options;
   const amount = min === undefined && max === undefined ? 'add' : 'by';
   const query = { [amount]: encodeInteger(by), min: encodeInteger(min), max: encodeInteger(max), ttl: encodeTtl(ttl) };
-  return { ...write('PATCH', key, options, query), read: (answer) => BigInt(answer.body.toString()) };
+  return { ...write('PATCH', key, options, query), read: counterOf };
 }
 
 function write(method: string, key: string, condition: Condition, query?: Query): Omit<Request<never>, 'read'> {
@@ -72,6 +72,13 @@ function versionOf(answer: Answer): string {
   const version = decodeETag(answer.headers.etag);
   if (!version) throw new Error('the answer has no version. Check the URL and any proxy');
   return version;
+}
+
+/** `BigInt` would take an empty answer for 0. */
+function counterOf(answer: Answer): bigint {
+  const text = answer.body.toString();
+  if (!/^-?\d+\s*$/.test(text)) throw new Error('the answer is not a number. Check the URL and any proxy');
+  return BigInt(text);
 }
 
 function expectStatus(status: number, answer: Answer): void {
