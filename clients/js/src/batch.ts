@@ -1,4 +1,4 @@
-import { KvError, KvUnavailableError } from './errors.js';
+import { KvError, KvRefusedError, KvUnavailableError } from './errors.js';
 import {
   type BatchOperation, decodeResult, encodeOperation, postOperations, type Result, type WireResult, withResults,
 } from './operations.js';
@@ -84,7 +84,7 @@ async function send(call: Call, chunk: Item[]): Promise<boolean> {
 
     const { node, result } = attempt;
     if (result instanceof KvError) {
-      for (const item of pending) item.failed(result);
+      failRequest(pending, result);
     } else {
       const error = result.map(([item, answer]) => item.answered(answer, node.url)).find(Boolean);
       if (error) call.backOff(node, error);
@@ -93,6 +93,14 @@ async function send(call: Call, chunk: Item[]): Promise<boolean> {
     pending = pending.filter((item) => item.isPending);
   }
   return pending.length < chunk.length;
+}
+
+/** A node refuses a whole request for one invalid or forbidden operation. The others are then sent without it. */
+function failRequest(sent: Item[], error: KvError): void {
+  const culprit = error instanceof KvRefusedError && error.operation !== undefined ? sent[error.operation] : undefined;
+  // The error's index counts within the request, and would mislead the caller.
+  if (culprit) culprit.failed(new KvRefusedError(error.message, { status: error.status, code: error.code }));
+  else for (const item of sent) item.failed(error);
 }
 
 /** A request may name a key only once, so a repeated key begins the next chunk. */

@@ -26,6 +26,13 @@ export abstract class KvError extends Error {
 export class KvRefusedError extends KvError {
   override readonly name = 'KvRefusedError';
   readonly outcome = 'not-applied';
+  /** In a transaction, the index of the operation that was refused, if one is at fault. */
+  readonly operation?: number;
+
+  constructor(message: string, details: ErrorDetails & { operation?: number } = {}) {
+    super(message, details);
+    this.operation = details.operation;
+  }
 }
 
 /** No node has served the request in time. It may be repeated. */

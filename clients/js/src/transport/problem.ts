@@ -41,11 +41,10 @@ export function errorOf(
 
   const code = problem.type.slice(TYPE_PREFIX.length);
   const message = `${node} answered ${status} ${code}: ${problem.detail ?? 'no details'}.`;
-  if (!CONFLICTS.includes(code)) return new (classOfNodeError(status, problem))(message, { status, code, retryAfter });
+  const details = { status, code, operation: problem.operation };
+  if (!CONFLICTS.includes(code)) return new (classOfNodeError(status, problem))(message, { ...details, retryAfter });
   return new KvConflictError(message, {
-    status,
-    code,
-    operation: problem.operation,
+    ...details,
     version: problem.version ?? version,
     counter: problem.counter === undefined ? undefined : BigInt(problem.counter),
   });

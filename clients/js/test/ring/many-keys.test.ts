@@ -34,6 +34,21 @@ test('operations of a batch on one key keep their order, and fail alone', async 
   expect(found?.ok && found.entry?.text()).toBe('');
 });
 
+test('an invalid operation of a batch fails alone', async () => {
+  const [long, empty] = [unique().padEnd(2000, 'x'), ''];
+  const results = await kv.batch([
+    { op: 'add', key: unique(), by: 1 },
+    { op: 'put', key: long, value: '' },
+    { op: 'get', key: empty },
+    { op: 'add', key: unique(), by: 2 },
+    { op: 'put', key: unique(), value: new Uint8Array((1 << 20) + 1) },
+  ]);
+  expect(results.map((result) => (result.ok ? result.counter : result.error.name)))
+    .toEqual([1n, 'KvRefusedError', 'KvRefusedError', 2n, 'KvRefusedError']);
+  await expect(kv.transact([{ op: 'get', key: unique() }, { op: 'get', key: long }]))
+    .rejects.toMatchObject({ name: 'KvRefusedError', operation: 1 });
+});
+
 test('a transaction applies wholly or not at all', async () => {
   const [from, to] = [unique(), unique()];
   const transfer = () => kv.transact([{ op: 'add', key: to, by: 7 }, { op: 'add', key: from, by: -7, min: 0 }]);
