@@ -1,5 +1,5 @@
 import { checkText, type WireEntry } from './encoding.js';
-import { KvError, KvOutcomeUnknownError } from './errors.js';
+import { KvError, KvOutcomeUnknownError, KvUnavailableError } from './errors.js';
 import type { CallOptions } from './options.js';
 import type { SendOptions } from './transport/call.js';
 import { jsonOf, type Request } from './transport/request.js';
@@ -48,6 +48,7 @@ async function* pages<Page>(
 ): AsyncGenerator<Page> {
   let { query } = request;
   let preferredNode: string | undefined;
+  let leaving: AbortSignal | undefined;
   const read: Request<unknown>['read'] = (answer, node) => {
     // A node that has left a slow one out remembers that, whereas each other node would first wait for the slow one.
     preferredNode = 'kv-left-out' in answer.headers ? node : undefined;
@@ -55,6 +56,11 @@ async function* pages<Page>(
   };
   for (;;) {
     const page = await ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
+    leaving ??= ring.leaving;
+    if (leaving.aborted) {
+      const message = 'The client has moved to another ring between two pages. Start again.';
+      throw new KvUnavailableError(message, { code: 'other-ring' });
+    }
     yield page as Page;
     const { next } = page as { next?: string };
     if (next === undefined) return;

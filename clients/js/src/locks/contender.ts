@@ -39,7 +39,7 @@ export class Contender implements AsyncDisposable {
     this.#signal?.throwIfAborted();
     this.#ring.closed.throwIfAborted();
     if (claim instanceof Entry) this.#position.saw(claim);
-    else this.#lock = new Lock(this.#record, claim, this.#ring.closed);
+    else this.#lock = new Lock(this.#record, claim, [this.#ring.closed, this.#ring.leaving]);
     return this.#lock;
   }
 

@@ -21,12 +21,12 @@ export class Lock implements AsyncDisposable {
   #removal?: Promise<void>;
 
   /** @internal */
-  constructor(record: LockRecord, grant: Grant, closed: AbortSignal) {
+  constructor(record: LockRecord, grant: Grant, ends: AbortSignal[]) {
     this.key = record.key;
     this.fencingToken = BigInt(`0x${grant.version}`);
     this.fence = { op: 'check', key: record.key, ifValue: record.value };
     this.#record = record;
-    this.#scope = new AbortScope(closed);
+    this.#scope = new AbortScope(...ends);
     this.#renewals = this.#hold(grant);
   }
 

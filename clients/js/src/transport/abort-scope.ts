@@ -33,6 +33,11 @@ export class AbortScope implements Disposable {
     if (this.#aborted) listener(this.#aborted.reason);
   }
 
+  /** Takes the place of the listener. */
+  aborted(): Promise<undefined> {
+    return new Promise((resolve) => this.onAbort(() => resolve(undefined)));
+  }
+
   /** Only the first reason counts. */
   abort(reason?: unknown): void {
     if (this.#aborted) return;
@@ -65,7 +70,7 @@ export class AbortScope implements Disposable {
 /** Rejects with the reason of a signal that is aborted. */
 export async function sleep(duration: number, ...signals: (AbortSignal | undefined)[]): Promise<void> {
   using scope = new AbortScope(...signals).abortAfter(duration);
-  await new Promise((resolve) => scope.onAbort(resolve));
+  await scope.aborted();
   scope.throwIfParentAborted();
 }
 

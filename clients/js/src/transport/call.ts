@@ -6,6 +6,7 @@ import type { Node } from './node.js';
 import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import { Schedule } from './schedule.js';
+import type { Survey } from './survey.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
@@ -22,12 +23,23 @@ export interface SendOptions {
   outlivesClient?: boolean;
 }
 
-/** Sends a request once, and never rejects. */
-export type Sender = <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
+/** What the calls of one client share. */
+export interface CallContext {
+  settings: Settings;
+  closed: AbortSignal;
+  survey: Survey;
+  /** Sends a request once, and never rejects. */
+  send: <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
+}
+
+export interface Attempt<T> {
+  node: Node;
+  result: T | KvError;
+}
 
 /** The attempts of one call. Each waits until a node is due, and then for a place at that node. */
 export class Call {
-  readonly #sender: Sender;
+  readonly #context: CallContext;
   readonly #settings: Settings;
   readonly #schedule: Schedule;
   readonly #options: SendOptions;
@@ -37,8 +49,9 @@ export class Call {
   /** The time that must be left after a pause for another attempt to be made. */
   #reserve = 0;
 
-  constructor(sender: Sender, settings: Settings, nodes: Node[], closed: AbortSignal, options: SendOptions) {
-    this.#sender = sender;
+  constructor(context: CallContext, nodes: Node[], options: SendOptions) {
+    const { settings, closed } = context;
+    this.#context = context;
     this.#settings = settings;
     this.#schedule = new Schedule(nodes);
     this.#options = options;
@@ -51,7 +64,12 @@ export class Call {
   }
 
   /** Returns `undefined` if no node was due and free before the deadline. */
-  async attempt<T>(request: Request<T>): Promise<{ node: Node; result: T | KvError } | undefined> {
+  async attempt<T>(request: Request<T>): Promise<Attempt<T> | undefined> {
+    const { survey } = this.#context;
+    const refusal = survey.isPassed ? undefined : await survey.check(this.#left, this.#signals);
+    if (refusal) return { node: this.#schedule.next(performance.now()).node, result: refusal };
+    if (!survey.isPassed) return undefined;
+
     for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
       if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
       if (!node.permits.tryAcquire() && !(await this.#queueAt(node))) continue;
@@ -114,7 +132,7 @@ export class Call {
     const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
     using scope = new AbortScope(...this.#signals).abortAfter(timeout);
     const sentAt = performance.now();
-    const result = await this.#sender(node, request, scope);
+    const result = await this.#context.send(node, request, scope);
     this.#lastDuration = performance.now() - sentAt;
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.

@@ -1,24 +1,43 @@
 import { decodeETag } from '../encoding.js';
-import { type KvError, KvOutcomeUnknownError, KvUnavailableError } from '../errors.js';
+import { KvConflictError, type KvError, KvOutcomeUnknownError, KvUnavailableError } from '../errors.js';
 import type { AbortScope } from './abort-scope.js';
 import type { Endpoint } from './endpoint.js';
 import { Exchange } from './exchange.js';
 import { errorOf, isMiss, parseProblem } from './problem.js';
-import type { Answer, Request } from './request.js';
+import { type Answer, headerOf, type Request } from './request.js';
+import type { RingPin } from './ring-pin.js';
 
 /** The codes with which Node.js refuses a certificate from a CA that it does not trust. */
 const UNTRUSTED = /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/;
 
+/** Only a ready node answers with the name of its ring. */
+export const PROBE: Request<string | undefined> = { path: '/health/ready', effect: 'read', read: ringOf };
+
 /** Sends a request once. Never rejects. An error has the outcome that it would have for a write. */
-export async function send<T>(endpoint: Endpoint, request: Request<T>, scope: AbortScope): Promise<T | KvError> {
-  const exchange = new Exchange(endpoint, request, undefined);
+export async function send<T>(
+  endpoint: Endpoint,
+  request: Request<T>,
+  pin: RingPin,
+  scope: AbortScope,
+): Promise<T | KvError> {
+  const { url } = endpoint;
+  const exchange = new Exchange(endpoint, request, pin.name);
   scope.onAbort((reason) => exchange.abort(reason));
   try {
     const answer = await exchange.answer;
-    return errorIn(answer, endpoint.url, request) ?? request.read(answer, endpoint.url);
+    const error = errorIn(answer, url, request);
+    const ring = ringOf(answer);
+    if (ring && request !== PROBE && (!error || error instanceof KvConflictError)) pin.offer(ring);
+    const objection = ring && pin.hear(url, ring, performance.now());
+    if (!objection) return error ?? request.read(answer, url);
+
+    answer.events?.destroy();
+    // A request that was sent before the client had chosen its ring may have been applied in the other.
+    const type = error?.outcome === 'not-applied' ? KvUnavailableError : KvOutcomeUnknownError;
+    return new type(objection, { status: answer.status, code: 'other-ring' });
   } catch (error) {
     const cause = rootCause(error);
-    return failureOf(endpoint.url, cause, exchange.mayBeSent(cause));
+    return failureOf(url, cause, exchange.mayBeSent(cause));
   }
 }
 
@@ -26,6 +45,10 @@ export async function send<T>(endpoint: Endpoint, request: Request<T>, scope: Ab
 export function rootCause(error: unknown): NodeJS.ErrnoException {
   if (typeof error !== 'object' || error === null || !('message' in error)) return new Error(String(error));
   return 'cause' in error && error.cause ? rootCause(error.cause) : (error as Error);
+}
+
+function ringOf(answer: Answer): string | undefined {
+  return headerOf(answer, 'kv-ring');
 }
 
 function errorIn(answer: Answer, node: string, { method = 'GET' }: Request<unknown>): KvError | undefined {

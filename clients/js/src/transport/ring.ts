@@ -2,25 +2,43 @@ import { createHash, randomInt } from 'node:crypto';
 import { KvError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
-import { Call, type Sender, type SendOptions } from './call.js';
+import { Call, type CallContext, type SendOptions } from './call.js';
 import { Endpoint } from './endpoint.js';
-import { send } from './http.js';
+import { PROBE, send } from './http.js';
 import { Node } from './node.js';
 import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
+import { RingPin } from './ring-pin.js';
+import { Survey } from './survey.js';
 
-const PROBE: Request<undefined> = { path: '/health/ready', effect: 'read', read: () => undefined };
+/** The probes that give the pin more answers to judge by than the retries of a call would. */
+const SAMPLE_SIZE = 16;
 
-/** The nodes of a client. Only calls start probes, so an idle client sends nothing and has no timer. */
+/** The nodes of a client. Only calls start probes, so an idle client sends nothing. */
 export class Ring {
   readonly #closing = new AbortController();
-  readonly #sender: Sender = (node, request, scope) => send(node.endpoint, request, scope);
   readonly #nodes: Node[];
+  readonly #pin: RingPin;
+  readonly #context: CallContext;
   #turn: number;
+  #isSampling = false;
 
   constructor(readonly settings: Settings) {
     this.#nodes = settings.urls.toSorted().map((url) => new Node(new Endpoint(url, settings)));
+    this.#pin = new RingPin(settings.urls);
     this.#turn = randomInt(this.#nodes.length);
+    const patience = Math.min(settings.attemptTimeout, settings.timeout) / 5;
+    this.#context = {
+      settings,
+      closed: this.closed,
+      survey: new Survey(this.#nodes, this.#pin, (node) => this.#ringOf(node), patience),
+      send: (node, request, scope) => this.#sendOnce(node, request, scope),
+    };
+  }
+
+  /** Aborted when the client moves from its present ring to another, as after a restore. */
+  get leaving(): AbortSignal {
+    return this.#pin.leaving;
   }
 
   get closed(): AbortSignal {
@@ -45,12 +63,12 @@ export class Ring {
    * them. So for a contended key, all clients with the same URLs try the nodes in one order.
    */
   begin(options: SendOptions, contendedKey?: string): Call {
-    for (const node of this.#nodes) void node.probeIfDue(() => this.#probe(node));
+    for (const node of this.#nodes) void node.probeIfDue(() => this.#whyNotReady(node));
     const turn = contendedKey ? createHash('sha256').update(contendedKey).digest().readUInt32BE() : this.#turn++;
     const preferred = this.#nodes.findIndex((node) => node.url === options.preferredNode);
     const first = preferred >= 0 ? preferred : turn % this.#nodes.length;
     const order = [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];
-    return new Call(this.#sender, this.settings, order, this.closed, options);
+    return new Call(this.#context, order, options);
   }
 
   /** For a failure that shows only after a call has returned. */
@@ -70,10 +88,36 @@ export class Ring {
     this.#closing.abort(new DOMException('The client is closed.', 'AbortError'));
   }
 
-  async #probe(node: Node): Promise<KvError | undefined> {
-    using scope = new AbortScope(this.closed).abortAfter(this.settings.attemptTimeout);
-    const result = await this.#sender(node, PROBE, scope);
-    // A proxy may not route the probe. Only a real request can tell then.
-    return result instanceof KvError && (result.status ?? 500) >= 500 ? result : undefined;
+  async #sendOnce<T>(node: Node, request: Request<T>, scope: AbortScope): Promise<T | KvError> {
+    const result = await send(node.endpoint, request, this.#pin, scope);
+    if (this.#pin.hasSuccessor && !this.#isSampling) void this.#sample(node);
+    return result;
   }
+
+  async #sample(node: Node): Promise<void> {
+    this.#isSampling = true;
+    await Promise.all(Array.from({ length: SAMPLE_SIZE }, () => this.#probe(node)));
+    this.#isSampling = false;
+  }
+
+  async #probe(node: Node): Promise<string | undefined | KvError> {
+    using scope = new AbortScope(this.closed).abortAfter(this.settings.attemptTimeout);
+    return await this.#sendOnce(node, PROBE, scope);
+  }
+
+  async #ringOf(node: Node): Promise<string | undefined> {
+    const result = await this.#probe(node);
+    if (showsFailure(result)) node.failed(result);
+    return result instanceof KvError ? undefined : result;
+  }
+
+  async #whyNotReady(node: Node): Promise<KvError | undefined> {
+    const result = await this.#probe(node);
+    return showsFailure(result) ? result : undefined;
+  }
+}
+
+/** A proxy may not route the probe. Only a real request can tell then. */
+function showsFailure(result: unknown): result is KvError {
+  return result instanceof KvError && ((result.status ?? 500) >= 500 || result.code === 'other-ring');
 }

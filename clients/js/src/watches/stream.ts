@@ -8,20 +8,32 @@ import { isTransient } from '../transport/retry-rule.js';
 import type { Ring } from '../transport/ring.js';
 import { EventParser, type ServerEvent } from './event-parser.js';
 
+/** The last event that a watch has seen. Its id is good only in the ring that sent it. */
+export interface Position {
+  id: string;
+  leaving: AbortSignal;
+}
+
 /** Opens a stream on any node. Its events always end by throwing the reason. */
 export async function connect(
   ring: Ring,
   prefix: string,
-  lastId: string | undefined,
+  position: Position | undefined,
   signal: AbortSignal,
 ): Promise<AsyncIterable<ServerEvent>> {
-  // A proxy that compresses the events would hold them back.
-  const headers = { 'last-event-id': lastId, 'accept-encoding': 'identity' };
+  const headers = {
+    // Each attempt reads it anew, since the client may move to another ring between two of them.
+    get 'last-event-id'() {
+      return position?.leaving.aborted ? undefined : position?.id;
+    },
+    // A proxy that compresses the events would hold them back.
+    'accept-encoding': 'identity',
+  };
   const { body, node } = await ring.send(
     { path: '/v0/watch', query: { prefix }, headers, effect: 'read', expectsEvents: true, read: open },
     { signal, skipsQueue: true },
   );
-  return read(ring, node, eventsOf(body, ring.settings.watchIdleTimeout, signal), signal);
+  return read(ring, node, eventsOf(body, ring.settings.watchIdleTimeout, [signal, ring.leaving]), signal);
 }
 
 async function* read(ring: Ring, node: string, events: AsyncIterable<ServerEvent>, signal: AbortSignal) {
@@ -49,8 +61,8 @@ function open({ events }: Answer, node: string) {
   throw new Error('the answer is not an event stream. Check the URL and any proxy');
 }
 
-async function* eventsOf(body: Readable, idleTimeout: number, signal: AbortSignal): AsyncGenerator<ServerEvent> {
-  using scope = new AbortScope(signal).abortAfter(idleTimeout);
+async function* eventsOf(body: Readable, idleTimeout: number, ends: AbortSignal[]): AsyncGenerator<ServerEvent> {
+  using scope = new AbortScope(...ends).abortAfter(idleTimeout);
   const parser = new EventParser();
   for await (const chunk of addAbortSignal(scope.signal, body)) {
     // The time that the consumer takes is not the node's silence.

@@ -5,7 +5,7 @@ import { AbortScope } from '../transport/abort-scope.js';
 import { afterFailures } from '../transport/backoff.js';
 import type { Ring } from '../transport/ring.js';
 import type { ServerEvent } from './event-parser.js';
-import { connect } from './stream.js';
+import { connect, type Position } from './stream.js';
 
 export type WatchEvent =
   /** Start an empty copy: a `put` for each key follows. */
@@ -52,16 +52,18 @@ async function* news(
 
 /** One stream after another. The first connection fails as any call does, so that a wrong URL is noticed. */
 async function* follow(ring: Ring, prefix: string, signal: AbortSignal): AsyncGenerator<WatchEvent> {
-  let lastId: string | undefined;
+  let position: Position | undefined;
   let failures = 0;
   let hasConnected = false;
   for (;;) {
     try {
-      const messages = await connect(ring, prefix, lastId, signal);
+      const messages = await connect(ring, prefix, position, signal);
+      const { leaving } = ring;
       hasConnected = true;
       for await (const message of messages) {
         const event = decodeEvent(message);
-        lastId = event?.type === 'reset' ? undefined : (message.id ?? lastId);
+        if (event?.type === 'reset') position = undefined;
+        else if (message.id) position = { id: message.id, leaving };
         if (event?.type === 'synced') failures = 0;
         if (event) yield event;
       }

@@ -14,8 +14,13 @@ export async function fakeNode(...replies: Reply[]) {
   const requests: Received[] = [];
   const server = createServer((request, response) => {
     const { method, url, headers } = request;
+    response.setHeader('kv-ring', node.ring);
     if (url === '/health/ready') {
-      response.writeHead(node.isReady ? 200 : 503).end();
+      node.probe(response, { method, url, headers, body: '', at: performance.now() });
+      return;
+    }
+    if ((headers['kv-ring'] ?? node.ring) !== node.ring) {
+      response.writeHead(421).end(JSON.stringify(problemOf(421, 'other-ring', 'not-applied')));
       return;
     }
     text(request).then((body) => {
@@ -27,9 +32,14 @@ export async function fakeNode(...replies: Reply[]) {
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const stop = () => server.close().closeAllConnections();
-  const node = { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, requests, stop, isReady: false };
+  const { port } = server.address() as AddressInfo;
+  const node = { url: `http://127.0.0.1:${port}`, requests, stop, probe: answer(200), ring: 'first' };
   onTestFinished(stop);
   return node;
+}
+
+export function events(text: string, how: 'write' | 'end' = 'write'): Reply {
+  return (response) => response.writeHead(200, { 'content-type': 'text/event-stream' })[how](text);
 }
 
 export const hang: Reply = () => undefined;

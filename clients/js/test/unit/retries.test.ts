@@ -62,11 +62,12 @@ test('a write whose connection is refused is not applied, and goes to another no
 });
 
 test('a node that hangs gets no request until it is ready again', async () => {
-  const [hanging, live] = [await fakeNode(hang, answer(200, 'back')), await fakeNode(answer(200))];
+  const hanging = await fakeNode(() => (hanging.probe = answer(503)), answer(200, 'back'));
+  const live = await fakeNode(answer(200));
   using kv = new Kv({ urls: [hanging.url, live.url], attemptTimeout: 1500 });
   for (const index of range(10)) await kv.get(`${index}`);
   expect(hanging.requests).toHaveLength(1);
-  hanging.isReady = true;
+  hanging.probe = answer(200);
   await expect.poll(async () => (await kv.get('a'))?.text()).toBe('back');
 });
 

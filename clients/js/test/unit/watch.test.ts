@@ -2,15 +2,11 @@ import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { Kv, KvRefusedError, KvUnavailableError, type WatchEvent } from '../../src/index.js';
 import { EventParser } from '../../src/watches/event-parser.js';
-import { drop, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
+import { drop, events, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
 import { take } from '../support/helpers.js';
 
 const RESET = 'event: reset\nid:\ndata: {}\n\n';
 const SYNCED = 'event: synced\nid: first\ndata: {}\n\n';
-
-function events(text: string, how: 'write' | 'end' = 'write'): Reply {
-  return (response) => response.writeHead(200, { 'content-type': 'text/event-stream' })[how](text);
-}
 
 async function types(watch: AsyncIterator<WatchEvent, void>, count: number): Promise<string> {
   return (await take(watch, count)).map(({ type }) => type).join(' ');

@@ -1,0 +1,74 @@
+import { debug } from '../log.js';
+
+/** The name of a ring whose founders have not all started. */
+export const UNNAMED = 'none';
+
+/** Too many in a row for a load balancer that still has the client's ring, and picks nodes by chance. */
+const ANSWERS_BEFORE_MOVING = 48;
+const BEFORE_MOVING = 1000;
+/** A ring that reappears may share a load balancer with the other, and the client must not alternate. */
+const BEFORE_RETURNING = 60_000;
+
+/**
+ * Keeps a client on one ring, by the name that nodes give in `Kv-Ring`. Requests carry that name, and nodes of other
+ * rings refuse them. The client moves only when all its URLs have led to one other ring for a while.
+ */
+export class RingPin {
+  readonly #urls: readonly string[];
+  readonly #heard = new Map<string, string>();
+  readonly #left = new Set<string>();
+  #name?: string;
+  #successor?: { name: string; since: number; answers: number };
+  #stay = new AbortController();
+
+  constructor(urls: readonly string[]) {
+    this.#urls = urls;
+  }
+
+  get name(): string | undefined {
+    return this.#name;
+  }
+
+  /** Aborted when the client moves from its present ring to another. */
+  get leaving(): AbortSignal {
+    return this.#stay.signal;
+  }
+
+  /** Whether all URLs have last led to one other ring. */
+  get hasSuccessor(): boolean {
+    return this.#successor !== undefined;
+  }
+
+  /** Chooses the ring, unless one is chosen. */
+  offer(name: string): void {
+    if (name !== UNNAMED) this.#name ??= name;
+  }
+
+  /** Returns why an answer with this name must not be used, if it is from another ring. */
+  hear(url: string, name: string, now: number): string | undefined {
+    const own = this.#name ?? name;
+    this.#heard.set(url, name);
+    if (name !== own && this.#urls.every((other) => this.#heard.get(other) === name)) {
+      if (this.#successor?.name !== name) this.#successor = { name, since: now, answers: 0 };
+      const wait = this.#left.has(name) ? BEFORE_RETURNING : BEFORE_MOVING;
+      const isProved = ++this.#successor.answers >= ANSWERS_BEFORE_MOVING && now - this.#successor.since >= wait;
+      if (isProved) this.#move(own, name);
+    } else {
+      this.#successor = undefined;
+    }
+    if (name === own) return undefined;
+    return `${url} belongs to the ring ${name}, but this client uses the ring ${own}. `
+      + 'The client changes rings only once all its URLs lead to the new one.';
+  }
+
+  #move(from: string, to: string): void {
+    const message = `The client has moved from the ring ${from} to the ring ${to}, to which all its URLs lead.`;
+    const stay = this.#stay;
+    this.#left.add(from);
+    this.#name = to === UNNAMED ? undefined : to;
+    this.#successor = undefined;
+    this.#stay = new AbortController();
+    debug('%s', message);
+    stay.abort(new DOMException(message, 'AbortError'));
+  }
+}

@@ -1,0 +1,68 @@
+import { KvRefusedError, KvUnavailableError } from '../errors.js';
+import { AbortScope } from './abort-scope.js';
+import type { Node } from './node.js';
+import { type RingPin, UNNAMED } from './ring-pin.js';
+
+/** Returns the ring of a node that is ready, and never rejects. An emptied node may have founded a ring by mistake. */
+type Ask = (node: Node) => Promise<string | undefined>;
+
+/**
+ * Asks all URLs for their ring before a client's first request. If a client simply kept to the first that answers,
+ * two processes with the same mixed URLs could choose different rings, and both hold one lock.
+ */
+export class Survey {
+  readonly #nodes: Node[];
+  readonly #pin: RingPin;
+  readonly #ask: Ask;
+  readonly #patience: number;
+  #isPassed: boolean;
+  #running?: Promise<KvRefusedError | undefined>;
+
+  /** @param patience The wait for the other answers after the first. A slower node is checked when it answers. */
+  constructor(nodes: Node[], pin: RingPin, ask: Ask, patience: number) {
+    this.#nodes = nodes;
+    this.#pin = pin;
+    this.#ask = ask;
+    this.#patience = patience;
+    this.#isPassed = nodes.length === 1;
+  }
+
+  get isPassed(): boolean {
+    return this.#isPassed;
+  }
+
+  /** Waits for at most `timeout`. Returns why calls are refused, in which case the next call asks again. */
+  async check(timeout: number, signals: (AbortSignal | undefined)[]): Promise<KvRefusedError | undefined> {
+    using scope = new AbortScope(...signals).abortAfter(timeout);
+    scope.throwIfParentAborted();
+    this.#running ??= this.#run().finally(() => (this.#running = undefined));
+    const refusal = await Promise.race([this.#running, scope.aborted()]);
+    scope.throwIfParentAborted();
+    return refusal;
+  }
+
+  async #run(): Promise<KvRefusedError | undefined> {
+    const rings = new Map<string, string[]>();
+    const silent = new Set(this.#nodes);
+    const asks = this.#nodes.map(async (node) => {
+      const name = await this.#ask(node);
+      silent.delete(node);
+      if (name && name !== UNNAMED) rings.set(name, [...(rings.get(name) ?? []), node.url]);
+    });
+    await Promise.race(asks);
+    using scope = new AbortScope().abortAfter(this.#patience);
+    await Promise.race([Promise.all(asks), scope.aborted()]);
+    for (const node of silent) node.failed(new KvUnavailableError(`${node.url} is slow to name its ring.`));
+
+    if (rings.size > 1) return refusalOf(rings);
+    for (const name of rings.keys()) this.#pin.offer(name);
+    this.#isPassed = true;
+    return undefined;
+  }
+}
+
+function refusalOf(rings: Map<string, string[]>): KvRefusedError {
+  const lists = Array.from(rings, ([name, urls]) => `${name} at ${urls.join(', ')}`).join('; ');
+  const message = `The client's URLs lead to ${rings.size} different rings: ${lists}. Give it the nodes of one ring.`;
+  return new KvRefusedError(message, { code: 'other-ring' });
+}
