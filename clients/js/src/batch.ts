@@ -61,7 +61,7 @@ export async function batch(
 ): Promise<BatchResult[]> {
   const items = Array.from(operations, (operation) => new Item(operation));
   let outage: KvError | undefined;
-  for (const chunk of chunksOf(items)) {
+  for (const chunk of chunksOf(items, ring)) {
     if (outage) {
       for (const item of chunk) item.failed(outage);
     } else if (!(await send(ring.begin({ signal }), chunk))) {
@@ -104,12 +104,13 @@ function failRequest(sent: Item[], error: KvError): void {
 }
 
 /** A request may name a key only once, so a repeated key begins the next chunk. */
-function* chunksOf(items: Item[]): Generator<Item[]> {
+function* chunksOf(items: Item[], ring: Ring): Generator<Item[]> {
   const chunk = new Map<string, Item>();
   let bytes = 0;
   for (const item of items) {
     const size = Buffer.byteLength(item.json) + 1;
-    const isFull = chunk.size === MAX_OPERATIONS || (chunk.size > 0 && bytes + size > MAX_BYTES);
+    const maxBytes = Math.min(ring.uploadWindow, MAX_BYTES);
+    const isFull = chunk.size === MAX_OPERATIONS || (chunk.size > 0 && bytes + size > maxBytes);
     if (isFull || chunk.has(item.operation.key)) {
       yield [...chunk.values()];
       chunk.clear();

@@ -3,10 +3,12 @@ import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { afterFailures } from './backoff.js';
 import type { Node } from './node.js';
+import type { Queue } from './queue.js';
 import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import { Schedule } from './schedule.js';
 import type { Survey } from './survey.js';
+import { SMALL_BODY, type Uplink } from './uplink.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
@@ -15,7 +17,7 @@ export interface SendOptions {
   attemptTimeout?: number;
   /** The URL of the node to ask first, unless that node is avoided. */
   preferredNode?: string;
-  /** Neither waits for a place among the node's requests, nor takes one. */
+  /** Neither waits in a queue, nor makes others wait. */
   skipsQueue?: boolean;
   /** Shortens the pauses that nodes ask for, since a lock must not run out during one. */
   isUrgent?: boolean;
@@ -28,6 +30,7 @@ export interface CallContext {
   settings: Settings;
   closed: AbortSignal;
   survey: Survey;
+  uplink: Uplink;
   /** Sends a request once, and never rejects. */
   send: <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
 }
@@ -37,7 +40,9 @@ export interface Attempt<T> {
   result: T | KvError;
 }
 
-/** The attempts of one call. Each waits until a node is due, and then for a place at that node. */
+const UNSENT = Symbol('unsent');
+
+/** The attempts of one call. Each waits until a node is due, and then for its turn. */
 export class Call {
   readonly #context: CallContext;
   readonly #settings: Settings;
@@ -71,13 +76,8 @@ export class Call {
     if (!survey.isPassed) return undefined;
 
     for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
-      if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
-      if (!node.permits.tryAcquire() && !(await this.#queueAt(node))) continue;
-      try {
-        if (this.#isStillBest(node)) return { node, result: await this.#send(node, request) };
-      } finally {
-        node.permits.release();
-      }
+      const result = await (this.#options.skipsQueue ? this.#send(node, request) : this.#sendInTurn(node, request));
+      if (result !== UNSENT) return { node, result };
     }
     return undefined;
   }
@@ -110,16 +110,33 @@ export class Call {
     }
   }
 
+  /** Waits for room on the link, if the body is large, and then for a place at the node. */
+  async #sendInTurn<T>(node: Node, request: Request<T>): Promise<T | KvError | typeof UNSENT> {
+    const size = request.body?.length ?? 0;
+    const link = size > SMALL_BODY ? this.#context.uplink.queueAt(performance.now()) : undefined;
+    if (link && !link.tryEnter(size) && !(await this.#waitIn(link, size))) return UNSENT;
+    try {
+      if (!node.queue.tryEnter(1) && !(await this.#waitIn(node.queue, 1))) return UNSENT;
+      try {
+        return this.#isStillBest(node) ? await this.#send(node, request, link?.load) : UNSENT;
+      } finally {
+        node.queue.leave(1);
+      }
+    } finally {
+      link?.leave(size);
+    }
+  }
+
   /** Time in a queue that moves is not counted: a burst is slow, but no call fails for it. */
-  async #queueAt(node: Node): Promise<boolean> {
+  async #waitIn(queue: Queue, weight: number): Promise<boolean> {
     using scope = new AbortScope(...this.#signals);
     const left = Math.max(this.#left, 1);
     const watchdog = setInterval(() => {
-      if (performance.now() >= node.servedAt + left) scope.abort();
+      if (performance.now() >= queue.servedAt + left) scope.abort();
     }, left);
-    const isAdmitted = await node.permits.acquire(scope.signal);
+    const isAdmitted = await queue.wait(weight, scope);
     clearInterval(watchdog);
-    this.#deadline = Math.max(this.#deadline, node.servedAt + left);
+    this.#deadline = Math.max(this.#deadline, queue.servedAt + left);
     return isAdmitted;
   }
 
@@ -128,12 +145,15 @@ export class Call {
     return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
   }
 
-  async #send<T>(node: Node, request: Request<T>): Promise<T | KvError> {
+  /** @param load For an upload, the bytes on the link. */
+  async #send<T>(node: Node, request: Request<T>, load?: number): Promise<T | KvError> {
     const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
     using scope = new AbortScope(...this.#signals).abortAfter(timeout);
     const sentAt = performance.now();
     const result = await this.#context.send(node, request, scope);
-    this.#lastDuration = performance.now() - sentAt;
+    const now = performance.now();
+    this.#lastDuration = now - sentAt;
+    if (load) this.#context.uplink.measured(load, sentAt, now, !isTransient(result));
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.
       node.failed(result);

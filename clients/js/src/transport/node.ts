@@ -2,18 +2,16 @@ import type { KvError } from '../errors.js';
 import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
 import type { Endpoint } from './endpoint.js';
-import { Semaphore } from './semaphore.js';
+import { Queue } from './queue.js';
 
 /** Each request takes a connection, so a burst of calls must queue. */
 const MAX_REQUESTS = 64;
 
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
-  readonly permits = new Semaphore(MAX_REQUESTS);
+  readonly queue = new Queue(MAX_REQUESTS);
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
-  /** When it last served a call. Probes do not count. */
-  servedAt = -Infinity;
   #failures = 0;
   #probeAt = 0;
   #isProbing = false;
@@ -28,8 +26,9 @@ export class Node {
     return this.#failures > 0;
   }
 
+  /** For calls, and not for probes. */
   served(): void {
-    this.servedAt = performance.now();
+    this.queue.servedAt = performance.now();
     this.#restore();
   }
 

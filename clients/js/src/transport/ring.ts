@@ -10,6 +10,7 @@ import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
 import { RingPin } from './ring-pin.js';
 import { Survey } from './survey.js';
+import { Uplink } from './uplink.js';
 
 /** The probes that give the pin more answers to judge by than the retries of a call would. */
 const SAMPLE_SIZE = 16;
@@ -32,6 +33,7 @@ export class Ring {
       settings,
       closed: this.closed,
       survey: new Survey(this.#nodes, this.#pin, (node) => this.#ringOf(node), patience),
+      uplink: new Uplink(settings.attemptTimeout),
       send: (node, request, scope) => this.#sendOnce(node, request, scope),
     };
   }
@@ -43,6 +45,11 @@ export class Ring {
 
   get closed(): AbortSignal {
     return this.#closing.signal;
+  }
+
+  /** The bytes that the link is known to carry in time. */
+  get uploadWindow(): number {
+    return this.#context.uplink.queueAt(performance.now()).capacity;
   }
 
   /** Repeats the request, on any node, for as long as that is safe and the deadline allows. */

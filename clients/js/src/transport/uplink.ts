@@ -1,0 +1,49 @@
+import { Queue } from './queue.js';
+
+/** A smaller body costs about as much as its headers, and the limit on a node's requests bounds those. */
+export const SMALL_BODY = 1024;
+/** With the default attempt timeout, a link of 30 KB a second carries this in time. */
+const FIRST_WINDOW = 128 * 1024;
+/** After this long without an upload, the link may have become slower. */
+const MEMORY = 5000;
+
+/**
+ * Limits the bytes that a client uploads at once, to all nodes together, to what the link carries in a tenth of an
+ * attempt's time. So uploads do not make each other time out, and small requests, such as the renewal of a lock, wait
+ * no longer than that behind them. On a fast link, the window doubles with each round trip.
+ */
+export class Uplink {
+  readonly #queue = new Queue(FIRST_WINDOW);
+  readonly #attemptTimeout: number;
+  /** The quickest upload, whose time is put down to distance and disks. A smaller window would not shorten it. */
+  #quickest = Infinity;
+  #usedAt = -Infinity;
+
+  constructor(attemptTimeout: number) {
+    this.#attemptTimeout = attemptTimeout;
+  }
+
+  /** The queue for an upload that begins now. Its weights and its capacity are bytes. */
+  queueAt(now: number): Queue {
+    if (this.#queue.load === 0 && now - this.#usedAt > MEMORY) {
+      this.#queue.capacity = FIRST_WINDOW;
+      this.#quickest = Infinity;
+    }
+    return this.#queue;
+  }
+
+  /** @param load The bytes that were under way when the upload began, including its own. */
+  measured(load: number, sentAt: number, now: number, isServed: boolean): void {
+    const duration = now - sentAt;
+    this.#usedAt = now;
+    if (isServed) {
+      this.#queue.servedAt = now;
+      this.#quickest = Math.min(this.#quickest, duration);
+    }
+
+    const allowed = Math.min(this.#quickest + this.#attemptTimeout / 10, this.#attemptTimeout / 2);
+    const fitting = load * Math.min(allowed / duration, 2);
+    if (duration > allowed) this.#queue.capacity = Math.min(this.#queue.capacity, fitting);
+    else if (isServed) this.#queue.capacity = Math.max(this.#queue.capacity, fitting);
+  }
+}
