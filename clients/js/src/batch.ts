@@ -2,7 +2,7 @@ import { KvError, KvRefusedError, KvUnavailableError } from './errors.js';
 import {
   type BatchOperation, decodeResult, encodeOperation, postOperations, type Result, type WireResult, withResults,
 } from './operations.js';
-import type { Call } from './transport/call.js';
+import type { Call, SendOptions } from './transport/call.js';
 import { errorOf } from './transport/problem.js';
 import { type Effect, RetryRule } from './transport/retry-rule.js';
 import type { Ring } from './transport/ring.js';
@@ -57,14 +57,14 @@ class Item {
 export async function batch(
   ring: Ring,
   operations: Iterable<BatchOperation>,
-  signal?: AbortSignal,
+  options: SendOptions,
 ): Promise<BatchResult[]> {
   const items = Array.from(operations, (operation) => new Item(operation));
   let outage: KvError | undefined;
   for (const chunk of chunksOf(items, ring)) {
     if (outage) {
       for (const item of chunk) item.failed(outage);
-    } else if (!(await send(ring.begin({ signal }), chunk))) {
+    } else if (!(await send(ring.begin(options), chunk))) {
       outage = new KvUnavailableError('The operation was not sent, since earlier ones of its batch ran out of time.');
     }
   }

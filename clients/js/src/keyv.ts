@@ -1,17 +1,20 @@
 import { EventEmitter } from 'node:events';
 import { checkOptions } from './arguments.js';
-import type { BatchResult } from './batch.js';
 import { KvConflictError } from './errors.js';
 import { Kv } from './kv.js';
-import type { Result } from './operations.js';
-import type { KvOptions } from './options.js';
+import { type CallOptions, FAILS_FAST, type KvOptions } from './options.js';
 
 export interface KeyvAkkaKvOptions {
   /** What all of the store's keys begin with. By default `keyv/`. */
   prefix?: string;
 }
 
-/** A store for Keyv. Each Keyv needs its own, since Keyv sets the store's namespace. */
+const FAST = { [FAILS_FAST]: true } as CallOptions;
+
+/**
+ * A store for Keyv. Each Keyv needs its own, since Keyv sets the store's namespace.
+ * Keyv passes the store's `error` events on. Without any listener, the call rejects instead.
+ */
 export class KeyvAkkaKv extends EventEmitter {
   /** Keyv 5 offers `iterator` only for the dialects on its own list, and uses the name for nothing else. */
   readonly opts = { dialect: 'etcd' };
@@ -34,14 +37,23 @@ export class KeyvAkkaKv extends EventEmitter {
     return `${this.#prefix}${encodeURIComponent(this.namespace ?? '')}/`;
   }
 
+  /** Keyv takes a rejection for a miss, unless it has `throwOnErrors`. So the store emits the error as well. */
   async get<T = string>(key: string): Promise<T | undefined> {
-    const entry = await this.#kv.get(this.#folder + key);
-    return entry?.text() as T | undefined;
+    try {
+      const entry = await this.#kv.get(this.#folder + key, FAST);
+      return entry?.text() as T | undefined;
+    } catch (error) {
+      this.emit('error', error);
+      throw error;
+    }
   }
 
+  /** A key that cannot be read counts as missing, and the first such error is emitted. */
   async getMany<T = string>(keys: string[]): Promise<(T | undefined)[]> {
-    const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })));
-    return results.map((result) => unwrap(result).entry?.text() as T | undefined);
+    const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), FAST);
+    const failure = results.find((result) => !result.ok);
+    if (failure) this.emit('error', failure.error);
+    return results.map((result) => (result.ok ? (result.entry?.text() as T | undefined) : undefined));
   }
 
   async has(key: string): Promise<boolean> {
@@ -53,14 +65,22 @@ export class KeyvAkkaKv extends EventEmitter {
   }
 
   async set(key: string, value: string, ttl?: number): Promise<void> {
-    await this.#kv.put(this.#folder + key, value, { ttl: toTtl(ttl) });
+    await this.#kv.put(this.#folder + key, value, { ...FAST, ttl: toTtl(ttl) });
   }
 
-  async setMany(entries: { key: string; value: string; ttl?: number }[]): Promise<void> {
+  /** Returns an array that says for each entry whether it was stored. Rejects if none was. */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- Keyv 5 returns this array, but types it as void.
+  async setMany(entries: { key: string; value: string; ttl?: number }[]): Promise<any> {
     const results = await this.#kv.batch(
       entries.map(({ key, value, ttl }) => ({ op: 'put', key: this.#folder + key, value, ttl: toTtl(ttl) })),
+      FAST,
     );
-    results.forEach(unwrap);
+    const stored = results.map((result) => result.ok);
+    const failure = results.find((result) => !result.ok);
+    // Keyv emits a rejection itself, and reports all entries as failed.
+    if (failure && !stored.includes(true)) throw failure.error;
+    if (failure) this.emit('error', failure.error);
+    return stored;
   }
 
   /** Returns whether the key had a value. */
@@ -72,6 +92,7 @@ export class KeyvAkkaKv extends EventEmitter {
   async deleteMany(keys: string[]): Promise<boolean> {
     const results = await this.#kv.batch(
       keys.map((key) => ({ op: 'delete', key: this.#folder + key, ifExists: true })),
+      FAST,
     );
     for (const result of results) {
       if (!result.ok && !(result.error instanceof KvConflictError)) throw result.error;
@@ -92,11 +113,6 @@ export class KeyvAkkaKv extends EventEmitter {
     if (this.#ownsClient) this.#kv.close();
     return Promise.resolve();
   }
-}
-
-function unwrap(result: BatchResult): Result {
-  if (!result.ok) throw result.error;
-  return result;
 }
 
 /** To Keyv, 0 means for ever, and a negative time that the value has expired. */

@@ -8,8 +8,9 @@ import { Contender } from './locks/contender.js';
 import type { Lock } from './locks/lock.js';
 import type { LockOptions } from './locks/timing.js';
 import type { BatchOperation, Bounds, Condition, Expiry, Result, TransactionOperation } from './operations.js';
-import { type CallOptions, type KvOptions, resolveOptions } from './options.js';
+import { type CallOptions, FAILS_FAST, type KvOptions, resolveOptions } from './options.js';
 import { transact } from './transaction.js';
+import type { SendOptions } from './transport/call.js';
 import { Ring } from './transport/ring.js';
 import { update, type Updater } from './update.js';
 import { watch, type WatchEvent } from './watches/watch.js';
@@ -29,13 +30,13 @@ export class Kv implements Disposable {
   /** Returns `undefined` if the key has no value. */
   async get(key: string, options: CallOptions = {}): Promise<Entry | undefined> {
     checkOptions('get', options);
-    return this.#ring.send(entity.get(key), { signal: options.signal });
+    return this.#ring.send(entity.get(key), sendOptionsOf(options));
   }
 
   /** Replaces the value and its expiry, and returns the new version. */
   async put(key: string, value: Value, options: Expiry & Condition & CallOptions = {}): Promise<string> {
     checkOptions('put', options);
-    const { version } = await this.#ring.send(entity.put(key, value, options), { signal: options.signal });
+    const { version } = await this.#ring.send(entity.put(key, value, options), sendOptionsOf(options));
     return version;
   }
 
@@ -79,7 +80,7 @@ export class Kv implements Disposable {
   /** Runs any number of operations, each of which succeeds or fails alone: check every result's `ok`. */
   async batch(operations: Iterable<BatchOperation>, options: CallOptions = {}): Promise<BatchResult[]> {
     checkOptions('batch', options);
-    return batch(this.#ring, checkOperations('batch', operations), options.signal);
+    return batch(this.#ring, checkOperations('batch', operations), sendOptionsOf(options));
   }
 
   /** Applies operations on up to 128 different keys, all at one moment or not at all. */
@@ -137,4 +138,8 @@ export class Kv implements Disposable {
   [Symbol.dispose](): void {
     this.close();
   }
+}
+
+function sendOptionsOf(options: CallOptions): SendOptions {
+  return { signal: options.signal, failsFast: FAILS_FAST in options };
 }

@@ -21,6 +21,9 @@ export interface CallOptions {
   signal?: AbortSignal;
 }
 
+/** @internal An option of `get`, `put` and `batch` that only the Keyv store passes. */
+export const FAILS_FAST = Symbol('failsFast');
+
 export interface Settings {
   urls: string[];
   apiKey?: string;

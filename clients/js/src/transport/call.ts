@@ -23,6 +23,8 @@ export interface SendOptions {
   isUrgent?: boolean;
   /** Runs even if the client is closed. */
   outlivesClient?: boolean;
+  /** For a cache: the call has less time, and hardly any while the ring is down. */
+  failsFast?: boolean;
 }
 
 /** What the calls of one client share. */
@@ -40,12 +42,20 @@ export interface Attempt<T> {
   result: T | KvError;
 }
 
+// The times of a call that fails fast, as multiples of the attempt timeout. By default 6 s, 2.5 s and 250 ms.
+/** Enough for a read to get past two nodes that hang. */
+const FAST_CALL = 1.2;
+const FAST_READ = 0.5;
+/** Probes have the whole attempt timeout, and so find even a slow ring when it is back. */
+const WHILE_DOWN = 0.05;
+
 const UNSENT = Symbol('unsent');
 
 /** The attempts of one call. Each waits until a node is due, and then for its turn. */
 export class Call {
   readonly #context: CallContext;
   readonly #settings: Settings;
+  readonly #nodes: Node[];
   readonly #schedule: Schedule;
   readonly #options: SendOptions;
   readonly #signals: (AbortSignal | undefined)[];
@@ -58,10 +68,16 @@ export class Call {
     const { settings, closed } = context;
     this.#context = context;
     this.#settings = settings;
+    this.#nodes = nodes;
     this.#schedule = new Schedule(nodes);
     this.#options = options;
     this.#signals = options.outlivesClient ? [options.signal] : [options.signal, closed];
-    this.#deadline = options.deadline ?? performance.now() + settings.timeout;
+    this.#deadline = options.deadline ?? performance.now() + this.#timeout;
+  }
+
+  get #timeout(): number {
+    const { timeout, attemptTimeout } = this.#settings;
+    return this.#options.failsFast ? Math.min(timeout, attemptTimeout * FAST_CALL) : timeout;
   }
 
   get #left(): number {
@@ -97,13 +113,18 @@ export class Call {
 
   /** For a call of which a part was served. */
   renewDeadline(): void {
-    this.#deadline = performance.now() + this.#settings.timeout;
+    this.#deadline = performance.now() + this.#timeout;
   }
 
   async #nextNode(): Promise<Node | undefined> {
     for (;;) {
       for (const signal of this.#signals) signal?.throwIfAborted();
       const { node, wait } = this.#schedule.next(performance.now());
+      if (this.#options.failsFast && this.#nodes.every((each) => each.isDown)) {
+        if (wait > 0) return undefined;
+        const soon = performance.now() + this.#settings.attemptTimeout * WHILE_DOWN;
+        if (node.isAvoided) this.#deadline = Math.min(this.#deadline, soon);
+      }
       if (wait === 0) return this.#left > 0 ? node : undefined;
       if (wait + this.#reserve >= this.#left) return undefined;
       await sleep(wait, ...this.#signals);
@@ -147,7 +168,8 @@ export class Call {
 
   /** @param load For an upload, the bytes on the link. */
   async #send<T>(node: Node, request: Request<T>, load?: number): Promise<T | KvError> {
-    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
+    const share = this.#options.failsFast && request.effect === 'read' ? FAST_READ : 1;
+    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout * share, this.#left);
     using scope = new AbortScope(...this.#signals).abortAfter(timeout);
     const sentAt = performance.now();
     const result = await this.#context.send(node, request, scope);

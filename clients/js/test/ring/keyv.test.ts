@@ -1,9 +1,10 @@
 import keyvTestSuite, { keyvIteratorTests } from '@keyv/test-suite';
-import { Keyv } from 'keyv';
+import { Keyv, type KeyvStoreAdapter } from 'keyv';
 import * as vitest from 'vitest';
 import { describe, expect, test } from 'vitest';
+import { KvRefusedError } from '../../src/index.js';
 import { KeyvAkkaKv } from '../../src/keyv.js';
-import { connect, take, unique } from '../support/helpers.js';
+import { connect, range, take, unique } from '../support/helpers.js';
 
 const kv = connect();
 const prefix = unique();
@@ -20,6 +21,28 @@ test('the ring expires the values itself', async () => {
   const entries = await take(kv.list(`${prefix}expiry/`));
   expect(entries.map(({ expiresAt }) => expiresAt !== undefined)).toEqual([true, true, false]);
   expect(await keyv.hasMany(['b', 'd'])).toEqual([true, false]);
+});
+
+test('an over-long key fails alone, and is reported once for each call', async () => {
+  const errors: unknown[] = [];
+  const keyv = new Keyv(store() satisfies KeyvStoreAdapter, { namespace: 'long' });
+  keyv.on('error', (error) => errors.push(error));
+  const long = 'x'.repeat(2000);
+  const keys = ['a', long, 'b'];
+  expect(await keyv.setMany(keys.map((key) => ({ key, value: 1 })))).toEqual([true, false, true]);
+  expect(await keyv.setMany([{ key: long, value: 1 }])).toEqual([false]);
+  expect(await keyv.getMany(keys)).toEqual([1, undefined, 1]);
+  expect(await keyv.hasMany(keys)).toEqual([true, false, true]);
+  expect(await keyv.get(long)).toBeUndefined();
+  expect(await keyv.deleteMany(keys)).toBe(false);
+  expect(await keyv.getMany(['a', 'b'])).toEqual([undefined, undefined]);
+  expect(errors).toEqual(range(6).map((): unknown => expect.any(KvRefusedError)));
+});
+
+test('a failed read rejects with throwOnErrors, and where nobody would hear of it', async () => {
+  const long = 'x'.repeat(2000);
+  await expect(new Keyv(store(), { throwOnErrors: true }).get(long)).rejects.toThrow(KvRefusedError);
+  await expect(store().getMany([long])).rejects.toThrow(KvRefusedError);
 });
 
 test("clear keeps to its namespace, even without Keyv's prefixes, and disconnect to its own client", async () => {
