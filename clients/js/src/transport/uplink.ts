@@ -8,9 +8,9 @@ const FIRST_WINDOW = 128 * 1024;
 const MEMORY = 5000;
 
 /**
- * Limits the bytes that a client uploads at once, to all nodes together, to what the link carries in a tenth of an
- * attempt's time. So uploads do not make each other time out, and small requests, such as the renewal of a lock, wait
- * no longer than that behind them. On a fast link, the window doubles with each round trip.
+ * Limits the bytes that a client uploads at once, to all nodes together. The window doubles with each round trip,
+ * until uploads delay each other by a tenth of the attempt timeout, or take half of that timeout. So uploads do not
+ * make each other time out, and small requests, such as the renewal of a lock, find no long backlog on the link.
  */
 export class Uplink {
   readonly #queue = new Queue(FIRST_WINDOW);
@@ -41,9 +41,9 @@ export class Uplink {
       this.#quickest = Math.min(this.#quickest, duration);
     }
 
-    const allowed = Math.min(this.#quickest + this.#attemptTimeout / 10, this.#attemptTimeout / 2);
-    const fitting = load * Math.min(allowed / duration, 2);
-    if (duration > allowed) this.#queue.capacity = Math.min(this.#queue.capacity, fitting);
-    else if (isServed) this.#queue.capacity = Math.max(this.#queue.capacity, fitting);
+    const backlog = Math.max(duration - this.#quickest, 0);
+    const factor = Math.min(this.#attemptTimeout / 10 / backlog, this.#attemptTimeout / 2 / duration, 2);
+    if (factor < 1) this.#queue.capacity = Math.min(this.#queue.capacity, load * factor);
+    else if (isServed) this.#queue.capacity = Math.max(this.#queue.capacity, load * factor);
   }
 }

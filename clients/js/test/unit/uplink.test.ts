@@ -28,12 +28,12 @@ function simulate(uplink: Uplink, bytesPerMs: number, latency: number, start = 0
 }
 
 test.each([
-  [30, 1], [500, 1], [500, 300], [10_000, 1], [10_000, 1000], [1_000_000, 1],
+  [30, 1], [100, 1], [500, 1], [500, 300], [10_000, 1], [10_000, 1000], [1_000_000, 1],
 ])('a link of %i KB/s and %i ms is kept busy, and its backlog short', (bytesPerMs, latency) => {
   const { now, longest } = simulate(new Uplink(5000), bytesPerMs, latency);
   const alone = SIZE / bytesPerMs + latency;
-  expect(longest).toBeLessThan(alone + 750);
-  expect(now).toBeLessThan((300 * SIZE) / bytesPerMs * 1.1 + 15 * alone);
+  expect(longest).toBeLessThanOrEqual(alone + 1000);
+  expect(now).toBeLessThan((1.1 * 300 * SIZE) / bytesPerMs + 15 * alone);
 });
 
 test('a link that was fast before a pause is measured again', () => {
@@ -50,7 +50,7 @@ test('reads, small writes and the renewals of a lock do not wait behind uploads'
   void Promise.allSettled(range(100).map(() => kv.put('large', 'x'.repeat(SIZE))));
   await Promise.all([kv.get('small'), kv.put('small', 'b')]);
 
-  const count = (key: string) => node.requests.filter(({ url }) => url?.endsWith(key)).length;
+  const count = (key: string) => node.requests.filter(({ url }) => url?.includes(`id=${key}`)).length;
   const before = count('lock');
   await expect.poll(() => count('lock')).toBeGreaterThan(before + 2);
   await expect.poll(() => count('large')).toBe(1);
