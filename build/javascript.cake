@@ -7,6 +7,7 @@ void PackJavaScript(string version, string folder)
     if (DirectoryExists(copy))
         System.IO.Directory.Delete(copy, recursive: true);
     CopyDirectory("clients/js/src", $"{copy}/src");
+    CopyDirectory("clients/js/scripts", $"{copy}/scripts");
     CopyFiles(GetFiles("clients/js/*.json") + GetFiles("clients/js/*.md"), copy);
 
     Npm("ci", "--ignore-scripts", "--prefer-offline", "--include=dev", "--no-audit", "--no-fund");

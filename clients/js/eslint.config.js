@@ -5,6 +5,12 @@ import ts from 'typescript-eslint';
 export default defineConfig(
   { ignores: ['dist'] },
   {
+    files: ['**/*.{js,mjs,cjs}'],
+    extends: [js.configs.recommended],
+    languageOptions: { globals: { Buffer: 'readonly', URL: 'readonly', console: 'readonly', process: 'readonly' } },
+    rules: { eqeqeq: 'error', 'max-len': ['error', 120] },
+  },
+  {
     files: ['**/*.ts'],
     extends: [js.configs.recommended, ts.configs.strictTypeChecked, ts.configs.stylisticTypeChecked],
     languageOptions: { parserOptions: { projectService: true } },

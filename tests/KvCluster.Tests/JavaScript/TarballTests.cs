@@ -34,6 +34,10 @@ public sealed class TarballTests(UserProject project, SharedRing ring) : IClassF
     }
 
     [Fact]
+    public Task The_package_and_its_types_serve_import_require_and_bundlers() =>
+        Npm.In(Npm.ClientFolder, "run", "test:package").MustPass();
+
+    [Fact]
     public async Task On_a_secured_ring_the_example_runs_only_with_the_authority_and_an_API_key()
     {
         using var secured = await Cluster.Start(new RingOptions { Nodes = 3, IsSecure = true, JoinsCluster = false });

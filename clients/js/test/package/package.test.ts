@@ -1,0 +1,49 @@
+// These tests use dist/, so they run with `npm run test:package`.
+import { execFile } from 'node:child_process';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import { answer, drop, fakeNode } from '../support/fake-node.js';
+
+/** Commands with commas between them, such as `node,bun,deno run -A`. */
+const RUNTIMES = (process.env.KV_JS_RUNTIMES ?? 'node').split(',');
+
+async function run(command: string, ...args: string[]): Promise<string> {
+  const [program = '', ...options] = command.split(' ');
+  const env = { ...process.env, NO_COLOR: '1' };
+  const { stdout } = await promisify(execFile)(program, [...options, ...args], { env });
+  return stdout.trim();
+}
+
+test('the package loads where require cannot load an ES module, as in Jest', async () => {
+  expect(await run('node --no-experimental-require-module', 'test/package/both.mjs')).toBe('true true true');
+});
+
+test.each(['esm', 'cjs'] as const)('a bundle in the format %s has each class once', async (format) => {
+  const folder = await mkdtemp(join(tmpdir(), 'akka-kv-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  const outfile = join(folder, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');
+  await build({ entryPoints: ['test/package/both.mjs'], bundle: true, platform: 'node', format, outfile });
+  expect(await run('node', outfile)).toBe('true true true');
+});
+
+describe.each(RUNTIMES)('on %s', (runtime) => {
+  test('import and require give the same classes', async () => {
+    expect(await run(runtime, 'test/package/both.mjs')).toBe('true true true');
+  });
+
+  test('a write whose answer is lost is sent once, and the idle client lets the process end', async () => {
+    const node = await fakeNode(answer(200), answer(200), drop);
+    expect(await run(runtime, 'test/package/add.mjs', node.url, '60000', 'warm')).toBe('unknown');
+    expect(node.requests).toHaveLength(3);
+  });
+
+  test('a write whose connection is refused is not applied', async () => {
+    const node = await fakeNode();
+    node.stop();
+    expect(await run(runtime, 'test/package/add.mjs', node.url, '2000')).toBe('not-applied');
+  });
+});

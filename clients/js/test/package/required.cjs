@@ -1,0 +1,1 @@
+module.exports = { ...require('akka-kv'), ...require('akka-kv/keyv') };
