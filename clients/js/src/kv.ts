@@ -3,12 +3,13 @@ import { batch, type BatchResult } from './batch.js';
 import { decodeEntry } from './encoding.js';
 import * as entity from './entity.js';
 import type { Entry, Value } from './entry.js';
-import { deletePrefix, list, type ListOptions } from './listing.js';
+import { list, type ListOptions } from './listing.js';
 import { Contender } from './locks/contender.js';
 import type { Lock } from './locks/lock.js';
 import type { LockOptions } from './locks/timing.js';
 import type { BatchOperation, Bounds, Condition, Expiry, Result, TransactionOperation } from './operations.js';
 import { type CallOptions, FAILS_FAST, type KvOptions, resolveOptions } from './options.js';
+import { PrefixDeletion } from './prefix-deletion.js';
 import { transact } from './transaction.js';
 import type { SendOptions } from './transport/call.js';
 import { Ring } from './transport/ring.js';
@@ -104,7 +105,7 @@ export class Kv implements Disposable {
   /** Deletes the keys under a prefix that is not empty, and returns their number. It is not atomic. */
   async deletePrefix(prefix: string, options: CallOptions = {}): Promise<number> {
     checkOptions('deletePrefix', options);
-    return deletePrefix(this.#ring, prefix, options.signal);
+    return new PrefixDeletion(this.#ring, prefix, options.signal).run();
   }
 
   /**

@@ -1,5 +1,5 @@
 import { checkText, type WireEntry } from './encoding.js';
-import { KvError, KvOutcomeUnknownError, KvUnavailableError } from './errors.js';
+import { KvUnavailableError } from './errors.js';
 import type { CallOptions } from './options.js';
 import type { SendOptions } from './transport/call.js';
 import { jsonOf, type Request } from './transport/request.js';
@@ -23,25 +23,8 @@ export async function* list(
   }
 }
 
-export async function deletePrefix(ring: Ring, prefix: string, signal?: AbortSignal): Promise<number> {
-  const request = { method: 'DELETE', query: { prefix: checkText(prefix, 'prefix') }, effect: 'write' } as const;
-  // A node first lists the page, and then deletes it.
-  const attemptTimeout = 2 * ring.settings.attemptTimeout;
-  let deleted = 0;
-  try {
-    for await (const page of pages<{ deleted: number }>(ring, request, { signal, attemptTimeout })) {
-      deleted += page.deleted;
-    }
-    return deleted;
-  } catch (error) {
-    if (deleted === 0 || !(error instanceof KvError)) throw error;
-    const message = `The deletion ended early, after ${deleted} keys. Repeat it for the rest. ${error.message}`;
-    throw new KvOutcomeUnknownError(message, error);
-  }
-}
-
 /** A page may be empty. Only a missing `next` marks the last one. */
-async function* pages<Page>(
+export async function* pages<Page>(
   ring: Ring,
   request: Pick<Request<Page>, 'method' | 'query' | 'effect'>,
   options: SendOptions,

@@ -9,6 +9,8 @@ export interface Problem {
   operation?: number;
   version?: string;
   counter?: string;
+  deleted?: number;
+  unconfirmed?: string[];
 }
 
 const TYPE_PREFIX = 'urn:akka-kv:problem:';
@@ -42,6 +44,7 @@ export function errorOf(
   const code = problem.type.slice(TYPE_PREFIX.length);
   const message = `${node} answered ${status} ${code}: ${problem.detail ?? 'no details'}.`;
   const details = { status, code, operation: problem.operation };
+  if (code === 'partly-deleted') return new KvOutcomeUnknownError(message, { ...details, retryAfter, cause: problem });
   if (!CONFLICTS.includes(code)) return new (classOfNodeError(status, problem))(message, { ...details, retryAfter });
   return new KvConflictError(message, {
     ...details,

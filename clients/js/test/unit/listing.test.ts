@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Kv } from '../../src/index.js';
-import { answer, fakeNode, type Reply } from '../support/fake-node.js';
+import { answer, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
 
 test.each([
   [{}, [2, 2]],
@@ -15,4 +15,17 @@ test.each([
   using kv = new Kv({ urls: nodes.map((node) => node.url) });
   expect(await kv.deletePrefix('p')).toBe(4);
   expect(nodes.map((node) => node.requests.length).toSorted((a, b) => a - b)).toEqual(counts);
+});
+
+test('a deletion goes on from a page that was deleted in part, and counts each key once', async () => {
+  const partly = { ...problemOf(504, 'partly-deleted', 'unknown'), deleted: 2, unconfirmed: ['p5'] };
+  const node = await fakeNode(
+    answer(200, '{"deleted":3,"next":"p3"}'),
+    answer(504, JSON.stringify(partly)),
+    answer(502),
+    answer(200, '{"results":[{"status":202}]}'),
+    answer(200, '{"deleted":1}'),
+  );
+  expect(await new Kv({ urls: node.url }).deletePrefix('p')).toBe(7);
+  expect(node.requests.at(-1)?.url).toBe('/v0/keys?prefix=p&after=p3');
 });
