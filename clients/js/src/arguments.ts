@@ -75,7 +75,7 @@ export function checkOptions(call: keyof typeof OPTIONS, options: object): void 
     const known = namesOf(OPTIONS[call]);
     throw new TypeError(`The options of ${call} must be a plain object, not ${describe(options)}. It takes: ${known}.`);
   }
-  checkMembers(call, options, OPTIONS[call]);
+  if (Object.keys(options).length > 0) checkMembers(call, options, OPTIONS[call]);
 }
 
 /** Returns an array, since an iterable may be readable only once. */

@@ -1,7 +1,7 @@
 import { checkText, decodeETag, decodeExpiry, encodeInteger, encodeTtl, encodeValue } from './encoding.js';
 import { Entry, type Value } from './entry.js';
 import { type Bounds, type Condition, encodeCondition, type Expiry } from './operations.js';
-import { type Answer, headerOf, type Query, type Request } from './transport/request.js';
+import { type Answer, headerOf, type Request } from './transport/request.js';
 
 // The requests for a single key.
 
@@ -23,29 +23,31 @@ export function poll(seen: Entry, wait: number): Request<Entry | undefined> {
 
 export function put(key: string, value: Value, options: Condition & Expiry & { keepExpiry?: boolean }): Request<Entry> {
   const body = encodeValue(value);
-  return {
-    ...write('PUT', key, options, { ttl: encodeTtl(options.ttl), keepExpiry: options.keepExpiry ? 1 : undefined }),
-    body,
-    read: (answer) => entryOf(key, body, answer),
-  };
+  const query = { ttl: encodeTtl(options.ttl), keepExpiry: options.keepExpiry ? 1 : undefined };
+  return write('PUT', key, options, { query, body, read: (answer) => entryOf(key, body, answer) });
 }
 
 export function remove(key: string, condition: Condition): Request<void> {
-  return { ...write('DELETE', key, condition), read: (answer) => expectStatus(202, answer) };
+  return write('DELETE', key, condition, { read: (answer) => expectStatus(202, answer) });
 }
 
 export function expire(key: string, ttl: number, condition: Condition): Request<string> {
-  return { ...write('PATCH', key, condition, { ttl: encodeTtl(ttl) }), read: versionOf };
+  return write('PATCH', key, condition, { query: { ttl: encodeTtl(ttl) }, read: versionOf });
 }
 
 export function add(key: string, by: number | bigint, options: Bounds & Expiry & Condition): Request<bigint> {
   const { min, max, ttl } = options;
   const amount = min === undefined && max === undefined ? 'add' : 'by';
   const query = { [amount]: encodeInteger(by), min: encodeInteger(min), max: encodeInteger(max), ttl: encodeTtl(ttl) };
-  return { ...write('PATCH', key, options, query), read: counterOf };
+  return write('PATCH', key, options, { query, read: counterOf });
 }
 
-function write(method: string, key: string, condition: Condition, query?: Query): Omit<Request<never>, 'read'> {
+function write<T>(
+  method: string,
+  key: string,
+  condition: Condition,
+  { query, body, read }: Pick<Request<T>, 'query' | 'body' | 'read'>,
+): Request<T> {
   if ('ifValue' in condition) throw new TypeError('Only the operations of a transaction take ifValue.');
   const { ifMatch, ifNoneMatch } = encodeCondition(condition);
   const isPlain = method !== 'PATCH' && !ifMatch && !ifNoneMatch;
@@ -54,8 +56,10 @@ function write(method: string, key: string, condition: Condition, query?: Query)
     path,
     query: { id: checkText(key), ...query },
     headers: { 'if-match': condition.ifVersion ? `"${condition.ifVersion}"` : ifMatch, 'if-none-match': ifNoneMatch },
+    body,
     effect: condition.ifVersion ? 'versioned-write' : 'write',
     contendedKey: isPlain ? undefined : key,
+    read,
   };
 }
 
