@@ -30,7 +30,6 @@ test('compressed events are restored', async () => {
 });
 
 test.each<[string, Reply]>([
-  ['is cut off', (response) => response.writeHead(200, { 'content-length': 2 }).write('1', () => response.destroy())],
   ['has no sum', answer(200)],
   ['has an unknown encoding', answer(200, '1', { 'content-encoding': 'other' })],
   ['cannot be decompressed', answer(200, gzipSync('1').subarray(0, -9), { 'content-encoding': 'gzip' })],

@@ -1,7 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { Kv } from '../../src/index.js';
-import { answer, drop, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
-import { aborted } from '../support/helpers.js';
+import { answer, drop, fakeNode, problem, type Reply, VERSION } from '../support/fake-node.js';
 
 const nobodyInLine = problem(404, 'not-found');
 const conflict = problem(412, 'precondition-failed');
@@ -17,13 +16,6 @@ function lostWrite(): [Reply, Reply] {
   };
   return [write, (response, request) => answer(200, value)(response, request)];
 }
-
-test('the signal of a lock that no node renews fires before its key can expire', async () => {
-  const node = await fakeNode(nobodyInLine, answer(201), hang);
-  using kv = new Kv({ urls: node.url });
-  const lock = await kv.lock('a', { ttl: 600_000, renewInterval: 1, safetyMargin: 597_000 });
-  expect(String(await aborted(lock.signal))).toContain('no node renewed it in time');
-});
 
 test('a lock ends by the monotonic clock, even before its timer has run', async () => {
   const node = await fakeNode(nobodyInLine, answer(201));

@@ -1,64 +1,17 @@
 import { expect, test, vi } from 'vitest';
-import { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError, KvUnavailableError } from '../../src/index.js';
-import { answer, drop, fakeNode, hang, problem, problemOf, VERSION } from '../support/fake-node.js';
+import { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError } from '../../src/index.js';
+import { answer, fakeNode, hang, problem, problemOf, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
-const notApplied = Object.entries({
-  '429': problem(429, 'too-many-requests'),
-  '503': problem(503, 'unavailable'),
-  '504 not-applied': problem(504, 'not-enough-replicas', 'not-applied'),
-  "a proxy's 404": answer(404, 'Not Found'),
-});
-
-const unknown = Object.entries({
-  '500': problem(500, 'internal-error'),
-  '504 unknown': problem(504, 'not-enough-replicas', 'unknown'),
-  "a proxy's 302": answer(302, '', { location: '/error' }),
-  "a proxy's 502": answer(502, '<h1>Bad Gateway</h1>'),
-  "a proxy's 503": answer(503, 'null'),
-  'an answer without a version': answer(200, 'Welcome', { etag: '' }),
-  'a lost connection': drop,
-});
-
-test.each(notApplied)('a write is repeated after %s', async (_, failure) => {
-  const node = await fakeNode(failure, answer(201));
-  expect(await new Kv({ urls: node.url }).put('a', 'b')).toBe(VERSION);
-});
-
-test.each(unknown)('after %s, only a read or a write with a version is repeated', async (_, failure) => {
-  const node = await fakeNode(failure, answer(200), failure, answer(201), failure);
-  using kv = new Kv({ urls: node.url });
-  await kv.get('a');
-  await kv.put('a', 'b', { ifVersion: VERSION });
-  await expect(kv.put('a', 'b')).rejects.toThrow(KvOutcomeUnknownError);
-  await expect(kv.put('a', 'b', { ifExists: false })).rejects.toThrow(KvOutcomeUnknownError);
-  await expect(kv.add('a')).rejects.toThrow(KvOutcomeUnknownError);
-  await expect(kv.transact([{ op: 'delete', key: 'a', ifVersion: VERSION }])).rejects.toThrow(KvOutcomeUnknownError);
-  expect(node.requests).toHaveLength(8);
-});
+// What each call does after each fault is in clients/contract.
 
 test.each([
   [403, 'forbidden', KvRefusedError],
   [501, 'not-implemented', KvRefusedError],
   [412, 'precondition-failed', KvConflictError],
-])('%i is final', async (status, code, type) => {
+])('the error for %i has its status and code', async (status, code, type) => {
   const node = await fakeNode(problem(status, code), answer(201));
   await expect(new Kv({ urls: node.url }).put('a', 'b')).rejects.toMatchObject({ name: type.name, status, code });
-});
-
-test('an update whose first write may have applied does not start over', async () => {
-  const node = await fakeNode(answer(200, '1'), drop, problem(412, 'precondition-failed'));
-  await expect(new Kv({ urls: node.url }).update('a', () => '2')).rejects.toThrow(KvOutcomeUnknownError);
-  expect(node.requests).toHaveLength(3);
-});
-
-test('a write whose connection is refused is not applied, and goes to another node', async () => {
-  const [dead, live] = [await fakeNode(), await fakeNode(answer(201))];
-  dead.stop();
-  await expect(new Kv({ urls: dead.url, timeout: 200 }).put('a', 'b')).rejects.toThrow(KvUnavailableError);
-  using kv = new Kv({ urls: [dead.url, live.url] });
-  await Promise.all([kv.put('a', 'b'), kv.put('c', 'd')]);
-  expect(live.requests).toHaveLength(2);
 });
 
 test('a node that hangs gets no request until it is ready again', async () => {

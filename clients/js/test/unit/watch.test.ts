@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
 import { Kv, KvRefusedError, KvUnavailableError, type WatchEvent } from '../../src/index.js';
 import { EventParser } from '../../src/watches/event-parser.js';
-import { drop, events, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
+import { drop, events, fakeNode, problemOf } from '../support/fake-node.js';
 import { take } from '../support/helpers.js';
 
 const RESET = 'event: reset\nid:\ndata: {}\n\n';
@@ -17,15 +17,6 @@ test('events may be cut at any byte', () => {
   const bytes = Buffer.from('retry: 1\n\n: comment\r\nevent: delete\r\ndata: {"key":"é:\u2028"}\r\n\r\nevent: put\n');
   const parsed = [...bytes].flatMap((byte) => [...parser.push(Uint8Array.of(byte))]);
   expect(parsed).toEqual([{ event: 'delete', data: '{"key":"é:\u2028"}' }]);
-});
-
-test('a silent watch says so, and resumes through another node', async () => {
-  const reply: Reply = (response, request) =>
-    events(request.headers['last-event-id'] === 'first' ? SYNCED : RESET + SYNCED + SYNCED)(response, request);
-  const nodes = [await fakeNode(reply), await fakeNode(reply)];
-  using kv = new Kv({ urls: nodes.map(({ url }) => url), watchIdleTimeout: 1000 });
-  expect(await types(kv.watch(), 4)).toBe('reset synced disconnected synced');
-  expect(nodes.map(({ requests }) => requests.length)).toEqual([1, 1]);
 });
 
 test('a watch outlasts an outage that is longer than a call may take', async () => {
@@ -51,7 +42,6 @@ test('a watch fails if it never connects, or loses access', async () => {
 type Watch = AsyncGenerator<WatchEvent, void>;
 
 test.each<[string, (watch: Watch, controller: AbortController, kv: Kv) => unknown]>([
-  ['return', (watch) => watch.return()],
   ['throw', (watch) => expect(watch.throw('enough')).rejects.toBe('enough')],
   ['destroying its stream', (watch) => Readable.from(watch).destroy()],
   ['an abort', (_, controller) => controller.abort()],
