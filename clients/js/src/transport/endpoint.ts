@@ -26,8 +26,10 @@ export class Endpoint {
 
     const agentWith = (options: http.AgentOptions) =>
       this.isSecure ? new https.Agent({ ...options, ca }) : new http.Agent(options);
-    this.#forReads = agentWith({ keepAlive: true, timeout: IDLE_TIMEOUT });
-    this.#forWrites = repeatsRequests() ? agentWith({ keepAlive: false }) : this.#forReads;
+    const reusing = agentWith({ keepAlive: true, timeout: IDLE_TIMEOUT });
+    const fresh = agentWith({ keepAlive: false });
+    this.#forReads = joinsAnswers() ? fresh : reusing;
+    this.#forWrites = repeatsRequests() ? fresh : reusing;
   }
 
   /** Nothing is written until the caller ends the request. */
@@ -55,6 +57,11 @@ export class Endpoint {
  */
 function repeatsRequests(): boolean {
   return 'bun' in process.versions || 'deno' in process.versions;
+}
+
+/** Bun 1.3 even repeats a request whose answer was cut off, and joins the two bodies. Bun 1.5 no longer does. */
+function joinsAnswers(): boolean {
+  return /^1\.[0-4]\./.test(process.versions.bun ?? '');
 }
 
 function encodeQuery(query: Query = {}): string {

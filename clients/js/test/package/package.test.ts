@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { answer, drop, fakeNode } from '../support/fake-node.js';
+import { answer, drop, fakeNode, type Reply, VERSION } from '../support/fake-node.js';
 
 /** Commands with commas between them, such as `node,bun,deno run -A`. */
 const RUNTIMES = (process.env.KV_JS_RUNTIMES ?? 'node').split(',');
@@ -39,6 +39,14 @@ describe.each(RUNTIMES)('on %s', (runtime) => {
     const node = await fakeNode(answer(200), answer(200), drop);
     expect(await run(runtime, 'test/package/add.mjs', node.url, '60000', 'warm')).toBe('unknown');
     expect(node.requests).toHaveLength(3);
+  });
+
+  test('a read whose answer is cut off returns only the answer to its repeat', async () => {
+    const cut: Reply = (response) => {
+      response.writeHead(200, { etag: `"${VERSION}"`, 'content-length': 2 }).write('1', () => response.socket?.end());
+    };
+    const node = await fakeNode(answer(200), cut, answer(200, '10', { 'content-length': 2 }));
+    expect(await run(runtime, 'test/package/get.mjs', node.url)).toBe('10');
   });
 
   test('a write whose connection is refused is not applied', async () => {
