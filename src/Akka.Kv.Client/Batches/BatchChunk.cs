@@ -31,7 +31,8 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     /// <returns>The error that ends the chunk; null if it can go on.</returns>
     private async Task<KvException?> SendAsync(Call call, List<BatchSlot> sent)
     {
-        var outcome = await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent))
+        var size = (int)Math.Min(sent.Sum(slot => (long)BatchFormat.SizeOf(slot.Operation)), int.MaxValue);
+        var outcome = await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent), size)
             .ConfigureAwait(false);
         if (outcome is null)
             return call.Unavailable(_lastFailure);

@@ -54,7 +54,7 @@ internal sealed class TimelyWrite(Ring ring, Request request, Func<Answer, KvWri
     private async Task<KvWriteResult> RepeatAsync(Call call, CancellationToken cancellationToken)
     {
         Failure? last = null;
-        while (await call.AttemptAsync(_ => Next(call.Left), ReplyIn).ConfigureAwait(false)
+        while (await call.AttemptAsync(_ => Next(call.Left), ReplyIn, request.BodySize).ConfigureAwait(false)
             is var (node, (reply, failure)))
         {
             if (failure is null)

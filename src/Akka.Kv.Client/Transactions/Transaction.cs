@@ -36,7 +36,7 @@ internal sealed class Transaction(Ring ring, string quorum, List<KvOperation> op
         RoutingKey? key = _firstWrite is null ? null : new RoutingKey(_firstWrite.Key, NeedsBallot: true);
         var call = new Call(ring, ring.NewDeadline() with { PerAttempt = PerAttempt }, key, cancellationToken);
         Failure? last = null;
-        while (await call.AttemptAsync(_ => RequestWithin(call.Left), Read).ConfigureAwait(false)
+        while (await call.AttemptAsync(_ => RequestWithin(call.Left), Read, _body.Length).ConfigureAwait(false)
             is var (node, (result, failure)))
         {
             if (failure is null)

@@ -124,7 +124,7 @@ internal sealed class Ring : IDisposable
             try
             {
                 return await call.AttemptAsync<(HttpStatusCode, T)>(
-                    _ => request, answer => (answer.Status, read(answer))).ConfigureAwait(false);
+                    _ => request, answer => (answer.Status, read(answer)), request.BodySize).ConfigureAwait(false);
             }
             catch (ObjectDisposedException) when (open is not null)
             {

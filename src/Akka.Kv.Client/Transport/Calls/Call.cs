@@ -64,9 +64,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <returns>False if no other node is left.</returns>
     public bool TryPassOver(Node node) => _attempts.TryPassOver(node);
 
+    /// <param name="bodySize">The request's body in bytes, roughly.</param>
     /// <returns>Null if no node was due and free before the deadline.</returns>
     public async Task<(Node Node, Attempt<T> Attempt)?> AttemptAsync<T>(
-        Func<Node, Request> requestFor, Func<Answer, T> read)
+        Func<Node, Request> requestFor, Func<Answer, T> read, int bodySize = 0)
     {
         var survey = ring.Survey.CheckAsync();
         if (!await EndsInTimeAsync(survey).ConfigureAwait(false))
@@ -76,23 +77,24 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
 
+        var upload = bodySize > Uplink.SmallBody && !deadline.IsUrgent ? bodySize : 0;
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
-            var lane = IsLongPoll ? null : LaneAt(node);
-            if (lane is not null && !await TryEnterAsync(node, lane).ConfigureAwait(false))
+            // The link comes first, so that large writes which wait for it keep no read from its place.
+            var link = upload > 0 ? node.Uplink.Lane : null;
+            using var onLink = await EnterAsync(node, link, upload).ConfigureAwait(false);
+            if (onLink is null)
                 return null;
-            try
-            {
-                if (!IsStillBest(node))
-                    continue;
-                var attempt = await SendAsync(node, requestFor(node), read).ConfigureAwait(false);
-                if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
-                    return (node, attempt);
-            }
-            finally
-            {
-                lane?.Leave();
-            }
+            using var inLane = await EnterAsync(node, IsLongPoll ? null : LaneAt(node), 1).ConfigureAwait(false);
+            if (inLane is null)
+                return null;
+            if (!IsStillBest(node))
+                continue;
+            var attempt = await SendAsync(node, requestFor(node), read).ConfigureAwait(false);
+            if (upload > 0)
+                node.Uplink.Adapt(upload, attempt.Failure is null, _lastAttemptTook / ring.Timeouts.Attempt);
+            if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
+                return (node, attempt);
         }
 
         return null;
@@ -155,14 +157,16 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     }
 
     /// <summary>Time in a queue that moves is not counted: a burst is slow, but no call fails for it.</summary>
-    private async ValueTask<bool> TryEnterAsync(Node node, Lane lane)
+    /// <param name="lane">Null if the call needs no place.</param>
+    /// <returns>Null if the deadline has passed.</returns>
+    private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size)
     {
-        if (lane.TryEnter())
-            return true;
+        if (lane is null || lane.TryEnter(size))
+            return new Places(lane, size);
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         // Only the key tells a health check's read from a cache's. Other calls keep their order.
         var group = deadline.IsFastRead ? key?.Text : null;
-        var entering = lane.EnterAsync(group ?? "", leaving.Token);
+        var entering = lane.EnterAsync(group ?? "", size, leaving.Token);
         var left = Left;
         do
         {
@@ -176,7 +180,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         await entering.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (entering.IsCanceled)
             cancellationToken.ThrowIfCancellationRequested();
-        return entering.IsCompletedSuccessfully;
+        return entering.IsCompletedSuccessfully ? new Places(lane, size) : null;
     }
 
     private async ValueTask<bool> EndsInTimeAsync(Task task)
@@ -231,5 +235,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             ring.RollCall.Begin(sentAt, timeout: quick);
         if (failure?.ProblemType == "other-ring" && ring.Pin.HasSuccessor)
             ring.Survey.Sample(node);
+    }
+
+    private readonly record struct Places(Lane? Lane, int Size) : IDisposable
+    {
+        public void Dispose() => Lane?.Leave(Size);
     }
 }

@@ -15,6 +15,8 @@ internal sealed record Request(HttpMethod Method, string Target)
     /// <summary>Every write has one, even if it is empty: see <see cref="SingleUseContent"/>.</summary>
     public ReadOnlyMemory<byte>? Body { get; init; }
 
+    public int BodySize => Body?.Length ?? 0;
+
     public bool IsJson { get; init; }
 
     public KvCondition? Condition { get; init; }

@@ -1,22 +1,26 @@
 namespace Akka.Kv.Client.Transport.Nodes;
 
-/// <summary>The places for one kind of call at one node, and the calls that wait for one.</summary>
-internal sealed class Lane(int places)
+/// <summary>
+/// The places for one kind of call at one node, and the calls that wait for one. A call may take several places. It
+/// enters while any is free, so that no call is too large for the lane.
+/// </summary>
+internal sealed class Lane(long places)
 {
     private readonly Lock _gate = new();
-    private readonly FairQueue<TaskCompletionSource> _waiting = new();
-    private int _free = places;
+    private readonly FairQueue<(TaskCompletionSource Turn, int Size)> _waiting = new();
+    private long _places = places;
+    private long _taken;
 
-    /// <summary>Takes a place, which the caller must <see cref="Leave"/> unless the task is cancelled.</summary>
+    /// <summary>Takes places, which the caller must <see cref="Leave"/> unless the task is cancelled.</summary>
     /// <param name="key">See <see cref="FairQueue{T}"/>. Calls that give the same one enter in their order.</param>
-    public async Task EnterAsync(string key, CancellationToken cancellationToken)
+    public async Task EnterAsync(string key, int size, CancellationToken cancellationToken)
     {
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_gate)
         {
-            if (TryEnter())
+            if (TryEnter(size))
                 return;
-            _waiting.Enqueue(key, turn);
+            _waiting.Enqueue(key, (turn, size));
         }
 
         using var link = cancellationToken.UnsafeRegister(_ => turn.TrySetCanceled(cancellationToken), null);
@@ -24,29 +28,44 @@ internal sealed class Lane(int places)
     }
 
     /// <summary>Overtakes nobody, since a place is free only while no call waits.</summary>
-    public bool TryEnter()
+    public bool TryEnter(int size)
     {
         lock (_gate)
         {
-            if (_free == 0)
+            if (_taken >= _places)
                 return false;
-            _free--;
+            _taken += size;
             return true;
         }
     }
 
-    public void Leave()
+    public void Leave(int size)
     {
         lock (_gate)
         {
-            // Cancelled calls stay in the queue until their turn.
-            while (!_waiting.IsEmpty)
-            {
-                if (_waiting.Dequeue().TrySetResult())
-                    return;
-            }
+            _taken -= size;
+            Admit();
+        }
+    }
 
-            _free++;
+    /// <param name="resize">Gets the number of places and how many are taken, and returns the new number.</param>
+    public void Resize(Func<long, long, long> resize)
+    {
+        lock (_gate)
+        {
+            _places = resize(_places, _taken);
+            Admit();
+        }
+    }
+
+    /// <summary>Cancelled calls stay in the queue until their turn.</summary>
+    private void Admit()
+    {
+        while (_taken < _places && !_waiting.IsEmpty)
+        {
+            var (turn, size) = _waiting.Dequeue();
+            if (turn.TrySetResult())
+                _taken += size;
         }
     }
 }

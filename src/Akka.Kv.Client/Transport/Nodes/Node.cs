@@ -25,6 +25,8 @@ internal sealed class Node(Uri url, int maxRequests)
     /// <summary>See <see cref="Deadline.FailsFast"/>.</summary>
     public Lane FastLane { get; } = new(maxRequests);
 
+    public Uplink Uplink { get; } = new();
+
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
 
