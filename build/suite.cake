@@ -24,7 +24,7 @@ string[] onlyCompute =
 string[] withRings =
 [
     "KvCluster.Tests", "KvNode.MultiNode", "KvDeploy.Tests", BrowserTests, "KvClient.Tests", "KvCoordination.Tests",
-    "KvExtensions.Tests",
+    "KvExtensions.Tests", "KvContract.Tests",
 ];
 
 var isPublished = false;

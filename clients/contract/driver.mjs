@@ -80,6 +80,10 @@ class Session {
     return values;
   }
 
+  async deletePrefix({ prefix }) {
+    await this.#kv.deletePrefix(prefix);
+  }
+
   async transact({ operations }) {
     return (await this.#kv.transact(operations)).map(valueOf);
   }

@@ -45,11 +45,15 @@ public sealed class ChildProcess : IDisposable
 
         _process = new Process { StartInfo = start };
         _process.OutputDataReceived += (_, line) => Keep(line.Data, _standardOutput);
+        _process.OutputDataReceived += (_, line) => Printed?.Invoke(line.Data);
         _process.ErrorDataReceived += (_, line) => Keep(line.Data, null);
         _process.Start();
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
     }
+
+    /// <summary>Each further line of the standard output, in order, and null at its end.</summary>
+    public event Action<string?>? Printed;
 
     public bool HasExited => _process.HasExited;
 

@@ -1,0 +1,36 @@
+using System.Collections.Concurrent;
+using System.Text.Json;
+using KvContract.Driver;
+
+// Stands in for an HTTP library that repeats an unanswered write behind the client's back. The table must catch that.
+var isCareless = args is ["--careless"];
+var sessions = new ConcurrentDictionary<string, Session>();
+
+while (Console.ReadLine() is { } line)
+{
+    var request = JsonSerializer.Deserialize<Request>(line, JsonSerializerOptions.Web)!;
+    _ = Task.Run(async () =>
+    {
+        var answer = await ServeAsync(request);
+        if (isCareless && answer.Outcome == "unknown")
+            await ServeAsync(request);
+        Print(answer with { Id = request.Id });
+    });
+}
+
+async Task<Answer> ServeAsync(Request request)
+{
+    try
+    {
+        if (request.Op != "open")
+            return await sessions[request.Client].ServeAsync(request);
+        sessions[request.Client] = new(request, Print);
+        return Answer.Ok();
+    }
+    catch (Exception error)
+    {
+        return Answer.Of(error);
+    }
+}
+
+static void Print(object message) => Console.WriteLine(JsonSerializer.Serialize(message, JsonSerializerOptions.Web));

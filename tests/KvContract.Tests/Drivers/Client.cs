@@ -1,0 +1,47 @@
+namespace KvContract.Tests.Drivers;
+
+/// <summary>A client in a driver, and the proxies that are its URLs.</summary>
+internal sealed class Client(DriverProcess driver, string name, Traffic traffic, IReadOnlyList<FaultProxy> proxies)
+{
+    public string Name => name;
+
+    public Traffic Traffic => traffic;
+
+    public IReadOnlyList<FaultProxy> Proxies => proxies;
+
+    /// <summary>So far, in their order.</summary>
+    public IReadOnlyList<JsonNode> Events => [.. driver.EventsOf(name)];
+
+    public bool HasLostLock => Events.Any(message => (string?)message["event"] == "lost");
+
+    public static bool IsOk(JsonNode answer) => (string?)answer["outcome"] == "ok";
+
+    /// <param name="parts">Objects whose fields make up the request. A later field replaces an earlier one.</param>
+    /// <returns>The answer, whatever its outcome.</returns>
+    public Task<JsonNode> Try(params object?[] parts)
+    {
+        var request = new JsonObject { ["client"] = name };
+        foreach (var part in parts.OfType<object>())
+        {
+            foreach (var (field, value) in JsonSerializer.SerializeToNode(part)!.AsObject())
+                request[field] = value?.DeepClone();
+        }
+
+        return driver.Ask(request);
+    }
+
+    /// <summary>Like <see cref="Try"/>, but the call must succeed.</summary>
+    /// <returns>The answer's value.</returns>
+    public async Task<string?> Do(params object?[] parts)
+    {
+        var answer = await Try(parts);
+        if (!IsOk(answer))
+            Assert.Fail($"{JsonSerializer.Serialize(parts[0])} has failed: {answer.ToJsonString()}");
+        return (string?)answer["value"];
+    }
+
+    /// <summary>Like <see cref="Do"/>, for a client whose short timeouts a slow machine may exceed.</summary>
+    public async Task<string?> Insist(params object?[] parts) => (string?)(await Eventually.Holds(
+        () => Try(parts), IsOk, $"the success of {JsonSerializer.Serialize(parts[0])}", Eventually.Patience,
+        everyMs: 100))["value"];
+}

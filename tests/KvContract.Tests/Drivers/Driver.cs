@@ -1,0 +1,44 @@
+using CliWrap;
+
+namespace KvContract.Tests.Drivers;
+
+/// <summary>How to start the driver of a client.</summary>
+/// <param name="Prepare">Gets an empty folder, and returns the program and its arguments.</param>
+public sealed record Driver(string Name, Func<string, string[]> Prepare)
+{
+    public static Driver DotNet { get; } = new(".NET", _ => ["dotnet", DotNetProgram]);
+
+    public static Driver JavaScript { get; } =
+        new("JavaScript", folder => ["node", "clients/contract/driver.mjs", BuildJavaScript(folder)]);
+
+    /// <summary>Each shares a lock with those before it, and so its tests need what theirs do.</summary>
+    public static IReadOnlyList<Driver> All { get; } = [DotNet, JavaScript];
+
+    /// <summary>It repeats a write whose outcome is unknown.</summary>
+    public static Driver Careless { get; } = new("careless", _ => ["dotnet", DotNetProgram, "--careless"]);
+
+    /// <summary>Null unless <c>KV_CONTRACT_DRIVER</c> is set.</summary>
+    public static Driver? Outside { get; } =
+        Environment.GetEnvironmentVariable("KV_CONTRACT_DRIVER") is [_, ..] command
+            ? new(command, _ => OperatingSystem.IsWindows() ? ["cmd", "/c", command] : ["sh", "-c", command])
+            : null;
+
+    /// <summary>The clients whose holders of a lock this one must exclude, itself included.</summary>
+    public IEnumerable<Driver> Rivals => (All.Contains(this) ? All.TakeWhile(other => other != this) : [DotNet])
+        .Append(this);
+
+    private static string DotNetProgram =>
+        Path.Combine(Repository.OutputOf("tests/KvContract.Driver"), "KvContract.Driver.dll");
+
+    /// <summary>In a copy, since other tests may be building the package at the same time.</summary>
+    private static string BuildJavaScript(string folder)
+    {
+        var source = new DirectoryInfo(Repository.PathOf("clients/js"));
+        var parts = source.GetFileSystemInfos().Where(part => part.Name is not ("node_modules" or "dist" or "test"));
+        Cli.Wrap("cp").WithArguments(["-r", .. parts.Select(part => part.FullName), folder]).Succeed();
+        Directory.CreateSymbolicLink(
+            Path.Combine(folder, "node_modules"), Path.Combine(source.FullName, "node_modules"));
+        Cli.Wrap("npm").WithArguments("run build").WithWorkingDirectory(folder).Succeed();
+        return folder;
+    }
+}

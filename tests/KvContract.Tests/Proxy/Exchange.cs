@@ -1,0 +1,136 @@
+using System.Net.Sockets;
+using System.Text;
+
+namespace KvContract.Tests.Proxy;
+
+/// <summary>One request at the proxy. Unless it gets a whole answer, its connection is closed afterwards.</summary>
+internal sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller, CancellationToken end)
+{
+    private volatile string _story = "";
+
+    public FaultProxy Proxy => proxy;
+
+    public Message Request => request;
+
+    public long ArrivedAt { get; } = Stopwatch.GetTimestamp();
+
+    public bool IsGet => request.StartLine.StartsWith("GET ", StringComparison.Ordinal);
+
+    public bool IsStream => request.StartLine.StartsWith("GET /v0/watch", StringComparison.Ordinal)
+        && request.StartLine.Contains("prefix=", StringComparison.Ordinal);
+
+    public bool KeepsConnection { get; private set; }
+
+    /// <summary>The request was sent to a node, whose answer is still missing.</summary>
+    public bool IsAtNode { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
+
+    /// <summary>A node has answered that it applied a write of this request.</summary>
+    public bool HasWritten { get; private set; }
+
+    /// <summary>The client has closed the connection of a stream, or of a request that hangs.</summary>
+    public bool IsAbandoned { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
+
+    public bool Mentions(string text) => request.StartLine.Contains(text, StringComparison.Ordinal)
+        || request.Body.Contains(text, StringComparison.Ordinal);
+
+    /// <summary>Does what a healthy proxy does.</summary>
+    public async Task Pass()
+    {
+        if (IsStream)
+            await Stream(SendLine);
+        else
+            await Answer(await Forward());
+    }
+
+    /// <param name="node">Null for the proxy's own.</param>
+    /// <returns>The node's answer, which the client has not got.</returns>
+    public async Task<Message> Forward(Uri? node = null)
+    {
+        IsAtNode = true;
+        try
+        {
+            var answer = await Upstream.Ask(node ?? proxy.Node, request, end);
+            HasWritten = !IsGet && Upstream.HasWritten(request, answer);
+            Note($"the node answered {answer.Status}{(HasWritten ? " and wrote" : "")}");
+            return answer;
+        }
+        finally
+        {
+            IsAtNode = false;
+        }
+    }
+
+    public Task Answer(Message answer)
+    {
+        Note($"the client got {answer.Status}");
+        KeepsConnection = true;
+        return Send(answer.ToWire());
+    }
+
+    public Task AnswerHalf(Message answer)
+    {
+        Note("the client got half of the body");
+        return Send(answer.ToWire()[..^((answer.Body.Length + 1) / 2)]);
+    }
+
+    public void Reset()
+    {
+        Note("reset");
+        caller.Client.Close(timeout: 0);
+    }
+
+    /// <summary>Ends when the client gives up.</summary>
+    public Task Hang()
+    {
+        Note("left hanging");
+        return UntilAbandoned();
+    }
+
+    /// <summary>Opens the node's stream, until either side closes it.</summary>
+    /// <param name="relay">Gets each line with its end, and says whether to keep the connection.</param>
+    public async Task Stream(Func<string, Task<bool>> relay)
+    {
+        using var response = await Upstream.Send(proxy.Node, request, end);
+        var head = Upstream.HeadOf(response);
+        Note($"a stream with {head.Status}, after the id '{request.Header("Last-Event-ID")}'");
+        await Send($"{head.Head}Transfer-Encoding: chunked\r\n\r\n");
+        using var lines = new StreamReader(await response.Content.ReadAsStreamAsync(end), Encoding.Latin1);
+        await await Task.WhenAny(UntilAbandoned(), Relay());
+
+        async Task Relay()
+        {
+            while (await lines.ReadLineAsync(end) is { } line)
+            {
+                if (!await relay($"{line}\n"))
+                    return;
+            }
+        }
+    }
+
+    /// <returns>True, so that the stream goes on.</returns>
+    public async Task<bool> SendLine(string line)
+    {
+        await Send($"{line.Length:x}\r\n{line}\r\n");
+        return true;
+    }
+
+    public void Note(string what) => _story += $"; {what}";
+
+    public override string ToString() => $"{proxy.Url} {request.StartLine}{_story}";
+
+    private async Task Send(string text) => await caller.GetStream().WriteAsync(Encoding.Latin1.GetBytes(text), end);
+
+    private async Task UntilAbandoned()
+    {
+        try
+        {
+            await caller.GetStream().CopyToAsync(System.IO.Stream.Null, end);
+        }
+        catch (IOException)
+        {
+            // A reset is as good as a close.
+        }
+
+        IsAbandoned = true;
+    }
+}

@@ -1,0 +1,34 @@
+namespace KvContract.Tests.Rules;
+
+/// <summary>Gives each rule of the table its steps.</summary>
+internal static class RuleRows
+{
+    private const string Exclusion = "lock: it excludes holders in other clients";
+
+    private static readonly Dictionary<string, Func<Scene, Rule, Task>> Steps = new()
+    {
+        ["call: URLs of two rings are refused"] = (scene, _) => CallRules.TwoRings(scene),
+        ["call: a slow link fails no write"] = CallRules.SlowLink,
+        ["call: a false condition is a conflict"] = (scene, _) => CallRules.Conflict(scene),
+        ["call: a prefix that was partly deleted is deleted whole"] = (scene, _) => CallRules.PartlyDeleted(scene),
+        ["lock: it is renewed beside a node that hangs"] = LockRules.HungNode,
+        ["lock: a holder that is cut off is told before another begins"] = LockRules.CutOff,
+        ["lock: a holder whose key was taken is told, and leaves the key alone"] = LockRules.Taken,
+        ["lock: a lost answer does not lock its own writer out"] = LockRules.LostAnswer,
+        ["watch: it resumes after a cut"] = (scene, _) => WatchRules.Cut(scene),
+        ["watch: it leaves a silent node"] = (scene, _) => WatchRules.SilentNode(scene),
+        ["watch: it ends at once when stopped"] = (scene, _) => WatchRules.Stopped(scene),
+        ["cache: a miss is not an error"] = (scene, _) => CacheRules.Miss(scene),
+        ["cache: an error is not a miss"] = (scene, _) => CacheRules.Error(scene),
+        ["cache: it fails fast while the ring refuses connections, and comes back"] = CacheRules.RefusingRing,
+        ["cache: it fails fast while the ring hangs, and comes back"] = CacheRules.HangingRing,
+    };
+
+    public static IEnumerable<Row> For(Driver driver) =>
+        Contract.Current.Rules.SelectMany(rule => RowsOf(driver, rule.Key, rule.Value));
+
+    private static IEnumerable<Row> RowsOf(Driver driver, string name, Rule rule) => name == Exclusion
+        ? driver.Rivals.Select(rival =>
+            new Row($"{name}: {rival.Name}", rule.Why, rule.Client, scene => LockRules.Exclusion(scene, rule, rival)))
+        : [new Row(name, rule.Why, rule.Client, scene => Steps[name](scene, rule))];
+}

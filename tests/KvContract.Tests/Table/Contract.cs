@@ -1,0 +1,48 @@
+using System.Text.Json.Serialization;
+
+namespace KvContract.Tests.Table;
+
+/// <summary>clients/contract/contract.json, whose fields docs/use/client-contract.md explains.</summary>
+internal sealed record Contract(
+    string Why, JsonObject Client, Dictionary<string, string> Before, Dictionary<string, Call> Calls,
+    Dictionary<string, Verdict> Verdicts, Dictionary<string, Fault> Faults, Dictionary<string, Rule> Rules)
+{
+    /// <summary>A misspelled field is an error, since it would weaken a row in silence.</summary>
+    public static Contract Current { get; } = JsonSerializer.Deserialize<Contract>(
+        File.ReadAllText(Repository.PathOf("clients/contract/contract.json")),
+        new JsonSerializerOptions(JsonSerializerDefaults.Web)
+        {
+            UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+            RespectRequiredConstructorParameters = true,
+            Converters = { new JsonStringEnumConverter() },
+        })!;
+}
+
+internal enum CallKind
+{
+    Read,
+    Write,
+    Versioned,
+}
+
+/// <param name="Value">That of an answer whose outcome is ok.</param>
+/// <param name="After">The keys that the call changes; null for one that it deletes.</param>
+internal sealed record Call(
+    CallKind Kind, JsonObject Request, JsonNode? Value = null, Dictionary<string, string?>? After = null);
+
+internal sealed record Verdict(string Why, Expectation Read, Expectation Write, Expectation Versioned)
+{
+    public Expectation For(CallKind kind) => kind switch
+    {
+        CallKind.Read => Read,
+        CallKind.Write => Write,
+        _ => Versioned,
+    };
+}
+
+internal sealed record Expectation(string[] Outcomes, int Applied = 0);
+
+internal sealed record Rule(
+    string Why, JsonObject? Client = null, JsonObject? Lock = null, SlowLink? Link = null, int FastMs = 0);
+
+internal sealed record SlowLink(int BytesPerSecond, int Puts, int BytesPerPut);
