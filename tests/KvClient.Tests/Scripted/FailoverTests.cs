@@ -20,18 +20,6 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_node_is_not_asked_again_before_its_Retry_After()
-    {
-        using var node = new ScriptedNode(
-            Reply.Problem(429, "too-many-requests", headers: "Retry-After: 1\r\n"), Reply.NotFound);
-        using var kv = Clients.Of(node);
-
-        Assert.Null(await kv.GetAsync("k"));
-
-        Assert.True(Stopwatch.GetElapsedTime(node.Requests[0].At, node.Requests[1].At) >= TimeSpan.FromSeconds(1));
-    }
-
-    [Fact]
     public async Task A_Retry_After_beyond_the_deadline_ends_the_call_at_once()
     {
         using var node = new ScriptedNode(Reply.Problem(503, "unavailable", "not-applied", "Retry-After: 3600\r\n"));

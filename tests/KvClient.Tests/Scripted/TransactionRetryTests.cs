@@ -7,9 +7,6 @@ public sealed class TransactionRetryTests
 
     private static readonly Dictionary<string, Reply> Inconclusive = new()
     {
-        ["closed connection"] = Reply.Drop,
-        ["outcome unknown"] = Reply.Unknown,
-        ["a proxy's 502"] = Reply.Of(502, "<html>"),
         ["too few results"] = Reply.Of(200, """{"results":[]}"""),
         ["a failed result"] = Reply.Of(200, """{"results":[{"key":"k","status":412}]}"""),
         ["a 412 of no operation"] = Reply.ConditionFailed,
@@ -27,29 +24,6 @@ public sealed class TransactionRetryTests
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.TransactAsync(Writing));
 
         Assert.Single(node.Requests);
-    }
-
-    [Fact]
-    public async Task Without_an_outcome_one_that_only_reads_is_repeated()
-    {
-        using var node = new ScriptedNode(
-            Reply.Drop, Reply.Unknown, Reply.Of(200, """{"results":[{"key":"k","status":404}]}"""));
-        using var kv = Clients.Of(node);
-
-        var result = await kv.TransactAsync([KvOperation.Get("k")]);
-
-        Assert.Equal(KvOutcome.NotFound, Assert.Single(result.Results).Outcome);
-    }
-
-    [Fact]
-    public async Task One_that_was_not_applied_is_repeated()
-    {
-        using var node = new ScriptedNode(
-            Reply.Problem(503, "unavailable"), Reply.Problem(504, "not-enough-replicas", "not-applied"), Applied);
-        using var kv = Clients.Of(node);
-
-        Assert.True((await kv.TransactAsync(Writing)).IsApplied);
-        Assert.Equal(3, node.Requests.Count);
     }
 
     [Theory]

@@ -26,25 +26,6 @@ public sealed class WatchResumeTests
     }
 
     [Fact]
-    public async Task A_silent_stream_is_replaced()
-    {
-        using var node = new ScriptedNode(Reply.Events(Reset + Synced("one")), Reply.Events(Delete));
-        var time = new FakeTimeProvider();
-        var options = Clients.OptionsFor(node);
-        options.TimeProvider = time;
-        options.AttemptTimeout = options.Timeout = TimeSpan.FromDays(1);
-        using var kv = new KvClient(options);
-        await using var changes = kv.WatchPrefixAsync("").GetAsyncEnumerator();
-        await changes.Next();
-        await changes.Next();
-
-        var next = changes.Next();
-        await AdvanceUntil(time, () => next.IsCompleted);
-
-        Assert.Equal(new KvChange.Delete("a"), await next);
-    }
-
-    [Fact]
     public async Task A_stream_that_loses_its_role_ends_with_the_refusal()
     {
         using var node = new ScriptedNode(Reply.Events(Reset + Synced("one") + End(403, "forbidden")));

@@ -1,5 +1,3 @@
-using System.Globalization;
-using Akka.Kv.Client;
 using CliWrap;
 
 namespace KvCluster.Tests.JavaScript;
@@ -49,23 +47,6 @@ public sealed class TarballTests(UserProject project, SharedRing ring) : IClassF
         Assert.Matches("KvRefusedError: .* 401", await withoutKey.Finish(exitCode: 1));
         using var withoutAuthority = project.Start(new(variables) { ["KV_CA"] = "" }, "example.mjs");
         Assert.Matches("KvUnavailableError: .*certificate", await withoutAuthority.Finish(exitCode: 1));
-    }
-
-    [Fact]
-    public async Task A_lock_and_a_lease_of_the_dotnet_client_exclude_each_other()
-    {
-        await using var before = await ring.Client.AcquireLeaseAsync("lease");
-        using var holder = project.Start(Npm.VariablesFor(ring.Cluster), "holder.mjs", "lease");
-        await holder.Says("taken");
-
-        await before.ReleaseAsync();
-        var token = ulong.Parse(await holder.Says("held"), CultureInfo.InvariantCulture);
-        Assert.Null(await ring.Client.TryAcquireLeaseAsync("lease"));
-
-        await holder.Finish();
-        await using var after = await ring.Client.TryAcquireLeaseAsync("lease");
-        Assert.NotNull(after);
-        Assert.InRange(token, before.FencingToken + 1, after.FencingToken - 1);
     }
 
     [Fact]

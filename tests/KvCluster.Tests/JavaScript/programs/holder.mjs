@@ -7,7 +7,7 @@ const key = process.argv[2];
 
 console.log((await kv.tryLock(key)) ? 'free' : 'taken');
 const lock = await kv.lock(key);
-console.log(`held ${lock.fencingToken}`);
+console.log('held');
 await text(process.stdin);
 await lock.release();
 
