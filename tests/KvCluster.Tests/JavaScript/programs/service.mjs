@@ -17,8 +17,8 @@ let isRunning = true;
 
 /** The node that got the last request for each method and path, such as `PUT /v0/entity`. */
 const lastNode = new Map();
-subscribe('undici:request:create', ({ request }) => {
-  lastNode.set(`${request.method} ${request.path.split('?')[0]}`, String(request.origin));
+subscribe('http.client.request.start', ({ request }) => {
+  lastNode.set(`${request.method} ${request.path.split('?')[0]}`, `${request.protocol}//${request.getHeader('host')}`);
 });
 
 async function repeat(step) {
