@@ -23,6 +23,9 @@ internal sealed class VetoPlanner
     /// <summary>In this time, all nodes have noticed a fault or its end.</summary>
     private static readonly TimeSpan Notice = TimeSpan.FromSeconds(3);
 
+    /// <summary>Nine nodes take several rounds of gossip to found their ring. A transaction waits for that.</summary>
+    private static readonly TimeSpan Founding = TimeSpan.FromSeconds(8);
+
     private static readonly TimeSpan Outage = Notice + ((1 + Races) * Race);
     private static readonly TimeSpan Period = Outage + (2 * Notice);
 
@@ -40,7 +43,7 @@ internal sealed class VetoPlanner
         _options = new RunOptions
         {
             Seed = seed,
-            Length = Notice + (Outages * Period),
+            Length = Founding + (Outages * Period),
             Nodes = nodes ?? drawn,
             Faults = FaultKinds.Crash | FaultKinds.Partition,
             Conditions = ConditionUse.Mixed,
@@ -65,7 +68,7 @@ internal sealed class VetoPlanner
 
     public Plan Plan()
     {
-        var elements = Enumerable.Range(0, Outages).SelectMany(outage => OutageAt(Notice + (outage * Period))).ToList();
+        var elements = Enumerable.Range(0, Outages).SelectMany(outage => OutageAt(Founding + (outage * Period)));
         return new Plan(_options, [.. elements.OrderBy(element => element.At)]);
     }
 
