@@ -94,7 +94,11 @@ internal sealed record BackupManifest(
         {
             manifest = JsonSerializer.Deserialize<BackupManifest>(File.ReadAllText(path), Json);
         }
-        catch (IOException e) when (e is FileNotFoundException or DirectoryNotFoundException)
+        catch (DirectoryNotFoundException e)
+        {
+            throw new IOException($"there is no folder {folder}. Name a backup, or a place with snapshots", e);
+        }
+        catch (FileNotFoundException e)
         {
             throw new IOException(
                 $"{folder} is not a complete backup: it has no {FileName}, which is written last. The backup was "

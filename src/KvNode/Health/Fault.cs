@@ -39,7 +39,7 @@ internal sealed record Fault(FaultKind Kind, string? Detail = null)
             yield return new(FaultKind.Refilling);
         // A node whose own backup suffices is ready, and serves while it merges.
         if (node.Stage == TransferStage.Restoring && node.State != NodeState.Ready)
-            yield return new(FaultKind.Restoring);
+            yield return new(FaultKind.Restoring, node.Reason);
         if (node.PartitionsLost is { } lost)
         {
             yield return new(

@@ -54,9 +54,9 @@ internal sealed record FaultKind(
         AwaitTransfer);
 
     public static FaultKind Restoring { get; } = new(
-        NodeFaults.Restoring, "restoring", FaultImpact.LacksPartitions, "has yet to merge the backups",
-        "have yet to merge the backups",
-        "Keep clients away; 'pbm kv moves' shows the progress, and whether the merge waits for you");
+        NodeFaults.Restoring, "restoring", FaultImpact.LacksPartitions, "has not finished its restore",
+        "have not finished their restore",
+        "Keep clients away; 'pbm kv moves' shows the progress, and whether the restore waits for you");
 
     public static FaultKind Damaged { get; } = new(
         NodeFaults.Damaged, "damaged", FaultImpact.Unreliable, "has damaged entries", "have damaged entries",

@@ -96,7 +96,7 @@ internal sealed class CheckedFolder
             return;
         if (stored is not null)
         {
-            StartGuard.Require(new JoinFacts(address, stored, other));
+            StartGuard.Require(new JoinFacts(address, stored, other) { IsFromSnapshot = IsFromSnapshot });
             (await OpenOnceAsync(other)).CheckForOtherRing(stored, Node.Time);
         }
 

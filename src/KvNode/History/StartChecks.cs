@@ -49,7 +49,7 @@ internal static class StartChecks
         // 2. May the data be taken into another ring? If --join stays on the command line, it must not merge a folder
         // that was mounted by mistake into the ring.
         RefuseIf<JoinFacts>(
-            f => f.Stored.Nodes.Length > 1 && f.Other.Find(f.Address) is null,
+            f => f is { Stored.Nodes.Length: > 1, IsFromSnapshot: false } && f.Other.Find(f.Address) is null,
             f => "kv.ring.join: this node's data folder belongs to another ring. To join with its data, "
                 + $"first run 'pbm kv join {f.Address}' on a member of the new ring"),
         RefuseIf<JoinFacts>(

@@ -15,6 +15,9 @@ internal sealed record FolderFacts(string Address, string? Owner, RingState? Sto
 internal sealed record JoinFacts(string Address, RingState Stored, RingState Other) : StartFacts
 {
     public bool HaveSameFounders => Stored.Nodes.Length > 1 && Stored.Id == Other.Id;
+
+    /// <inheritdoc cref="ForeignDataFacts.IsFromSnapshot"/>
+    public bool IsFromSnapshot { get; init; }
 }
 
 /// <summary>The node is about to take its entries into another ring.</summary>

@@ -17,11 +17,11 @@ namespace KvNode.Restore;
 /// <param name="enlisted">Called when a peer has drawn this node into a restore.</param>
 internal sealed class RingRestore(ITextStore? store, string address, int configuredCopies, Action enlisted)
 {
-    public const string Merging = "the ring is being restored, and this node has yet to merge the other nodes' backups";
+    public const string Merging = "the ring is being restored, and this node has yet to merge the other nodes' data";
 
-    private static readonly ReplicaFailed NotMerged = new("the node has yet to merge the other nodes' backups");
+    private static readonly ReplicaFailed NotMerged = new("the node has yet to merge the other nodes' data");
 
-    private static readonly ReplicaFailed Unchecked = new("the node has yet to check the other nodes' backups");
+    private static readonly ReplicaFailed Unchecked = new("the node has yet to check the other nodes' data");
 
     private static readonly ReplicaFailed Lost =
         new("the ring was restored without enough backups of this partition: see 'pbm kv accept-loss'");
@@ -60,6 +60,13 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
 
     /// <inheritdoc cref="SnapshotRules.StateOf"/>
     public LoadState LoadIn(RingState ring) => SnapshotRules.StateOf(_record, ring, address);
+
+    /// <summary>
+    /// Whether hints must not reach this peer. A founder that has not started yet may bring an older ring, which must
+    /// not get the writes made on a snapshot. If it brings none, it fetches those writes when it merges.
+    /// </summary>
+    public bool WithholdsHints(RingState ring, string peer) => _record is { Backup.Snapshot: not null, IsMerged: false }
+        && (ring.Find(peer) is { First: 0 } || LoadIn(ring) != LoadState.Usable);
 
     /// <summary>Records that a loaded snapshot has passed. Call it before setting <see cref="Check"/>.</summary>
     /// <exception cref="IOException">The check must not count.</exception>

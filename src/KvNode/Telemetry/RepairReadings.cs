@@ -30,7 +30,10 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
     /// <summary>Includes work that is due but has not begun, so a node never looks idle between two stages.</summary>
     public TransferProgress? Progress()
     {
-        if (repair.StageIn(repair.Ring) is not { } stage)
+        var ring = repair.Ring;
+        if (repair.Restore.LoadIn(ring.State!) == LoadState.StaleWithWrites)
+            return new TransferProgress(TransferStage.Restoring) { WaitsFor = "an operator to empty the data folder" };
+        if (repair.StageIn(ring) is not { } stage)
             return null;
         return repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : new TransferProgress(stage);
     }

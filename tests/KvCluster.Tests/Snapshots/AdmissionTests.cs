@@ -40,9 +40,13 @@ public sealed class AdmissionTests
         await Task.WhenAll(ring[0].LoseDisk(), ring[1].Kill());
         using var snapshot = new WrittenSnapshot(30);
         await ring.StartOnly([0, 2], snapshot.Options);
+        await ring[0].Serves(http => http.Put(KeyOf(0), "stray"));
 
         ring.Launch(ring[1]);
         await Task.WhenAll(ring[0].Says("this node serves nothing"), ring[2].Says("this node serves nothing"));
+        using var client = new RawClient(ring[1].Url);
+        var health = JsonNode.Parse((await client.Call(HttpMethod.Get, "/v0/cluster")).Body)!["health"]!;
+        Assert.Equal("unavailable", (string?)health["status"]);
 
         await Task.WhenAll(ring[0].LoseDisk(), ring[2].LoseDisk());
         ring.Launch(ring[0]);

@@ -16,7 +16,7 @@ public sealed class RestoreServiceTests : BackupTest
         var failure = await Assert.ThrowsAsync<IOException>(
             () => Run(new Source { IsCertain = false }, "kv.ring.nodes=\"127.0.0.1:1,127.0.0.1:2\""));
 
-        Assert.Contains("is not a complete backup", failure.Message);
+        Assert.Contains("there is no folder", failure.Message);
         Assert.Equal(0, _log.Collector.Count);
     }
 

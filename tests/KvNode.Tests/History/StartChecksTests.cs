@@ -63,6 +63,8 @@ public sealed class StartChecksTests
         const string Refused = "refuse: was loaded from a snapshot";
         var (loaded, none) = (new Lineage(8, 2000) { IsSnapshot = true }, new Lazy<Entry?>(() => null));
 
+        // The advice to announce the join would start a move that this node can never finish.
+        AssertVerdict(Serve, new JoinFacts("a:1", RingOf("a:1 b:1"), RingOf("x:1")) { IsFromSnapshot = true });
         AssertVerdict(Refused, new ForeignDataFacts(null, HasTransactions: false) { IsFromSnapshot = true });
         AssertVerdict(Refused, new RestoreFacts(loaded, Three, IsToBeFilled: true, none));
         AssertVerdict(Serve, new RestoreFacts(loaded, Three, IsToBeFilled: false, none));

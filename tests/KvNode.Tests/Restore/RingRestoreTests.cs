@@ -136,6 +136,21 @@ public sealed class RingRestoreTests
     }
 
     [Fact]
+    public void A_load_gives_hints_only_to_a_founder_that_is_known_to_bring_no_older_ring()
+    {
+        var restore = Start();
+        var waiting = Three.WithEach(node => node.Address == "c:1" ? node with { First = 0 } : node);
+        Assert.False(restore.WithholdsHints(waiting, "c:1"));
+
+        restore.Begin(LoadOf('a', Three));
+
+        Assert.True(restore.WithholdsHints(waiting, "c:1"));
+        Assert.False(restore.WithholdsHints(waiting, "b:1"));
+        Assert.False(restore.WithholdsHints(Three, "c:1"));
+        Assert.True(restore.WithholdsHints(Three.Emptied('a'), "c:1"));
+    }
+
+    [Fact]
     public void The_admission_of_a_load_outlasts_a_restart()
     {
         Start().Begin(LoadOf('a', Three));
