@@ -1,0 +1,1 @@
+"""The calls of a client, written once for both styles."""

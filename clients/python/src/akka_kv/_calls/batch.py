@@ -1,0 +1,119 @@
+from collections.abc import Iterable, Iterator
+from time import monotonic
+from typing import Any
+
+from .._arguments import UNSET
+from .._errors import KvError, RefusedError, UnavailableError
+from .._operations import Check, Conditional, Get, Operation, Result
+from .._transport.call import Call
+from .._transport.request import error_of
+from .._transport.retry import Effect, RetryRule
+from .._transport.ring import Ring
+from .transaction import check_operations, decode_result, post
+
+_MAX_OPERATIONS = 256
+# A quarter of the usual limit, since a node with little memory takes less.
+_MAX_BYTES = 1 << 20
+# An operation's 503 has no Retry-After of its own.
+_BUSY_PAUSE = 1.0
+
+
+class _Item:
+    """One operation, and what its attempts have brought so far."""
+
+    def __init__(self, operation: Operation) -> None:
+        self.operation = operation
+        self.rule = RetryRule(_effect_of(operation))
+        self.success: Result | None = None
+
+    @property
+    def is_pending(self) -> bool:
+        return not self.success and self.rule.may_repeat
+
+
+async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
+    items = [_Item(operation) for operation in check_operations(operations)]
+    outage = None
+    for chunk in _chunks_of(items, ring):
+        if outage:
+            _fail_request(chunk, outage)
+        elif not await _send(Call(ring), chunk):
+            outage = UnavailableError("The operation was not sent, since earlier ones of its batch ran out of time.")
+    return [item.success or Result(item.operation.key, error=item.rule.final_error()) for item in items]
+
+
+async def _send(call: Call, chunk: list[_Item]) -> bool:
+    """Returns False if the time has run out without any operation being settled."""
+    pending = chunk
+    while pending:
+        attempt = await call.attempt(post("/v0/batch", [item.operation for item in pending], _decode))
+        if not attempt:
+            break
+        node, results = attempt
+        if isinstance(results, KvError):
+            _fail_request(pending, results)
+        else:
+            if error := _settle(pending, results):
+                call.back_off(node, error)
+            if not all(item.is_pending for item in pending):
+                call.renew_deadline()
+        pending = [item for item in pending if item.is_pending]
+    return len(pending) < len(chunk)
+
+
+def _decode(url: str, operation: Operation, wire: dict[str, Any]) -> Result | KvError:
+    status = wire["status"]
+    if status < 300 or status == 404:
+        return decode_result(operation, wire)
+    return error_of(url, status, wire.get("problem"), _BUSY_PAUSE if status == 503 else None, wire.get("version"))
+
+
+def _settle(sent: list[_Item], results: list[Result | KvError]) -> KvError | None:
+    """Returns an error for which an operation is to be repeated after a pause, if any."""
+    setback = None
+    for item, result in zip(sent, results, strict=True):
+        if isinstance(result, Result):
+            item.success = result
+        # Otherwise other gets have filled the answer, and the next request is without them.
+        elif result.code != "results-too-large" or len(sent) == 1:
+            item.rule.failed(result)
+            if item.is_pending:
+                setback = setback or result
+    return setback
+
+
+def _fail_request(sent: list[_Item], error: KvError) -> None:
+    """A node refuses a whole request for one invalid or forbidden operation. The others are then sent without it."""
+    if isinstance(error, RefusedError) and error.operation is not None:
+        sent = [sent[error.operation]]
+        # The index counts within the request, and would mislead the caller.
+        error.operation = None
+    for item in sent:
+        item.rule.failed(error)
+
+
+def _chunks_of(items: list[_Item], ring: Ring) -> Iterator[list[_Item]]:
+    """A request may name a key only once, so a repeated key begins the next chunk."""
+    chunk: dict[str, _Item] = {}
+    room = 0.0
+    for item in items:
+        size = len(item.operation._json) + 1
+        if chunk and (len(chunk) == _MAX_OPERATIONS or size > room or item.operation.key in chunk):
+            yield list(chunk.values())
+            chunk = {}
+        if not chunk:
+            room = min(ring.uplink.queue_at(monotonic()).capacity, _MAX_BYTES)
+        chunk[item.operation.key] = item
+        room -= size
+    if chunk:
+        yield list(chunk.values())
+
+
+def _effect_of(operation: Operation) -> Effect:
+    if not isinstance(operation, Conditional):
+        return "write"
+    if operation.if_value is not UNSET or (isinstance(operation, (Get, Check)) and operation._has_condition):
+        raise ValueError("Only a transaction takes a Check, a Get with a condition, or if_value. Use transact.")
+    if isinstance(operation, Get):
+        return "read"
+    return "write" if operation.if_version is UNSET else "versioned-write"

@@ -1,0 +1,115 @@
+"""Listing and deleting a prefix, page by page."""
+
+import json
+from collections.abc import Callable
+from typing import Any, Generic, TypeVar
+from urllib.parse import quote, quote_from_bytes
+
+from .._arguments import check_integer, encode_key
+from .._entry import Entry, decode_entry
+from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
+from .._operations import Delete
+from .._transport.call import Options, send
+from .._transport.request import PartlyDeletedError, Request
+from .._transport.ring import Ring
+from .._transport.runtime import Answer, Signal
+from .batch import batch
+
+T = TypeVar("T")
+
+# A delete without an outcome is repeated here, since the call may delete whatever is written while it runs.
+_MAX_DELETE_ATTEMPTS = 4
+
+
+class Pages(Generic[T]):
+    """A page may be empty. Only a missing `next` marks the last one."""
+
+    def __init__(self, ring: Ring, method: str, query: str, after: str, decode: Callable[[Any], T]) -> None:
+        self.has_more = True
+        self._ring = ring
+        self._method = method
+        self._query = query
+        self._after = after
+        self._decode = decode
+        self._preferred_url: str | None = None
+        self._leaving: Signal | None = None
+
+    async def next(self) -> T:
+        ring = self._ring
+        ring.check_process()
+        target = f"/v0/keys?{self._query}&after={quote(self._after)}"
+        request = Request(self._method, target, "read" if self._method == "GET" else "write", self._read)
+        # To delete a page, a node first lists it.
+        timeout = None if request.effect == "read" else 2 * ring.settings.attempt_timeout
+        page, after = await send(ring, request, Options(attempt_timeout=timeout, preferred_url=self._preferred_url))
+        self._leaving = self._leaving or ring.pin.leaving
+        if self._leaving.is_set:
+            message = "The client has moved to another ring between two pages. Start again."
+            raise UnavailableError(message, code="other-ring")
+        self.has_more = after is not None
+        self._after = after or ""
+        return page
+
+    def _read(self, answer: Answer) -> tuple[T, str | None]:
+        # A node that has left a slow one out remembers that, whereas each other node would first wait for the slow one.
+        self._preferred_url = answer.url if "Kv-Left-Out" in answer.headers else None
+        page = json.loads(answer.body)
+        return self._decode(page), page.get("next")
+
+
+def entries(ring: Ring, prefix: str, after: str, page_size: int) -> Pages[list[Entry]]:
+    query = f"{_query(prefix, after, page_size)}&values=1"
+    return Pages(ring, "GET", query, after, lambda page: [decode_entry(wire) for wire in page["entries"]])
+
+
+def keys(ring: Ring, prefix: str, after: str, page_size: int) -> Pages[list[str]]:
+    query = _query(prefix, after, page_size)
+    return Pages(ring, "GET", query, after, lambda page: [wire["key"] for wire in page["entries"]])
+
+
+def _query(prefix: str, after: str, page_size: int) -> str:
+    encode_key(after, "after", 0)
+    limit = check_integer("page_size", page_size, 1)
+    return f"prefix={quote_from_bytes(encode_key(prefix, 'The prefix', 0))}&limit={limit}"
+
+
+class PrefixDeletion:
+    def __init__(self, ring: Ring, prefix: str) -> None:
+        query = f"prefix={quote_from_bytes(encode_key(prefix, 'The prefix'))}"
+        self._ring = ring
+        self._pages = Pages(ring, "DELETE", query, "", lambda page: int(page["deleted"]))
+        self._deleted = 0
+        self._is_in_doubt = False
+
+    async def run(self) -> int:
+        """Returns the number of confirmed deletes."""
+        try:
+            while self._pages.has_more:
+                await self._delete_page()
+        except KvError as error:
+            if not self._deleted and not self._is_in_doubt:
+                raise
+            preface = f"The deletion ended early, after {self._deleted} keys. Repeat it for the rest."
+            raise restate(OutcomeUnknownError, preface, error) from error
+        return self._deleted
+
+    async def _delete_page(self) -> None:
+        try:
+            self._deleted += await self._pages.next()
+        except OutcomeUnknownError as error:
+            part = error.__cause__
+            if not isinstance(part, PartlyDeletedError) or not (part.deleted or part.unconfirmed):
+                raise
+            self._deleted += part.deleted
+            self._is_in_doubt = True
+            # The repeated page may not list these keys, although most of their replicas still have the value.
+            await self._delete_keys(part.unconfirmed)
+
+    async def _delete_keys(self, left: list[str]) -> None:
+        for attempt in range(1, _MAX_DELETE_ATTEMPTS + 1):
+            results = await batch(self._ring, map(Delete, left))
+            left = [result.key for result in results if result.error]
+            self._deleted += len(results) - len(left)
+            for error in (result.error for result in results):
+                if error and (error.outcome != "unknown" or attempt == _MAX_DELETE_ATTEMPTS):
+                    raise error

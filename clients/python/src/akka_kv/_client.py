@@ -1,0 +1,57 @@
+import os
+from collections.abc import Callable, Iterable
+from typing import ClassVar
+
+from ._arguments import Duration, check_duration, check_flag
+from ._settings import Settings, resolve_api_key, resolve_tls, resolve_urls
+from ._transport.ring import Ring
+from ._transport.runtime import Runtime
+
+
+class BaseKv:
+    """What the clients of both styles share."""
+
+    _runtime: ClassVar[Callable[[Settings], Runtime]]
+
+    def __init__(
+        self,
+        urls: str | Iterable[str] | None = None,
+        *,
+        api_key: str | None = None,
+        ca_file: str | os.PathLike[str] | None = None,
+        timeout: Duration = 15,
+        attempt_timeout: Duration = 5,
+        watch_idle_timeout: Duration = 15,
+        fail_fast: bool = False,
+    ) -> None:
+        """Checks the options, and connects only when it is first used. Times are seconds or a `timedelta`.
+
+        Args:
+            urls: The nodes, as a list or with commas. By default KV_URL, or else http://localhost:8080.
+            api_key: By default KV_API_KEY.
+            ca_file: A PEM file with the only CAs to trust. By default KV_CA, or else those of the system.
+            timeout: The time for a call with all its retries, or for a page of a listing.
+            attempt_timeout: The time that one node has to answer. A transaction gets up to 2.5 times as much.
+            watch_idle_timeout: The silence after which a watch moves to another node.
+            fail_fast: For a cache. A call gives up after 1.2 times `attempt_timeout`, and after a twentieth of
+                `attempt_timeout` while all nodes have been failing for a second.
+        """
+        resolved = resolve_urls(urls)
+        settings = Settings(
+            resolved,
+            resolve_api_key(api_key),
+            resolve_tls(ca_file, resolved),
+            check_duration("timeout", timeout),
+            check_duration("attempt_timeout", attempt_timeout),
+            check_duration("watch_idle_timeout", watch_idle_timeout),
+            check_flag("fail_fast", fail_fast),
+        )
+        self._last_ring = Ring(settings, type(self)._runtime)
+
+    def __repr__(self) -> str:
+        return f"{type(self).__name__}({','.join(self._last_ring.settings.urls)!r})"
+
+    def _ring(self) -> Ring:
+        while (ring := self._last_ring).is_inherited:
+            self._last_ring = ring.heir()
+        return ring

@@ -1,0 +1,1 @@
+"""Locks, which share their stored format with the leases of the .NET client."""

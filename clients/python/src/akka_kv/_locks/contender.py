@@ -1,0 +1,84 @@
+from collections.abc import Awaitable
+from time import monotonic
+
+from .._calls import entity
+from .._entry import Entry
+from .._errors import KvError, UnavailableError, log
+from .._transport.call import Options, send
+from .._transport.retry import after_failures
+from .._transport.ring import Ring
+from .._transport.runtime import Signal
+from .position import NOTE_INTERVAL, QueuePosition
+from .record import Grant, Record
+
+# Enough for a healthy ring. What is not taken back by then expires.
+WITHDRAWAL_TIMEOUT = 1.0
+# Short, since a node that hangs is noticed only when a long poll is overdue.
+_POLL_WAIT = 5.0
+
+
+class Contender:
+    """The wait for a lock. `has_tried` is set once the first try has found the lock taken."""
+
+    def __init__(self, ring: Ring, record: Record, owner: str, stop: Signal) -> None:
+        self.has_tried = Signal()
+        self._ring = ring
+        self._record = record
+        self._stop = stop
+        self._stops = (ring.closed, stop)
+        self._position = QueuePosition(ring, record.key, owner, self._stops)
+
+    async def acquire(self, waits: bool) -> Grant | None:
+        """The first try fails as any call does, so that a wrong URL is noticed."""
+        grant = await self._try()
+        if not grant and waits:
+            self.has_tried.set()
+        while not grant and waits:
+            # The key stays free until the next in line takes it, and for good if that one is dead.
+            await self._ring.pause(after_failures(1), self._stop)
+            try:
+                await self._until_claimable()
+                grant = await self._try()
+            except UnavailableError as error:
+                log.info("The wait for the lock %r goes on. %s", self._record.key, error)
+        return grant
+
+    async def leave_line(self) -> None:
+        await self._try_note(self._position.leave(WITHDRAWAL_TIMEOUT))
+
+    async def _try(self) -> Grant | None:
+        # A late write of this contender may have the key, which is then of no use to the next in line.
+        if not self._record.may_exist and await self._position.must_give_way():
+            return None
+        claim = await self._record.claim(self._stops)
+        if isinstance(claim, Grant):
+            return claim
+        self._position.saw(claim)
+        return None
+
+    async def _until_claimable(self) -> None:
+        """Until the key is free, or has a write of this contender that arrived late."""
+        entry = await send(self._ring, entity.get(self._record.key), Options(stops=self._stops))
+        while True:
+            await self._try_note(self._position.keep())
+            if not entry or self._record.is_mine(entry):
+                return
+            self._position.saw(entry)
+            entry = await self._poll(entry)
+
+    async def _poll(self, seen: Entry) -> Entry | None:
+        settings = self._ring.settings
+        wait = NOTE_INTERVAL if self._position.deserves_note else _POLL_WAIT
+        deadline = monotonic() + settings.timeout + wait
+        options = Options(deadline, settings.attempt_timeout + wait, self._stops, skips_queue=True)
+        entry = await send(self._ring, entity.poll(seen, wait), options)
+        if entry is seen:
+            # A stopping node answers at once.
+            await self._ring.pause(after_failures(1), self._stop)
+        return entry
+
+    async def _try_note(self, write: Awaitable[None]) -> None:
+        try:
+            await write
+        except KvError as error:
+            log.debug("The note of a contender for the lock %r is unchanged. %s", self._record.key, error)

@@ -1,0 +1,140 @@
+"""The connections below aiohttp, which enforce what it does not: one sending, and an exact deadline."""
+
+import asyncio
+import contextlib
+import ssl
+import sys
+from collections.abc import AsyncGenerator, Callable, Coroutine
+from contextvars import ContextVar
+from time import monotonic
+from types import TracebackType
+from typing import Any
+
+import aiohttp
+from aiohttp.connector import Connection
+from aiohttp.http import HttpProcessingError
+
+from .._transport.runtime import IDLE_TIMEOUT, BrokenExchangeError, Signal, Signals
+
+_FAILURES = (aiohttp.ClientError, HttpProcessingError, OSError, asyncio.TimeoutError)
+
+
+class Worker(asyncio.Task[None]):
+    """A task that must end in good order even when `asyncio.run` cancels all tasks. That then waits for it."""
+
+    def __init__(self, work: Coroutine[Any, Any, None], stop: Signal) -> None:
+        super().__init__(work, name="akka-kv")
+        self._stop = stop
+
+    def cancel(self, msg: Any = None) -> bool:
+        self._stop.set()
+        return False
+
+    def interrupt(self) -> None:
+        super().cancel()
+
+
+def call_in(loop: asyncio.AbstractEventLoop, callback: Callable[[], object]) -> None:
+    # A closed loop has nobody left to tell.
+    with contextlib.suppress(RuntimeError):
+        loop.call_soon_threadsafe(callback)
+
+
+class Ticket:
+    """The right of one request to use one connection, once. As a context, it ends a wait at `deadline` or a stop."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop, deadline: float, stops: Signals) -> None:
+        self.loop = loop
+        self.deadline = deadline
+        self.connection: Connection | None = None
+        # True only from the moment that aiohttp asks for a connection until it gets one.
+        self.is_unsent = False
+        self._stops = stops
+        self._task: asyncio.Task[Any] | None = None
+        self._reason: str | None = None
+        self._has_cancelled = False
+        for stop in stops:
+            stop.listen(self._on_stop)
+
+    def __enter__(self) -> None:
+        self._task = asyncio.current_task(self.loop)
+        self._timer = self.loop.call_later(self.deadline - monotonic(), self._abort, "no answer in time")
+
+    def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
+        self._timer.cancel()
+        task, self._task = self._task, None
+        is_own_cancellation = self._has_cancelled
+        if sys.version_info >= (3, 11) and task and self._has_cancelled:
+            is_own_cancellation = task.uncancel() == 0
+        if isinstance(error, asyncio.CancelledError) and not is_own_cancellation:
+            return
+        # An abort must not pass for the end of a body.
+        if isinstance(error, _FAILURES) or (self._reason and isinstance(error, asyncio.CancelledError | None)):
+            is_untrusted = isinstance(error, aiohttp.ClientConnectorCertificateError)
+            reason = self._reason or str(error) or repr(error)
+            raise BrokenExchangeError(reason, not self.is_unsent, is_untrusted) from error
+
+    def finish(self) -> None:
+        for stop in self._stops:
+            stop.forget(self._on_stop)
+
+    def _on_stop(self) -> None:
+        call_in(self.loop, lambda: self._abort("the call was stopped"))
+
+    def _abort(self, reason: str) -> None:
+        if self._reason:
+            return
+        self._reason = reason
+        if self.connection:
+            # There is no transport once the connection has gone back to the pool.
+            if transport := self.connection.transport:
+                transport.abort()
+        elif self._task:
+            self._has_cancelled = True
+            (self._task.interrupt if isinstance(self._task, Worker) else self._task.cancel)()
+
+
+current_ticket: ContextVar[Ticket] = ContextVar("akka_kv.ticket")
+
+
+class _Connector(aiohttp.TCPConnector):
+    """Connects only for a ticket that is unused, so no version of aiohttp can send a request twice."""
+
+    async def connect(self, *args: Any, **kwargs: Any) -> Connection:
+        ticket = current_ticket.get()
+        if ticket.connection:
+            raise aiohttp.ClientConnectionError("the connection broke")
+        ticket.is_unsent = True
+        ticket.connection = await super().connect(*args, **kwargs)
+        ticket.is_unsent = False
+        return ticket.connection
+
+
+class Session:
+    """A client's connections in one event loop. `users` counts its exchanges and open streams."""
+
+    def __init__(self, tls: ssl.SSLContext | None, on_close: Callable[[], object]) -> None:
+        options: dict[str, Any] = {"ssl": tls} if tls else {}
+        self.http = aiohttp.ClientSession(
+            connector=_Connector(limit=0, keepalive_timeout=IDLE_TIMEOUT, **options),
+            cookie_jar=aiohttp.DummyCookieJar(),
+            timeout=aiohttp.ClientTimeout(total=None),
+            trust_env=False,
+        )
+        self.users = 0
+        self._on_close = on_close
+        self._lifetime = self._live()
+
+    async def open(self) -> None:
+        await anext(self._lifetime)
+
+    async def close(self) -> None:
+        await self._lifetime.aclose()
+
+    async def _live(self) -> AsyncGenerator[None, None]:
+        """A loop that shuts down closes its generators, and has no other way to tell."""
+        try:
+            yield
+        finally:
+            self._on_close()
+            await self.http.close()

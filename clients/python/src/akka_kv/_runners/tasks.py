@@ -1,0 +1,110 @@
+import asyncio
+import io
+import math
+from collections.abc import Coroutine
+from time import monotonic
+from typing import Any
+
+import aiohttp
+from yarl import URL
+
+from .._settings import Settings
+from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals
+from .session import Session, Ticket, Worker, call_in, current_ticket
+
+# aiohttp warns of more bytes in one piece.
+_LARGE_BODY = 1 << 20
+
+
+class _Stream:
+    def __init__(self, response: aiohttp.ClientResponse, ticket: Ticket) -> None:
+        self._response = response
+        self._ticket = ticket
+
+    async def read(self, deadline: float) -> bytes:
+        if asyncio.get_running_loop() is not self._ticket.loop:
+            raise BrokenExchangeError("its connection belongs to another event loop")
+        self._ticket.deadline = deadline
+        with self._ticket:
+            return await self._response.content.readany()
+
+    def close(self) -> None:
+        self._ticket.finish()
+        call_in(self._ticket.loop, self._response.close)
+
+
+class TaskRuntime:
+    """Serves any number of event loops, each with its own connections."""
+
+    def __init__(self, settings: Settings) -> None:
+        self._tls = settings.tls
+        self._sessions: dict[asyncio.AbstractEventLoop, Session] = {}
+        # A loop keeps only weak references to its tasks.
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._is_closed = False
+
+    async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
+        loop = asyncio.get_running_loop()
+        session = self._sessions.get(loop) or await self._open(loop)
+        url = URL(message.url + message.target, encoded=True)
+        body = io.BytesIO(message.body) if message.body and len(message.body) > _LARGE_BODY else message.body
+        ticket = Ticket(loop, deadline, stops)
+        current_ticket.set(ticket)
+        stream = None
+        session.users += 1
+        try:
+            with ticket:
+                response = await session.http.request(
+                    message.method, url, data=body, headers=message.headers, allow_redirects=False
+                )
+                is_stream = message.is_stream(response.status, response.headers)
+                content = b"" if is_stream else await response.read()
+            stream = _Stream(response, ticket) if is_stream else None
+            return Answer(message.url, response.status, response.headers, content, stream)
+        finally:
+            if not stream:
+                ticket.finish()
+            session.users -= 1
+            if self._is_closed and not session.users:
+                await session.close()
+
+    async def wait(self, deadline: float, *signals: Signal) -> None:
+        loop = asyncio.get_running_loop()
+        woken = asyncio.Event()
+        timer = loop.call_later(deadline - monotonic(), woken.set) if deadline < math.inf else None
+
+        def wake() -> None:
+            call_in(loop, woken.set)
+
+        try:
+            for signal in signals:
+                signal.listen(wake)
+            await woken.wait()
+        finally:
+            if timer:
+                timer.cancel()
+            for signal in signals:
+                signal.forget(wake)
+
+    def spawn(self, work: Coroutine[Any, Any, None], stop: Signal | None = None) -> None:
+        task = Worker(work, stop) if stop else asyncio.create_task(work, name="akka-kv")
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
+
+    async def close(self) -> None:
+        """The connections of other loops close when they have been idle for a while, or with their loop."""
+        self._is_closed = True
+        loop = asyncio.get_running_loop()
+        if tasks := [task for task in self._tasks.copy() if task.get_loop() is loop]:
+            await asyncio.wait(tasks)
+        if (session := self._sessions.get(loop)) and not session.users:
+            await session.close()
+
+    async def _open(self, loop: asyncio.AbstractEventLoop) -> Session:
+        for other, stale in self._sessions.copy().items():
+            # That loop was closed without a shutdown.
+            if other.is_closed() and self._sessions.pop(other, None):
+                stale.http.detach()
+        session = self._sessions[loop] = Session(self._tls, lambda: self._sessions.pop(loop, None))
+        await session.open()
+        return session

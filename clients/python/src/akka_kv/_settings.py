@@ -1,0 +1,72 @@
+import os
+import re
+import ssl
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from urllib.parse import urlsplit
+
+from ._arguments import wrong_type
+
+_PRINTABLE = re.compile("[!-~]+")
+
+
+@dataclass(frozen=True)
+class Settings:
+    """A client's options, checked. Times are in seconds."""
+
+    urls: list[str]
+    api_key: str | None = field(repr=False)
+    tls: ssl.SSLContext | None
+    timeout: float
+    attempt_timeout: float
+    watch_idle_timeout: float
+    fail_fast: bool
+
+
+def resolve_urls(urls: str | Iterable[str] | None) -> list[str]:
+    """Sorted, so that all clients with the same URLs send a contended key to the same node."""
+    if urls is None:
+        urls = os.environ.get("KV_URL") or "http://localhost:8080"
+    texts: list[str] = []
+    for part in urls if isinstance(urls, Iterable) and not isinstance(urls, (str, bytes)) else [urls]:
+        if not isinstance(part, str):
+            raise wrong_type("A URL", "a str", part)
+        texts += filter(None, map(str.strip, part.split(",")))
+    if not texts:
+        raise ValueError("No node is configured. Pass a URL, such as http://localhost:8080.")
+    return sorted(set(map(_parse_url, texts)))
+
+
+def resolve_api_key(api_key: str | None) -> str | None:
+    if api_key is None:
+        api_key = os.environ.get("KV_API_KEY", "")
+    if not isinstance(api_key, str):
+        raise wrong_type("api_key", "a str", api_key)
+    if api_key and not _PRINTABLE.fullmatch(api_key):
+        raise ValueError("The API key must be printable ASCII, without spaces or line breaks.")
+    return api_key or None
+
+
+def resolve_tls(ca_file: str | os.PathLike[str] | None, urls: list[str]) -> ssl.SSLContext | None:
+    path = os.environ.get("KV_CA") if ca_file is None else os.fspath(ca_file)
+    if not path and not any(url.startswith("https:") for url in urls):
+        return None
+    try:
+        return ssl.create_default_context(cafile=path or None)
+    except OSError as error:
+        raise ValueError(f"No certificate can be read from {path}: {error}. Name the ring's ca.pem.") from error
+
+
+def _parse_url(text: str) -> str:
+    if re.search("[@?#]", text):
+        raise ValueError("The URL of a node must have no user name, password, query or fragment.")
+    invalid = ValueError(f"{text!r} is not the URL of a node. Write it like http://localhost:8080.")
+    try:
+        url = urlsplit(text)
+        port = url.port
+    except ValueError:
+        raise invalid from None
+    if url.scheme not in ("http", "https") or not url.hostname or port == 0 or not _PRINTABLE.fullmatch(text):
+        raise invalid
+    host = url.netloc.lower().removesuffix(":443" if url.scheme == "https" else ":80")
+    return f"{url.scheme}://{host}{url.path.rstrip('/')}"

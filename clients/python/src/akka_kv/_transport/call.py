@@ -1,0 +1,165 @@
+from dataclasses import dataclass
+from time import monotonic
+from typing import TypeVar
+
+from .._errors import KvError
+from .node import Node
+from .queue import SMALL_BODY, Queue
+from .request import Request
+from .retry import TRANSIENT, RetryRule, after_failures
+from .ring import Ring, stop_error
+from .runtime import Signal, Signals
+from .schedule import Schedule
+
+T = TypeVar("T")
+
+# The times of a client that fails fast, as multiples of the attempt timeout. By default 6 s, 2.5 s and 250 ms.
+# The first is enough for a read to get past two nodes that hang.
+_FAST_CALL = 1.2
+_FAST_READ = 0.5
+# Probes have the whole attempt timeout, and so find even a slow ring when it is back.
+_WHILE_DOWN = 0.05
+
+
+@dataclass(frozen=True, slots=True)
+class Options:
+    """How a call differs from an ordinary one.
+
+    Attributes:
+        stops: The signals that end the call, in place of the client's closing.
+        finishes_attempt: A stop prevents further attempts, but lets the present one get its answer.
+        preferred_url: The node to ask first, unless that node is avoided.
+        skips_queue: Neither waits in a queue, nor makes others wait.
+        is_urgent: Shortens the pauses that nodes ask for, since a lock must not run out during one.
+    """
+
+    deadline: float | None = None
+    attempt_timeout: float | None = None
+    stops: Signals | None = None
+    finishes_attempt: bool = False
+    preferred_url: str | None = None
+    skips_queue: bool = False
+    is_urgent: bool = False
+
+
+ORDINARY = Options()
+
+
+async def send(ring: Ring, request: Request[T], options: Options = ORDINARY) -> T:
+    """Repeats the request, on any node, for as long as that is safe and the deadline allows."""
+    call = Call(ring, options, request.contended_key)
+    rule = RetryRule(request.effect)
+    while rule.may_repeat and (attempt := await call.attempt(request)):
+        result = attempt[1]
+        if not isinstance(result, KvError):
+            return result
+        rule.failed(result)
+    raise rule.final_error()
+
+
+class Call:
+    """The attempts of one call. Each waits until a node is due, and then for its turn."""
+
+    def __init__(self, ring: Ring, options: Options = ORDINARY, contended_key: str | None = None) -> None:
+        now = monotonic()
+        settings = ring.settings
+        self._ring = ring
+        self._options = options
+        self._stops = (ring.closed,) if options.stops is None else options.stops
+        self._schedule = Schedule(ring.order(contended_key, options.preferred_url))
+        # Watches and locks skip the queues, and keep their own times.
+        self._fails_fast = settings.fail_fast and not options.skips_queue
+        self._timeout = settings.timeout
+        if self._fails_fast:
+            self._timeout = min(settings.timeout, settings.attempt_timeout * _FAST_CALL)
+        self._deadline = options.deadline or now + self._timeout
+        self._last_duration = 0.0
+        # The time that must be left after a pause for another attempt to be made.
+        self._reserve = 0.0
+        ring.probe_avoided(now)
+
+    async def attempt(self, request: Request[T]) -> tuple[Node, T | KvError] | None:
+        """Returns None if no node was due and free before the deadline."""
+        ring = self._ring
+        refusal = None if ring.survey.is_passed else await ring.survey.check(self._deadline, self._stops)
+        while True:
+            now = monotonic()
+            node, wait = self._schedule.next(now)
+            if refusal := refusal or stop_error(self._stops):
+                return node, refusal
+            if self._fails_fast and all(each.is_down(now) for each in ring.nodes):
+                if wait:
+                    return None
+                if node.is_avoided:
+                    self._deadline = min(self._deadline, now + ring.settings.attempt_timeout * _WHILE_DOWN)
+            if now + (wait and wait + self._reserve) >= self._deadline:
+                return None
+            if wait:
+                await ring.runtime.wait(now + wait, *self._stops)
+            elif self._options.skips_queue:
+                return node, await self._send(node, request, 0)
+            elif attempt := await self._send_in_turn(node, request):
+                return attempt
+
+    def back_off(self, node: Node, error: KvError) -> None:
+        now = monotonic()
+        if self._options.is_urgent:
+            self._schedule.failed(node, error, now, (self._deadline - now) / 4 + after_failures(1))
+        elif error.retry_after is not None and error.outcome == "not-applied" and error.code != "not-ready":
+            self._schedule.refused(node, error.retry_after, now)
+            # A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
+            self._reserve = min(self._last_duration * 2, self._ring.settings.attempt_timeout / 2)
+        else:
+            self._schedule.failed(node, error, now)
+
+    def renew_deadline(self) -> None:
+        """For a call of which a part was served."""
+        self._deadline = monotonic() + self._timeout
+
+    async def _send_in_turn(self, node: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
+        """Waits for room on the link, if the body is large, and then for a place at the node."""
+        size = len(request.body or b"")
+        link = self._ring.uplink.queue_at(monotonic()) if size > SMALL_BODY else None
+        try:
+            if link and (turn := link.enter(self, size)) and not await self._wait_in(link, turn, node):
+                return None
+            if (turn := node.queue.enter(self, 1)) and not await self._wait_in(node.queue, turn, node):
+                return None
+            return node, await self._send(node, request, link.load if link else 0)
+        finally:
+            node.queue.leave(self)
+            if link:
+                link.leave(self)
+
+    async def _wait_in(self, queue: Queue, turn: Signal, node: Node) -> bool:
+        """Time in a queue that moves is not counted: a burst is slow, but no call fails for it."""
+        left = self._deadline - monotonic()
+        while not turn.is_set and monotonic() < self._deadline and not stop_error(self._stops):
+            await self._ring.runtime.wait(self._deadline, turn, *self._stops)
+            self._deadline = max(self._deadline, queue.served_at + left)
+        now = monotonic()
+        # The node may have failed meanwhile.
+        is_still_best = not node.is_avoided or self._schedule.next(now)[0].is_avoided
+        return turn.is_set and is_still_best and now < self._deadline and not stop_error(self._stops)
+
+    async def _send(self, node: Node, request: Request[T], upload: int) -> T | KvError:
+        ring, options = self._ring, self._options
+        share = _FAST_READ if self._fails_fast and request.effect == "read" else 1
+        sent_at = monotonic()
+        deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout * share), self._deadline)
+        try:
+            result = await ring.send_once(node, request, deadline, () if options.finishes_attempt else self._stops)
+        except BaseException:
+            # Otherwise, callers who cancel early would never find out that the node hangs.
+            node.is_avoided = True
+            raise
+        now = monotonic()
+        self._last_duration = now - sent_at
+        if upload:
+            ring.uplink.measured(upload, sent_at, now, not isinstance(result, TRANSIENT))
+        if not isinstance(result, TRANSIENT):
+            node.served(now)
+        elif not stop_error(self._stops):
+            node.failed(result, now)
+            self.back_off(node, result)
+        return result

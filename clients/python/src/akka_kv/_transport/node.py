@@ -1,0 +1,60 @@
+import math
+import threading
+
+from .._errors import KvError, log
+from .queue import Queue
+from .retry import after_failures
+
+# Each request takes a connection, so a burst of calls must queue.
+_MAX_REQUESTS = 64
+# A shorter failure may be a restart, or a moment of overload.
+_OUTAGE = 1.0
+
+
+class Node:
+    """What the client knows of a node. After a failure it is avoided, so that no write is risked where it may hang.
+
+    Threads race for these fields, which only steer the choice of a node.
+    """
+
+    def __init__(self, url: str) -> None:
+        self.url = url
+        self.queue = Queue(_MAX_REQUESTS)
+        self.is_avoided = False
+        # The end of the last pause that the node has asked for.
+        self.busy_until = -math.inf
+        # Only a served call ends the failing, since a ready node may lack a quorum.
+        self._failing_since = math.inf
+        self._failures = 0
+        self._probe_at = -math.inf
+        self._mutex = threading.RLock()
+
+    def is_down(self, now: float) -> bool:
+        return now - self._failing_since >= _OUTAGE
+
+    def served(self, now: float) -> None:
+        self.queue.served_at = now
+        self._failing_since = math.inf
+        self.restore()
+
+    def failed(self, error: KvError, now: float) -> None:
+        log.debug("%s", error)
+        self._failing_since = min(self._failing_since, now)
+        self._failures += 1
+        self._probe_at = now + (error.retry_after or 0) + after_failures(self._failures)
+        self.is_avoided = True
+
+    def restore(self) -> None:
+        if self.is_avoided:
+            log.debug("%s is ready again.", self.url)
+            self.is_avoided = False
+            self._failures = 0
+            self._probe_at = -math.inf
+
+    def begin_probe(self, now: float, timeout: float) -> bool:
+        """Whether a probe is due. One that never ends, as when its event loop stops, delays the next by `timeout`."""
+        with self._mutex:
+            if now < self._probe_at:
+                return False
+            self._probe_at = now + timeout
+            return True

@@ -1,0 +1,70 @@
+import threading
+
+from .._errors import log
+from .runtime import Signal
+
+# The name of a ring whose founders have not all started.
+UNNAMED = "none"
+
+# Too many in a row for a load balancer that still has the client's ring, and picks nodes by chance.
+_ANSWERS_BEFORE_MOVING = 48
+_BEFORE_MOVING = 1.0
+# A ring that reappears may share a load balancer with the other, and the client must not alternate.
+_BEFORE_RETURNING = 60.0
+
+
+class RingPin:
+    """Keeps a client on one ring, by the name that nodes give in Kv-Ring.
+
+    Requests carry that name, and nodes of other rings refuse them. The client moves only when all its URLs have led
+    to one other ring, the `successor`, for a while. `leaving` is set then, and replaced.
+    """
+
+    def __init__(self, urls: list[str]) -> None:
+        self.name: str | None = None
+        self.successor: str | None = None
+        self.leaving = Signal()
+        self._heard: dict[str, str | None] = dict.fromkeys(urls)
+        self._left: set[str] = set()
+        self._successor_since = 0.0
+        self._successor_answers = 0
+        self._mutex = threading.RLock()
+
+    def offer(self, name: str) -> None:
+        """Chooses the ring, unless one is chosen."""
+        with self._mutex:
+            if self.name is None and name != UNNAMED:
+                self.name = name
+
+    def hear(self, url: str, name: str, now: float) -> str | None:
+        """Returns why an answer with this name must not be used, if it is from another ring."""
+        with self._mutex:
+            own = self.name or name
+            self._heard[url] = name
+            if name != own and all(heard == name for heard in self._heard.values()):
+                self._hear_successor(own, name, now)
+            else:
+                self.successor = None
+        if name == own:
+            return None
+        return (
+            f"{url} belongs to the ring {name}, but this client uses the ring {own}. "
+            "The client changes rings only once all its URLs lead to the new one."
+        )
+
+    def _hear_successor(self, own: str, name: str, now: float) -> None:
+        if self.successor != name:
+            self.successor = name
+            self._successor_since = now
+            self._successor_answers = 0
+        self._successor_answers += 1
+        wait = _BEFORE_RETURNING if name in self._left else _BEFORE_MOVING
+        if self._successor_answers < _ANSWERS_BEFORE_MOVING or now - self._successor_since < wait:
+            return
+        log.warning("The client has moved from the ring %s to the ring %s, to which all its URLs lead.", own, name)
+        leaving = self.leaving
+        self.leaving = Signal()
+        self._left.add(own)
+        self.successor = None
+        leaving.set()
+        self.name = None if name == UNNAMED else name

@@ -1,0 +1,59 @@
+import random
+from typing import Literal, TypeAlias
+
+from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
+
+# A versioned write has one version as its condition, and so cannot apply twice.
+Effect: TypeAlias = Literal["read", "versioned-write", "write"]
+
+# After these, another attempt or another node might end differently.
+TRANSIENT = (UnavailableError, OutcomeUnknownError)
+
+# Leaves the application's seeded generator alone, and differs between forked workers.
+chance = random.SystemRandom()
+
+
+def after_failures(count: int) -> float:
+    return _backoff(0.1, 2, count)
+
+
+def after_refusals(count: int) -> float:
+    """Added to Retry-After, which is the same for a whole crowd."""
+    return _backoff(0.5, 2, count)
+
+
+def after_conflicts(count: int) -> float:
+    return _backoff(0.004, 0.25, count)
+
+
+def _backoff(first: float, limit: float, count: int) -> float:
+    return min(first * 2.0 ** min(count - 1, 16), limit) * chance.uniform(0.5, 1)
+
+
+class RetryRule:
+    """The rule for retries of docs/use/guarantees.md, applied to the attempts of one operation."""
+
+    def __init__(self, effect: Effect) -> None:
+        self.may_repeat = True
+        self._effect = effect
+        self._last: KvError | None = None
+        # The first attempt that may have written.
+        self._doubt: KvError | None = None
+
+    def failed(self, error: KvError) -> None:
+        if error.outcome == "unknown" and self._effect != "read":
+            self._doubt = self._doubt or error
+        self.may_repeat = isinstance(error, TRANSIENT) and not (self._doubt and self._effect == "write")
+        # A node's answer explains more than a later attempt that got none.
+        if error.status or not self.may_repeat or not (self._last and self._last.status):
+            self._last = error
+
+    def final_error(self) -> KvError:
+        # Even after a false condition, which may be the doing of the attempt in doubt.
+        if self._doubt:
+            return restate(OutcomeUnknownError, "The write may or may not be applied.", self._doubt)
+        if not self._last:
+            return UnavailableError("The time ran out before the request could be sent.")
+        if isinstance(self._last, TRANSIENT):
+            return restate(UnavailableError, "No node has served the request.", self._last)
+        return self._last

@@ -1,0 +1,160 @@
+import itertools
+import math
+import os
+from collections.abc import Callable
+from hashlib import sha256
+from time import monotonic
+from typing import TypeVar
+
+from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
+from .._settings import Settings
+from .node import Node
+from .pin import RingPin
+from .queue import Uplink
+from .request import MALFORMED, Request, error_in, failure_of
+from .retry import chance
+from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
+from .survey import Survey
+
+T = TypeVar("T")
+
+# Only a ready node answers with the name of its ring.
+_PROBE = Request("GET", "/health/ready", "read", lambda answer: answer.headers.get("Kv-Ring"))
+# The probes that give the pin more answers to judge by than the retries of a call would.
+_SAMPLE_SIZE = 16
+
+
+class Ring:
+    """The nodes of a client, in one process. Only calls start probes, so an idle client sends nothing."""
+
+    def __init__(self, settings: Settings, make_runtime: Callable[[Settings], Runtime]) -> None:
+        self.settings = settings
+        self.runtime = make_runtime(settings)
+        self.closed = Signal()
+        self.nodes = [Node(url) for url in settings.urls]
+        self.pin = RingPin(settings.urls)
+        self.uplink = Uplink(settings.attempt_timeout)
+        self.survey = Survey(self.nodes, self.pin, self.runtime, self._probe, settings)
+        self._make_runtime = make_runtime
+        self._pid = os.getpid()
+        self._heirs: dict[int, Ring] = {}
+        self._parent: Ring | None = None
+        self._turns = itertools.count(chance.randrange(len(self.nodes)))
+        self._sample_at = -math.inf
+        self._headers = {"Accept-Encoding": "gzip"}
+        if settings.api_key:
+            self._headers["Authorization"] = f"Bearer {settings.api_key}"
+
+    @property
+    def is_inherited(self) -> bool:
+        """Asks for the process id, since servers written in C fork without running Python's hooks."""
+        return self._pid != os.getpid()
+
+    def heir(self) -> "Ring":
+        """The ring for a forked process, which shares no socket and no mutex with this one."""
+        heir = Ring(self.settings, self._make_runtime)
+        heir.closed.is_set = self.closed.is_set
+        # If the child collected the parent's connections, it would take them out of the parent's event loop.
+        heir._parent = self
+        return self._heirs.setdefault(os.getpid(), heir)
+
+    def check_process(self) -> None:
+        if self.is_inherited:
+            raise RuntimeError("A watch or a listing cannot go on in a forked process. Begin a new one there.")
+
+    def order(self, contended_key: str | None, preferred_url: str | None) -> list[Node]:
+        """Takes the nodes in turn. But conditional writes through different nodes outbid each other, while one node
+        queues them. So for a contended key, all clients with the same URLs try the nodes in one order.
+        """
+        if len(self.nodes) == 1:
+            return self.nodes
+        if preferred_url:
+            turn = self.settings.urls.index(preferred_url)
+        elif contended_key:
+            turn = int.from_bytes(sha256(contended_key.encode()).digest()[:4], "big")
+        else:
+            turn = next(self._turns)
+        first = turn % len(self.nodes)
+        return self.nodes[first:] + self.nodes[:first]
+
+    def probe_avoided(self, now: float) -> None:
+        for node in self.nodes:
+            if node.is_avoided and not self.closed.is_set and node.begin_probe(now, self.settings.attempt_timeout):
+                self.runtime.spawn(self._probe_times(node, 1))
+
+    async def send_once(self, node: Node, request: Request[T], deadline: float, stops: Signals) -> T | KvError:
+        """An error has the outcome that it would have for a write."""
+        headers = self._headers.copy()
+        if name := self.pin.name:
+            headers["Kv-Ring"] = name
+        if request.headers:
+            headers.update(request.headers())
+        message = Message(node.url, request.method, request.target, headers, request.body, request.expects_events)
+        try:
+            answer = await self.runtime.exchange(message, deadline, stops)
+        except BrokenExchangeError as broken:
+            return failure_of(node.url, broken)
+        try:
+            return self._judge(node, request, answer)
+        except MALFORMED as error:
+            reason = f"the answer is not that of an Akka.Kv node ({error!r}). Check the URL and any proxy"
+            return failure_of(node.url, BrokenExchangeError(reason))
+
+    async def pause(self, duration: float, *stops: Signal) -> None:
+        await self.runtime.wait(monotonic() + duration, self.closed, *stops)
+        if error := stop_error((self.closed, *stops)):
+            raise error
+
+    async def close(self) -> None:
+        self.closed.set()
+        await self.runtime.close()
+
+    def _judge(self, node: Node, request: Request[T], answer: Answer) -> T | KvError:
+        # The libraries pass on what they cannot decode.
+        if answer.body and answer.headers.get("Content-Encoding", "gzip").lower() not in (
+            "gzip",
+            "deflate",
+            "identity",
+        ):
+            raise ValueError(f"it has the encoding {answer.headers['Content-Encoding']}")
+        error = error_in(answer, request.method)
+        name = answer.headers.get("Kv-Ring")
+        if name and not self.pin.name and request.target != _PROBE.target and isinstance(error, ConflictError | None):
+            self.pin.offer(name)
+        objection = name and self.pin.hear(node.url, name, monotonic())
+        if not objection:
+            return error or request.read(answer)
+
+        if answer.events:
+            answer.events.close()
+        if self.pin.successor and monotonic() >= self._sample_at and request.target != _PROBE.target:
+            self._sample_at = monotonic() + 0.1
+            self.runtime.spawn(self._probe_times(node, _SAMPLE_SIZE))
+        # A request that was sent before the client had chosen its ring may have been applied in the other.
+        kind = UnavailableError if error and error.outcome == "not-applied" else OutcomeUnknownError
+        return kind(objection, status=answer.status, code="other-ring")
+
+    async def _probe_times(self, node: Node, count: int) -> None:
+        """Goes on only while all URLs lead to another ring."""
+        for _ in range(count):
+            await self._probe(node)
+            if not self.pin.successor or self.closed.is_set:
+                return
+
+    async def _probe(self, node: Node) -> str | None:
+        """Returns the ring of a node that is ready."""
+        result = await self.send_once(node, _PROBE, monotonic() + self.settings.attempt_timeout, (self.closed,))
+        # A proxy may not route the probe. Only a real request can tell then.
+        if isinstance(result, KvError) and ((result.status or 500) >= 500 or result.code == "other-ring"):
+            node.failed(result, monotonic())
+        else:
+            node.restore()
+        return None if isinstance(result, KvError) else result
+
+
+def stop_error(stops: Signals) -> RefusedError | None:
+    """Only the client's own signal lets this error reach a user. Watches and locks catch it after theirs."""
+    for stop in stops:
+        if stop.is_set:
+            return RefusedError("The client is closed.", code="closed")
+    return None

@@ -1,0 +1,95 @@
+"""What the rules need of the world. They are coroutines, but await nothing except a `Runtime`.
+
+The blocking runtime never suspends them, so they need no event loop there. All moments are by `time.monotonic`.
+"""
+
+from collections.abc import Callable, Coroutine, Mapping
+from dataclasses import dataclass
+from typing import Any, Protocol, TypeAlias
+
+# A write on a connection that the server is just closing has no outcome. Common servers wait for 5 s or more.
+IDLE_TIMEOUT = 4.0
+
+
+class Signal:
+    """A flag that any thread may set, once. It has no mutex that a fork or a signal handler could find held."""
+
+    def __init__(self) -> None:
+        self.is_set = False
+        self._listeners: set[Callable[[], None]] = set()
+
+    def set(self) -> None:
+        self.is_set = True
+        for listener in self._listeners.copy():
+            listener()
+
+    def listen(self, listener: Callable[[], None]) -> None:
+        """The listener may be called twice, on any thread, and just after `forget`."""
+        self._listeners.add(listener)
+        if self.is_set:
+            listener()
+
+    def forget(self, listener: Callable[[], None]) -> None:
+        self._listeners.discard(listener)
+
+
+Signals: TypeAlias = tuple[Signal, ...]
+
+
+class BrokenExchangeError(Exception):
+    """A request has no complete answer. `may_be_sent` is false only if no byte can have left."""
+
+    def __init__(self, reason: str, may_be_sent: bool = True, is_untrusted: bool = False) -> None:
+        super().__init__(reason.rstrip("."))
+        self.may_be_sent = may_be_sent
+        self.is_untrusted = is_untrusted
+
+
+class Stream(Protocol):
+    """The body of an answer that does not end. The signals of its exchange still cut it off."""
+
+    async def read(self, deadline: float) -> bytes:
+        """Returns no bytes at the end, or raises `BrokenExchangeError`."""
+
+    def close(self) -> None:
+        """For any thread, but not during a `read`."""
+
+
+@dataclass(slots=True)
+class Message:
+    """A request as it is sent. `target` is the encoded path and query."""
+
+    url: str
+    method: str
+    target: str
+    headers: dict[str, str]
+    body: bytes | None
+    expects_events: bool
+
+    def is_stream(self, status: int, headers: Mapping[str, str]) -> bool:
+        return self.expects_events and status == 200 and headers.get("Content-Type", "").startswith("text/event-stream")
+
+
+@dataclass(slots=True)
+class Answer:
+    """`headers` ignores case. Whoever gets `events` must close it."""
+
+    url: str
+    status: int
+    headers: Mapping[str, str]
+    body: bytes
+    events: Stream | None = None
+
+
+class Runtime(Protocol):
+    async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
+        """Sends the message at most once. Raises `BrokenExchangeError`, at the latest at the deadline or a stop."""
+
+    async def wait(self, deadline: float, *signals: Signal) -> None:
+        """Returns at the deadline, or once one of the signals is set."""
+
+    def spawn(self, work: Coroutine[Any, Any, None], stop: Signal | None = None) -> None:
+        """Runs work that keeps no process alive. Work with a `stop` is never cancelled: that is set instead."""
+
+    async def close(self) -> None:
+        """Closes the idle connections. Later exchanges still work, but keep none."""

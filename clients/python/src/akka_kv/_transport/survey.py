@@ -1,0 +1,98 @@
+import math
+import threading
+from collections.abc import Awaitable, Callable
+from time import monotonic
+
+from .._errors import RefusedError, UnavailableError
+from .._settings import Settings
+from .node import Node
+from .pin import UNNAMED, RingPin
+from .runtime import Runtime, Signal, Signals
+
+
+class _Round:
+    def __init__(self, ends_at: float) -> None:
+        self.ends_at = ends_at
+        self.rings: dict[Node, str | None] = {}
+        self.first_at = math.inf
+        self.has_first = Signal()
+        self.is_over = Signal()
+        self.is_cancelled = False
+
+
+class Survey:
+    """Asks all URLs for their ring before a client's first request.
+
+    If a client simply kept to the first that answers, two processes with the same mixed URLs could choose different
+    rings, and both hold one lock.
+    """
+
+    def __init__(
+        self,
+        nodes: list[Node],
+        pin: RingPin,
+        runtime: Runtime,
+        ask: Callable[[Node], Awaitable[str | None]],
+        settings: Settings,
+    ) -> None:
+        self.is_passed = len(nodes) == 1
+        self._nodes = nodes
+        self._pin = pin
+        self._runtime = runtime
+        self._ask = ask
+        # The wait for the other answers after the first. A slower node is checked when it answers.
+        self._patience = min(settings.attempt_timeout, settings.timeout) / 5
+        self._duration = settings.attempt_timeout + self._patience
+        self._round = _Round(-math.inf)
+        self._mutex = threading.RLock()
+
+    async def check(self, deadline: float, stops: Signals) -> RefusedError | None:
+        """Returns why calls are refused, in which case the next call asks again."""
+        while not self.is_passed and monotonic() < deadline and not any(stop.is_set for stop in stops):
+            current = self._join()
+            await self._runtime.wait(min(deadline, current.ends_at), current.has_first, current.is_over, *stops)
+            if current.has_first.is_set:
+                due = current.first_at + self._patience
+                await self._runtime.wait(min(deadline, due), current.is_over, *stops)
+                if not current.is_cancelled and (current.is_over.is_set or monotonic() >= due):
+                    return self._conclude(current)
+        return None
+
+    def _join(self) -> _Round:
+        with self._mutex:
+            if not self._round.is_over.is_set and monotonic() < self._round.ends_at:
+                return self._round
+            current = self._round = _Round(monotonic() + self._duration)
+        for node in self._nodes:
+            self._runtime.spawn(self._hear(current, node))
+        return current
+
+    async def _hear(self, current: _Round, node: Node) -> None:
+        try:
+            current.rings[node] = await self._ask(node)
+        except BaseException:
+            # Its event loop has ended. Calls in other loops begin a new round.
+            current.is_cancelled = True
+            current.is_over.set()
+            raise
+        current.first_at = min(current.first_at, monotonic())
+        current.has_first.set()
+        if len(current.rings) == len(self._nodes):
+            current.is_over.set()
+
+    def _conclude(self, current: _Round) -> RefusedError | None:
+        current.is_over.set()
+        urls: dict[str, list[str]] = {}
+        for node in self._nodes:
+            if node not in current.rings and not node.is_avoided:
+                node.failed(UnavailableError(f"{node.url} is slow to name its ring."), monotonic())
+            if (name := current.rings.get(node)) and name != UNNAMED:
+                urls.setdefault(name, []).append(node.url)
+        if len(urls) > 1:
+            lists = "; ".join(f"{name} at {', '.join(some)}" for name, some in urls.items())
+            message = f"The client's URLs lead to {len(urls)} different rings: {lists}. Give it the nodes of one ring."
+            return RefusedError(message, code="other-ring")
+        for name in urls:
+            self._pin.offer(name)
+        self.is_passed = True
+        return None

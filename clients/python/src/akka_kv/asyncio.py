@@ -1,0 +1,227 @@
+"""The client for asyncio. It needs aiohttp, which comes with `akka-kv[aiohttp]`."""
+
+import builtins
+import inspect
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
+from typing import TypeVar, cast
+
+from ._arguments import UNSET, Duration, Unset, Value, encode_json, wrong_type
+from ._calls import entity, listing
+from ._calls.batch import batch
+from ._calls.events import WatchEvent
+from ._calls.transaction import transact
+from ._calls.update import Change, update
+from ._calls.watch import Follower
+from ._client import BaseKv
+from ._entry import Entry
+from ._locks.lock import BaseLock
+from ._locks.record import Timing
+from ._operations import Operation, Result
+from ._transport.call import send
+
+try:
+    from ._runners.tasks import TaskRuntime
+except ModuleNotFoundError as error:
+    message = "akka_kv.asyncio needs aiohttp. Install that, or the extra akka-kv[aiohttp]."
+    raise ModuleNotFoundError(message, name=error.name) from error
+
+__all__ = ["Kv", "Lock", "Watch"]
+
+T = TypeVar("T")
+
+
+class Watch:
+    """An asynchronous iterator of events, for one reader at a time. It connects at the first `anext`."""
+
+    def __init__(self, follower: Follower) -> None:
+        self._follower = follower
+
+    def __aiter__(self) -> "Watch":
+        return self
+
+    async def __anext__(self) -> WatchEvent:
+        if event := await self._follower.next():
+            return event
+        raise StopAsyncIteration
+
+    def close(self) -> None:
+        """Ends the iteration at once. Any task or thread may call it, and it is not awaited."""
+        self._follower.close()
+
+    async def aclose(self) -> None:
+        """Like `close`, for `contextlib.aclosing`."""
+        self.close()
+
+    async def __aenter__(self) -> "Watch":
+        return self
+
+    async def __aexit__(self, *exception: object) -> None:
+        self.close()
+
+    def __del__(self) -> None:
+        self.close()
+
+
+class Lock(BaseLock):
+    """The exclusive right to a key, which a task renews until it is released or lost. It is not reentrant.
+
+    An `async with` statement acquires and releases it. That raises `ConflictError` after `blocking_timeout`, and
+    `LockLostError` at the end of a block that has outlasted the lock.
+    """
+
+    async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
+        """Returns False if the lock stays taken. Once the first try has reached the ring, it survives any outage."""
+        return await self._acquire(blocking, timeout)
+
+    async def release(self) -> None:
+        """Frees the key, unless another holder has it. If that fails, call it again, or let the key expire."""
+        await self._release()
+
+    async def wait_lost(self, timeout: Duration | None = None) -> bool:
+        """Waits until the lock is lost or released. Returns False if it is still held after `timeout`."""
+        return await self._wait_lost(timeout)
+
+    async def __aenter__(self) -> "Lock":
+        await self._enter()
+        return self
+
+    async def __aexit__(self, kind: object, *exception: object) -> None:
+        await self._exit(has_failed=kind is not None)
+
+
+class Kv(BaseKv):
+    """A client of one ring, to be shared by all tasks, even those of several event loops.
+
+    A call that fails raises a `KvError`; a false condition is a `ConflictError`. A cancelled write may still apply.
+    """
+
+    _runtime = TaskRuntime
+
+    async def get(self, key: str) -> Entry | None:
+        """Returns None if the key has no value."""
+        return await send(self._ring(), entity.get(key))
+
+    async def put(
+        self,
+        key: str,
+        value: Value,
+        *,
+        ttl: Duration | None = None,
+        if_version: str | Unset = UNSET,
+        if_exists: bool | None = None,
+    ) -> str:
+        """Replaces the value and its expiry, and returns the new version. It takes at most one condition."""
+        return await send(self._ring(), entity.put(key, value, ttl, if_version, if_exists))
+
+    async def put_json(
+        self,
+        key: str,
+        value: object,
+        *,
+        ttl: Duration | None = None,
+        if_version: str | Unset = UNSET,
+        if_exists: bool | None = None,
+    ) -> str:
+        """Like `put`, for what `Entry.json` reads."""
+        return await self.put(key, encode_json(value), ttl=ttl, if_version=if_version, if_exists=if_exists)
+
+    async def delete(self, key: str, *, if_version: str | Unset = UNSET, if_exists: bool | None = None) -> None:
+        """Deletes the key. Without a condition, it also succeeds if the key has no value."""
+        await send(self._ring(), entity.delete(key, if_version, if_exists))
+
+    async def expire(self, key: str, ttl: Duration | None, *, if_version: str | Unset = UNSET) -> str:
+        """Sets or removes the expiry, and returns the new version. A key without a value is a `ConflictError`."""
+        return await send(self._ring(), entity.expire(key, ttl, if_version))
+
+    async def update(
+        self,
+        key: str,
+        function: Callable[[Entry | None], Change | Awaitable[Change]],
+        *,
+        ttl: Duration | Unset | None = UNSET,
+    ) -> Entry | None:
+        """Changes a value atomically, and returns the key's new state. It keeps the expiry, unless you pass `ttl`.
+
+        `function` returns the new value, `DELETE`, or None to change nothing. It is called again whenever another
+        writer comes first, and may be a coroutine function.
+        """
+        if not callable(function):
+            raise wrong_type("function", "callable", function)
+
+        async def change(current: Entry | None) -> Change:
+            result = function(current)
+            return await result if inspect.isawaitable(result) else cast(Change, result)
+
+        return await update(self._ring(), key, change, ttl)
+
+    async def add(
+        self, key: str, by: int = 1, *, min: int | None = None, max: int | None = None, ttl: Duration | None = None
+    ) -> int:
+        """Adds to a counter, which begins at 0, and returns the sum. `ttl` applies only to a new counter.
+
+        A subtraction that would end below `min`, or an addition that would end above `max`, is a `ConflictError`.
+        """
+        return await send(self._ring(), entity.add(key, by, min, max, ttl))
+
+    async def batch(self, operations: Iterable[Operation]) -> builtins.list[Result]:
+        """Runs any number of operations, each of which succeeds or fails alone: check every result's `error`."""
+        return await batch(self._ring(), operations)
+
+    async def transact(self, operations: Iterable[Operation]) -> builtins.list[Result]:
+        """Applies operations on up to 128 different keys, all at one moment or not at all."""
+        return await transact(self._ring(), operations)
+
+    def list(self, prefix: str = "", *, after: str = "", page_size: int = 100) -> AsyncIterator[Entry]:
+        """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes."""
+        return _items(listing.entries(self._ring(), prefix, after, page_size))
+
+    def keys(self, prefix: str = "", *, after: str = "", page_size: int = 100) -> AsyncIterator[str]:
+        """Like `list`, without fetching the values."""
+        return _items(listing.keys(self._ring(), prefix, after, page_size))
+
+    async def delete_prefix(self, prefix: str) -> int:
+        """Deletes the keys under a prefix that is not empty, and returns their number. It is not atomic."""
+        return await listing.PrefixDeletion(self._ring(), prefix).run()
+
+    def watch(self, prefix: str = "") -> Watch:
+        """The entries under a prefix, and then their changes. Once it has connected, it survives every outage."""
+        return Watch(Follower(self._ring(), prefix))
+
+    def lock(
+        self,
+        key: str,
+        *,
+        ttl: Duration = 15,
+        renew_interval: Duration | None = None,
+        safety_margin: Duration | None = None,
+        blocking_timeout: Duration | None = None,
+        owner: str | None = None,
+        on_lost: Callable[[], object] | None = None,
+    ) -> Lock:
+        """Returns a lock that is not yet acquired.
+
+        Args:
+            ttl: How long the lock outlives its last renewal, and so the wait after a holder dies.
+            renew_interval: By default a quarter of `ttl`.
+            safety_margin: How long before the lock could expire it counts as lost. By default a fifth of `ttl`.
+            blocking_timeout: How long to wait for the lock. By default for ever.
+            owner: Names the holder in the key's value. By default the machine and the process.
+            on_lost: Called by the task that renews the lock, if the lock is lost before its release.
+        """
+        return Lock(self._ring, key, Timing(ttl, renew_interval, safety_margin), blocking_timeout, owner, on_lost)
+
+    async def close(self) -> None:
+        """Ends all calls and watches. Locks are lost, but their keys stay taken until they are released or expire."""
+        await self._ring().close()
+
+    async def __aenter__(self) -> "Kv":
+        return self
+
+    async def __aexit__(self, *exception: object) -> None:
+        await self.close()
+
+
+async def _items(pages: listing.Pages[list[T]]) -> AsyncIterator[T]:
+    while pages.has_more:
+        for item in await pages.next():
+            yield item
