@@ -64,6 +64,7 @@ def _parse_url(text: str) -> str:
     try:
         url = urlsplit(text)
         port = url.port
+        (url.hostname or "").encode("idna")
     except ValueError:
         raise invalid from None
     if url.scheme not in ("http", "https") or not url.hostname or port == 0 or not _PRINTABLE.fullmatch(text):

@@ -35,7 +35,7 @@ class BaseLock:
         self._owner = owner
         self._on_lost = on_lost
         self._tenure: Tenure | None = None
-        # The process whose thread or task uses this object, from `acquire` to `release`.
+        # From `acquire` to `release`, by process id, so that a forked process finds this object unused.
         self._users: dict[int, Tenure] = {}
 
     @property
@@ -65,7 +65,7 @@ class BaseLock:
         owner = f"{socket.gethostname()}:{os.getpid()}" if self._owner is None else self._owner
         tenure = Tenure(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
         if self._users.setdefault(os.getpid(), tenure) is not tenure:
-            raise RuntimeError(f"This object for the lock {self.key!r} is in use. Call kv.lock for each holder.")
+            raise RuntimeError(f"This lock of {self.key!r} is not yet released. Call kv.lock for each holder.")
         try:
             self._tenure = tenure
             if await tenure.acquire(seconds if blocking else 0):

@@ -82,15 +82,12 @@ class Tenure:
         if self.ring.is_inherited:
             return
         try:
-            self._is_released = True
-            self._ended.set()
-            await self._join()
+            await self._end()
         except GeneratorExit:
             raise
         except BaseException:
             # The process may be about to end, and the worker with it. Only a second interruption gets through.
-            self._ended.set()
-            await self._join()
+            await self._end()
             raise
         failure, self._removal_failure = self._removal_failure, None
         if failure:
@@ -98,7 +95,9 @@ class Tenure:
         if self.token is not None:
             await self._remove()
 
-    async def _join(self) -> None:
+    async def _end(self) -> None:
+        self._is_released = True
+        self._ended.set()
         # A worker that has not begun will find the end, and send nothing.
         if self._has_begun:
             await self.ring.runtime.wait(math.inf, self._done)

@@ -91,7 +91,10 @@ class Ticket:
                 transport.abort()
         elif self._task:
             self._has_cancelled = True
-            (self._task.interrupt if isinstance(self._task, Worker) else self._task.cancel)()
+            if isinstance(self._task, Worker):
+                self._task.interrupt()
+            else:
+                self._task.cancel()
 
 
 current_ticket: ContextVar[Ticket] = ContextVar("akka_kv.ticket")

@@ -103,7 +103,8 @@ class TaskRuntime:
     async def _open(self, loop: asyncio.AbstractEventLoop) -> Session:
         for other, stale in self._sessions.copy().items():
             # That loop was closed without a shutdown.
-            if other.is_closed() and self._sessions.pop(other, None):
+            if other.is_closed():
+                self._sessions.pop(other, None)
                 stale.http.detach()
         session = self._sessions[loop] = Session(self._tls, lambda: self._sessions.pop(loop, None))
         await session.open()

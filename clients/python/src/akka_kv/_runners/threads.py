@@ -1,3 +1,6 @@
+# urllib3 1.26 has no type annotations.
+# mypy: allow-subclassing-any, disable-error-code="import"
+
 import contextlib
 import functools
 import http.client
@@ -63,7 +66,7 @@ class _Endpoint:
             while not is_done.is_set:
                 _wait(monotonic() + ticket.time_left(), (is_done, *ticket.stops))
         except BaseException:
-            opened.add_done_callback(lambda late: late.exception() or late.result().close())
+            opened.add_done_callback(_close_unused)
             raise
         return opened.result()
 
@@ -172,6 +175,11 @@ def _wait(deadline: float, signals: Signals) -> None:
     finally:
         for signal in signals:
             signal.forget(wake)
+
+
+def _close_unused(opened: Future[socket.socket]) -> None:
+    if not opened.exception():
+        opened.result().close()
 
 
 def _forget(ticket: Ticket) -> None:

@@ -1,5 +1,8 @@
 """The connections below urllib3, which enforce what it does not: one sending, and one deadline for a whole answer."""
 
+# urllib3 1.26 has no type annotations.
+# mypy: allow-subclassing-any, disable-error-code="import"
+
 import contextlib
 import io
 import socket
@@ -10,6 +13,7 @@ from time import monotonic
 from typing import Any
 
 from urllib3.connection import HTTPConnection
+from urllib3.exceptions import HTTPError
 
 from .._transport.runtime import IDLE_TIMEOUT, Signals
 
@@ -122,18 +126,22 @@ class Connection(HTTPConnection):
     sock: Any
 
     def connect(self) -> None:
-        raise ConnectionError("urllib3 has asked for a connection outside a request")
+        raise HTTPError("urllib3 has asked for a connection outside a request")
 
     def putrequest(self, *args: Any, **kwargs: Any) -> None:
         ticket = current_ticket.get()
         if ticket.wire:
-            raise ConnectionError("the connection broke, and urllib3 has tried to repeat the request")
+            raise HTTPError("the connection broke, and urllib3 has tried to repeat the request")
         ticket.is_unsent = True
         if self.sock and not self.sock.hand_to(ticket):
             self.sock.close()
             self.sock = None
-        self.sock = self.sock or Wire(ticket.connect(ticket), ticket)
-        ticket.time_left()
+        try:
+            self.sock = self.sock or Wire(ticket.connect(ticket), ticket)
+            ticket.time_left()
+        except OSError as error:
+            # After some errors of a socket, urllib3 would go on to read an answer.
+            raise HTTPError(error) from error
         ticket.is_unsent = False
         ticket.wire = self.sock
         super().putrequest(*args, **kwargs)

@@ -8,7 +8,7 @@ from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError,
 from .retry import Effect
 from .runtime import Answer, BrokenExchangeError
 
-T = TypeVar("T")
+T_co = TypeVar("T_co", covariant=True)
 Problem: TypeAlias = dict[str, Any]
 
 # What the readers of answers raise for a body of the wrong shape.
@@ -22,7 +22,7 @@ _ETAG = re.compile('"([0-9a-f]{16})"')
 
 
 @dataclass(slots=True)
-class Request(Generic[T]):
+class Request(Generic[T_co]):
     """What to ask of a node.
 
     Attributes:
@@ -33,7 +33,7 @@ class Request(Generic[T]):
     method: str
     target: str
     effect: Effect
-    read: Callable[[Answer], T]
+    read: Callable[[Answer], T_co]
     body: bytes | None = None
     headers: Callable[[], dict[str, str]] | None = None
     contended_key: str | None = None
