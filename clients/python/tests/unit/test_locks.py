@@ -1,0 +1,109 @@
+import asyncio
+import signal
+import sys
+
+import pytest
+from support.programs import program
+from support.styles import PATIENCE, PATIENT, eventually
+
+from akka_kv import LockLostError
+from akka_kv.asyncio import Kv
+
+from .server import VERSION
+
+# The handler tells the test when the signal has arrived.
+PRELUDE = """
+import asyncio, signal, sys, akka_kv, akka_kv.asyncio
+def interrupt(*_):
+    print("interrupted")
+    raise KeyboardInterrupt
+signal.signal(signal.SIGINT, interrupt)
+"""
+HOLDERS = {
+    "blocking": """
+with akka_kv.Kv(sys.argv[1], timeout=600, attempt_timeout=600).lock("l", ttl=3600) as lock:
+    lock.wait_lost()
+""",
+    "asyncio": """
+async def main():
+    async with akka_kv.asyncio.Kv(sys.argv[1], timeout=600, attempt_timeout=600).lock("l", ttl=3600) as lock:
+        await lock.wait_lost()
+asyncio.run(main())
+""",
+}
+
+
+def claim_at(server):
+    server.next().refuse(404, "not-found")
+    return server.next("PUT")
+
+
+def expect_removal(server):
+    removal = server.next("DELETE")
+    assert removal.headers["If-Match"] == f'"{VERSION}"'
+    removal.answer(202)
+
+
+@pytest.mark.skipif(sys.platform == "win32", reason="Windows cannot send SIGINT to one process")
+@pytest.mark.parametrize("style", HOLDERS)
+def test_ctrl_c_during_the_acquiring_write_leaves_no_lock(server, style):
+    with program(PRELUDE + HOLDERS[style], server.url) as process:
+        claim = claim_at(server)
+        process.send_signal(signal.SIGINT)
+        assert process.stdout.readline() == "interrupted\n"
+        claim.answer(201)
+        expect_removal(server)
+        assert process.communicate(timeout=PATIENCE)[1].endswith("KeyboardInterrupt\n")
+
+
+@pytest.mark.parametrize("cancellations", [1, 5])
+def test_a_cancellation_during_the_acquiring_write_leaves_no_lock(server, begin, cancellations):
+    async def main():
+        acquiring = asyncio.create_task(Kv(server.url, **PATIENT).lock("l", ttl=3600).acquire())
+        claim = await asyncio.to_thread(claim_at, server)
+        for _ in range(cancellations):
+            acquiring.cancel()
+            await asyncio.sleep(0)
+        claim.answer(201)
+        await asyncio.wait([acquiring])
+        return acquiring.cancelled()
+
+    run = begin(asyncio.run, main())
+    # The test must not take the requests that `claim_at` waits for.
+    eventually(lambda: "DELETE" in server.seen)
+    expect_removal(server)
+    assert run.result(PATIENCE)
+
+
+def test_a_claim_without_an_answer_is_taken_back_when_the_client_closes(connect, server, begin):
+    kv = connect(server.url)
+    acquiring = begin(kv.lock("l", ttl=3600).acquire)
+    claim = claim_at(server)
+    claim.hang_up()
+    reading = server.next()
+    begin(kv.close)
+    assert reading.is_abandoned()
+    server.next().answer(200, claim.body)
+    expect_removal(server)
+    assert acquiring.exception(PATIENCE).code == "closed"
+
+
+def test_a_holder_is_told_while_its_renewals_hang(connect, server):
+    losses = []
+    lock = connect(server.url).lock(
+        "l", ttl=3600, safety_margin=3598, renew_interval=0.1, on_lost=lambda: losses.append(1)
+    )
+
+    def script(exchange):
+        if lock.is_held:
+            exchange.is_abandoned()
+            exchange.hang_up()
+        elif exchange.command == "GET":
+            exchange.refuse(404, "not-found")
+        else:
+            exchange.answer(202)
+
+    server.script = script
+    with pytest.raises(LockLostError, match="no node renewed it"), lock:
+        assert lock.wait_lost(PATIENCE)
+    assert eventually(lambda: losses) == [1]
