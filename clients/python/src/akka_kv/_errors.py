@@ -45,9 +45,15 @@ class UnavailableError(KvError):
 
 
 class OutcomeUnknownError(KvError):
-    """The write may have been applied, or may yet be."""
+    """The write may have been applied, or may yet be.
+
+    Attributes:
+        not_after: For an operation of a batch, the `time.monotonic()` after which no node starts the write.
+            Until a node has told the client its time, that assumes that this machine's clock is not ahead.
+    """
 
     outcome = "unknown"
+    not_after: float | None = None
 
 
 class ConflictError(KvError):

@@ -14,6 +14,12 @@ def test_a_long_batch_is_listed_and_deleted(kv, key):
     assert list(kv.keys(key)) == []
 
 
+def test_a_client_whose_clock_is_behind_learns_the_time_of_the_ring(connect, key, monkeypatch):
+    monkeypatch.setattr("akka_kv._transport.ring.time", lambda: 1e9)
+    assert connect().batch([Put(key, "v")])[0].ok
+    assert connect().delete_prefix(key) == 1
+
+
 def test_a_batch_keeps_the_order_of_one_key(kv, key):
     results = kv.batch([Put(key, "1"), Add(key, 2), Get(key), Delete(key), Get(key)])
     assert (results[1].counter, results[2].entry.text(), results[4].entry) == (3, "3", None)

@@ -1,10 +1,13 @@
 import json
+import time
 
-from support.styles import PATIENCE
+from support.styles import PATIENCE, PATIENT
 
 from akka_kv import Delete, Get, RefusedError
 
 from .server import problem
+
+NOT_APPLIED = problem(504, "not-enough-replicas", outcome="not-applied")
 
 
 def keys_of(exchange):
@@ -29,6 +32,20 @@ def test_a_get_that_found_the_answer_full_is_repeated(connect, server, begin):
     assert keys_of(repeat) == ["b"]
     repeat.answer(200, {"results": [{"status": 404}]})
     assert all(result.ok for result in call.result(PATIENCE))
+
+
+def test_a_batch_that_writes_expires_in_the_time_of_the_ring(connect, server, begin):
+    kv = connect(server.url)
+    begin(kv.batch, [Delete("k")])
+    server.next("POST").answer(200, {"results": [{"status": 504, "problem": NOT_APPLIED}]}, {"Kv-Time": 1_000_000})
+    assert 1_000_000 < int(server.next("POST").headers["Kv-Not-After"]) <= 1_000_000 + PATIENT["timeout"] * 1000
+
+
+def test_an_unknown_outcome_says_when_the_write_can_no_longer_start(connect, server):
+    server.script = lambda exchange: exchange.hang_up()
+    begun = time.monotonic()
+    [result] = connect(server.url).batch([Delete("k")])
+    assert begun <= result.error.not_after - PATIENT["timeout"] <= time.monotonic()
 
 
 def test_a_deletion_that_ends_early_does_not_claim_that_nothing_was_applied(connect, server, begin):

@@ -3,7 +3,7 @@ from time import monotonic
 from typing import Any
 
 from .._arguments import UNSET
-from .._errors import KvError, RefusedError, UnavailableError
+from .._errors import KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._operations import Check, Conditional, Get, Operation, Result
 from .._transport.call import Call
 from .._transport.request import error_of
@@ -25,6 +25,15 @@ class _Item:
         self.operation = operation
         self.rule = RetryRule(_effect_of(operation))
         self.success: Result | None = None
+        self.not_after: float | None = None
+
+    def result(self) -> Result:
+        if self.success:
+            return self.success
+        error = self.rule.final_error()
+        if isinstance(error, OutcomeUnknownError):
+            error.not_after = self.not_after
+        return Result(self.operation.key, error=error)
 
     @property
     def is_pending(self) -> bool:
@@ -39,17 +48,21 @@ async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
             _fail_request(chunk, outage)
         elif not await _send(Call(ring), chunk):
             outage = UnavailableError("The operation was not sent, since earlier ones of its batch ran out of time.")
-    return [item.success or Result(item.operation.key, error=item.rule.final_error()) for item in items]
+    return [item.result() for item in items]
 
 
 async def _send(call: Call, chunk: list[_Item]) -> bool:
     """Returns False if the time has run out without any operation being settled."""
     pending = chunk
     while pending:
-        attempt = await call.attempt(post("/v0/batch", [item.operation for item in pending], _decode))
+        request = post("/v0/batch", [item.operation for item in pending], _decode)
+        request.expires = request.effect != "read"
+        attempt = await call.attempt(request)
         if not attempt:
             break
         node, results = attempt
+        for item in pending:
+            item.not_after = call.attempt_deadline
         if isinstance(results, KvError):
             _fail_request(pending, results)
         else:

@@ -39,6 +39,7 @@ class Pages(Generic[T]):
         ring.check_process()
         target = f"/v0/keys?{self._query}&after={quote(self._after)}"
         request = Request(self._method, target, "read" if self._method == "GET" else "write", self._read)
+        request.expires = request.effect != "read"
         # To delete a page, a node first lists it.
         timeout = None if request.effect == "read" else 2 * ring.settings.attempt_timeout
         page, after = await send(ring, request, Options(attempt_timeout=timeout, preferred_url=self._preferred_url))

@@ -73,6 +73,8 @@ class Call:
         if self._fails_fast:
             self._timeout = min(settings.timeout, settings.attempt_timeout * _FAST_CALL)
         self._deadline = options.deadline or now + self._timeout
+        # The deadline of the latest attempt.
+        self.attempt_deadline = now
         self._last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
@@ -147,6 +149,7 @@ class Call:
         share = _FAST_READ if self._fails_fast and request.effect == "read" else 1
         sent_at = monotonic()
         deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout * share), self._deadline)
+        self.attempt_deadline = deadline
         try:
             result = await ring.send_once(node, request, deadline, () if options.finishes_attempt else self._stops)
         except BaseException:

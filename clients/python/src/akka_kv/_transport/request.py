@@ -28,6 +28,7 @@ class Request(Generic[T_co]):
     Attributes:
         read: Reads a successful answer. If that is malformed, the answer counts as lost.
         contended_key: The key of a write that depends on the key's state, and so competes with other such writes.
+        expires: Tells the node to start nothing after the attempt's deadline. Only some routes take that.
     """
 
     method: str
@@ -38,6 +39,7 @@ class Request(Generic[T_co]):
     headers: Callable[[], dict[str, str]] | None = None
     contended_key: str | None = None
     expects_events: bool = False
+    expires: bool = False
 
 
 class PartlyDeletedError(OutcomeUnknownError):

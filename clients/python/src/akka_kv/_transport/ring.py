@@ -3,7 +3,7 @@ import math
 import os
 from collections.abc import Callable
 from hashlib import sha256
-from time import monotonic
+from time import monotonic, time
 from typing import TypeVar
 
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
@@ -41,6 +41,8 @@ class Ring:
         self._parent: Ring | None = None
         self._turns = itertools.count(chance.randrange(len(self.nodes)))
         self._sample_at = -math.inf
+        # Ring time minus monotonic time. Until a node has told its time, this machine's clock stands in.
+        self._clock_offset = time() - monotonic()
         self._headers = {"Accept-Encoding": "gzip"}
         if settings.api_key:
             self._headers["Authorization"] = f"Bearer {settings.api_key}"
@@ -87,6 +89,8 @@ class Ring:
         headers = self._headers.copy()
         if name := self.pin.name:
             headers["Kv-Ring"] = name
+        if request.expires:
+            headers["Kv-Not-After"] = str(int((deadline + self._clock_offset) * 1000))
         if request.headers:
             headers.update(request.headers())
         message = Message(node.url, request.method, request.target, headers, request.body, request.expects_events)
@@ -123,6 +127,8 @@ class Ring:
             self.pin.offer(name)
         objection = name and self.pin.hear(node.url, name, monotonic())
         if not objection:
+            if request.expires and (told := answer.headers.get("Kv-Time")):
+                self._clock_offset = int(told) / 1000 - monotonic()
             return error or request.read(answer)
 
         if answer.events:
