@@ -70,6 +70,8 @@ class Session:
 
     async def op_close(self, request):
         await self.call(self.kv.close)
+        if self.cache:
+            self.cache.disconnect()
 
     async def op_get(self, request):
         entry = await self.call(self.kv.get, request["key"])

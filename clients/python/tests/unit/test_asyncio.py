@@ -75,6 +75,20 @@ def test_a_watch_goes_on_after_a_cancelled_wait(server):
     asyncio.run(main())
 
 
+def test_a_watch_has_one_reader_at_a_time(server):
+    async def main():
+        async with Kv(server.url, **PATIENT) as kv:
+            watch = kv.watch()
+            first = asyncio.ensure_future(anext(watch, "ended"))
+            await asyncio.to_thread(server.next)
+            with pytest.raises(RuntimeError, match="already being read"):
+                await anext(watch)
+            watch.close()
+            assert [await anext(watch, "ended"), await first] == ["ended", "ended"]
+
+    asyncio.run(main())
+
+
 def test_only_the_asyncio_client_needs_aiohttp():
     source = """
         import sys

@@ -59,7 +59,9 @@ class Follower:
     async def next(self) -> WatchEvent | None:
         """Returns None once the watch or its client is closed."""
         self._ring.check_process()
-        if self._reading.locked() and not self._stop.is_set:
+        if self._reading.locked():
+            if self._stop.is_set:
+                return None
             raise RuntimeError("The watch is already being read. Give each thread or task a watch of its own.")
         try:
             with self._reading:

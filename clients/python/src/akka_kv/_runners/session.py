@@ -63,6 +63,8 @@ class Ticket:
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
         self._timer.cancel()
         task, self._task = self._task, None
+        if error is None and not self._reason:
+            return
         is_own_cancellation = self._has_cancelled
         if sys.version_info >= (3, 11) and task and self._has_cancelled:
             is_own_cancellation = task.uncancel() == 0
