@@ -3,6 +3,7 @@
 #load "build/phases.cake"
 #load "build/pack.cake"
 #load "build/javascript.cake"
+#load "build/python.cake"
 #load "build/archive.cake"
 #load "build/docs.cake"
 #load "build/chart.cake"
@@ -76,6 +77,7 @@ Task("_pack").IsDependentOn("_publish").Does(() =>
 });
 
 Task("_pack-js").Does(() => PackJavaScript(PackageVersion(), Argument("output", "artifacts/js")));
+Task("_pack-python").Does(() => PackPython(PackageVersion(), Argument("output", "artifacts/python")));
 
 Task("_docs").Does(() =>
 {
@@ -92,6 +94,7 @@ Task("bench").IsDependentOn("_compile").IsDependentOn("_publish");
 Task("test").IsDependentOn("_run-tests");
 Task("pack").IsDependentOn("_pack");
 Task("pack-js").IsDependentOn("_pack-js");
+Task("pack-python").IsDependentOn("_pack-python");
 Task("docs").IsDependentOn("_docs");
 Task("release").IsDependentOn("_release");
 Task("upload").IsDependentOn("_upload");

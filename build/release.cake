@@ -36,10 +36,11 @@ List<string> Git(params string[] arguments)
 void PackRelease()
 {
     var version = ReleaseVersion();
-    // First, so that a missing helm or npm, or a broken link, is reported before the long steps.
+    // First, so that a missing helm, npm or Python, or a broken link, is reported before the long steps.
     CleanDirectory(ReleaseFolder);
     PackChart(version, Variable("KV_IMAGE"), ReleaseFolder);
     PackJavaScript(version, ReleaseFolder);
+    PackPython(version, ReleaseFolder);
     PackSite(version, ReleaseFolder);
 
     Publish("KvNode", PublishedNode);
@@ -49,7 +50,8 @@ void PackRelease()
         CopyFileToDirectory(PackArchive(platform), ReleaseFolder);
 
     var files = ReleaseFiles();
-    if (files.FirstOrDefault(file => !System.IO.Path.GetFileName(file).Contains(version)) is { } other)
+    var pythonFiles = $"{ReleaseFolder}/akka_kv-{PythonVersion(version)}";
+    if (files.FirstOrDefault(file => !file.Contains(version) && !file.StartsWith(pythonFiles)) is { } other)
         throw new CakeException($"{other} is not of version {version}. Is the variable MinVerVersionOverride set?");
     // Last, since it marks the folder as complete.
     System.IO.File.WriteAllText(Checksums, ChecksumsOf(files));

@@ -1,7 +1,7 @@
 // What the build says to a command that it cannot follow.
 
 const string Usage = """
-    ./build.sh [build | run | test | bench | pack | pack-js | docs | release | upload] [arguments]
+    ./build.sh [build | run | test | bench | pack | pack-js | pack-python | docs | release | upload] [arguments]
 
     Needs the .NET 10 SDK; on Windows, use build.cmd.
 
@@ -19,10 +19,13 @@ const string Usage = """
               --runtime=RID makes only artifacts/standalone-RID, and an archive of it in artifacts/archives. RID is
               linux-x64, linux-arm64, linux-musl-x64, win-x64, osx-arm64, several of them with commas, or all
       pack-js makes the client for Node.js as a tarball in artifacts/js, or in --output=FOLDER. It needs npm
+      pack-python
+              makes the client for Python as a wheel and a source archive in artifacts/python, or in --output=FOLDER.
+              It needs python3, or the Python in KV_PYTHON, with the packages build, setuptools and wheel
       docs    makes the manual and the reference of the .NET packages into a site with search, in artifacts/site.
               It downloads docfx
       release gathers the packages, archives, chart, site and checksums of the commit's tag in artifacts/release.
-              It needs git, helm and npm, and publishes nothing. The chart names the image KV_IMAGE, if that is set
+              It needs git, helm, npm and Python, and publishes nothing. The chart names the image KV_IMAGE, if set
       upload  attaches those files to the tag's release on GitHub, with gh. It pushes the packages if KV_NUGET_SOURCE and
               KV_NUGET_KEY are set, and an image if KV_IMAGE is
     """;

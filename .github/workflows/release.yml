@@ -54,6 +54,12 @@ jobs:
         with:
           node-version: 22
 
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.12'
+
+      - run: pip install build setuptools wheel
+
       - run: ./build.sh release
         env:
           KV_IMAGE: ${{ vars.KV_IMAGE }}

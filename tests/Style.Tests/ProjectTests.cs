@@ -34,7 +34,8 @@ public sealed class ProjectTests
             .ToList();
 
         Assert.Equal(
-            ["bench", "build", "docs", "pack", "pack-js", "release", "run", "test", "upload"], targets.Order());
+            ["bench", "build", "docs", "pack", "pack-js", "pack-python", "release", "run", "test", "upload"],
+            targets.Order());
         AssertNone(
             from document in SourceTree.All
             where document.Path.EndsWith(".md", StringComparison.Ordinal)

@@ -15,6 +15,7 @@ public sealed class TaggedCheckout : IDisposable
         #load "build/programs.cake"
         #load "build/pack.cake"
         #load "build/javascript.cake"
+        #load "build/python.cake"
         #load "build/archive.cake"
         #load "build/docs.cake"
         #load "build/chart.cake"
