@@ -1,3 +1,5 @@
+using KvCluster.Tests.Clients;
+
 namespace KvCluster.Tests.JavaScript;
 
 /// <summary>Runs the scripts of clients/js.</summary>
@@ -17,7 +19,7 @@ public sealed class ClientSuiteTests(SharedRing ring)
     public Task The_tests_of_the_client_pass()
     {
         var report = Repository.PathOf("artifacts/test-results/javascript.xml");
-        var variables = Npm.VariablesFor(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
+        var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
         return Npm.In(Npm.ClientFolder, "test", "--", "--reporter=dot", "--reporter=junit", $"--outputFile={report}")
             .WithEnvironmentVariables(variables).MustPass();
     }

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using System.Text.Json;
+using KvCluster.Tests.Clients;
 using Xunit.Abstractions;
 
 namespace KvCluster.Tests.JavaScript;
@@ -20,7 +20,7 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
             NodeErrors.Expect("reopening it in 200 ms: The operation has timed out.");
         await project.Installed;
         using var cluster = await Cluster.Start(new RingOptions { UsesDefaults = true, JoinsCluster = false });
-        using var service = project.Start(Npm.VariablesFor(cluster), "service.mjs");
+        using var service = project.Start(ClientVariables.For(cluster), "service.mjs");
         var url = new Uri(await service.Says("relies on"));
         var victim = cluster.Nodes.Single(node => node.Url == url);
 
@@ -36,33 +36,6 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
             victim.Resume();
 
         output.WriteLine(await service.Finish());
-        var json = await File.ReadAllTextAsync(Path.Combine(project.Folder, "history.json"));
-        var calls = JsonSerializer.Deserialize<RecordedCall[]>(json, JsonSerializerOptions.Web)!;
-        var history = calls.Select(call => call.ToOperation()).ToList();
-        Assert.Contains(history, operation => operation is { Condition: not null, IsAcknowledged: true });
-        Assert.Empty(HistoryChecker.Objections(history));
-    }
-
-    /// <summary>As programs/history.mjs writes it.</summary>
-    private sealed record RecordedCall(
-        int Client, string Kind, string Key, string? Value, string? IfVersion, string Outcome, int? Status,
-        string? Version, long Start, long End)
-    {
-        public Operation ToOperation() => new()
-        {
-            Client = Client,
-            Node = 0,
-            Kind = Enum.Parse<OperationKind>(Kind),
-            Key = Key,
-            Value = Value,
-            Condition = IfVersion is null ? null : Precondition.Match(Convert.ToUInt64(IfVersion, 16)),
-            Ack = 2,
-            From = 3,
-            Outcome = Enum.Parse<Outcome>(Outcome),
-            Status = Status,
-            Version = Version is null ? null : Convert.ToUInt64(Version, 16),
-            Start = Start,
-            End = End,
-        };
+        await RecordedCall.MustBeLinearizable(Path.Combine(project.Folder, "history.json"));
     }
 }

@@ -1,4 +1,5 @@
 using CliWrap;
+using KvCluster.Tests.Clients;
 
 namespace KvCluster.Tests.JavaScript;
 
@@ -13,7 +14,7 @@ public sealed class TarballTests(UserProject project, SharedRing ring) : IClassF
     [Fact]
     public async Task The_example_prints_what_the_manual_says_and_ends_by_itself()
     {
-        using var example = project.Start(Npm.VariablesFor(ring.Cluster), "example.mjs");
+        using var example = project.Start(ClientVariables.For(ring.Cluster), "example.mjs");
 
         Assert.Equal(UserProject.Page.All("text"), await example.Finish());
     }
@@ -39,7 +40,7 @@ public sealed class TarballTests(UserProject project, SharedRing ring) : IClassF
     public async Task On_a_secured_ring_the_example_runs_only_with_the_authority_and_an_API_key()
     {
         using var secured = await Cluster.Start(new RingOptions { Nodes = 3, IsSecure = true, JoinsCluster = false });
-        var variables = Npm.VariablesFor(secured);
+        var variables = ClientVariables.For(secured);
 
         using var trusting = project.Start(variables, "example.mjs");
         Assert.Equal(UserProject.Page.All("text"), await trusting.Finish());
@@ -52,7 +53,7 @@ public sealed class TarballTests(UserProject project, SharedRing ring) : IClassF
     [Fact]
     public async Task A_lock_and_the_lock_command_exclude_each_other()
     {
-        var variables = Npm.VariablesFor(ring.Cluster);
+        var variables = ClientVariables.For(ring.Cluster);
         variables["no_proxy"] = "*";
         using var command = new ChildProcess(
             [KvNodeBinary.Path, "lock", "command", "--", "sh", "-c", "echo held; cat"], variables, hasInput: true);

@@ -1,4 +1,5 @@
 using CliWrap;
+using KvCluster.Tests.Clients;
 
 namespace KvCluster.Tests.JavaScript;
 

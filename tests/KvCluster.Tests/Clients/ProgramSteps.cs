@@ -1,8 +1,17 @@
-namespace KvCluster.Tests.JavaScript;
+using CliWrap;
 
-/// <summary>The programs in programs/ print a line at each step, and finish when their input ends.</summary>
+namespace KvCluster.Tests.Clients;
+
+/// <summary>The programs of these tests print a line at each step, and finish when their input ends.</summary>
 internal static class ProgramSteps
 {
+    /// <summary>Unlike <see cref="OneShot.Succeed"/> it shows both streams, since linters report to either.</summary>
+    public static async Task MustPass(this Command command)
+    {
+        var result = await command.TryAsync(TimeSpan.FromMinutes(4));
+        Assert.True(result.IsSuccess, $"{command} has failed:\n{result.StandardOutput}{result.StandardError}");
+    }
+
     /// <returns>The rest of the first line that begins with the word.</returns>
     public static async Task<string> Says(this ChildProcess program, string word)
     {
