@@ -2,7 +2,7 @@ using CliWrap;
 
 namespace KvCluster.Tests.Languages;
 
-/// <summary>A user's folder for programs in TypeScript or Python, which find their node in <c>KV_URL</c>.</summary>
+/// <summary>A user's folder for programs in TypeScript, which find their node in <c>KV_URL</c>.</summary>
 internal sealed class ScriptFolder : IDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(3);
@@ -30,7 +30,7 @@ internal sealed class ScriptFolder : IDisposable
         ]);
 
     /// <returns>What the program has printed.</returns>
-    public Task<string> Run(string file) => Succeed(Path.GetExtension(file) == ".py" ? "python3" : Tool("tsx"), file);
+    public Task<string> Run(string file) => Succeed(Tool("tsx"), file);
 
     public void Dispose() => _folder.Dispose();
 
@@ -40,7 +40,7 @@ internal sealed class ScriptFolder : IDisposable
     {
         var result = await Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(_folder.Path)
             .WithEnvironmentVariables(variables => variables
-                .Set("KV_URL", _url).Set("no_proxy", "*").Set("PYTHONUTF8", "1").Set("TSX_DISABLE_CACHE", "1"))
+                .Set("KV_URL", _url).Set("no_proxy", "*").Set("TSX_DISABLE_CACHE", "1"))
             .TryAsync(Limit);
         Assert.True(result.IsSuccess, $"{program} has failed:\n{result.StandardOutput}{result.StandardError}");
         return result.StandardOutput;
