@@ -1,0 +1,42 @@
+"""Writes that a hung node cannot start late. docs/design/clients.md has the argument."""
+
+from collections.abc import Sequence
+from time import monotonic, sleep
+
+from akka_kv import ConflictError, Delete, Kv, OutcomeUnknownError, Put, Result
+
+
+def write_once(client: Kv, operation: Put) -> bool:
+    """Returns whether the operation's condition was true. It goes in a batch, since only a batch has a deadline."""
+    return _succeeded(client.batch([operation]))
+
+
+def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> bool:
+    """Repeats what has an unknown outcome, once its first attempt can no longer start. The keys must differ.
+
+    Returns whether all conditions were true.
+    """
+    results = client.batch(operations)
+    deadlines = {
+        index: result.error.not_after
+        for index, result in enumerate(results)
+        if isinstance(result.error, OutcomeUnknownError) and result.error.not_after is not None
+    }
+    if deadlines:
+        sleep(max(max(deadlines.values()) - monotonic(), 0))
+        for index, repeat in zip(deadlines, client.batch([operations[index] for index in deadlines]), strict=True):
+            # After a failed repeat the first error stands: that attempt may have applied.
+            if not _has_failed(repeat):
+                results[index] = repeat
+    return _succeeded(results)
+
+
+def _has_failed(result: Result) -> bool:
+    return not result.ok and not isinstance(result.error, ConflictError)
+
+
+def _succeeded(results: list[Result]) -> bool:
+    errors = [result.error for result in results if result.error and _has_failed(result)]
+    if errors:
+        raise next((error for error in errors if error.outcome == "unknown"), errors[0])
+    return all(result.ok for result in results)

@@ -1,0 +1,98 @@
+"""The cache and the session engine behind Django's handlers."""
+
+import asyncio
+import inspect
+
+import django
+import pytest
+from asgiref.sync import async_to_sync
+from django.core.cache import caches
+from django.core.cache.backends.base import BaseCache
+from django.http import HttpResponse
+from django.test import AsyncClient, Client, override_settings
+from django.urls import path
+
+from akka_kv import UnavailableError
+from akka_kv.django import KvCache
+from akka_kv.django.sessions import SessionStore
+
+from .conftest import PATIENT
+from .waiting import eventually
+
+
+def visit(request):
+    request.session["visits"] = request.session.get("visits", 0) + 1
+    return HttpResponse(str(request.session["visits"]))
+
+
+def peek(request):
+    return HttpResponse(str(request.session.get("visits")))
+
+
+async def count(request):
+    cache = caches["default"]
+    await cache.aadd("count", 0)
+    return HttpResponse(str(await cache.aincr("count")))
+
+
+urlpatterns = [path("visit", visit), path("peek", peek), path("count", count)]
+
+
+@pytest.fixture
+def site(request, proxy, prefix):
+    backend = {"BACKEND": "akka_kv.django.KvCache", "LOCATION": proxy.url, "KEY_PREFIX": prefix}
+    with override_settings(
+        CACHES={"default": backend | {"OPTIONS": getattr(request, "param", PATIENT)}},
+        ROOT_URLCONF=__name__,
+        MIDDLEWARE=["django.contrib.sessions.middleware.SessionMiddleware"],
+        SESSION_ENGINE="akka_kv.django.sessions",
+    ):
+        yield
+        caches["default"].disconnect()
+
+
+def test_every_async_method_of_base_cache_is_replaced():
+    names = [name for name, method in vars(BaseCache).items() if inspect.iscoroutinefunction(method)]
+
+    assert [name for name in names if getattr(KvCache, name) is getattr(BaseCache, name)] == []
+
+
+@pytest.mark.usefixtures("site")
+def test_concurrent_async_requests_count_each_once():
+    async def visit_together():
+        return await asyncio.gather(*(AsyncClient().get("/count") for _ in range(10)))
+
+    assert sorted(int(answer.content) for answer in asyncio.run(visit_together())) == list(range(1, 11))
+
+
+@pytest.mark.usefixtures("site")
+def test_an_async_view_under_wsgi_keeps_its_connection_across_event_loops(proxy):
+    assert Client().get("/count").content == b"1"
+    before = proxy.connections
+
+    assert [Client().get("/count").content for _ in range(2)] == [b"2", b"3"]
+    assert proxy.connections == before
+
+
+@pytest.mark.parametrize("site", [{"timeout": 5, "attempt_timeout": 5}], indirect=True)
+def test_an_outage_logs_nobody_out(site, proxy):
+    browser = Client(raise_request_exception=False)
+    eventually(lambda: browser.get("/visit").status_code == 200)
+
+    proxy.is_down = True
+    assert browser.get("/peek").status_code == 500
+    if django.VERSION >= (5, 1):
+        with pytest.raises(UnavailableError):
+            async_to_sync(SessionStore("any-session").aload)()
+    proxy.is_down = False
+
+    eventually(lambda: browser.get("/peek").content == b"1")
+
+
+@pytest.mark.usefixtures("site")
+def test_a_session_key_that_a_visitor_has_made_up_is_replaced():
+    browser = Client()
+    browser.cookies["sessionid"] = "made-up-by-the-visitor"
+
+    assert [browser.get("/visit").content for _ in range(2)] == [b"1", b"2"]
+    assert browser.cookies["sessionid"].value != "made-up-by-the-visitor"
