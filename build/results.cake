@@ -49,7 +49,8 @@ sealed class TestResults
     public string AddJUnit(string file)
     {
         var tests = XDocument.Load(file).Descendants("testcase").ToList();
-        var failed = tests.FindAll(test => test.Element("failure") is not null);
+        // pytest reports a failed fixture as an error.
+        var failed = tests.FindAll(test => (test.Element("failure") ?? test.Element("error")) is not null);
         var skipped = tests.FindAll(test => test.Element("skipped") is not null);
         var passed = tests.Count - failed.Count - skipped.Count;
         lock (_failures)

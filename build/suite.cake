@@ -5,11 +5,17 @@ using System.Collections.Concurrent;
 using Threads = System.Threading.Tasks;
 
 const string ResultsFolder = "artifacts/test-results";
-// Written by the test of KvCluster.Tests that runs those of clients/js.
-const string JavaScriptResults = ResultsFolder + "/javascript.xml";
+
+// Written by the tests of KvCluster.Tests that run each client's own tests.
+var clientReports = new Dictionary<string, string>
+{
+    ["clients/js"] = ResultsFolder + "/javascript.xml",
+    ["clients/python"] = ResultsFolder + "/python.xml",
+};
 
 var defaultLimits = Filter.Name(".Defaults.");
-var runAlone = Filter.Name("KvCluster.Tests.Health.") | Filter.Name(".JavaScript.FailoverTests.");
+var runAlone = Filter.Name("KvCluster.Tests.Health.") | Filter.Name(".JavaScript.FailoverTests.")
+    | Filter.Name(".Python.FailoverTests.");
 var needsBuilds = Filter.Needs("Packages", "Releases");
 var onThisSystem =
     !Filter.Trait("NotOn", OperatingSystem.IsWindows() ? "Windows" : OperatingSystem.IsMacOS() ? "MacOS" : "Linux");
@@ -76,8 +82,8 @@ void RunOtherTests(List<string> candidates, Selection selection)
 {
     var projects = candidates.Where(HasNeeds).ToList();
     var hasProcesses = projects.Contains("KvCluster.Tests");
-    if (FileExists(JavaScriptResults))
-        DeleteFile(JavaScriptResults);
+    foreach (var report in clientReports.Values.Where(report => FileExists(report)))
+        DeleteFile(report);
     var installed = Threads.Task.Run(() => phases.Time("install tools", () => InstallTools(selection.Tools)));
     if (withRings.Intersect(projects).Any())
         PublishForTests();
@@ -100,14 +106,14 @@ void RunOtherTests(List<string> candidates, Selection selection)
             .Select(project => (Action)(() => TestPart(project, "More", FilterOf(project)))));
 
     // Beside no other ring: a table of faults runs several at once, and would starve the tests of the other lane.
-    // The JavaScript client's failover has the users' time limits.
+    // The failover of the JavaScript and Python clients has the users' time limits.
     if (hasProcesses)
         TestPart("KvCluster.Tests", "Alone", selection.Tests & runAlone);
     Compute();
     background.Wait();
     // A run that was cut off leaves an empty file.
-    if (FileExists(JavaScriptResults) && FileSize(JavaScriptResults) > 0)
-        Console.WriteLine($"clients/js: {results.AddJUnit(JavaScriptResults)}");
+    foreach (var (client, report) in clientReports.Where(pair => FileExists(pair.Value) && FileSize(pair.Value) > 0))
+        Console.WriteLine($"{client}: {results.AddJUnit(report)}");
 
     void Compute()
     {

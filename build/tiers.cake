@@ -13,6 +13,9 @@ static class Tiers
 {
     private static readonly string[] Releases = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725"];
 
+    private const string PythonTools =
+        "python3-aiohttp python3-django python3-django-redis python3-mypy python3-pytest python3-urllib3 ruff";
+
     private static readonly Filter InGate = Filter.Trait("Tier", "Gate");
     private static readonly Filter Web = Filter.Name("KvWeb.Tests.");
     private static readonly Filter NeedsMore = Filter.Needs("More") | Web;
@@ -56,7 +59,13 @@ static class Tiers
         ["long"] = new(
             Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !(Packages | Filter.Needs("Releases")),
             "e2fsprogs gcc iproute2 libc6-dev nftables postgresql"),
-        ["packages"] = new(Packages, "curl js-client nodejs python3 redis-tools typescript") { Packs = true },
+        ["packages"] = new(
+            Packages,
+            $"curl js-client nodejs redis-tools typescript {PythonTools} "
+            + "python3-build python3-setuptools python3-venv python3-wheel")
+        {
+            Packs = true,
+        },
         ["postgres"] = new(Filter.Needs("Postgres"), "e2fsprogs postgresql"),
         ["releases"] = new(Filter.Needs("Releases"), "gcc git libc6-dev") { Releases = Releases },
         ["s3"] = new(S3, "curl seaweedfs"),
@@ -65,7 +74,7 @@ static class Tiers
 
     public static readonly Selection Gate = new(
         NeedsMore & (InGate | !Filter.Any(Areas.Values.Select(area => area.Tests))),
-        "curl e2fsprogs git js-client nodejs postgresql strace")
+        $"curl e2fsprogs git js-client nodejs postgresql redis-tools strace {PythonTools}")
     {
         Packs = true,
         Releases = [Releases[^1]],

@@ -17,6 +17,8 @@ has_browser() { [ -n "${KV_CHROMIUM:-}" ] || has chromium-headless-shell; }
 has_postgres() { has initdb || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
 has_typescript() { cmp -s tests/typescript/package-lock.json "$tools/typescript/installed.json"; }
 has_js_client() { cmp -s clients/js/package-lock.json clients/js/node_modules/installed.json; }
+# The system's packages serve only its own Python, which may not be the python3 on the PATH.
+has_module() { "${KV_PYTHON:-/usr/bin/python3}" -Ic "import $1" 2> /dev/null; }
 runs_on() { grep -qsx "ID=$1" /etc/os-release; }
 
 from_apt() {
@@ -102,7 +104,11 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has mkfs.ext4 || missing+=(e2fsprogs)
   has nft || missing+=(nftables)
   has openssl || missing+=(openssl)
-  has python3 || missing+=(python3)
+  for module in aiohttp build django django_redis mypy pytest setuptools urllib3 wheel; do
+    package=python3-${module/_/-}
+    ! is_wanted "$package" || has_module "$module" || missing+=("$package")
+  done
+  has_module ensurepip || missing+=(python3-venv)
   # The package redis-server adds only a link to a program of this one, and a service on the default port.
   has redis-server || has redis-check-rdb || missing+=(redis-tools)
   has strace || missing+=(strace)
@@ -121,6 +127,7 @@ if has micromamba; then
   { has kube-apiserver && has kube-controller-manager && has kube-scheduler; } || missing+=(kubernetes-server=1.34)
   has node || missing+=(nodejs)
   has pwsh || missing+=(powershell)
+  has ruff || missing+=(ruff)
   has weed || missing+=(seaweedfs)
   [ ${#missing[@]} -eq 0 ] || install from_conda_forge "${missing[@]}"
 fi

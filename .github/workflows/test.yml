@@ -28,6 +28,11 @@ jobs:
         with:
           global-json-file: global.json
 
+      # tests/install.sh takes ruff from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+
       # Some tests mount disks and trace processes.
       - name: Run the gate as root
         run: sudo --preserve-env=CI,DOTNET_ROOT env "PATH=$PATH" .ci/run

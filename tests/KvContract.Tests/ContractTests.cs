@@ -36,3 +36,13 @@ public sealed class DefaultDriverTests(Rings rings) : ContractTests(rings, Drive
 [Needs(Need.JavaScript)]
 [InGate]
 public sealed class JavaScriptTests(Rings rings) : ContractTests(rings, Driver.JavaScript);
+
+[Collection(nameof(Rings))]
+[Needs(Need.Python, Need.JavaScript)]
+[InGate]
+public sealed class PythonTests(Rings rings) : ContractTests(rings, Driver.Python);
+
+[Collection(nameof(Rings))]
+[Needs(Need.Python, Need.JavaScript)]
+[InGate]
+public sealed class PythonAsyncioTests(Rings rings) : ContractTests(rings, Driver.PythonAsyncio);

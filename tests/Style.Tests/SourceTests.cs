@@ -14,13 +14,13 @@ public sealed class SourceTests
 
     [Fact]
     public void A_file_has_at_most_300_lines() => AssertNone(
-        from file in Code
+        from file in Code.Concat(SourceTree.Python)
         where file.Lines.Count > 300
         select file.At(300, $"the file has {file.Lines.Count} lines"));
 
     [Fact]
     public void A_line_has_at_most_120_columns() => AssertNone(
-        from file in Code
+        from file in Code.Concat(SourceTree.Python)
         from line in file.Lines.Index()
         where line.Item.Length > 120
         select file.At(line.Index, $"the line has {line.Item.Length} columns"));

@@ -4,7 +4,10 @@ namespace Style.Tests;
 internal static class SourceTree
 {
     private static readonly string[] Skipped =
-        ["bin", "obj", "artifacts", "data", "node_modules", "TestResults", ".git", ".vs", ".idea"];
+    [
+        "bin", "obj", "artifacts", "data", "node_modules", "TestResults", ".git", ".vs", ".idea", ".venv",
+        ".mypy_cache", ".pytest_cache",
+    ];
 
     private static readonly string[] TextFiles = [".cs", ".csproj", ".editorconfig", ".md", ".sh", ".sln"];
 
@@ -21,6 +24,8 @@ internal static class SourceTree
     /// <summary>The C# files under any of these folders.</summary>
     public static IEnumerable<SourceFile> CSharp(params string[] folders) =>
         All.Where(file => file.Path.EndsWith(".cs", StringComparison.Ordinal) && folders.Any(file.IsUnder));
+
+    public static IReadOnlyList<SourceFile> Python => Load([".py"]);
 
     public static IEnumerable<SourceFile> Projects(params string[] folders) =>
         All.Where(file => file.Path.EndsWith(".csproj", StringComparison.Ordinal) && folders.Any(file.IsUnder));

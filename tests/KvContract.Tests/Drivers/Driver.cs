@@ -11,8 +11,12 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
     public static Driver JavaScript { get; } =
         new("JavaScript", folder => ["node", "clients/contract/driver.mjs", BuildJavaScript(folder)]);
 
+    public static Driver Python { get; } = new("Python", _ => PythonCommand("blocking"));
+
+    public static Driver PythonAsyncio { get; } = new("Python with asyncio", _ => PythonCommand("asyncio"));
+
     /// <summary>Each shares a lock with those before it, and so its tests need what theirs do.</summary>
-    public static IReadOnlyList<Driver> All { get; } = [DotNet, JavaScript];
+    public static IReadOnlyList<Driver> All { get; } = [DotNet, JavaScript, Python, PythonAsyncio];
 
     /// <summary>It repeats a write whose outcome is unknown.</summary>
     public static Driver Careless { get; } = new("careless", _ => ["dotnet", DotNetProgram, "--careless"]);
@@ -29,6 +33,9 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
 
     private static string DotNetProgram =>
         Path.Combine(Repository.OutputOf("tests/KvContract.Driver"), "KvContract.Driver.dll");
+
+    private static string[] PythonCommand(string style) =>
+        ["env", "PYTHONPATH=clients/python/src", Programs.Python, "clients/contract/driver.py", style];
 
     /// <summary>In a copy, since other tests may be building the package at the same time.</summary>
     private static string BuildJavaScript(string folder)

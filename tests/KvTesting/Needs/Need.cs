@@ -13,13 +13,19 @@ public enum Need
     Postgres,
     PowerShell,
     Promtool,
-    Python,
     Redis,
+    Ruff,
     SeaweedFs,
     SystemdAnalyze,
 
     /// <summary>Node.js, npm, and the packages that clients/js pins.</summary>
     JavaScript,
+
+    /// <summary><see cref="Programs.Python"/>, with the libraries that the tests of clients/python use.</summary>
+    Python,
+
+    /// <summary>What builds a wheel, and installs it into a virtual environment.</summary>
+    PythonPackaging,
 
     /// <summary>Node.js, and the packages that tests/typescript pins.</summary>
     TypeScript,

@@ -4,6 +4,7 @@ namespace KvTesting.Needs;
 public static class Programs
 {
     private const string DebianPostgres = "/usr/lib/postgresql";
+    private const string SystemPython = "/usr/bin/python3";
 
     /// <summary>The headless shell opens a page for less than half the CPU time of a whole browser.</summary>
     public static string? Chromium => Environment.GetEnvironmentVariable("KV_CHROMIUM")
@@ -13,6 +14,11 @@ public static class Programs
     /// <summary>The folder with <c>initdb</c> and <c>postgres</c>.</summary>
     public static string? PostgresFolder => SearchPath.Concat(DebianPostgresFolders()).FirstOrDefault(
         folder => File.Exists(Path.Combine(folder, "initdb")) && File.Exists(Path.Combine(folder, "postgres")));
+
+    /// <summary>The system's packages serve only its own Python, which may not be the one on the path.</summary>
+    public static string Python => Environment.GetEnvironmentVariable("KV_PYTHON") is [_, ..] chosen
+        ? chosen
+        : File.Exists(SystemPython) ? SystemPython : "python3";
 
     /// <summary>The benchmarks use it too, and do not have the downloads in their path.</summary>
     public static string? Redis => SearchPath.Append(Downloads)

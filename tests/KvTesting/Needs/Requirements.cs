@@ -85,8 +85,10 @@ internal static class Requirements
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
         [Need.PowerShell] = CondaForge("pwsh", "powershell"),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
-        [Need.Python] = Apt("python3", "python3"),
+        [Need.Python] = PythonWith("aiohttp, django, django_redis, mypy, pytest, urllib3"),
+        [Need.PythonPackaging] = PythonWith("build, ensurepip, setuptools, wheel"),
         [Need.Redis] = new("Redis (apt install redis-server)", () => Programs.Redis is not null),
+        [Need.Ruff] = CondaForge("ruff", "ruff"),
         [Need.SeaweedFs] = CondaForge("weed", "seaweedfs"),
         [Need.SystemdAnalyze] = Apt("systemd-analyze", "systemd"),
         [Need.TypeScript] = new(
@@ -123,6 +125,10 @@ internal static class Requirements
 
     private static Requirement CondaForge(string program, string package) =>
         new($"{program} (micromamba install -c conda-forge {package})", Has(program));
+
+    private static Requirement PythonWith(string modules) => new(
+        $"Python with {modules} (tests/install.sh, or set KV_PYTHON)",
+        Succeeds($"'{Programs.Python}' -Ic 'import {modules}'"));
 
     private static Func<bool> Has(string program) => () => Programs.Find(program) is not null;
 

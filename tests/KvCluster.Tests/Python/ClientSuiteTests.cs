@@ -1,0 +1,39 @@
+using CliWrap;
+using KvCluster.Tests.Clients;
+
+namespace KvCluster.Tests.Python;
+
+/// <summary>Runs the checks and tests of clients/python.</summary>
+[Collection(nameof(SharedRing))]
+[Needs(Need.Python)]
+[InGate]
+public sealed class ClientSuiteTests(SharedRing ring)
+{
+    private static readonly string[] AllPython =
+        ["--config", "pyproject.toml", ".", "../contract", "../../tests/KvCluster.Tests/Python"];
+
+    [Fact]
+    [Needs(Need.Ruff)]
+    public async Task Ruff_finds_nothing()
+    {
+        await Run("ruff", ["check", .. AllPython]).MustPass();
+        await Run("ruff", ["format", "--diff", .. AllPython]).MustPass();
+    }
+
+    [Fact]
+    public Task The_source_passes_strict_mypy() => Run(Programs.Python, "-m", "mypy").MustPass();
+
+    /// <summary>build/suite.cake adds the tests in the report to its totals.</summary>
+    [Fact]
+    [Needs(Need.Redis)]
+    public Task The_tests_of_the_client_pass()
+    {
+        var report = Repository.PathOf("artifacts/test-results/python.xml");
+        var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
+        return Run(Programs.Python, "-m", "pytest", "-q", $"--junitxml={report}")
+            .WithEnvironmentVariables(variables).MustPass();
+    }
+
+    private static Command Run(string program, params string[] arguments) =>
+        Cli.Wrap(program).WithArguments(arguments).WithWorkingDirectory(Repository.PathOf("clients/python"));
+}
