@@ -15,6 +15,7 @@ from ._locks.lock import BaseLock
 from ._locks.record import Timing
 from ._operations import Operation, Result
 from ._runners.threads import ThreadRuntime, run
+from ._settings import Settings
 from ._transport.call import send
 
 T = TypeVar("T")
@@ -81,7 +82,9 @@ class Kv(BaseKv):
     A call that fails raises a `KvError`; a false condition is a `ConflictError`.
     """
 
-    _runtime = ThreadRuntime
+    @staticmethod
+    def _runtime(settings: Settings) -> ThreadRuntime:
+        return ThreadRuntime(settings)
 
     def get(self, key: str) -> Entry | None:
         """Returns None if the key has no value."""

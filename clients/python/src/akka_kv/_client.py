@@ -1,6 +1,6 @@
 import os
-from collections.abc import Callable, Iterable
-from typing import ClassVar
+from abc import ABC, abstractmethod
+from collections.abc import Iterable
 
 from ._arguments import Duration, check_duration, check_flag
 from ._settings import Settings, resolve_api_key, resolve_tls, resolve_urls
@@ -8,10 +8,12 @@ from ._transport.ring import Ring
 from ._transport.runtime import Runtime
 
 
-class BaseKv:
+class BaseKv(ABC):
     """What the clients of both styles share."""
 
-    _runtime: ClassVar[Callable[[Settings], Runtime]]
+    @staticmethod
+    @abstractmethod
+    def _runtime(settings: Settings) -> Runtime: ...
 
     def __init__(
         self,
@@ -46,7 +48,7 @@ class BaseKv:
             check_duration("watch_idle_timeout", watch_idle_timeout),
             check_flag("fail_fast", fail_fast),
         )
-        self._last_ring = Ring(settings, type(self)._runtime)
+        self._last_ring = Ring(settings, self._runtime)
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({','.join(self._last_ring.settings.urls)!r})"

@@ -1,9 +1,8 @@
 """The client for asyncio. It needs aiohttp, which comes with `akka-kv[aiohttp]`."""
 
 import builtins
-import inspect
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable
-from typing import TypeVar, cast
+from typing import TypeVar
 
 from ._arguments import UNSET, Duration, Unset, Value, encode_json, wrong_type
 from ._calls import entity, listing
@@ -17,6 +16,7 @@ from ._entry import Entry
 from ._locks.lock import BaseLock
 from ._locks.record import Timing
 from ._operations import Operation, Result
+from ._settings import Settings
 from ._transport.call import send
 
 try:
@@ -95,7 +95,9 @@ class Kv(BaseKv):
     A call that fails raises a `KvError`; a false condition is a `ConflictError`. A cancelled write may still apply.
     """
 
-    _runtime = TaskRuntime
+    @staticmethod
+    def _runtime(settings: Settings) -> TaskRuntime:
+        return TaskRuntime(settings)
 
     async def get(self, key: str) -> Entry | None:
         """Returns None if the key has no value."""
@@ -150,7 +152,7 @@ class Kv(BaseKv):
 
         async def change(current: Entry | None) -> Change:
             result = function(current)
-            return await result if inspect.isawaitable(result) else cast(Change, result)
+            return await result if isinstance(result, Awaitable) else result
 
         return await update(self._ring(), key, change, ttl)
 
