@@ -3,12 +3,12 @@ import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { afterFailures } from './backoff.js';
 import type { Node } from './node.js';
-import type { Queue } from './queue.js';
+import { Queue } from './queue.js';
 import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import { Schedule } from './schedule.js';
 import type { Survey } from './survey.js';
-import { SMALL_BODY, type Uplink } from './uplink.js';
+import { SMALL_BODY } from './uplink.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
@@ -32,7 +32,6 @@ export interface CallContext {
   settings: Settings;
   closed: AbortSignal;
   survey: Survey;
-  uplink: Uplink;
   /** Sends a request once, and never rejects. */
   send: <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
 }
@@ -48,8 +47,6 @@ const FAST_CALL = 1.2;
 const FAST_READ = 0.5;
 /** Probes have the whole attempt timeout, and so find even a slow ring when it is back. */
 const WHILE_DOWN = 0.05;
-
-const UNSENT = Symbol('unsent');
 
 /** The attempts of one call. Each waits until a node is due, and then for its turn. */
 export class Call {
@@ -92,8 +89,10 @@ export class Call {
     if (!survey.isPassed) return undefined;
 
     for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
-      const result = await (this.#options.skipsQueue ? this.#send(node, request) : this.#sendInTurn(node, request));
-      if (result !== UNSENT) return { node, result };
+      if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
+      const size = request.body?.length ?? 0;
+      const attempt = await (size > SMALL_BODY ? this.#upload(node, request, size) : this.#sendInTurn(node, request));
+      if (attempt) return attempt;
     }
     return undefined;
   }
@@ -131,34 +130,42 @@ export class Call {
     }
   }
 
-  /** Waits for room on the link, if the body is large, and then for a place at the node. */
-  async #sendInTurn<T>(node: Node, request: Request<T>): Promise<T | KvError | typeof UNSENT> {
-    const size = request.body?.length ?? 0;
-    const link = size > SMALL_BODY ? this.#context.uplink.queueAt(performance.now()) : undefined;
-    if (link && !link.tryEnter(size) && !(await this.#waitIn(link, size))) return UNSENT;
+  /** Goes to the first node that has room in its window, so that no upload waits for those to a node that hangs. */
+  async #upload<T>(best: Node, request: Request<T>, size: number): Promise<Attempt<T> | undefined> {
+    const now = performance.now();
+    const nodes = [best, ...this.#schedule.alternativesTo(best, now)];
+    const links = nodes.map((node) => node.uplink.queueAt(now));
+    const link = links.find((each) => each.tryEnter(size)) ?? (await this.#waitIn(links, size));
+    if (!link) return undefined;
     try {
-      if (!node.queue.tryEnter(1) && !(await this.#waitIn(node.queue, 1))) return UNSENT;
-      try {
-        return this.#isStillBest(node) ? await this.#send(node, request, link?.load) : UNSENT;
-      } finally {
-        node.queue.leave(1);
-      }
+      return await this.#sendInTurn(nodes[links.indexOf(link)] ?? best, request, link);
     } finally {
-      link?.leave(size);
+      link.leave(size);
+    }
+  }
+
+  /** Waits for a place at the node. Returns `undefined` if the request was not sent. */
+  async #sendInTurn<T>(node: Node, request: Request<T>, link?: Queue): Promise<Attempt<T> | undefined> {
+    if (!node.queue.tryEnter(1) && !(await this.#waitIn([node.queue], 1))) return undefined;
+    try {
+      return this.#isStillBest(node) ? { node, result: await this.#send(node, request, link?.load) } : undefined;
+    } finally {
+      node.queue.leave(1);
     }
   }
 
   /** Time in a queue that moves is not counted: a burst is slow, but no call fails for it. */
-  async #waitIn(queue: Queue, weight: number): Promise<boolean> {
+  async #waitIn(queues: Queue[], weight: number): Promise<Queue | undefined> {
     using scope = new AbortScope(...this.#signals);
     const left = Math.max(this.#left, 1);
+    const deadline = () => Math.max(...queues.map((queue) => queue.servedAt)) + left;
     const watchdog = setInterval(() => {
-      if (performance.now() >= queue.servedAt + left) scope.abort();
+      if (performance.now() >= deadline()) scope.abort();
     }, left);
-    const isAdmitted = await queue.wait(weight, scope);
+    const entered = await Queue.enterAny(queues, weight, scope);
     clearInterval(watchdog);
-    this.#deadline = Math.max(this.#deadline, queue.servedAt + left);
-    return isAdmitted;
+    this.#deadline = Math.max(this.#deadline, deadline());
+    return entered;
   }
 
   /** The node may have failed while the call was in its queue. */
@@ -166,7 +173,7 @@ export class Call {
     return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
   }
 
-  /** @param load For an upload, the bytes on the link. */
+  /** @param load For an upload, the bytes on their way to the node. */
   async #send<T>(node: Node, request: Request<T>, load?: number): Promise<T | KvError> {
     const share = this.#options.failsFast && request.effect === 'read' ? FAST_READ : 1;
     const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout * share, this.#left);
@@ -175,7 +182,7 @@ export class Call {
     const result = await this.#context.send(node, request, scope);
     const now = performance.now();
     this.#lastDuration = now - sentAt;
-    if (load) this.#context.uplink.measured(load, sentAt, now, !isTransient(result));
+    if (load) node.uplink.measured(load, sentAt, now, !isTransient(result));
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.
       node.failed(result);

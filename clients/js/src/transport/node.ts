@@ -3,6 +3,7 @@ import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
 import type { Endpoint } from './endpoint.js';
 import { Queue } from './queue.js';
+import type { Uplink } from './uplink.js';
 
 /** Each request takes a connection, so a burst of calls must queue. */
 const MAX_REQUESTS = 64;
@@ -21,7 +22,7 @@ export class Node {
   #probeAt = 0;
   #isProbing = false;
 
-  constructor(readonly endpoint: Endpoint) {}
+  constructor(readonly endpoint: Endpoint, readonly uplink: Uplink) {}
 
   get url(): string {
     return this.endpoint.url;

@@ -2,7 +2,7 @@ import type { AbortScope } from './abort-scope.js';
 
 interface Waiter {
   weight: number;
-  admit: () => void;
+  admit: (queue: Queue) => void;
 }
 
 /** Admits requests in order of arrival, up to a total weight. A request that is too heavy for that goes alone. */
@@ -25,16 +25,20 @@ export class Queue {
     return true;
   }
 
-  /** For a request that `tryEnter` has just refused. Returns false if the scope is aborted first. */
-  wait(weight: number, scope: AbortScope): Promise<boolean> {
+  /**
+   * For a request that all these queues have just refused. It waits in each, and enters the first that has room.
+   * Returns that queue, or `undefined` if the scope is aborted first.
+   */
+  static enterAny(queues: Queue[], weight: number, scope: AbortScope): Promise<Queue | undefined> {
     return new Promise((resolve) => {
-      const waiter = { weight, admit: () => resolve(true) };
-      this.#waiters.add(waiter);
-      scope.onAbort(() => {
-        this.#waiters.delete(waiter);
-        resolve(false);
-        this.#admit();
-      });
+      const end = (entered?: Queue) => {
+        resolve(entered);
+        for (const queue of queues) queue.#waiters.delete(waiter);
+        for (const queue of queues) if (queue !== entered) queue.#admit();
+      };
+      const waiter = { weight, admit: end };
+      for (const queue of queues) queue.#waiters.add(waiter);
+      scope.onAbort(() => end());
     });
   }
 
@@ -46,9 +50,8 @@ export class Queue {
   #admit(): void {
     for (const waiter of this.#waiters) {
       if (!this.#fits(waiter.weight)) return;
-      this.#waiters.delete(waiter);
       this.#load += waiter.weight;
-      waiter.admit();
+      waiter.admit(this);
     }
   }
 

@@ -25,7 +25,8 @@ export class Ring {
   #isSampling = false;
 
   constructor(readonly settings: Settings) {
-    this.#nodes = settings.urls.toSorted().map((url) => new Node(new Endpoint(url, settings)));
+    this.#nodes = settings.urls.toSorted()
+      .map((url) => new Node(new Endpoint(url, settings), new Uplink(settings.attemptTimeout)));
     this.#pin = new RingPin(settings.urls);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(settings.attemptTimeout, settings.timeout) / 5;
@@ -33,7 +34,6 @@ export class Ring {
       settings,
       closed: this.closed,
       survey: new Survey(this.#nodes, this.#pin, (node) => this.#ringOf(node), patience),
-      uplink: new Uplink(settings.attemptTimeout),
       send: (node, request, scope) => this.#sendOnce(node, request, scope),
     };
   }
@@ -47,9 +47,11 @@ export class Ring {
     return this.#closing.signal;
   }
 
-  /** The bytes that the link is known to carry in time. */
+  /** The bytes that are known to arrive in time, whichever node takes them. */
   get uploadWindow(): number {
-    return this.#context.uplink.queueAt(performance.now()).capacity;
+    const now = performance.now();
+    const healthy = this.#nodes.filter((node) => !node.isAvoided);
+    return Math.min(...(healthy.length > 0 ? healthy : this.#nodes).map((node) => node.uplink.queueAt(now).capacity));
   }
 
   /** Repeats the request, on any node, for as long as that is safe and the deadline allows. */

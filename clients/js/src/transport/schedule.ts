@@ -32,6 +32,13 @@ export class Schedule {
     return { node: best.node, wait: waitOf(best) };
   }
 
+  /** The other nodes that are due, and no more avoided than this one. */
+  alternativesTo(best: Node, now: number): Node[] {
+    return this.#candidates
+      .filter(({ node, notBefore }) => node !== best && notBefore <= now && (best.isAvoided || !node.isAvoided))
+      .map(({ node }) => node);
+  }
+
   failed(node: Node, error: KvError, now: number, maxPause = Infinity): void {
     for (const candidate of this.#candidates.filter((one) => one.node === node)) {
       const pause = afterFailures(++candidate.failures) + (error.retryAfter ?? 0);

@@ -8,9 +8,10 @@ const FIRST_WINDOW = 128 * 1024;
 const MEMORY = 5000;
 
 /**
- * Limits the bytes that a client uploads at once, to all nodes together. The window doubles with each round trip,
- * until uploads delay each other by a tenth of the attempt timeout, or take half of that timeout. So uploads do not
- * make each other time out, and small requests, such as the renewal of a lock, find no long backlog on the link.
+ * Limits the bytes that a client uploads to one node at once. The window doubles with each round trip, until uploads
+ * are delayed by a tenth of the attempt timeout, or take half of that timeout. So uploads do not make each other time
+ * out, and small requests, such as the renewal of a lock, find no long backlog on the link. Nodes behind one link all
+ * see its delay, so their windows stop growing together.
  */
 export class Uplink {
   readonly #queue = new Queue(FIRST_WINDOW);

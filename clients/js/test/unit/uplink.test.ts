@@ -67,3 +67,13 @@ test('the requests of a batch grow only as the link proves fast', async () => {
   expect(sizes[0]).toBeLessThan(1 << 17);
   expect(Math.max(...sizes)).toBeGreaterThan(1 << 19);
 });
+
+test('uploads do not wait behind those to a node that hangs', async () => {
+  const [hanging, live] = [await fakeNode(hang), await fakeNode(answer(201))];
+  using kv = new Kv({ urls: [hanging.url, live.url], timeout: 600_000, attemptTimeout: 600_000 });
+  const put = () => kv.put('large', 'x'.repeat(SIZE));
+  void Promise.allSettled(range(10).map(put));
+  await expect.poll(() => [hanging.requests.length, live.requests.length]).toEqual([1, 9]);
+  await Promise.all(range(4).map(put));
+  expect(live.requests).toHaveLength(13);
+});
