@@ -18,6 +18,8 @@ const BUSY_PAUSE = 1000;
 /** One operation, and what its attempts have brought so far. */
 class Item {
   readonly json: string;
+  /** Why its call has ended early, if it has. */
+  shortfall?: string;
   readonly #rule: RetryRule;
   #success?: Result;
 
@@ -32,7 +34,7 @@ class Item {
 
   get result(): BatchResult {
     if (this.#success) return { ok: true, ...this.#success };
-    return { ok: false, key: this.operation.key, error: this.#rule.finalError() };
+    return { ok: false, key: this.operation.key, error: this.#rule.finalError(this.shortfall) };
   }
 
   failed(error: KvError): void {
@@ -92,6 +94,7 @@ async function send(call: Call, chunk: Item[]): Promise<boolean> {
     }
     pending = pending.filter((item) => item.isPending);
   }
+  for (const item of chunk) item.shortfall = call.shortfall;
   return pending.length < chunk.length;
 }
 

@@ -46,9 +46,9 @@ export class AbortScope implements Disposable {
     this.#controller?.abort(reason);
   }
 
-  abortAfter(timeout: number): this {
+  abortAfter(timeout: number, reason?: string): this {
     this.clearTimeout();
-    const abort = () => this.abort(new Error(`no answer within ${Math.round(timeout)} ms`));
+    const abort = () => this.abort(new Error(reason ?? `no answer within ${Math.round(timeout)} ms`));
     this.#timer = setTimeout(abort, Math.max(Math.ceil(timeout), 0));
     return this;
   }

@@ -14,6 +14,7 @@ export interface SendOptions {
   signal?: AbortSignal;
   /** By `performance.now()`, as are all moments in this package. */
   deadline?: number;
+  /** Unlike the client's own, it holds even while an answer is arriving. */
   attemptTimeout?: number;
   /** The URL of the node to ask first, unless that node is avoided. */
   preferredNode?: string;
@@ -23,7 +24,7 @@ export interface SendOptions {
   isUrgent?: boolean;
   /** Runs even if the client is closed. */
   outlivesClient?: boolean;
-  /** For a cache: the call has less time, and hardly any while the ring is down. */
+  /** For a cache: the call has hardly any time while the ring is down. */
   failsFast?: boolean;
 }
 
@@ -33,7 +34,7 @@ export interface CallContext {
   closed: AbortSignal;
   survey: Survey;
   /** Sends a request once, and never rejects. */
-  send: <T>(node: Node, request: Request<T>, scope: AbortScope) => Promise<T | KvError>;
+  send: <T>(node: Node, request: Request<T>, scope: AbortScope, onBytes: () => void) => Promise<T | KvError>;
 }
 
 export interface Attempt<T> {
@@ -41,11 +42,10 @@ export interface Attempt<T> {
   result: T | KvError;
 }
 
-// The times of a call that fails fast, as multiples of the attempt timeout. By default 6 s, 2.5 s and 250 ms.
-/** Enough for a read to get past two nodes that hang. */
-const FAST_CALL = 1.2;
-const FAST_READ = 0.5;
-/** Probes have the whole attempt timeout, and so find even a slow ring when it is back. */
+/**
+ * The share of the attempt timeout that a cache waits while the ring is down, by default 250 ms.
+ * Probes have the whole attempt timeout, and so find even a slow ring when it is back.
+ */
 const WHILE_DOWN = 0.05;
 
 /** The attempts of one call. Each waits until a node is due, and then for its turn. */
@@ -56,7 +56,9 @@ export class Call {
   readonly #schedule: Schedule;
   readonly #options: SendOptions;
   readonly #signals: (AbortSignal | undefined)[];
+  readonly #startedAt = performance.now();
   #deadline: number;
+  #isCutShort = false;
   #lastDuration = 0;
   /** The time that must be left after a pause for another attempt to be made. */
   #reserve = 0;
@@ -69,12 +71,14 @@ export class Call {
     this.#schedule = new Schedule(nodes);
     this.#options = options;
     this.#signals = options.outlivesClient ? [options.signal] : [options.signal, closed];
-    this.#deadline = options.deadline ?? performance.now() + this.#timeout;
+    this.#deadline = options.deadline ?? this.#startedAt + settings.timeout;
   }
 
-  get #timeout(): number {
-    const { timeout, attemptTimeout } = this.#settings;
-    return this.#options.failsFast ? Math.min(timeout, attemptTimeout * FAST_CALL) : timeout;
+  /** Says so if the call has had less time because the ring is down. */
+  get shortfall(): string | undefined {
+    if (!this.#isCutShort) return undefined;
+    const duration = Math.round(performance.now() - this.#startedAt);
+    return `The ring has been failing, so the cache gave up after ${duration} ms.`;
   }
 
   get #left(): number {
@@ -112,7 +116,8 @@ export class Call {
 
   /** For a call of which a part was served. */
   renewDeadline(): void {
-    this.#deadline = performance.now() + this.#timeout;
+    this.#deadline = performance.now() + this.#settings.timeout;
+    this.#isCutShort = false;
   }
 
   async #nextNode(): Promise<Node | undefined> {
@@ -120,6 +125,7 @@ export class Call {
       for (const signal of this.#signals) signal?.throwIfAborted();
       const { node, wait } = this.#schedule.next(performance.now());
       if (this.#options.failsFast && this.#nodes.every((each) => each.isDown)) {
+        this.#isCutShort ||= wait > 0 || node.isAvoided;
         if (wait > 0) return undefined;
         const soon = performance.now() + this.#settings.attemptTimeout * WHILE_DOWN;
         if (node.isAvoided) this.#deadline = Math.min(this.#deadline, soon);
@@ -175,22 +181,37 @@ export class Call {
 
   /** @param load For an upload, the bytes on their way to the node. */
   async #send<T>(node: Node, request: Request<T>, load?: number): Promise<T | KvError> {
-    const share = this.#options.failsFast && request.effect === 'read' ? FAST_READ : 1;
-    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout * share, this.#left);
-    using scope = new AbortScope(...this.#signals).abortAfter(timeout);
+    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
+    using scope = new AbortScope(...this.#signals).abortAfter(timeout, this.#isCutShort ? 'no answer yet' : undefined);
     const sentAt = performance.now();
-    const result = await this.#context.send(node, request, scope);
+    const result = await this.#context.send(node, request, scope, () => {
+      const now = performance.now();
+      node.heard(now);
+      // A quick answer saves the cost of a new timer.
+      if (now - sentAt > timeout / 2) this.#prolong(scope, timeout, now - sentAt);
+    });
     const now = performance.now();
     this.#lastDuration = now - sentAt;
     if (load) node.uplink.measured(load, sentAt, now, !isTransient(result));
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.
-      node.failed(result);
+      // But the time until an abort is no outage: the node may have been waiting for a lock, as it was asked to.
+      node.failed(result, this.#signals.some((signal) => signal?.aborted) ? now : sentAt);
       scope.throwIfParentAborted();
       this.backOff(node, result);
     } else {
       node.served();
     }
     return result;
+  }
+
+  /**
+   * An answer that is still arriving is not given up, since its repeat would take as long on a slow link.
+   * But time is kept for one more attempt, in case only this node is slow.
+   */
+  #prolong(scope: AbortScope, timeout: number, elapsed: number): void {
+    const more = Math.min(timeout, this.#left - timeout);
+    if (this.#options.attemptTimeout || elapsed + more <= timeout) return;
+    scope.abortAfter(more, `the answer was incomplete after ${Math.round(elapsed + more)} ms`);
   }
 }

@@ -21,13 +21,14 @@ export class Exchange {
   #isHandedOver = false;
   #sawConnection = false;
 
-  constructor(endpoint: Endpoint, request: Request<unknown>, ring: string | undefined) {
+  /** @param onBytes Called for each part of the body of a successful answer. */
+  constructor(endpoint: Endpoint, request: Request<unknown>, ring: string | undefined, onBytes?: () => void) {
     this.answer = new Promise((resolve, reject) => {
       this.#reject = reject;
       const outgoing = endpoint.open(request, ring);
       this.#outgoing = outgoing;
       outgoing.on('error', reject);
-      outgoing.on('response', (response) => receive(response, request, resolve, reject));
+      outgoing.on('response', (response) => receive(response, request, resolve, reject, onBytes));
       outgoing.on('socket', (socket) => this.#sendWhenConnected(socket, endpoint, request));
     });
   }
@@ -68,6 +69,7 @@ function receive(
   request: Request<unknown>,
   resolve: (answer: Answer) => void,
   reject: (error: Error) => void,
+  onBytes?: () => void,
 ): void {
   const { statusCode: status = 0, headers } = response;
   const content = decompress(response).on('error', reject);
@@ -76,7 +78,10 @@ function receive(
     return;
   }
   const chunks: Buffer[] = [];
-  content.on('data', (chunk: Buffer) => chunks.push(chunk));
+  content.on('data', (chunk: Buffer) => {
+    chunks.push(chunk);
+    if (status < 300) onBytes?.();
+  });
   content.on('end', () => resolve({ status, headers, body: Buffer.concat(chunks) }));
 }
 

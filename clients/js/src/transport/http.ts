@@ -19,9 +19,10 @@ export async function send<T>(
   request: Request<T>,
   pin: RingPin,
   scope: AbortScope,
+  onBytes?: () => void,
 ): Promise<T | KvError> {
   const { url } = endpoint;
-  const exchange = new Exchange(endpoint, request, pin.name);
+  const exchange = new Exchange(endpoint, request, pin.name, onBytes);
   scope.onAbort((reason) => exchange.abort(reason));
   try {
     const answer = await exchange.answer;

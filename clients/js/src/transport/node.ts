@@ -16,8 +16,10 @@ export class Node {
   readonly queue = new Queue(MAX_REQUESTS);
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
-  /** Only a served call ends the failing, since a ready node may lack a quorum. */
+  /** Only the answer to a call ends the failing, since a ready node may lack a quorum. */
   #failingSince = Infinity;
+  #failedAt = -Infinity;
+  #heardAt = -Infinity;
   #failures = 0;
   #probeAt = 0;
   #isProbing = false;
@@ -32,21 +34,29 @@ export class Node {
     return this.#failures > 0;
   }
 
+  /** Whether the node has been seen failing for a while, without sending any part of a successful answer. */
   get isDown(): boolean {
-    return performance.now() - this.#failingSince >= OUTAGE;
+    return this.#failedAt - this.#failingSince >= OUTAGE;
+  }
+
+  /** Bytes of a successful answer to a call have arrived. */
+  heard(now: number): void {
+    this.#heardAt = now;
+    this.#failingSince = Infinity;
   }
 
   /** For calls, and not for probes. */
   served(): void {
     this.queue.servedAt = performance.now();
-    this.#failingSince = Infinity;
+    this.heard(this.queue.servedAt);
     this.#restore();
   }
 
-  failed(error: KvError): void {
+  failed(error: KvError, sentAt = performance.now()): void {
     debug('%s', error.message);
-    this.#failingSince = Math.min(this.#failingSince, performance.now());
-    this.#probeAt = performance.now() + (error.retryAfter ?? 0) + afterFailures(++this.#failures);
+    this.#failedAt = performance.now();
+    this.#failingSince = Math.min(this.#failingSince, Math.max(sentAt, this.#heardAt));
+    this.#probeAt = this.#failedAt + (error.retryAfter ?? 0) + afterFailures(++this.#failures);
   }
 
   /** @param probe Returns why the node is not ready, and never rejects. */

@@ -30,13 +30,16 @@ export class RetryRule {
     if (error.status || !this.#last?.status) this.#last = error;
   }
 
-  finalError(): KvError {
+  /** @param shortfall Why the call has ended early, if it has. */
+  finalError(shortfall?: string): KvError {
     // Even after a false condition, which may be the doing of the attempt in doubt.
     if (this.#doubt) {
-      return new KvOutcomeUnknownError(`The write may or may not be applied. ${this.#doubt.message}`, this.#doubt);
+      const sentences = ['The write may or may not be applied.', shortfall, this.#doubt.message];
+      return new KvOutcomeUnknownError(sentences.filter(Boolean).join(' '), this.#doubt);
     }
-    if (!this.#last) return new KvUnavailableError('The time ran out before the request could be sent.');
+    if (!this.#last) return new KvUnavailableError(shortfall ?? 'The time ran out before the request could be sent.');
     if (!isTransient(this.#last)) return this.#last;
-    return new KvUnavailableError(`No node has served the request. ${this.#last.message}`, this.#last);
+    const summary = shortfall ?? 'No node has served the request.';
+    return new KvUnavailableError(`${summary} ${this.#last.message}`, this.#last);
   }
 }

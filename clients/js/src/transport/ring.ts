@@ -34,7 +34,7 @@ export class Ring {
       settings,
       closed: this.closed,
       survey: new Survey(this.#nodes, this.#pin, (node) => this.#ringOf(node), patience),
-      send: (node, request, scope) => this.#sendOnce(node, request, scope),
+      send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
     };
   }
 
@@ -64,7 +64,7 @@ export class Ring {
       if (!(attempt.result instanceof KvError)) return attempt.result;
       rule.failed(attempt.result);
     }
-    throw rule.finalError();
+    throw rule.finalError(call.shortfall);
   }
 
   /**
@@ -97,8 +97,8 @@ export class Ring {
     this.#closing.abort(new DOMException('The client is closed.', 'AbortError'));
   }
 
-  async #sendOnce<T>(node: Node, request: Request<T>, scope: AbortScope): Promise<T | KvError> {
-    const result = await send(node.endpoint, request, this.#pin, scope);
+  async #sendOnce<T>(node: Node, request: Request<T>, scope: AbortScope, onBytes?: () => void): Promise<T | KvError> {
+    const result = await send(node.endpoint, request, this.#pin, scope, onBytes);
     if (this.#pin.hasSuccessor && !this.#isSampling) void this.#sample(node);
     return result;
   }

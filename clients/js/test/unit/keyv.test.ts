@@ -1,8 +1,14 @@
+import type { ServerResponse } from 'node:http';
+import { setImmediate } from 'node:timers/promises';
 import { Keyv } from 'keyv';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv, KvUnavailableError } from '../../src/index.js';
 import { KeyvAkkaKv } from '../../src/keyv.js';
-import { answer, fakeNode, problem } from '../support/fake-node.js';
+import { resolveOptions } from '../../src/options.js';
+import { Endpoint } from '../../src/transport/endpoint.js';
+import { Node } from '../../src/transport/node.js';
+import { Uplink } from '../../src/transport/uplink.js';
+import { answer, drop, fakeNode, hang, problem, VERSION } from '../support/fake-node.js';
 
 test('every kind of call gives up on a ring that is ready but keeps failing, unlike those of the client', async () => {
   const unavailable = problem(504, 'not-enough-replicas', 'not-applied');
@@ -24,4 +30,48 @@ test('every kind of call gives up on a ring that is ready but keeps failing, unl
   reply = answer(200, '{"value":1}');
   expect(await keyv.get('a')).toBe(1);
   expect(await patient).toBeDefined();
+});
+
+test('a node is down once it has failed for a second, but not while its bytes arrive', () => {
+  using clock = vi.spyOn(performance, 'now');
+  const node = new Node(new Endpoint('http://localhost', resolveOptions({})), new Uplink(5000));
+  const timeout = new KvUnavailableError('no answer');
+  node.heard(4900);
+  clock.mockReturnValue(5000);
+  node.failed(timeout, 0);
+  clock.mockReturnValue(10_000);
+  expect(node.isDown).toBe(false);
+  node.failed(timeout, 5000);
+  expect(node.isDown).toBe(true);
+  node.heard(10_000);
+  expect(node.isDown).toBe(false);
+});
+
+test('an answer that keeps arriving may take longer than the attempt timeout', async () => {
+  const begun = new Set<ServerResponse>();
+  const node = await fakeNode((response) => begun.add(response.writeHead(200, { etag: `"${VERSION}"` })), drop);
+  using kv = new Kv({ urls: node.url });
+  const heard = vi.spyOn(Node.prototype, 'heard');
+  onTestFinished(() => void vi.useRealTimers().restoreAllMocks());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  const value = new KeyvAkkaKv(kv).get('a');
+  while (begun.size === 0) await setImmediate();
+  for (const count of [1, 2]) {
+    vi.advanceTimersByTime(4000);
+    for (const response of begun) response.write(`${count}`);
+    while (heard.mock.calls.length < count) await setImmediate();
+  }
+  for (const response of begun) response.end();
+  expect(await value).toBe('12');
+});
+
+test('a call that fails fast says why', async () => {
+  const node = await fakeNode(hang);
+  node.probe = hang;
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 100 });
+  const store = new KeyvAkkaKv(kv);
+  await expect(store.get('a')).rejects.toThrow('The ring has been failing');
+  for (const call of [() => store.get('a'), () => store.set('a', 'b'), () => store.delete('a')]) {
+    await expect(call()).rejects.toThrow(/The ring has been failing, so the cache gave up after \d+ ms\.(?!.*within)/);
+  }
 });
