@@ -1,4 +1,4 @@
-import { KvError, KvRefusedError, KvUnavailableError } from './errors.js';
+import { KvError, KvRefusedError, KvUnavailableError, OperationRefusedError } from './errors.js';
 import {
   type BatchOperation, decodeResult, encodeOperation, postOperations, type Result, type WireResult, withResults,
 } from './operations.js';
@@ -51,7 +51,7 @@ class Item {
     const error = errorOf(node, status, problem, { version, retryAfter: status === 503 ? BUSY_PAUSE : undefined });
     // Other gets have filled the answer, and the next request is without them.
     if (error.code === 'results-too-large') return undefined;
-    this.failed(error);
+    this.failed(error instanceof KvRefusedError ? new OperationRefusedError(error) : error);
     return this.isPending ? error : undefined;
   }
 }
@@ -101,8 +101,7 @@ async function send(call: Call, chunk: Item[]): Promise<boolean> {
 /** A node refuses a whole request for one invalid or forbidden operation. The others are then sent without it. */
 function failRequest(sent: Item[], error: KvError): void {
   const culprit = error instanceof KvRefusedError && error.operation !== undefined ? sent[error.operation] : undefined;
-  // The error's index counts within the request, and would mislead the caller.
-  if (culprit) culprit.failed(new KvRefusedError(error.message, { status: error.status, code: error.code }));
+  if (culprit) culprit.failed(new OperationRefusedError(error));
   else for (const item of sent) item.failed(error);
 }
 

@@ -35,6 +35,14 @@ export class KvRefusedError extends KvError {
   }
 }
 
+/** @internal An operation of a batch is refused for its own sake, and not with its whole request. */
+export class OperationRefusedError extends KvRefusedError {
+  /** Leaves out the operation's index, which counts within one request and would mislead the caller. */
+  constructor({ message, status, code }: KvError) {
+    super(message, { status, code });
+  }
+}
+
 /** No node has served the request in time. It may be repeated. */
 export class KvUnavailableError extends KvError {
   override readonly name = 'KvUnavailableError';

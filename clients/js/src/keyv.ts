@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { checkOptions } from './arguments.js';
-import { KvConflictError } from './errors.js';
+import { KvConflictError, OperationRefusedError } from './errors.js';
 import { Kv } from './kv.js';
 import { type CallOptions, FAILS_FAST, type KvOptions } from './options.js';
 
@@ -48,11 +48,13 @@ export class KeyvAkkaKv extends EventEmitter {
     }
   }
 
-  /** A key that cannot be read counts as missing, and the first such error is emitted. */
+  /** A key that is itself refused counts as missing, and any other failure rejects. Either is emitted. */
   async getMany<T = string>(keys: string[]): Promise<(T | undefined)[]> {
     const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), FAST);
-    const failure = results.find((result) => !result.ok);
-    if (failure) this.emit('error', failure.error);
+    const errors = results.flatMap((result) => (result.ok ? [] : [result.error]));
+    const outage = errors.find((error) => !(error instanceof OperationRefusedError));
+    if (errors.length > 0) this.emit('error', outage ?? errors[0]);
+    if (outage) throw outage;
     return results.map((result) => (result.ok ? (result.entry?.text() as T | undefined) : undefined));
   }
 

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { Keyv } from 'keyv';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Kv, KvUnavailableError } from '../../src/index.js';
+import { Kv, KvRefusedError, KvUnavailableError } from '../../src/index.js';
 import { KeyvAkkaKv } from '../../src/keyv.js';
 import { resolveOptions } from '../../src/options.js';
 import { Endpoint } from '../../src/transport/endpoint.js';
@@ -22,9 +22,9 @@ test('every kind of call gives up on a ring that is ready but keeps failing, unl
 
   const results = [
     await keyv.get('a'), await keyv.set('a', 1), await keyv.delete('a'),
-    await keyv.getMany(['a']), await keyv.setMany([{ key: 'a', value: 1 }]),
+    await keyv.getMany(['a']).catch(() => 'rejected'), await keyv.setMany([{ key: 'a', value: 1 }]),
   ];
-  expect(results).toEqual([undefined, false, false, [undefined], [false]]);
+  expect(results).toEqual([undefined, false, false, 'rejected', [false]]);
   expect(errors).toEqual(results.map((): unknown => expect.any(KvUnavailableError)));
 
   reply = answer(200, '{"value":1}');
@@ -74,4 +74,12 @@ test('a call that fails fast says why', async () => {
   for (const call of [() => store.get('a'), () => store.set('a', 'b'), () => store.delete('a')]) {
     await expect(call()).rejects.toThrow(/The ring has been failing, so the cache gave up after \d+ ms\.(?!.*within)/);
   }
+});
+
+test('getMany and hasMany reject if the whole request is refused', async () => {
+  const node = await fakeNode(problem(401, 'unauthorized', 'not-applied'));
+  using kv = new Kv({ urls: node.url });
+  const keyv = new Keyv(new KeyvAkkaKv(kv));
+  await expect(keyv.getMany(['a', 'b'])).rejects.toThrow(KvRefusedError);
+  await expect(keyv.hasMany(['a'])).rejects.toThrow(KvRefusedError);
 });
