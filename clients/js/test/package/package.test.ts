@@ -1,12 +1,14 @@
 // These tests use dist/, so they run with `npm run test:package`.
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
+import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { runInNewContext } from 'node:vm';
 import { build } from 'esbuild';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { answer, drop, fakeNode, type Reply, VERSION } from '../support/fake-node.js';
+import { answer, drop, fakeNode, problem, type Reply, VERSION } from '../support/fake-node.js';
 
 /** Commands with commas between them, such as `node,bun,deno run -A`. */
 const RUNTIMES = (process.env.KV_JS_RUNTIMES ?? 'node').split(',');
@@ -28,6 +30,23 @@ test.each(['esm', 'cjs'] as const)('a bundle in the format %s has each class onc
   const outfile = join(folder, format === 'esm' ? 'bundle.mjs' : 'bundle.cjs');
   await build({ entryPoints: ['test/package/both.mjs'], bundle: true, platform: 'node', format, outfile });
   expect(await run('node', outfile)).toBe('true true true');
+});
+
+test('a bundle takes a lock in a context that Node.js has not given Symbol.dispose, as in Jest 29', async () => {
+  const node = await fakeNode(problem(404, 'not-found'), answer(201));
+  const contents = `import { Kv } from 'akka-kv';
+    globalThis.result = (async () => {
+      using kv = new Kv({ urls: '${node.url}', timeout: 60000, attemptTimeout: 60000 });
+      return (await kv.lock('a')).key;
+    })();`;
+  const stdin = { contents, resolveDir: '.' };
+  const { outputFiles } = await build({ stdin, bundle: true, platform: 'node', target: 'node20', write: false });
+  const context = {
+    require: createRequire(import.meta.url),
+    process, performance, Buffer, URL, AbortController, DOMException, TextDecoder, TextEncoder,
+    setTimeout, clearTimeout,
+  };
+  expect(await runInNewContext(`${outputFiles[0]?.text}; result`, context)).toBe('a');
 });
 
 describe.each(RUNTIMES)('on %s', (runtime) => {
