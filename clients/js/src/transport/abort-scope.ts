@@ -59,6 +59,12 @@ export class AbortScope implements Disposable {
     return this;
   }
 
+  /** The running timeout no longer keeps the process alive. */
+  unref(): this {
+    this.#timer?.unref();
+    return this;
+  }
+
   clearTimeout(): void {
     clearTimeout(this.#timer);
   }

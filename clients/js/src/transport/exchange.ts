@@ -53,6 +53,8 @@ export class Exchange {
       this.#isHandedOver = true;
       this.#outgoing?.end(request.body);
     };
+    // The agent undoes this when it gives the connection to another request.
+    if (request.isBackground) socket.unref();
     this.#sawConnection = socket.connecting;
     if (socket.connecting) socket.once(endpoint.isSecure ? 'secureConnect' : 'connect', send);
     else send();

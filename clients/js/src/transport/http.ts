@@ -11,7 +11,12 @@ import type { RingPin } from './ring-pin.js';
 const UNTRUSTED = /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/;
 
 /** Only a ready node answers with the name of its ring. */
-export const PROBE: Request<string | undefined> = { path: '/health/ready', effect: 'read', read: ringOf };
+export const PROBE: Request<string | undefined> = {
+  path: '/health/ready',
+  effect: 'read',
+  isBackground: true,
+  read: ringOf,
+};
 
 /** Sends a request once. Never rejects. An error has the outcome that it would have for a write. */
 export async function send<T>(

@@ -16,6 +16,8 @@ export interface Request<T> {
   contendedKey?: string;
   /** An answer with server-sent events is handed over before its end. */
   expectsEvents?: boolean;
+  /** Its connection does not keep the process alive. */
+  isBackground?: boolean;
   /** Reads a successful answer. If it throws, the answer counts as lost. */
   read: (answer: Answer, node: string) => T;
 }

@@ -33,7 +33,7 @@ export class Ring {
     this.#context = {
       settings,
       closed: this.closed,
-      survey: new Survey(this.#nodes, this.#pin, (node) => this.#ringOf(node), patience),
+      survey: new Survey(this.#nodes, this.#pin, (node, signal) => this.#ringOf(node, signal), patience),
       send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
     };
   }
@@ -109,13 +109,14 @@ export class Ring {
     this.#isSampling = false;
   }
 
-  async #probe(node: Node): Promise<string | undefined | KvError> {
-    using scope = new AbortScope(this.closed).abortAfter(this.settings.attemptTimeout);
+  /** Does not keep the process alive. A call that waits for a probe has a timer of its own. */
+  async #probe(node: Node, signal?: AbortSignal): Promise<string | undefined | KvError> {
+    using scope = new AbortScope(this.closed, signal).abortAfter(this.settings.attemptTimeout).unref();
     return await this.#sendOnce(node, PROBE, scope);
   }
 
-  async #ringOf(node: Node): Promise<string | undefined> {
-    const result = await this.#probe(node);
+  async #ringOf(node: Node, signal: AbortSignal): Promise<string | undefined> {
+    const result = await this.#probe(node, signal);
     if (showsFailure(result)) node.failed(result);
     return result instanceof KvError ? undefined : result;
   }

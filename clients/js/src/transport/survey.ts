@@ -1,10 +1,10 @@
-import { KvRefusedError, KvUnavailableError } from '../errors.js';
+import { KvRefusedError } from '../errors.js';
 import { AbortScope } from './abort-scope.js';
 import type { Node } from './node.js';
 import { type RingPin, UNNAMED } from './ring-pin.js';
 
 /** Returns the ring of a node that is ready, and never rejects. An emptied node may have founded a ring by mistake. */
-type Ask = (node: Node) => Promise<string | undefined>;
+type Ask = (node: Node, signal: AbortSignal) => Promise<string | undefined>;
 
 /**
  * Asks all URLs for their ring before a client's first request. If a client simply kept to the first that answers,
@@ -18,7 +18,7 @@ export class Survey {
   #isPassed: boolean;
   #running?: Promise<KvRefusedError | undefined>;
 
-  /** @param patience The wait for the other answers after the first. A slower node is checked when it answers. */
+  /** @param patience The wait for the other answers after the first. A slower node is avoided, and probed later. */
   constructor(nodes: Node[], pin: RingPin, ask: Ask, patience: number) {
     this.#nodes = nodes;
     this.#pin = pin;
@@ -43,16 +43,14 @@ export class Survey {
 
   async #run(): Promise<KvRefusedError | undefined> {
     const rings = new Map<string, string[]>();
-    const silent = new Set(this.#nodes);
+    using scope = new AbortScope();
     const asks = this.#nodes.map(async (node) => {
-      const name = await this.#ask(node);
-      silent.delete(node);
+      const name = await this.#ask(node, scope.signal);
       if (name && name !== UNNAMED) rings.set(name, [...(rings.get(name) ?? []), node.url]);
     });
     await Promise.race(asks);
-    using scope = new AbortScope().abortAfter(this.#patience);
-    await Promise.race([Promise.all(asks), scope.aborted()]);
-    for (const node of silent) node.failed(new KvUnavailableError(`${node.url} is slow to name its ring.`));
+    scope.abortAfter(this.#patience).unref();
+    await Promise.all(asks);
 
     if (rings.size > 1) return refusalOf(rings);
     for (const name of rings.keys()) this.#pin.offer(name);

@@ -68,6 +68,17 @@ describe.each(RUNTIMES)('on %s', (runtime) => {
     expect(await run(runtime, 'test/package/get.mjs', node.url)).toBe('10');
   });
 
+  test('a probe that hangs lets the process end', async () => {
+    let value = 'not yet';
+    const live = await fakeNode((response, request) => answer(200, value)(response, request));
+    const hanging = await fakeNode();
+    hanging.probe = (response) => {
+      hanging.probe = () => (value = 'probed');
+      response.writeHead(503).end();
+    };
+    expect(await run(runtime, 'test/package/probe.mjs', `${live.url},${hanging.url}`)).toBe('probed');
+  });
+
   test('a write whose connection is refused is not applied', async () => {
     const node = await fakeNode();
     node.stop();
