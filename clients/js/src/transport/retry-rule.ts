@@ -1,4 +1,5 @@
 import { type KvError, KvOutcomeUnknownError, KvUnavailableError } from '../errors.js';
+import { isCertificateError } from './exchange.js';
 
 /** A versioned write has one version as its condition, and so cannot apply twice. */
 export type Effect = 'read' | 'versioned-write' | 'write';
@@ -26,8 +27,7 @@ export class RetryRule {
 
   failed(error: KvError): void {
     if (error.outcome === 'unknown' && this.#effect !== 'read') this.#doubt ??= error;
-    // A node's answer explains more than a later attempt that got none.
-    if (error.status || !this.#last?.status) this.#last = error;
+    if (!this.#last || weightOf(error) >= weightOf(this.#last)) this.#last = error;
   }
 
   /** @param shortfall Why the call has ended early, if it has. */
@@ -42,4 +42,10 @@ export class RetryRule {
     const summary = shortfall ?? 'No node has served the request.';
     return new KvUnavailableError(`${summary} ${this.#last.message}`, this.#last);
   }
+}
+
+/** A node's answer explains a failure best, and a refused certificate better than a node that is out of reach. */
+function weightOf(error: KvError): number {
+  if (error.status || !isTransient(error)) return 2;
+  return isCertificateError(error.code) ? 1 : 0;
 }

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError } from '../../src/index.js';
+import { Kv, KvConflictError, KvOutcomeUnknownError, KvRefusedError, KvUnavailableError } from '../../src/index.js';
+import { RetryRule } from '../../src/transport/retry-rule.js';
 import { answer, fakeNode, hang, problem, problemOf, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
@@ -71,4 +72,11 @@ test('a batch repeats only the operations for which that is safe', async () => {
 test('a deletion of a prefix that fails after its first page has an unknown outcome', async () => {
   const node = await fakeNode(answer(200, '{"deleted":3,"next":"a3"}'), problem(403, 'forbidden'));
   await expect(new Kv({ urls: node.url }).deletePrefix('a')).rejects.toThrow(KvOutcomeUnknownError);
+});
+
+test('a refused certificate is reported, even if a dead node has failed after it', () => {
+  const rule = new RetryRule('read');
+  rule.failed(new KvUnavailableError('Set caFile.', { code: 'UNABLE_TO_VERIFY_LEAF_SIGNATURE' }));
+  rule.failed(new KvUnavailableError('Nobody listens.', { code: 'ECONNREFUSED' }));
+  expect(rule.finalError().message).toContain('Set caFile.');
 });
