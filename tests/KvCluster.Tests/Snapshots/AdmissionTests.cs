@@ -45,8 +45,11 @@ public sealed class AdmissionTests
         ring.Launch(ring[1]);
         await Task.WhenAll(ring[0].Says("this node serves nothing"), ring[2].Says("this node serves nothing"));
         using var client = new RawClient(ring[1].Url);
-        var health = JsonNode.Parse((await client.Call(HttpMethod.Get, "/v0/cluster")).Body)!["health"]!;
-        Assert.Equal("unavailable", (string?)health["status"]);
+        var report = await Eventually.Holds(
+            () => client.Call(HttpMethod.Get, "/v0/cluster"),
+            answer => answer.IsSuccess && answer.Body.Contains("have not finished their restore"),
+            "the member that has returned reports the other two", Eventually.Patience);
+        Assert.Equal("unavailable", (string?)JsonNode.Parse(report.Body)!["health"]!["status"]);
 
         await Task.WhenAll(ring[0].LoseDisk(), ring[2].LoseDisk());
         ring.Launch(ring[0]);

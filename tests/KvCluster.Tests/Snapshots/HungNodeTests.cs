@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+
 namespace KvCluster.Tests.Snapshots;
 
 [Collection(nameof(SharedRing))]
@@ -22,8 +24,8 @@ public sealed class HungNodeTests(SharedRing ring)
 
         try
         {
-            Assert.Matches(
-                @"a node may hang.*\n.*--resume.*\n7$", await shell.Run($"{restore} --state state; echo $?"));
+            var said = await shell.Run($"{restore} --state state; echo $?");
+            Assert.True(Regex.IsMatch(said, @"a node may hang.*\n.*--resume.*\n7$"), said);
         }
         finally
         {

@@ -23,7 +23,7 @@ internal sealed class Tripwire : IDisposable
 
     public string Urls => string.Join(',', _proxies.Select(proxy => $"http://{proxy.Address}"));
 
-    /// <summary>Runs just before the first batch is passed on, with the node that gets it.</summary>
+    /// <summary>Runs just before the first batch of puts is passed on, with the node that gets it.</summary>
     public Action<Node>? BeforeFirstBatch { get; init; }
 
     public bool HasSeenViewClosed => _hasSeenViewClosed;
@@ -44,7 +44,8 @@ internal sealed class Tripwire : IDisposable
 
     private Task<byte[]> PassRequest(Node node, byte[] bytes)
     {
-        if (bytes.AsSpan().StartsWith("POST /v0/batch"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
+        // The empty batch that asks for the ring's time has no query.
+        if (bytes.AsSpan().StartsWith("POST /v0/batch?"u8) && !Interlocked.Exchange(ref _hasSeenBatch, true))
             BeforeFirstBatch?.Invoke(node);
         if (bytes.AsSpan().StartsWith("DELETE /v0/view"u8))
             _hasSeenViewClosed = true;
