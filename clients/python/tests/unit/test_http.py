@@ -137,3 +137,16 @@ def test_a_client_follows_its_only_url_to_a_new_ring(connect, server):
     assert kv.get("k").text() == "old"
     server.script = serve("new")
     assert kv.get("k").text() == "new"
+
+
+def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, begin):
+    with Server() as hung:
+        server.script = lambda exchange: exchange.answer(201)
+        kv = connect([server.url, hung.url])
+        # Two of these do not fit in a first window.
+        calls = [begin(kv.put, "k", bytes(100_000)) for _ in range(8)]
+        stuck = hung.next("PUT")
+        eventually(lambda: sum(call.done() for call in calls) == 7)
+        assert server.seen.count("PUT") == 7
+        stuck.answer(201)
+        assert all(call.result(PATIENCE) for call in calls)

@@ -11,13 +11,13 @@ DOWN = UnavailableError("down")
 
 
 def test_a_call_prefers_a_node_that_is_not_avoided():
-    first, second = Node("a"), Node("b")
+    first, second = Node("a", 5), Node("b", 5)
     first.failed(DOWN, now=0)
     assert Schedule([first, second]).next(0) == (second, 0)
 
 
 def test_one_busy_node_delays_no_call_but_two_do():
-    nodes = [Node("a"), Node("b"), Node("c")]
+    nodes = [Node("a", 5), Node("b", 5), Node("c", 5)]
     schedule = Schedule(nodes)
     schedule.refused(nodes[0], retry_after=1, now=0)
     assert schedule.next(0) == (nodes[1], 0)
@@ -28,13 +28,13 @@ def test_one_busy_node_delays_no_call_but_two_do():
 
 
 def test_a_probe_that_never_ends_is_replaced():
-    node = Node("a")
+    node = Node("a", 5)
     node.failed(DOWN, now=0)
     assert [node.begin_probe(now, timeout=5) for now in (0, 1, 2, 6)] == [False, True, False, True]
 
 
 def test_only_a_served_call_ends_an_outage():
-    node = Node("a")
+    node = Node("a", 5)
     node.failed(DOWN, now=0)
     node.restore()
     assert (node.is_down(0.5), node.is_down(1)) == (False, True)

@@ -1,5 +1,4 @@
 from collections.abc import Iterable, Iterator
-from time import monotonic
 from typing import Any
 
 from .._arguments import UNSET
@@ -115,7 +114,7 @@ def _chunks_of(items: list[_Item], ring: Ring) -> Iterator[list[_Item]]:
             yield list(chunk.values())
             chunk = {}
         if not chunk:
-            room = min(ring.uplink.queue_at(monotonic()).capacity, _MAX_BYTES)
+            room = min(ring.upload_window(), _MAX_BYTES)
         chunk[item.operation.key] = item
         room -= size
     if chunk:

@@ -1,3 +1,4 @@
+from collections.abc import Iterable
 from dataclasses import dataclass
 from time import monotonic
 from typing import TypeVar
@@ -100,7 +101,10 @@ class Call:
                 await ring.runtime.wait(now + wait, *self._stops)
             elif self._options.skips_queue:
                 return node, await self._send(node, request, 0)
-            elif attempt := await self._send_in_turn(node, request):
+            elif len(request.body or b"") > SMALL_BODY:
+                if attempt := await self._upload(node, request):
+                    return attempt
+            elif attempt := await self._send_in_turn(node, request, None):
                 return attempt
 
     def back_off(self, node: Node, error: KvError) -> None:
@@ -118,31 +122,51 @@ class Call:
         """For a call of which a part was served."""
         self._deadline = monotonic() + self._timeout
 
-    async def _send_in_turn(self, node: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
-        """Waits for room on the link, if the body is large, and then for a place at the node."""
-        size = len(request.body or b"")
-        link = self._ring.uplink.queue_at(monotonic()) if size > SMALL_BODY else None
+    async def _upload(self, best: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
+        """Goes to the first node that has room in its window, so that no upload waits for those to a hung node."""
+        now = monotonic()
+        nodes = {node.uplink.queue_at(now): node for node in (best, *self._schedule.alternatives_to(best, now))}
         try:
-            if link and (turn := link.enter(self, size)) and not await self._wait_in(link, turn, node):
+            link = await self._enter_any(nodes, len(request.body or b""))
+            for other in nodes.keys() - {link}:
+                other.leave(self)
+            return await self._send_in_turn(nodes[link], request, link) if link else None
+        finally:
+            for each in nodes:
+                each.leave(self)
+
+    async def _send_in_turn(
+        self, node: Node, request: Request[T], link: Queue | None
+    ) -> tuple[Node, T | KvError] | None:
+        try:
+            if not await self._enter_any((node.queue,), 1):
                 return None
-            if (turn := node.queue.enter(self, 1)) and not await self._wait_in(node.queue, turn, node):
+            # The node may have failed while the call waited.
+            if node.is_avoided and not self._schedule.next(monotonic())[0].is_avoided:
                 return None
             return node, await self._send(node, request, link.load if link else 0)
         finally:
             node.queue.leave(self)
-            if link:
-                link.leave(self)
 
-    async def _wait_in(self, queue: Queue, turn: Signal, node: Node) -> bool:
-        """Time in a queue that moves is not counted: a burst is slow, but no call fails for it."""
+    async def _enter_any(self, queues: Iterable[Queue], weight: int) -> Queue | None:
+        """Returns the first queue that admits the call, which must then leave them all.
+
+        Time in a queue that moves is not counted: a burst is slow, but no call fails for it.
+        """
+        turns: dict[Queue, Signal] = {}
+        for queue in queues:
+            if not (turn := queue.enter(self, weight)):
+                return queue
+            turns[queue] = turn
         left = self._deadline - monotonic()
-        while not turn.is_set and monotonic() < self._deadline and not stop_error(self._stops):
-            await self._ring.runtime.wait(self._deadline, turn, *self._stops)
-            self._deadline = max(self._deadline, queue.served_at + left)
-        now = monotonic()
-        # The node may have failed meanwhile.
-        is_still_best = not node.is_avoided or self._schedule.next(now)[0].is_avoided
-        return turn.is_set and is_still_best and now < self._deadline and not stop_error(self._stops)
+        while True:
+            await self._ring.runtime.wait(self._deadline, *turns.values(), *self._stops)
+            self._deadline = max(self._deadline, *(queue.served_at + left for queue in turns))
+            if monotonic() >= self._deadline or stop_error(self._stops):
+                return None
+            for queue, turn in turns.items():
+                if turn.is_set:
+                    return queue
 
     async def _send(self, node: Node, request: Request[T], upload: int) -> T | KvError:
         ring, options = self._ring, self._options
@@ -159,7 +183,7 @@ class Call:
         now = monotonic()
         self._last_duration = now - sent_at
         if upload:
-            ring.uplink.measured(upload, sent_at, now, not isinstance(result, TRANSIENT))
+            node.uplink.measured(upload, sent_at, now, not isinstance(result, TRANSIENT))
         if not isinstance(result, TRANSIENT):
             node.served(now)
         elif not stop_error(self._stops):

@@ -2,7 +2,7 @@ import math
 import threading
 
 from .._errors import KvError, log
-from .queue import Queue
+from .queue import Queue, Uplink
 from .retry import after_failures
 
 # Each request takes a connection, so a burst of calls must queue.
@@ -17,9 +17,10 @@ class Node:
     Threads race for these fields, which only steer the choice of a node.
     """
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, attempt_timeout: float) -> None:
         self.url = url
         self.queue = Queue(_MAX_REQUESTS)
+        self.uplink = Uplink(attempt_timeout)
         self.is_avoided = False
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf

@@ -6,7 +6,7 @@ from .runtime import Signal
 
 # A smaller body costs about as much as its headers, and the limit on a node's requests bounds those.
 SMALL_BODY = 1024
-# With the default attempt timeout, a link of 30 KB a second carries this in time.
+# With the default attempt timeout, a link of 30 KB a second for each node carries this in time.
 _FIRST_WINDOW = 128 * 1024
 # After this long without an upload, the link may have become slower.
 _MEMORY = 5.0
@@ -55,11 +55,11 @@ class Queue:
 
 
 class Uplink:
-    """Limits the bytes that a client uploads at once, to all nodes together.
+    """Limits the bytes that a client uploads to one node at once.
 
-    The window doubles with each round trip, until uploads delay each other by a tenth of the attempt timeout, or take
-    half of that timeout. So uploads do not make each other time out, and small requests, such as the renewal of a
-    lock, find no long backlog on the link.
+    The window doubles with each round trip, until uploads are delayed by a tenth of the attempt timeout, or take half
+    of that timeout. So uploads do not make each other time out, and small requests, such as the renewal of a lock,
+    find no long backlog on the link. Nodes behind one link all see its delay, so their windows stop growing together.
     """
 
     def __init__(self, attempt_timeout: float) -> None:

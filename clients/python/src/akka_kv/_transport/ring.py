@@ -10,7 +10,6 @@ from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError,
 from .._settings import Settings
 from .node import Node
 from .pin import RingPin
-from .queue import Uplink
 from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
 from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
@@ -31,9 +30,8 @@ class Ring:
         self.settings = settings
         self.runtime = make_runtime(settings)
         self.closed = Signal()
-        self.nodes = [Node(url) for url in settings.urls]
+        self.nodes = [Node(url, settings.attempt_timeout) for url in settings.urls]
         self.pin = RingPin(settings.urls)
-        self.uplink = Uplink(settings.attempt_timeout)
         self.survey = Survey(self.nodes, self.pin, self.runtime, self._probe, settings)
         self._make_runtime = make_runtime
         self._pid = os.getpid()
@@ -78,6 +76,11 @@ class Ring:
             turn = next(self._turns)
         first = turn % len(self.nodes)
         return self.nodes[first:] + self.nodes[:first]
+
+    def upload_window(self) -> float:
+        """The bytes that are known to arrive in time, whichever node takes them."""
+        healthy = [node for node in self.nodes if not node.is_avoided]
+        return min(node.uplink.queue_at(monotonic()).capacity for node in healthy or self.nodes)
 
     def probe_avoided(self, now: float) -> None:
         for node in self.nodes:

@@ -29,6 +29,11 @@ class Schedule:
         best = min(self._nodes, key=lambda node: (wait_of(node), node.is_avoided, self._failures.get(node, 0)))
         return best, wait_of(best)
 
+    def alternatives_to(self, best: Node, now: float) -> list[Node]:
+        """The other nodes that are due, and no more avoided than this one."""
+        due = [node for node in self._nodes if node is not best and self._not_before.get(node, now) <= now]
+        return [node for node in due if best.is_avoided or not node.is_avoided]
+
     def failed(self, node: Node, error: KvError, now: float, max_pause: float = math.inf) -> None:
         pause = after_failures(self._count_failure(node)) + (error.retry_after or 0)
         self._not_before[node] = math.inf if error.code == UNTRUSTED else now + min(pause, max_pause)
