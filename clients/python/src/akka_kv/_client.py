@@ -35,8 +35,8 @@ class BaseKv(ABC):
             timeout: The time for a call with all its retries, or for a page of a listing.
             attempt_timeout: The time that one node has to answer. A transaction gets up to 2.5 times as much.
             watch_idle_timeout: The silence after which a watch moves to another node.
-            fail_fast: For a cache. A call gives up after 1.2 times `attempt_timeout`, and after a twentieth of
-                `attempt_timeout` while all nodes have been failing for a second.
+            fail_fast: For a cache. While all nodes have been failing or silent for a second, a call gives up after a
+                twentieth of `attempt_timeout`.
         """
         resolved = resolve_urls(urls)
         settings = Settings(

@@ -12,7 +12,7 @@ DOWN = UnavailableError("down")
 
 def test_a_call_prefers_a_node_that_is_not_avoided():
     first, second = Node("a", 5), Node("b", 5)
-    first.failed(DOWN, now=0)
+    first.failed(DOWN, sent_at=0, now=0)
     assert Schedule([first, second]).next(0) == (second, 0)
 
 
@@ -29,17 +29,20 @@ def test_one_busy_node_delays_no_call_but_two_do():
 
 def test_a_probe_that_never_ends_is_replaced():
     node = Node("a", 5)
-    node.failed(DOWN, now=0)
+    node.failed(DOWN, sent_at=0, now=0)
     assert [node.begin_probe(now, timeout=5) for now in (0, 1, 2, 6)] == [False, True, False, True]
 
 
-def test_only_a_served_call_ends_an_outage():
+def test_a_node_is_down_after_a_second_of_failures_until_it_answers_a_call():
     node = Node("a", 5)
-    node.failed(DOWN, now=0)
+    node.failed(DOWN, sent_at=0, now=0.5)
+    assert not node.is_down
     node.restore()
-    assert (node.is_down(0.5), node.is_down(1)) == (False, True)
-    node.served(1)
-    assert not node.is_down(2)
+    node.failed(DOWN, sent_at=1, now=1)
+    assert node.is_down
+    node.served(4.5)
+    node.failed(DOWN, sent_at=0, now=5)
+    assert not node.is_down
 
 
 def test_a_queue_keeps_its_order_and_lets_a_heavy_call_go_alone():

@@ -26,10 +26,10 @@ class _Item:
         self.success: Result | None = None
         self.not_after: float | None = None
 
-    def result(self) -> Result:
+    def result(self, fails_fast: bool) -> Result:
         if self.success:
             return self.success
-        error = self.rule.final_error()
+        error = self.rule.final_error(fails_fast)
         if isinstance(error, OutcomeUnknownError):
             error.not_after = self.not_after
         return Result(self.operation.key, error=error)
@@ -47,7 +47,8 @@ async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
             _fail_request(chunk, outage)
         elif not await _send(Call(ring), chunk):
             outage = UnavailableError("The operation was not sent, since earlier ones of its batch ran out of time.")
-    return [item.result() for item in items]
+    fails_fast = ring.fails_fast
+    return [item.result(fails_fast) for item in items]
 
 
 async def _send(call: Call, chunk: list[_Item]) -> bool:

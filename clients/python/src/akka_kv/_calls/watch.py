@@ -112,7 +112,8 @@ class Follower:
             error = UnavailableError(f"A watch on {connection.url} broke: {cause}.")
             for node in self._ring.nodes:
                 if node.url == connection.url and not stop_error(self._stops):
-                    node.failed(error, monotonic())
+                    now = monotonic()
+                    node.failed(error, now, now)
             raise error from cause
         if isinstance(event, Reset):
             self._position = None

@@ -50,7 +50,7 @@ class TaskRuntime:
         body = io.BytesIO(message.body) if message.body and len(message.body) > _LARGE_BODY else message.body
         ticket = Ticket(loop, deadline, stops)
         current_ticket.set(ticket)
-        stream = None
+        response = stream = None
         session.users += 1
         try:
             with ticket:
@@ -61,6 +61,9 @@ class TaskRuntime:
                 content = b"" if is_stream else await response.read()
             stream = _Stream(response, ticket) if is_stream else None
             return Answer(message.url, response.status, response.headers, content, stream)
+        except BrokenExchangeError as broken:
+            broken.was_succeeding = response is not None and response.status < 300
+            raise
         finally:
             if not stream:
                 ticket.finish()

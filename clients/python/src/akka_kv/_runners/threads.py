@@ -131,7 +131,9 @@ class ThreadRuntime:
                 stream = _Stream(response, ticket)
             return Answer(message.url, response.status, response.headers, b"" if stream else response.read(), stream)
         except _FAILURES as error:
-            raise _broken(error, ticket) from error
+            broken = _broken(error, ticket)
+            broken.was_succeeding = response is not None and response.status < 300
+            raise broken from error
         finally:
             current_ticket.reset(token)
             if not stream:

@@ -14,10 +14,7 @@ from .schedule import Schedule
 
 T = TypeVar("T")
 
-# The times of a client that fails fast, as multiples of the attempt timeout. By default 6 s, 2.5 s and 250 ms.
-# The first is enough for a read to get past two nodes that hang.
-_FAST_CALL = 1.2
-_FAST_READ = 0.5
+# The share of the attempt timeout that a call gets while it fails fast, by default 250 ms.
 # Probes have the whole attempt timeout, and so find even a slow ring when it is back.
 _WHILE_DOWN = 0.05
 
@@ -55,7 +52,7 @@ async def send(ring: Ring, request: Request[T], options: Options = ORDINARY) -> 
         if not isinstance(result, KvError):
             return result
         rule.failed(result)
-    raise rule.final_error()
+    raise rule.final_error(call.fails_fast)
 
 
 class Call:
@@ -63,23 +60,22 @@ class Call:
 
     def __init__(self, ring: Ring, options: Options = ORDINARY, contended_key: str | None = None) -> None:
         now = monotonic()
-        settings = ring.settings
         self._ring = ring
         self._options = options
         self._stops = (ring.closed,) if options.stops is None else options.stops
         self._schedule = Schedule(ring.order(contended_key, options.preferred_url))
-        # Watches and locks skip the queues, and keep their own times.
-        self._fails_fast = settings.fail_fast and not options.skips_queue
-        self._timeout = settings.timeout
-        if self._fails_fast:
-            self._timeout = min(settings.timeout, settings.attempt_timeout * _FAST_CALL)
-        self._deadline = options.deadline or now + self._timeout
+        self._deadline = options.deadline or now + ring.settings.timeout
         # The deadline of the latest attempt.
         self.attempt_deadline = now
         self._last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
         ring.probe_avoided(now)
+
+    @property
+    def fails_fast(self) -> bool:
+        """Watches and locks skip the queues, and keep their own times."""
+        return self._ring.fails_fast and not self._options.skips_queue
 
     async def attempt(self, request: Request[T]) -> tuple[Node, T | KvError] | None:
         """Returns None if no node was due and free before the deadline."""
@@ -90,7 +86,7 @@ class Call:
             node, wait = self._schedule.next(now)
             if refusal := refusal or stop_error(self._stops):
                 return node, refusal
-            if self._fails_fast and all(each.is_down(now) for each in ring.nodes):
+            if self.fails_fast:
                 if wait:
                     return None
                 if node.is_avoided:
@@ -120,7 +116,7 @@ class Call:
 
     def renew_deadline(self) -> None:
         """For a call of which a part was served."""
-        self._deadline = monotonic() + self._timeout
+        self._deadline = monotonic() + self._ring.settings.timeout
 
     async def _upload(self, best: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
         """Goes to the first node that has room in its window, so that no upload waits for those to a hung node."""
@@ -170,9 +166,8 @@ class Call:
 
     async def _send(self, node: Node, request: Request[T], upload: int) -> T | KvError:
         ring, options = self._ring, self._options
-        share = _FAST_READ if self._fails_fast and request.effect == "read" else 1
         sent_at = monotonic()
-        deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout * share), self._deadline)
+        deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout), self._deadline)
         self.attempt_deadline = deadline
         try:
             result = await ring.send_once(node, request, deadline, () if options.finishes_attempt else self._stops)
@@ -187,6 +182,6 @@ class Call:
         if not isinstance(result, TRANSIENT):
             node.served(now)
         elif not stop_error(self._stops):
-            node.failed(result, now)
+            node.failed(result, sent_at, now)
             self.back_off(node, result)
         return result

@@ -24,23 +24,33 @@ class Node:
         self.is_avoided = False
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf
-        # Only a served call ends the failing, since a ready node may lack a quorum.
+        # Only the answer to a call ends the failing, since a ready node may lack a quorum.
         self._failing_since = math.inf
+        self._failed_at = -math.inf
+        self._heard_at = -math.inf
         self._failures = 0
         self._probe_at = -math.inf
         self._mutex = threading.RLock()
 
-    def is_down(self, now: float) -> bool:
-        return now - self._failing_since >= _OUTAGE
+    @property
+    def is_down(self) -> bool:
+        """Whether the node has been seen failing or silent for a while."""
+        return self._failed_at - self._failing_since >= _OUTAGE
+
+    def heard(self, now: float) -> None:
+        """For a successful answer, even one that a slow link has not delivered whole."""
+        self._heard_at = now
+        self._failing_since = math.inf
 
     def served(self, now: float) -> None:
         self.queue.served_at = now
-        self._failing_since = math.inf
+        self.heard(now)
         self.restore()
 
-    def failed(self, error: KvError, now: float) -> None:
+    def failed(self, error: KvError, sent_at: float, now: float) -> None:
         log.debug("%s", error)
-        self._failing_since = min(self._failing_since, now)
+        self._failing_since = min(self._failing_since, max(sent_at, self._heard_at))
+        self._failed_at = now
         self._failures += 1
         self._probe_at = now + (error.retry_after or 0) + after_failures(self._failures)
         self.is_avoided = True

@@ -48,12 +48,13 @@ class RetryRule:
         if error.status or not self.may_repeat or not (self._last and self._last.status):
             self._last = error
 
-    def final_error(self) -> KvError:
+    def final_error(self, fails_fast: bool) -> KvError:
+        note = " All nodes have been failing, so calls give up early." if fails_fast else ""
         # Even after a false condition, which may be the doing of the attempt in doubt.
         if self._doubt:
-            return restate(OutcomeUnknownError, "The write may or may not be applied.", self._doubt)
+            return restate(OutcomeUnknownError, f"The write may or may not be applied.{note}", self._doubt)
         if not self._last:
-            return UnavailableError("The time ran out before the request could be sent.")
+            return UnavailableError(f"The time ran out before the request could be sent.{note}")
         if isinstance(self._last, TRANSIENT):
-            return restate(UnavailableError, "No node has served the request.", self._last)
+            return restate(UnavailableError, f"No node has served the request.{note}", self._last)
         return self._last

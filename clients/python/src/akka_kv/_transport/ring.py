@@ -50,6 +50,10 @@ class Ring:
         """Asks for the process id, since servers written in C fork without running Python's hooks."""
         return self._pid != os.getpid()
 
+    @property
+    def fails_fast(self) -> bool:
+        return self.settings.fail_fast and all(node.is_down for node in self.nodes)
+
     def heir(self) -> "Ring":
         """The ring for a forked process, which shares no socket and no mutex with this one."""
         heir = Ring(self.settings, self._make_runtime)
@@ -100,6 +104,8 @@ class Ring:
         try:
             answer = await self.runtime.exchange(message, deadline, stops)
         except BrokenExchangeError as broken:
+            if broken.was_succeeding:
+                node.heard(monotonic())
             return failure_of(node.url, broken)
         try:
             return self._judge(node, request, answer)
@@ -152,10 +158,11 @@ class Ring:
 
     async def _probe(self, node: Node) -> str | None:
         """Returns the ring of a node that is ready."""
-        result = await self.send_once(node, _PROBE, monotonic() + self.settings.attempt_timeout, (self.closed,))
+        sent_at = monotonic()
+        result = await self.send_once(node, _PROBE, sent_at + self.settings.attempt_timeout, (self.closed,))
         # A proxy may not route the probe. Only a real request can tell then.
         if isinstance(result, KvError) and ((result.status or 500) >= 500 or result.code == "other-ring"):
-            node.failed(result, monotonic())
+            node.failed(result, sent_at, monotonic())
         else:
             node.restore()
         return None if isinstance(result, KvError) else result

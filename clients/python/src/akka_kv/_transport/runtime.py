@@ -37,12 +37,18 @@ Signals: TypeAlias = tuple[Signal, ...]
 
 
 class BrokenExchangeError(Exception):
-    """A request has no complete answer. `may_be_sent` is false only if no byte can have left."""
+    """A request has no complete answer.
+
+    Attributes:
+        may_be_sent: False only if no byte can have left.
+        was_succeeding: The head of a successful answer has arrived.
+    """
 
     def __init__(self, reason: str, may_be_sent: bool = True, is_untrusted: bool = False) -> None:
         super().__init__(reason.rstrip("."))
         self.may_be_sent = may_be_sent
         self.is_untrusted = is_untrusted
+        self.was_succeeding = False
 
 
 class Stream(Protocol):

@@ -85,7 +85,8 @@ class Survey:
         urls: dict[str, list[str]] = {}
         for node in self._nodes:
             if node not in current.rings and not node.is_avoided:
-                node.failed(UnavailableError(f"{node.url} is slow to name its ring."), monotonic())
+                now = monotonic()
+                node.failed(UnavailableError(f"{node.url} is slow to name its ring."), now, now)
             if (name := current.rings.get(node)) and name != UNNAMED:
                 urls.setdefault(name, []).append(node.url)
         if len(urls) > 1:
