@@ -49,7 +49,6 @@ class OutcomeUnknownError(KvError):
 
     Attributes:
         not_after: For an operation of a batch, the `time.monotonic()` after which no node starts the write.
-            Until a node has told the client its time, that assumes that this machine's clock is not ahead.
     """
 
     outcome = "unknown"

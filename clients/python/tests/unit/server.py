@@ -10,6 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from support.styles import PATIENCE
 
 VERSION = "1a1fc30134807e32"
+RING_TIME = 5_000_000
 
 
 class Exchange(BaseHTTPRequestHandler):
@@ -23,6 +24,8 @@ class Exchange(BaseHTTPRequestHandler):
             self.server.script(self)
         elif self.path == "/health/ready":
             self.answer()
+        elif self.body == b'{"operations":[]}':
+            self.answer(200, {"results": []}, {"Kv-Time": RING_TIME})
         else:
             self.server.waiting.put(self)
             self.is_over.wait(2 * PATIENCE)
@@ -61,7 +64,7 @@ class Exchange(BaseHTTPRequestHandler):
 
 
 class Server(ThreadingHTTPServer):
-    """Passes each request to `script`, or else keeps it for `next`, unless it is a probe."""
+    """Passes each request to `script`, or else keeps it for `next`, unless it is a probe or asks for the time."""
 
     request_queue_size = 256
 

@@ -3,9 +3,10 @@ import time
 
 from support.styles import PATIENCE, PATIENT
 
-from akka_kv import Delete, Get, RefusedError
+from akka_kv import Delete, Get, RefusedError, UnavailableError
+from akka_kv._transport.ring import Ring
 
-from .server import problem
+from .server import RING_TIME, VERSION, problem
 
 NOT_APPLIED = problem(504, "not-enough-replicas", outcome="not-applied")
 
@@ -37,15 +38,37 @@ def test_a_get_that_found_the_answer_full_is_repeated(connect, server, begin):
 def test_a_batch_that_writes_expires_in_the_time_of_the_ring(connect, server, begin):
     kv = connect(server.url)
     begin(kv.batch, [Delete("k")])
-    server.next("POST").answer(200, {"results": [{"status": 504, "problem": NOT_APPLIED}]}, {"Kv-Time": 1_000_000})
+    first = server.next("POST")
+    assert RING_TIME < int(first.headers["Kv-Not-After"]) <= RING_TIME + PATIENT["timeout"] * 1000
+    first.answer(200, {"results": [{"status": 504, "problem": NOT_APPLIED}]}, {"Kv-Time": 1_000_000})
     assert 1_000_000 < int(server.next("POST").headers["Kv-Not-After"]) <= 1_000_000 + PATIENT["timeout"] * 1000
 
 
-def test_an_unknown_outcome_says_when_the_write_can_no_longer_start(connect, server):
+def test_a_batch_is_not_sent_before_the_time_of_the_ring_is_known(connect, server):
     server.script = lambda exchange: exchange.hang_up()
+    [result] = connect(server.url, timeout=0.2).batch([Delete("k")])
+    assert isinstance(result.error, UnavailableError)
+
+
+def test_an_unknown_outcome_says_when_the_write_can_no_longer_start(connect, server, begin):
     begun = time.monotonic()
-    [result] = connect(server.url).batch([Delete("k")])
+    call = begin(connect(server.url).batch, [Delete("k")])
+    server.next("POST").hang_up()
+    [result] = call.result(PATIENCE)
     assert begun <= result.error.not_after - PATIENT["timeout"] <= time.monotonic()
+
+
+def test_a_repeat_that_fails_fast_does_not_shorten_that_time(connect, server, begin, monkeypatch):
+    monkeypatch.setattr("akka_kv._transport.schedule.after_failures", lambda count: 0)
+    begun = time.monotonic()
+    call = begin(connect(server.url).batch, [Delete("k", if_version=VERSION)])
+    first = server.next("POST")
+    monkeypatch.setattr(Ring, "fails_fast", True)
+    first.hang_up()
+    repeat = server.next("POST")
+    assert int(repeat.headers["Kv-Not-After"]) < int(first.headers["Kv-Not-After"])
+    repeat.refuse(403, "forbidden")
+    assert call.result(PATIENCE)[0].error.not_after >= begun + PATIENT["timeout"]
 
 
 def test_a_deletion_that_ends_early_does_not_claim_that_nothing_was_applied(connect, server, begin):

@@ -62,7 +62,7 @@ async def _send(call: Call, chunk: list[_Item]) -> bool:
             break
         node, results = attempt
         for item in pending:
-            item.not_after = call.attempt_deadline
+            item.not_after = call.not_after
         if isinstance(results, KvError):
             _fail_request(pending, results)
         else:

@@ -3,12 +3,12 @@ from dataclasses import dataclass
 from time import monotonic
 from typing import TypeVar
 
-from .._errors import KvError
+from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
 from .node import Node
 from .queue import SMALL_BODY, Queue
 from .request import Request
 from .retry import TRANSIENT, RetryRule, after_failures
-from .ring import Ring, stop_error
+from .ring import TIME_INQUIRY, Ring, stop_error
 from .runtime import Signal, Signals
 from .schedule import Schedule
 
@@ -65,8 +65,8 @@ class Call:
         self._stops = (ring.closed,) if options.stops is None else options.stops
         self._schedule = Schedule(ring.order(contended_key, options.preferred_url))
         self._deadline = options.deadline or now + ring.settings.timeout
-        # The deadline of the latest attempt.
-        self.attempt_deadline = now
+        # The latest deadline of any attempt so far. One that fails fast may end before an earlier one would have.
+        self.not_after = now
         self._last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
@@ -80,6 +80,15 @@ class Call:
     async def attempt(self, request: Request[T]) -> tuple[Node, T | KvError] | None:
         """Returns None if no node was due and free before the deadline."""
         ring = self._ring
+        if request.expires and ring.clock_offset is None:
+            if not (inquiry := await self.attempt(TIME_INQUIRY)):
+                return None
+            node, told = inquiry
+            if isinstance(told, OutcomeUnknownError):
+                return node, restate(UnavailableError, "The client could not learn the ring's time.", told)
+            if isinstance(told, KvError):
+                return node, told
+            ring.clock_offset = told
         refusal = None if ring.survey.is_passed else await ring.survey.check(self._deadline, self._stops)
         while True:
             now = monotonic()
@@ -168,7 +177,8 @@ class Call:
         ring, options = self._ring, self._options
         sent_at = monotonic()
         deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout), self._deadline)
-        self.attempt_deadline = deadline
+        if request.expires:
+            self.not_after = max(self.not_after, deadline)
         try:
             result = await ring.send_once(node, request, deadline, () if options.finishes_attempt else self._stops)
         except BaseException:

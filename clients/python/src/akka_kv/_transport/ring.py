@@ -1,4 +1,5 @@
 import itertools
+import json
 import math
 import os
 from collections.abc import Callable
@@ -23,6 +24,24 @@ _PROBE = Request("GET", "/health/ready", "read", lambda answer: answer.headers.g
 _SAMPLE_SIZE = 16
 
 
+def _clock_offset_in(answer: Answer) -> float:
+    """This machine's clock stands in for an older node, which neither tells its time nor heeds Kv-Not-After."""
+    told = answer.headers.get("Kv-Time")
+    return (int(told) / 1000 if told else time()) - monotonic()
+
+
+def _read_time(answer: Answer) -> float:
+    if json.loads(answer.body)["results"]:
+        raise ValueError("an empty batch has results")
+    return _clock_offset_in(answer)
+
+
+# An empty batch touches no key, and so needs no grant.
+TIME_INQUIRY = Request(
+    "POST", "/v0/batch", "read", _read_time, b'{"operations":[]}', {"Content-Type": "application/json"}.copy
+)
+
+
 class Ring:
     """The nodes of a client, in one process. Only calls start probes, so an idle client sends nothing."""
 
@@ -39,8 +58,8 @@ class Ring:
         self._parent: Ring | None = None
         self._turns = itertools.count(chance.randrange(len(self.nodes)))
         self._sample_at = -math.inf
-        # Ring time minus monotonic time. Until a node has told its time, this machine's clock stands in.
-        self._clock_offset = time() - monotonic()
+        # Ring time minus monotonic time. The answer's delay makes it too low, and so no deadline too late.
+        self.clock_offset: float | None = None
         self._headers = {"Accept-Encoding": "gzip"}
         if settings.api_key:
             self._headers["Authorization"] = f"Bearer {settings.api_key}"
@@ -97,7 +116,8 @@ class Ring:
         if name := self.pin.name:
             headers["Kv-Ring"] = name
         if request.expires:
-            headers["Kv-Not-After"] = str(int((deadline + self._clock_offset) * 1000))
+            assert self.clock_offset is not None
+            headers["Kv-Not-After"] = str(int((deadline + self.clock_offset) * 1000))
         if request.headers:
             headers.update(request.headers())
         message = Message(node.url, request.method, request.target, headers, request.body, request.expects_events)
@@ -136,8 +156,8 @@ class Ring:
             self.pin.offer(name)
         objection = name and self.pin.hear(node.url, name, monotonic())
         if not objection:
-            if request.expires and (told := answer.headers.get("Kv-Time")):
-                self._clock_offset = int(told) / 1000 - monotonic()
+            if request.expires and "Kv-Time" in answer.headers:
+                self.clock_offset = _clock_offset_in(answer)
             return error or request.read(answer)
 
         if answer.events:

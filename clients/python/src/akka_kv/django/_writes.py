@@ -25,8 +25,8 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> bool:
     if deadlines:
         sleep(max(max(deadlines.values()) - monotonic(), 0))
         for index, repeat in zip(deadlines, client.batch([operations[index] for index in deadlines]), strict=True):
-            # After a failed repeat the first error stands: that attempt may have applied.
-            if not _has_failed(repeat):
+            # If the repeat was not applied, the first error stands: that attempt may have applied.
+            if not _has_failed(repeat) or isinstance(repeat.error, OutcomeUnknownError):
                 results[index] = repeat
     return _succeeded(results)
 
