@@ -25,8 +25,6 @@ OUTCOMES = {
 class Blocking:
     """Gives each call a thread."""
 
-    cache_prefix = ""
-
     def __init__(self):
         self.client = akka_kv.Kv
         self.threads = ThreadPoolExecutor(1024)
@@ -34,14 +32,15 @@ class Blocking:
     async def call(self, method, *args, **options):
         return await asyncio.wrap_future(self.threads.submit(method, *args, **options))
 
+    async def call_cache(self, cache, method, *args):
+        return await self.call(getattr(cache, method), *args)
+
     async def iterate(self, iterator):
         while (item := await self.call(next, iterator, None)) is not None:
             yield item
 
 
 class Asynchronous:
-    cache_prefix = "a"
-
     def __init__(self):
         from akka_kv.asyncio import Kv
 
@@ -49,6 +48,13 @@ class Asynchronous:
 
     async def call(self, method, *args, **options):
         return await method(*args, **options)
+
+    async def call_cache(self, cache, method, *args):
+        from asgiref.sync import ThreadSensitiveContext
+
+        # As Django does for each request. Otherwise the calls of all clients would queue for one thread.
+        async with ThreadSensitiveContext():
+            return await getattr(cache, f"a{method}")(*args)
 
     def iterate(self, iterator):
         return iterator
@@ -134,7 +140,7 @@ class Session:
             from akka_kv.django import KvCache
 
             self.cache = KvCache(self.urls, {"OPTIONS": self.times})
-        return await self.call(getattr(self.cache, self.style.cache_prefix + method), *args)
+        return await self.style.call_cache(self.cache, method, *args)
 
     async def hold(self, lock):
         await self.call(lock.wait_lost)
