@@ -10,13 +10,34 @@ from ._arguments import wrong_type
 _PRINTABLE = re.compile("[!-~]+")
 
 
+class Tls:
+    """The CAs that a client trusts: those in a file, or else those of the system."""
+
+    def __init__(self, path: str | None) -> None:
+        self._path = os.path.abspath(path) if path else None
+        self._context = self._load()
+
+    def context(self) -> ssl.SSLContext:
+        """gevent's patch replaces the class, and a context from before the patch can no longer wrap a socket."""
+        if type(self._context) is not ssl.SSLContext:
+            self._context = self._load()
+        return self._context
+
+    def _load(self) -> ssl.SSLContext:
+        try:
+            return ssl.create_default_context(cafile=self._path)
+        except OSError as error:
+            message = f"No certificate can be read from {self._path}: {error}. Name the ring's ca.pem."
+            raise ValueError(message) from error
+
+
 @dataclass(frozen=True)
 class Settings:
     """A client's options, checked. Times are in seconds."""
 
     urls: list[str]
     api_key: str | None = field(repr=False)
-    tls: ssl.SSLContext | None
+    tls: Tls | None
     timeout: float
     attempt_timeout: float
     watch_idle_timeout: float
@@ -47,14 +68,11 @@ def resolve_api_key(api_key: str | None) -> str | None:
     return api_key or None
 
 
-def resolve_tls(ca_file: str | os.PathLike[str] | None, urls: list[str]) -> ssl.SSLContext | None:
+def resolve_tls(ca_file: str | os.PathLike[str] | None, urls: list[str]) -> Tls | None:
     path = os.environ.get("KV_CA") if ca_file is None else os.fspath(ca_file)
     if not path and not any(url.startswith("https:") for url in urls):
         return None
-    try:
-        return ssl.create_default_context(cafile=path or None)
-    except OSError as error:
-        raise ValueError(f"No certificate can be read from {path}: {error}. Name the ring's ca.pem.") from error
+    return Tls(path)
 
 
 def _parse_url(text: str) -> str:

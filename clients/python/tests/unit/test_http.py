@@ -3,6 +3,7 @@
 import contextlib
 import gzip
 import socket
+import ssl
 import struct
 import threading
 
@@ -70,6 +71,18 @@ def test_a_write_is_unsent_if_its_handshake_is_reset(connect, begin):
                 connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
         kv.close()
     assert call.exception(PATIENCE).outcome == "not-applied"
+
+
+def test_a_client_made_before_gevent_patches_ssl_uses_the_patched_class(server, monkeypatch):
+    class Patched:
+        def wrap_socket(self, sock, server_hostname):
+            return sock
+
+    server.script = lambda exchange: exchange.answer(200, b"v")
+    with Kv(server.url.replace("http:", "https:"), **PATIENT) as kv:
+        monkeypatch.setattr(ssl, "SSLContext", Patched)
+        monkeypatch.setattr(ssl, "create_default_context", lambda cafile: Patched())
+        assert kv.get("k").value == b"v"
 
 
 def test_half_a_head_is_not_an_empty_value(connect, server, begin):

@@ -109,6 +109,7 @@ class TaskRuntime:
             if other.is_closed():
                 self._sessions.pop(other, None)
                 stale.http.detach()
-        session = self._sessions[loop] = Session(self._tls, lambda: self._sessions.pop(loop, None))
+        tls = self._tls.context() if self._tls else None
+        session = self._sessions[loop] = Session(tls, lambda: self._sessions.pop(loop, None))
         await session.open()
         return session

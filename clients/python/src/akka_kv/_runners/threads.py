@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 
 import urllib3
 
-from .._settings import Settings
+from .._settings import Settings, Tls
 from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals
 from .wire import Connection, Ticket, current_ticket
 
@@ -45,7 +45,7 @@ class _Pool(urllib3.HTTPConnectionPool):
 
 
 class _Endpoint:
-    def __init__(self, url: str, tls: ssl.SSLContext | None) -> None:
+    def __init__(self, url: str, tls: Tls | None) -> None:
         parts = urlsplit(url)
         self.prefix = parts.path
         self.authority = parts.netloc
@@ -74,7 +74,9 @@ class _Endpoint:
         try:
             sock = socket.create_connection(self._address, timeout)
             sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            opened.set_result(self._tls.wrap_socket(sock, server_hostname=self._address[0]) if self._tls else sock)
+            if self._tls:
+                sock = self._tls.context().wrap_socket(sock, server_hostname=self._address[0])
+            opened.set_result(sock)
         except Exception as error:
             opened.set_exception(error)
 
