@@ -1,12 +1,18 @@
 import asyncio
 import signal
 import sys
+import threading
 
 import pytest
 from support.programs import program
 from support.styles import PATIENCE, PATIENT, eventually
 
-from akka_kv import LockLostError
+import akka_kv
+from akka_kv import LockLostError, RefusedError
+from akka_kv._calls import entity
+from akka_kv._runners.threads import run
+from akka_kv._transport.call import send
+from akka_kv._transport.ring import Ring
 from akka_kv.asyncio import Kv
 
 from .server import VERSION
@@ -107,3 +113,28 @@ def test_a_holder_is_told_while_its_renewals_hang(connect, server):
     with pytest.raises(LockLostError, match="no node renewed it"), lock:
         assert lock.wait_lost(PATIENCE)
     assert eventually(lambda: losses) == [1]
+
+
+def test_a_renewer_that_survives_a_fork_ends_in_silence(server, monkeypatch):
+    server.script = lambda exchange: (
+        exchange.refuse(404, "not-found") if exchange.command == "GET" else exchange.answer()
+    )
+    losses = []
+    others = set(threading.enumerate())
+    with akka_kv.Kv(server.url, **PATIENT) as kv:
+        lock = kv.lock("k", ttl=3600, renew_interval=0.01, on_lost=lambda: losses.append("lost"))
+        assert lock.acquire()
+        ring = kv._ring()
+        monkeypatch.setattr(Ring, "is_inherited", property(lambda each: each is ring))
+        eventually(lambda: all(thread.name != "akka-kv" for thread in set(threading.enumerate()) - others))
+    assert losses == []
+
+
+def test_a_ring_that_survives_a_fork_sends_nothing(server, monkeypatch):
+    server.script = lambda exchange: exchange.answer()
+    with akka_kv.Kv(server.url, **PATIENT) as kv:
+        ring = kv._ring()
+        monkeypatch.setattr(Ring, "is_inherited", property(lambda each: each is ring))
+        with pytest.raises(RefusedError, match="before a fork"):
+            run(send(ring, entity.get("k")))
+    assert server.seen == []

@@ -116,7 +116,7 @@ class Tenure:
         finally:
             self._lose("its renewals have stopped")
             self._done.set()
-        if self._loss and self._granted.is_set:
+        if self._loss and self._granted.is_set and not self.ring.is_inherited:
             log.warning("The lock %r is lost: %s.", self._terms.key, self._loss)
             if self._terms.on_lost:
                 self._terms.on_lost()

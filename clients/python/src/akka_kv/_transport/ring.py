@@ -112,6 +112,9 @@ class Ring:
 
     async def send_once(self, node: Node, request: Request[T], deadline: float, stops: Signals) -> T | KvError:
         """An error has the outcome that it would have for a write."""
+        # Unlike threads, gevent's greenlets go on in a forked process, where they would use the parent's sockets.
+        if self.is_inherited:
+            return RefusedError("The call began before a fork, and stays with the parent.", code="closed")
         headers = self._headers.copy()
         if name := self.pin.name:
             headers["Kv-Ring"] = name
