@@ -78,7 +78,8 @@ def check_flag(name: str, flag: object) -> bool:
 def check_duration(name: str, duration: object, least: float = 0.001, most: float = _DAY) -> float:
     seconds = _seconds(name, duration)
     if not least <= seconds <= most:
-        raise ValueError(f"{name} is {seconds} s, but must be between {least} s and {most} s.")
+        bounds = f"at least {least} s" if most == math.inf else f"between {least} s and {most} s"
+        raise ValueError(f"{name} is {seconds} s, but must be {bounds}.")
     return seconds
 
 

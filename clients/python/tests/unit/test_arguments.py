@@ -41,6 +41,8 @@ CALLS = [
     (lambda kv: kv.watch(None), TypeError, "prefix must be a str"),
     (lambda kv: kv.lock("k", ttl=5, renew_interval=4), ValueError, "less than ttl"),
     (lambda kv: kv.lock("k").acquire(False, 1), ValueError, "blocking=False"),
+    (lambda kv: kv.lock("k").acquire(timeout=-1), ValueError, "at least 0 s"),
+    (lambda kv: kv.lock("k").release(), RuntimeError, "never acquired"),
     (lambda kv: kv.lock("k").fence, RuntimeError, "not acquired"),
 ]
 
@@ -86,3 +88,7 @@ def test_an_error_can_go_to_another_process():
     error = error_of("http://kv", 409, problem(409, "counter-out-of-bounds", counter="7", operation=1))
     copy = pickle.loads(pickle.dumps(error))
     assert (type(copy), str(copy), copy.counter, copy.operation) == (ConflictError, str(error), 7, 1)
+
+
+def test_a_missing_api_key_names_its_option():
+    assert "KV_API_KEY" in str(error_of("http://a", 401, problem(401, "unauthorized")))

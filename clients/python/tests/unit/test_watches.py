@@ -81,3 +81,15 @@ def test_a_forgotten_watch_closes_its_connection(server, begin):
     with Kv(server.url, timeout=PATIENCE, attempt_timeout=PATIENCE) as kv:
         stream = synced(kv.watch(), server, begin)
         assert stream.is_abandoned()
+
+
+def test_a_stream_that_is_cut_off_does_not_read_like_a_refusal(connect, server, begin):
+    watch = connect(server.url).watch("p/")
+    event = begin(next, watch)
+    stream = server.next()
+    stream.begin_stream()
+    stream.emit("reset")
+    event.result(PATIENCE)
+    event = begin(next, watch)
+    stream.hang_up()
+    assert "400" not in str(event.result(PATIENCE).error).replace(server.url, "")

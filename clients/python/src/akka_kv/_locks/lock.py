@@ -82,9 +82,10 @@ class BaseLock:
         return await self._acquired().wait_lost(_seconds("timeout", timeout))
 
     async def _release(self) -> None:
+        if not self._tenure:
+            raise RuntimeError(f"This lock of {self.key!r} was never acquired. Release the object that holds it.")
         try:
-            if self._tenure:
-                await self._tenure.release()
+            await self._tenure.release()
         finally:
             self._users.clear()
 

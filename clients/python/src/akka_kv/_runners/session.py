@@ -74,6 +74,9 @@ class Ticket:
         if isinstance(error, _FAILURES) or (self._reason and isinstance(error, asyncio.CancelledError | None)):
             is_untrusted = isinstance(error, aiohttp.ClientConnectorCertificateError)
             reason = self._reason or str(error) or repr(error)
+            # aiohttp's text for these has a 400 that no node has sent.
+            if not self._reason and isinstance(error, (aiohttp.ClientPayloadError, HttpProcessingError)):
+                reason = "the answer was cut off or damaged"
             raise BrokenExchangeError(reason, not self.is_unsent, is_untrusted) from error
 
     def finish(self) -> None:

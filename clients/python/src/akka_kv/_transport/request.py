@@ -85,6 +85,8 @@ def error_of(
 
     code = problem["type"].removeprefix(_TYPE_PREFIX)
     message = f"{url} answered {status} {code}: {problem.get('detail', 'no details')}."
+    if code == "unauthorized":
+        message += " Set api_key or KV_API_KEY to a valid API key."
     kind = _kind_of_node_error(status, code, problem.get("outcome"))
     error = kind(message, status=status, code=code, retry_after=retry_after, operation=problem.get("operation"))
     if isinstance(error, PartlyDeletedError):
