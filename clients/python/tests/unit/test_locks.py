@@ -32,6 +32,8 @@ with akka_kv.Kv(sys.argv[1], timeout=600, attempt_timeout=600).lock("l", ttl=360
 """,
     "asyncio": """
 async def main():
+    # Between tasks, as with asyncio's own handler. An exception inside the task that writes would end that task.
+    asyncio.get_running_loop().add_signal_handler(signal.SIGINT, interrupt)
     async with akka_kv.asyncio.Kv(sys.argv[1], timeout=600, attempt_timeout=600).lock("l", ttl=3600) as lock:
         await lock.wait_lost()
 asyncio.run(main())
