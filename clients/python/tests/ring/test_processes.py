@@ -32,6 +32,28 @@ def test_a_forked_process_shares_neither_connections_nor_locks_nor_watches(key):
 
 
 @needs_fork
+def test_a_reader_that_goes_on_in_a_forked_process_takes_no_event_from_the_parent(key):
+    source = """
+        import os, sys, warnings
+        from akka_kv import Kv, Synced
+        from akka_kv._runners import wire
+        warnings.simplefilter("ignore", DeprecationWarning)  # Of a fork beside threads.
+        key = sys.argv[1]
+        with Kv(timeout=60, attempt_timeout=60) as kv, kv.watch(key) as watch:
+            assert Synced() in watch
+            kv.put(key, "news")
+            if not os.fork():
+                # As a greenlet would, which is past every check of the process.
+                descriptors = [each.fileno() for each in wire._wires if each.fileno() >= 0]
+                print({os.read(descriptor, 1000) for descriptor in descriptors})
+                os._exit(0)
+            os.wait()
+            print(next(watch).entry.text())
+    """
+    assert output_of(source, key) == ["{b''}", "news"]
+
+
+@needs_fork
 def test_a_forked_process_can_use_the_asyncio_client_in_its_own_loop(key):
     source = """
         import asyncio, os, sys, warnings

@@ -5,12 +5,14 @@
 
 import contextlib
 import io
+import os
 import socket
 import threading
 from collections.abc import Callable
 from contextvars import ContextVar
 from time import monotonic
 from typing import Any
+from weakref import WeakSet
 
 from urllib3.connection import HTTPConnection
 from urllib3.exceptions import HTTPError
@@ -56,6 +58,7 @@ class Wire:
         self.used_at = monotonic()
         self._is_aborted = False
         self._mutex = threading.RLock()
+        _wires.add(self)
 
     def hand_to(self, ticket: Ticket) -> bool:
         with self._mutex:
@@ -92,6 +95,26 @@ class Wire:
 
     def __del__(self) -> None:
         self.sock.close()
+
+
+_wires: WeakSet[Wire] = WeakSet()
+
+
+def _cut_inherited_wires() -> None:
+    """Under gevent, a greenlet that was reading goes on in a forked process, and would take the parent's bytes.
+
+    Each descriptor is replaced, since a closed one would be reused, and a shutdown would end the parent's connection.
+    """
+    if descriptors := [descriptor for wire in _wires if (descriptor := wire.fileno()) >= 0]:
+        dead_end, other_end = os.pipe()
+        for descriptor in descriptors:
+            os.dup2(dead_end, descriptor, inheritable=False)
+        os.close(dead_end)
+        os.close(other_end)
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_cut_inherited_wires)
 
 
 class _Reader(io.RawIOBase):
