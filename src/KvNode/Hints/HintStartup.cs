@@ -39,8 +39,8 @@ internal sealed class HintStartup
     public HintCounters? Counters => Buffer?.Counters;
 
     /// <summary>Call this before the first write, and before greeting the peers, which ask for their hints.</summary>
-    /// <param name="isWithheld">Whether the hints for a peer are to be dropped while the node has this ring.</param>
-    public void Start(Replication replication, IHintFolder folder, Func<RingState, string, bool> isWithheld)
+    /// <param name="isWithheld">Whether hints are to be dropped, instead of delivered, for now.</param>
+    public void Start(Replication replication, IHintFolder folder, Func<bool> isWithheld)
     {
         var limits = new HintLogLimits(_settings.MaxSize, Math.Min(MaxSegmentSize, _settings.MaxSize / 4))
         {
@@ -48,8 +48,7 @@ internal sealed class HintStartup
         };
         var retention = new HintRetention(
             _settings.Window, _time,
-            (peer, hint) => _peers.Ring is var ring
-                && !isWithheld(ring.State!, peer) && IsReplica(ring, replication.Settings, peer, hint),
+            (peer, hint) => !isWithheld() && IsReplica(_peers.Ring, replication.Settings, peer, hint),
             peer => peer != _peers.Self.Member.Address && _peers.FindOther(peer) is null);
         var store = Buffer is null ? null : HintStore.Props(Buffer, folder, limits, retention, _settings.SyncInterval);
         _manager = _node.System.ActorOf(

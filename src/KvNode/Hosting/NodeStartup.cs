@@ -125,7 +125,7 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         // Peers ask for entries, hints and reports as soon as they are greeted.
         var ranges = RangeStartup.Start(node, settings.Range, store);
         peers.Serve(gossiper, replicas, ranges.Pages, repair.Trees, store, history.RollbackDetector, history.Refusal);
-        handoff.Start(replication, storage.OpenHints(), identity.Ring.Restore.WithholdsHints);
+        handoff.Start(replication, storage.OpenHints(), () => identity.Ring.Restore.WithholdsHints);
         var ballots =
             BallotStartup.Start(node, settings.Ballots, replication, store, gossiper, replicas, data.Marks.IsWhole);
         var transactions = TransactionStartup.Start(

@@ -62,11 +62,10 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
     public LoadState LoadIn(RingState ring) => SnapshotRules.StateOf(_record, ring, address);
 
     /// <summary>
-    /// Whether hints must not reach this peer. A founder that has not started yet may bring an older ring, which must
-    /// not get the writes made on a snapshot. If it brings none, it fetches those writes when it merges.
+    /// Until a loaded node has merged, a founder may still bring an older ring, which must not get the writes made on
+    /// the snapshot. If none does, the merge spreads those writes.
     /// </summary>
-    public bool WithholdsHints(RingState ring, string peer) => _record is { Backup.Snapshot: not null, IsMerged: false }
-        && (ring.Find(peer) is { First: 0 } || LoadIn(ring) != LoadState.Usable);
+    public bool WithholdsHints => _record is { Backup.Snapshot: not null, IsMerged: false };
 
     /// <summary>Records that a loaded snapshot has passed. Call it before setting <see cref="Check"/>.</summary>
     /// <exception cref="IOException">The check must not count.</exception>

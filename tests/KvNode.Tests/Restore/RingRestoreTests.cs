@@ -136,18 +136,16 @@ public sealed class RingRestoreTests
     }
 
     [Fact]
-    public void A_load_gives_hints_only_to_a_founder_that_is_known_to_bring_no_older_ring()
+    public void A_load_gives_no_hints_until_it_has_merged()
     {
         var restore = Start();
-        var waiting = Three.WithEach(node => node.Address == "c:1" ? node with { First = 0 } : node);
-        Assert.False(restore.WithholdsHints(waiting, "c:1"));
+        Assert.False(restore.WithholdsHints);
 
         restore.Begin(LoadOf('a', Three));
+        Assert.True(restore.WithholdsHints);
 
-        Assert.True(restore.WithholdsHints(waiting, "c:1"));
-        Assert.False(restore.WithholdsHints(waiting, "b:1"));
-        Assert.False(restore.WithholdsHints(Three, "c:1"));
-        Assert.True(restore.WithholdsHints(Three.Emptied('a'), "c:1"));
+        restore.Finish(loss: null, JournalBarrier.OfSyncedCommits);
+        Assert.False(restore.WithholdsHints);
     }
 
     [Fact]
