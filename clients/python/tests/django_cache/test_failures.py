@@ -61,6 +61,15 @@ def test_the_first_attempt_of_a_repeated_write_cannot_replace_a_later_write(new_
     assert cache.get("key") == "later"
 
 
+def test_the_first_attempt_of_a_repeated_delete_cannot_remove_a_later_write(cache, faulty, proxy):
+    proxy.faults = ["hold"]
+    assert faulty.delete("key")
+    cache.set("key", "later")
+
+    assert proxy.forward(*proxy.held[0]).status == 412
+    assert cache.get("key") == "later"
+
+
 def test_a_failed_repeat_does_not_hide_that_the_first_attempt_may_have_applied(faulty, proxy):
     proxy.faults = ["lose answer", "refuse"]
 

@@ -43,8 +43,8 @@ class Contender:
                 log.info("The wait for the lock %r goes on. %s", self._record.key, error)
         return grant
 
-    async def leave_line(self) -> None:
-        await self._try_note(self._position.leave(WITHDRAWAL_TIMEOUT))
+    async def leave_line(self, timeout: float) -> None:
+        await self._try_note(self._position.leave(timeout))
 
     async def _try(self) -> Grant | None:
         # A late write of this contender may have the key, which is then of no use to the next in line.

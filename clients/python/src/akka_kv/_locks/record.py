@@ -129,6 +129,10 @@ class Record:
             resume_at = monotonic() + after_failures(1)
             await self._ring.runtime.wait(min(resume_at, options.deadline or resume_at), *options.stops or ())
             return None
+        except (KeyboardInterrupt, SystemExit):
+            if not self._version:
+                self._strays += 1
+            raise
         return version
 
     async def _read(self, options: Options) -> Entry | None:

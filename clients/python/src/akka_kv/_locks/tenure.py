@@ -39,6 +39,7 @@ class Tenure:
         self._valid_until = -math.inf
         self._has_begun = False
         self._is_released = False
+        self._is_cut_off = False
         self._loss: str | None = None
         self._failure: Exception | None = None
         self._removal_failure: KvError | None = None
@@ -92,7 +93,8 @@ class Tenure:
         failure, self._removal_failure = self._removal_failure, None
         if failure:
             raise failure
-        if self.token is not None:
+        # Under asyncio, Ctrl+C can strike inside the worker, which then has no time to take its write back.
+        if self.token is not None or (self._is_cut_off and self.record.may_exist):
             await self._remove()
 
     async def _end(self) -> None:
@@ -113,6 +115,9 @@ class Tenure:
                 await self._remove()
         except KvError as error:
             self._removal_failure = error
+        except BaseException:
+            self._is_cut_off = True
+            raise
         finally:
             self._lose("its renewals have stopped")
             self._done.set()
@@ -127,7 +132,8 @@ class Tenure:
             grant = await self._contender.acquire(waits)
         except Exception as error:
             self._failure = error
-        await self._contender.leave_line()
+        # The time of a granted lock is running, and may be half gone.
+        await self._contender.leave_line(min(WITHDRAWAL_TIMEOUT, self._terms.timing.validity / 4))
         return grant
 
     async def _hold(self, first: Grant) -> None:

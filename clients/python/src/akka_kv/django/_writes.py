@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 from time import monotonic, sleep
 
-from akka_kv import ConflictError, Delete, Kv, OutcomeUnknownError, Put, Result
+from akka_kv import DELETE, ConflictError, Delete, Entry, Kv, OutcomeUnknownError, Put, Result, UnavailableError
+from akka_kv._calls.update import Deletion
 
 
 def write_once(client: Kv, operation: Put) -> bool:
@@ -11,10 +12,10 @@ def write_once(client: Kv, operation: Put) -> bool:
     return _succeeded(client.batch([operation]))
 
 
-def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> bool:
-    """Repeats what has an unknown outcome, once its first attempt can no longer start. The keys must differ.
+def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> None:
+    """Repeats what has an unknown outcome, once its first attempt can no longer start.
 
-    Returns whether all conditions were true.
+    The keys must differ. No operation may have a condition, since it would then get its version after its start.
     """
     results = client.batch(operations)
     deadlines = {
@@ -28,7 +29,30 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> bool:
             # If the repeat was not applied, the first error stands: that attempt may have applied.
             if not _has_failed(repeat) or isinstance(repeat.error, OutcomeUnknownError):
                 results[index] = repeat
-    return _succeeded(results)
+    _succeeded(results)
+
+
+def delete_with_repeat(client: Kv, key: str) -> bool:
+    """Returns whether the key had a value. Each attempt deletes only the version that it has read."""
+    try:
+        return _delete(client, key)
+    except OutcomeUnknownError as doubt:
+        try:
+            return _delete(client, key)
+        except UnavailableError as error:
+            raise doubt from error
+
+
+def _delete(client: Kv, key: str) -> bool:
+    found: Entry | None = None
+
+    def remove(entry: Entry | None) -> Deletion:
+        nonlocal found
+        found = entry
+        return DELETE
+
+    client.update(key, remove)
+    return found is not None
 
 
 def _has_failed(result: Result) -> bool:
