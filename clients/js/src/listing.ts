@@ -1,5 +1,5 @@
 import { checkText, type WireEntry } from './encoding.js';
-import { KvUnavailableError } from './errors.js';
+import { KvOutcomeUnknownError, KvUnavailableError } from './errors.js';
 import type { CallOptions } from './options.js';
 import type { SendOptions } from './transport/call.js';
 import { jsonOf, type Request } from './transport/request.js';
@@ -42,7 +42,8 @@ export async function* pages<Page>(
     leaving ??= ring.leaving;
     if (leaving.aborted) {
       const message = 'The client has moved to another ring between two pages. Start again.';
-      throw new KvUnavailableError(message, { code: 'other-ring' });
+      const type = request.effect === 'read' ? KvUnavailableError : KvOutcomeUnknownError;
+      throw new type(message, { code: 'other-ring' });
     }
     yield page as Page;
     const { next } = page as { next?: string };

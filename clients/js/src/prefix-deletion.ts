@@ -5,7 +5,7 @@ import { pages } from './listing.js';
 import type { Problem } from './transport/problem.js';
 import type { Ring } from './transport/ring.js';
 
-/** A delete without an outcome is repeated here, since the call may delete whatever is written while it runs. */
+/** An unconfirmed delete is repeated here, since the call may delete whatever is written while it runs. */
 const MAX_ATTEMPTS = 4;
 
 /** One call that has the nodes delete a prefix, page by page. */
@@ -63,9 +63,14 @@ export class PrefixDeletion {
       const results = await batch(this.#ring, left.map((key) => ({ op: 'delete', key })), { signal: this.#signal });
       const failures = results.filter((result) => !result.ok);
       this.#deleted += results.length - failures.length;
-      const final = failures.find(({ error }) => error.outcome !== 'unknown' || attempt === MAX_ATTEMPTS);
+      const final = failures.find(({ error }) => !isUnconfirmed(error) || attempt === MAX_ATTEMPTS);
       if (final) throw final.error;
       left = failures.map(({ key }) => key);
     }
   }
+}
+
+/** Only if a node says so. A delete without any answer could yet start after a successful repeat. */
+function isUnconfirmed({ outcome, status, code }: KvError): boolean {
+  return outcome === 'unknown' && status !== undefined && code !== undefined;
 }

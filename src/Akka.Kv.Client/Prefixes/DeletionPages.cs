@@ -15,7 +15,21 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
 
     private readonly LeftOutNodes _leftOut = new(ring);
 
+    /// <summary>When the last request that got no answer from a node expires.</summary>
+    private TimeSpan _straysExpireAt;
+
     public async Task RunAsync()
+    {
+        await DeletePagesAsync().ConfigureAwait(false);
+        // A connection can break long before its request expires, and the node may hold that request.
+        var wait = _straysExpireAt - ring.Clock.Now;
+        if (wait < TimeSpan.FromMilliseconds(1))
+            return;
+        using var pause = new PeriodicTimer(wait, ring.Clock.Provider);
+        await pause.WaitForNextTickAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task DeletePagesAsync()
     {
         string? after = null;
         CancellationToken? leaving = null;
@@ -45,10 +59,10 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         var call = new Call(ring, ring.NewDeadline() with { PerAttempt = _perAttempt }, key: null, cancellationToken);
         call.Prefer(_leftOut.PreferredNode);
         Failure? last = null;
+        var expiresAt = TimeSpan.Zero;
         while (true)
         {
-            if (await call.AttemptAsync(to => RequestFor(to, after, call.Left), Read).ConfigureAwait(false)
-                is not var (node, (page, failure)))
+            if (await call.AttemptAsync(Next, Read).ConfigureAwait(false) is not var (node, (page, failure)))
                 throw call.Unavailable(last);
             if (failure is null)
                 return page;
@@ -56,10 +70,19 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
                 return null;
             if (failure.Kind == FailureKind.Refused)
                 throw failure.AsRefusal();
+            if (failure is { Kind: FailureKind.Unknown, Problem: null } && expiresAt > _straysExpireAt)
+                _straysExpireAt = expiresAt;
             BatchExpiry.SetClock(node, failure.NodeTime, ring.Clock.Provider);
             if (await TakeStockAsync(failure).ConfigureAwait(false))
                 call.RenewDeadline();
             call.Failed(node, last = failure);
+        }
+
+        Request Next(Node node)
+        {
+            var life = BatchExpiry.LifeOf(call.Left < _perAttempt ? call.Left : _perAttempt);
+            expiresAt = ring.Clock.Now + life;
+            return RequestFor(node, after, life);
         }
     }
 
@@ -75,12 +98,12 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         return deleted + unconfirmed.Length > 0;
     }
 
-    private Request RequestFor(Node node, string? after, TimeSpan left) => new(
+    private Request RequestFor(Node node, string? after, TimeSpan life) => new(
         HttpMethod.Delete,
         $"/v0/keys?prefix={Uri.EscapeDataString(deletion.Prefix)}&after={Uri.EscapeDataString(after ?? "")}")
     {
         Body = ReadOnlyMemory<byte>.Empty,
-        NotAfter = BatchExpiry.For(node, left < _perAttempt ? left : _perAttempt, ring.Clock.Provider),
+        NotAfter = BatchExpiry.For(node, life, ring.Clock.Provider),
     };
 
     private WireDeletion Read(Answer answer)

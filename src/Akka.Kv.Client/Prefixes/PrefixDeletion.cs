@@ -63,7 +63,10 @@ internal sealed class PrefixDeletion(
         await DeleteAsync(keys, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Repeats unconfirmed deletes: the call may delete whatever is written while it runs.</summary>
+    /// <summary>
+    /// Repeats the deletes that a node has reported as unconfirmed: the call may delete whatever is written while it
+    /// runs. A delete without any answer ends the call, since it could yet start after a successful repeat.
+    /// </summary>
     public async Task DeleteAsync(IReadOnlyList<string> keys, CancellationToken cancellationToken)
     {
         for (var attempt = 1; keys.Count > 0; attempt++)
@@ -74,9 +77,12 @@ internal sealed class PrefixDeletion(
             Count(results.Count - left.Count);
             if (left.Exists(result => result.Outcome == KvOutcome.Unknown))
                 Doubt();
-            if (left.Find(result => result.Outcome == KvOutcome.Failed || attempt == MaxAttempts) is { } failed)
+            if (left.Find(result => IsFinal(result) || attempt == MaxAttempts) is { } failed)
                 throw failed.Error ?? new KvUnavailableException("A delete of the batch failed without a reason.");
             keys = left.ConvertAll(result => result.Key);
         }
     }
+
+    private static bool IsFinal(KvResult result) =>
+        result is { Outcome: KvOutcome.Failed } or { Error.ProblemType: null };
 }

@@ -6,12 +6,23 @@ public sealed class PrefixRetryTests
 {
     private static readonly Reply FirstPage = Reply.Of(200, """{"deleted":2,"next":"p&2"}""");
     private static readonly Reply LastPage = Reply.Of(200, """{"deleted":1}""");
+    private static readonly Reply PartlyDeleted = Reply.Of(504, """
+        {"type":"urn:akka-kv:problem:partly-deleted","outcome":"unknown","deleted":5,"unconfirmed":["p3"]}
+        """);
+
+    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(3);
 
     [Fact]
-    public async Task A_lost_page_is_repeated_and_progress_adds_up()
+    public async Task A_lost_page_is_repeated_and_the_call_ends_only_when_that_page_has_expired()
     {
         using var node = new ScriptedNode(FirstPage, Reply.Drop, LastPage);
-        using var kv = Clients.Of(node);
+        var options = Clients.OptionsFor(node);
+        var time = new SkippingClock(timer => timer.Period != Timeout.InfiniteTimeSpan || timer.DueTime < LongestPause)
+        {
+            HasRealTimeouts = true,
+        };
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
         var counts = new Counts();
 
         Assert.Equal(3, await kv.DeletePrefixAsync("p&", counts));
@@ -19,16 +30,26 @@ public sealed class PrefixRetryTests
         Assert.Equal([2L, 3L], counts.Reported);
         Assert.All(node.Requests.Skip(1), page => Assert.Contains("?prefix=p%26&after=p%262 ", page.Line));
         Assert.All(node.Requests, page => Assert.Contains("Kv-Not-After", page.Headers.Keys));
+        var expiry = long.Parse(node.Requests[1].Headers["Kv-Not-After"], CultureInfo.InvariantCulture);
+        Assert.InRange(time.GetUtcNow().ToUnixTimeMilliseconds(), expiry, long.MaxValue);
+    }
+
+    [Fact]
+    public async Task A_delete_by_name_that_gets_no_answer_is_not_repeated()
+    {
+        using var node = new ScriptedNode(PartlyDeleted, Reply.Drop, Result("202"), LastPage);
+        using var kv = Clients.Of(node);
+
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.DeletePrefixAsync("p"));
+
+        Assert.Equal(2, node.Requests.Count);
     }
 
     [Fact]
     public async Task Unconfirmed_keys_are_deleted_by_name_until_they_are_confirmed()
     {
-        var partly = Reply.Of(504, """
-            {"type":"urn:akka-kv:problem:partly-deleted","outcome":"unknown","deleted":5,"unconfirmed":["p3"]}
-            """);
         var unknown = Result($"504,\"problem\":{Reply.ProblemJson(504, "not-enough-replicas", "unknown")}");
-        using var node = new ScriptedNode(partly, unknown, Result("202"), LastPage);
+        using var node = new ScriptedNode(PartlyDeleted, unknown, Result("202"), LastPage);
         using var kv = Clients.Of(node);
 
         Assert.Equal(7, await kv.DeletePrefixAsync("p"));

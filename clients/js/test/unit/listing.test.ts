@@ -22,10 +22,17 @@ test('a deletion goes on from a page that was deleted in part, and counts each k
   const node = await fakeNode(
     answer(200, '{"deleted":3,"next":"p3"}'),
     answer(504, JSON.stringify(partly)),
-    answer(502),
+    answer(200, JSON.stringify({ results: [{ status: 504, problem: problemOf(504, 'timeout', 'unknown') }] })),
     answer(200, '{"results":[{"status":202}]}'),
     answer(200, '{"deleted":1}'),
   );
   expect(await new Kv({ urls: node.url }).deletePrefix('p')).toBe(7);
   expect(node.requests.at(-1)?.url).toBe('/v0/keys?prefix=p&after=p3');
+});
+
+test('a deletion does not succeed while a node may hold one of its deletes', async () => {
+  const partly = { ...problemOf(504, 'partly-deleted', 'unknown'), deleted: 2, unconfirmed: ['p5'] };
+  const node = await fakeNode(answer(504, JSON.stringify(partly)), answer(502));
+  await expect(new Kv({ urls: node.url }).deletePrefix('p')).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(node.requests).toHaveLength(2);
 });

@@ -9,6 +9,7 @@ from akka_kv._transport.ring import Ring
 from .server import RING_TIME, VERSION, problem
 
 NOT_APPLIED = problem(504, "not-enough-replicas", outcome="not-applied")
+UNCONFIRMED = problem(504, "not-enough-replicas", outcome="unknown")
 
 
 def keys_of(exchange):
@@ -79,3 +80,11 @@ def test_a_deletion_that_ends_early_does_not_claim_that_nothing_was_applied(conn
     second.refuse(403, "forbidden")
     error = call.exception(PATIENCE)
     assert (error.outcome, "after 3 keys" in str(error)) == ("unknown", True)
+
+
+def test_a_deletion_does_not_succeed_while_a_node_may_hold_one_of_its_deletes(connect, server, begin):
+    call = begin(connect(server.url).delete_prefix, "p/")
+    server.next("DELETE").refuse(504, "partly-deleted", outcome="unknown", deleted=2, unconfirmed=["p/c"])
+    server.next("POST").answer(200, {"results": [{"status": 504, "problem": UNCONFIRMED}]})
+    server.next("POST").hang_up()
+    assert call.exception(PATIENCE).outcome == "unknown"

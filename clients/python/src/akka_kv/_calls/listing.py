@@ -17,7 +17,7 @@ from .batch import batch
 
 T = TypeVar("T")
 
-# A delete without an outcome is repeated here, since the call may delete whatever is written while it runs.
+# An unconfirmed delete is repeated here, since the call may delete whatever is written while it runs.
 _MAX_DELETE_ATTEMPTS = 4
 
 
@@ -46,7 +46,7 @@ class Pages(Generic[T]):
         self._leaving = self._leaving or ring.pin.leaving
         if self._leaving.is_set:
             message = "The client has moved to another ring between two pages. Start again."
-            raise UnavailableError(message, code="other-ring")
+            raise (UnavailableError if request.effect == "read" else OutcomeUnknownError)(message, code="other-ring")
         self.has_more = after is not None
         self._after = after or ""
         return page
@@ -112,5 +112,10 @@ class PrefixDeletion:
             left = [result.key for result in results if result.error]
             self._deleted += len(results) - len(left)
             for error in (result.error for result in results):
-                if error and (error.outcome != "unknown" or attempt == _MAX_DELETE_ATTEMPTS):
+                if error and (not _is_unconfirmed(error) or attempt == _MAX_DELETE_ATTEMPTS):
                     raise error
+
+
+def _is_unconfirmed(error: KvError) -> bool:
+    """Only if a node says so. A delete without any answer could yet start after a successful repeat."""
+    return error.outcome == "unknown" and error.status is not None and error.code is not None
