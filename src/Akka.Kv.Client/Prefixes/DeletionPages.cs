@@ -22,11 +22,8 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     {
         await DeletePagesAsync().ConfigureAwait(false);
         // A connection can break long before its request expires, and the node may hold that request.
-        var wait = _straysExpireAt - ring.Clock.Now;
-        if (wait < TimeSpan.FromMilliseconds(1))
-            return;
-        using var pause = new PeriodicTimer(wait, ring.Clock.Provider);
-        await pause.WaitForNextTickAsync(cancellationToken).ConfigureAwait(false);
+        await Backoff.PauseAsync(_straysExpireAt - ring.Clock.Now, ring.Clock.Provider, cancellationToken)
+            .ConfigureAwait(false);
     }
 
     private async Task DeletePagesAsync()

@@ -10,14 +10,12 @@ public sealed class PrefixRetryTests
         {"type":"urn:akka-kv:problem:partly-deleted","outcome":"unknown","deleted":5,"unconfirmed":["p3"]}
         """);
 
-    private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(3);
-
     [Fact]
     public async Task A_lost_page_is_repeated_and_the_call_ends_only_when_that_page_has_expired()
     {
         using var node = new ScriptedNode(FirstPage, Reply.Drop, LastPage);
         var options = Clients.OptionsFor(node);
-        var time = new SkippingClock(timer => timer.Period != Timeout.InfiniteTimeSpan || timer.DueTime < LongestPause)
+        var time = new SkippingClock(timer => timer.State is Task delay && !delay.GetType().IsGenericType)
         {
             HasRealTimeouts = true,
         };
