@@ -138,9 +138,9 @@ public sealed class KvClient : IKvClient, IDisposable
     {
         var deletion = new PrefixDeletion(prefix, progress, ListKeysOfAllNodesAsync, BatchAsync);
         // A page always has the default quorum.
-        return Tracing.TraceAsync("delete_prefix", () => deletion.RunAsync(() => _quorum.Length == 0
+        return Tracing.TraceAsync("delete_prefix", () => _quorum.Length == 0
             ? new DeletionPages(Ring, deletion, cancellationToken).RunAsync()
-            : deletion.ListAndDeleteAsync(after: null, cancellationToken)));
+            : deletion.RunAsync(() => deletion.ListAndDeleteAsync(after: null, cancellationToken)));
     }
 
     /// <inheritdoc/>

@@ -10,6 +10,10 @@ internal static class BatchExpiry
     public static long For(Node node, TimeSpan timeout, TimeProvider time) =>
         (time.GetUtcNow() + LifeOf(timeout)).ToUnixTimeMilliseconds() + node.ClockOffset;
 
+    /// <param name="expiry">Unix milliseconds, by the node's clock.</param>
+    public static TimeSpan TimeUntil(long expiry, Node node, TimeProvider time) =>
+        TimeSpan.FromMilliseconds(expiry - node.ClockOffset - time.GetUtcNow().ToUnixTimeMilliseconds());
+
     /// <summary>Whether a batch had expired before it left, because the node's time was misjudged.</summary>
     /// <param name="assumedOffset">The <see cref="Node.ClockOffset"/> with which it was sent.</param>
     public static bool WasMisdated(Node node, long assumedOffset, TimeSpan timeout) =>
@@ -24,5 +28,5 @@ internal static class BatchExpiry
             node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
     }
 
-    public static TimeSpan LifeOf(TimeSpan timeout) => timeout < Longest ? timeout : Longest;
+    private static TimeSpan LifeOf(TimeSpan timeout) => timeout < Longest ? timeout : Longest;
 }

@@ -15,15 +15,35 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
 
     private readonly LeftOutNodes _leftOut = new(ring);
 
-    /// <summary>When the last request that got no answer from a node expires.</summary>
-    private TimeSpan _straysExpireAt;
+    /// <summary>The latest expiry of a request that got no answer, in Unix milliseconds of ring time.</summary>
+    private long _straysExpireAt;
 
-    public async Task RunAsync()
+    /// <summary>The node that was asked last. Unless the call has failed, it has answered and told its time.</summary>
+    private Node? _asked;
+
+    /// <returns>The acknowledged deletes.</returns>
+    public async Task<long> RunAsync()
     {
-        await DeletePagesAsync().ConfigureAwait(false);
-        // A connection can break long before its request expires, and the node may hold that request.
-        await Backoff.PauseAsync(_straysExpireAt - ring.Clock.Now, ring.Clock.Provider, cancellationToken)
-            .ConfigureAwait(false);
+        var deleted = await deletion.RunAsync(DeletePagesAsync).ConfigureAwait(false);
+        if (_straysExpireAt > 0)
+            await AwaitStraysAsync().ConfigureAwait(false);
+        return deleted;
+    }
+
+    /// <summary>A connection can break long before its request expires, and the node may hold that request.</summary>
+    private Task AwaitStraysAsync()
+    {
+        var left = BatchExpiry.TimeUntil(_straysExpireAt, _asked!, ring.Clock.Provider);
+        // The first request to a node is dated by the client's clock, which may be far ahead.
+        if (left > 2 * _perAttempt)
+        {
+            throw new KvOutcomeUnknownException(
+                "The keys are deleted, but a request that got no answer may still delete new ones for "
+                + $"{Math.Ceiling(left.TotalSeconds)} s, because this machine's clock is ahead of the ring's. "
+                + "Until then, write nothing under the prefix.");
+        }
+
+        return Backoff.PauseAsync(left, ring.Clock.Provider, cancellationToken);
     }
 
     private async Task DeletePagesAsync()
@@ -56,7 +76,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         var call = new Call(ring, ring.NewDeadline() with { PerAttempt = _perAttempt }, key: null, cancellationToken);
         call.Prefer(_leftOut.PreferredNode);
         Failure? last = null;
-        var expiresAt = TimeSpan.Zero;
+        var expiresAt = 0L;
         while (true)
         {
             if (await call.AttemptAsync(Next, Read).ConfigureAwait(false) is not var (node, (page, failure)))
@@ -77,9 +97,9 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
 
         Request Next(Node node)
         {
-            var life = BatchExpiry.LifeOf(call.Left < _perAttempt ? call.Left : _perAttempt);
-            expiresAt = ring.Clock.Now + life;
-            return RequestFor(node, after, life);
+            _asked = node;
+            expiresAt = BatchExpiry.For(node, call.Left < _perAttempt ? call.Left : _perAttempt, ring.Clock.Provider);
+            return RequestFor(after, expiresAt);
         }
     }
 
@@ -95,12 +115,12 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         return deleted + unconfirmed.Length > 0;
     }
 
-    private Request RequestFor(Node node, string? after, TimeSpan life) => new(
+    private Request RequestFor(string? after, long expiresAt) => new(
         HttpMethod.Delete,
         $"/v0/keys?prefix={Uri.EscapeDataString(deletion.Prefix)}&after={Uri.EscapeDataString(after ?? "")}")
     {
         Body = ReadOnlyMemory<byte>.Empty,
-        NotAfter = BatchExpiry.For(node, life, ring.Clock.Provider),
+        NotAfter = expiresAt,
     };
 
     private WireDeletion Read(Answer answer)

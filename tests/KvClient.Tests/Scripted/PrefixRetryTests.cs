@@ -33,6 +33,19 @@ public sealed class PrefixRetryTests
     }
 
     [Fact]
+    public async Task A_lost_page_that_a_fast_clock_has_dated_makes_the_outcome_unknown()
+    {
+        var ringTime = DateTimeOffset.UtcNow.AddDays(-1).ToUnixTimeMilliseconds();
+        using var node = new ScriptedNode(Reply.Drop, Reply.Of(200, """{"deleted":1}""", $"Kv-Time: {ringTime}\r\n"));
+        using var kv = Clients.Of(node);
+
+        var error = await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => kv.DeletePrefixAsync("p"));
+
+        Assert.Contains("this machine's clock is ahead", error.Message);
+        Assert.Equal(2, node.Requests.Count);
+    }
+
+    [Fact]
     public async Task A_delete_by_name_that_gets_no_answer_is_not_repeated()
     {
         using var node = new ScriptedNode(PartlyDeleted, Reply.Drop, Result("202"), LastPage);
