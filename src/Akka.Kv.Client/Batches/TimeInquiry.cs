@@ -1,6 +1,9 @@
 namespace Akka.Kv.Client.Batches;
 
-/// <summary>Asks for ring time with an empty batch, which touches no key and so needs no grant.</summary>
+/// <summary>
+/// Asks for ring time with an empty batch, which touches no key and so needs no grant. The answer also dates the
+/// batches for all nodes that have not told their time yet.
+/// </summary>
 internal static class TimeInquiry
 {
     /// <returns>Null if the node's release does not tell.</returns>
@@ -25,6 +28,8 @@ internal static class TimeInquiry
         DateTimeOffset? Read(Answer answer)
         {
             BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+            foreach (var other in ring.Pool.Nodes.Where(other => other.ClockOffset == 0))
+                other.ClockOffset = answer.Node.ClockOffset;
             return long.TryParse(answer.Header("Kv-Time"), NumberStyles.None, CultureInfo.InvariantCulture, out var now)
                 ? Expiry.FromUnixMilliseconds(now)
                 : null;

@@ -19,6 +19,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Every put that has arrived, in order.</summary>
     public List<(string Key, string Value, long? Ttl)> Puts { get; } = [];
 
+    /// <summary>The <c>Kv-Not-After</c> of every batch that had one.</summary>
+    public List<DateTimeOffset> Deadlines { get; } = [];
+
     /// <summary>Gets a put's key and value. 504 = outcome unknown; null = it is applied.</summary>
     public Func<string, string, int?> Fault { get; set; } = (_, _) => null;
 
@@ -76,7 +79,10 @@ internal sealed class FakeRing : HttpMessageHandler
     private HttpResponseMessage Batch(HttpRequestMessage request, JsonArray operations)
     {
         var now = RingTime?.ToUnixTimeMilliseconds();
-        var isLate = request.Headers.TryGetValues("Kv-Not-After", out var end) && long.Parse(end.Single()) < now;
+        var end = request.Headers.TryGetValues("Kv-Not-After", out var text) ? long.Parse(text.Single()) : (long?)null;
+        if (end is not null)
+            Deadlines.Add(DateTimeOffset.FromUnixTimeMilliseconds(end.Value));
+        var isLate = end < now;
         var results = operations.Select(operation =>
             isLate ? new { key = (string?)operation!["key"], status = 503, problem = Problem(503) } : Run(operation));
         var answer = Answer(200, new { results = results.ToList() });

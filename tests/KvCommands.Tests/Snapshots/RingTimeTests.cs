@@ -98,6 +98,23 @@ public sealed class RingTimeTests : SnapshotTest
     }
 
     [Fact]
+    public async Task An_import_dates_its_first_batch_to_every_node_by_ring_time()
+    {
+        var now = Time.GetUtcNow().AddDays(-1);
+        Target.RingTime = now;
+        var options = new KvClientOptions { TimeProvider = Time }.WithNodes("http://a.invalid,http://b.invalid");
+        using var client = new KvClient(options, new HttpClient(Target));
+        using var probe = Target.Probe();
+        using var progress = new Progress(Said, isTerminal: false, Time);
+        using var checkpoints = new Checkpoints(file: null, new(), probe, progress.Note, Time);
+
+        await new Importer(client, new(), checkpoints, progress, new(client, Time))
+            .RunAsync(Inputs.Read("key,value\na,1"), resume: false, () => null);
+
+        Assert.InRange(Assert.Single(Target.Deadlines), now, now.AddMinutes(1));
+    }
+
+    [Fact]
     public async Task A_snapshot_that_is_saved_while_the_clocks_are_ahead_does_not_outrank_later_ones()
     {
         var now = Time.GetUtcNow();

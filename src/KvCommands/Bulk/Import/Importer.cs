@@ -103,7 +103,9 @@ internal sealed class Importer(
                 + "First make sure that every node is either ready or stopped.");
         }
 
-        if (batch.Entries.Exists(item => item.ExpiresAt is not null))
+        // The first reading keeps this machine's clock out of the batches' deadlines.
+        if ((batch.HasEntries && !_hasBegun && _dryRun is null)
+            || batch.Entries.Exists(item => item.ExpiresAt is not null))
         {
             await time.RefreshAsync();
             WarnOfLead(batch);
