@@ -10,6 +10,7 @@ from support.styles import PATIENCE, PATIENT, eventually
 import akka_kv
 from akka_kv import LockLostError, RefusedError
 from akka_kv._calls import entity
+from akka_kv._runners.tasks import TaskRuntime
 from akka_kv._runners.threads import run
 from akka_kv._transport.call import send
 from akka_kv._transport.ring import Ring
@@ -62,6 +63,59 @@ def test_ctrl_c_during_the_acquiring_write_leaves_no_lock(server, style):
         claim.answer(201)
         expect_removal(server)
         assert process.communicate(timeout=PATIENCE)[1].endswith("KeyboardInterrupt\n")
+
+
+def keep_entries(server):
+    """Serves the requests of a lock that has no rival, and returns the entries by their paths."""
+    entries = {}
+
+    def script(exchange):
+        path = exchange.path.partition("&")[0]
+        if exchange.command == "PUT":
+            entries[path] = exchange.body
+            exchange.answer(201)
+        elif exchange.command == "DELETE":
+            del entries[path]
+            exchange.answer(202)
+        elif path in entries:
+            exchange.answer(200, entries[path])
+        else:
+            exchange.refuse(404, "not-found")
+
+    server.script = script
+    return entries
+
+
+@pytest.mark.parametrize("interruption", [KeyboardInterrupt, SystemExit])
+@pytest.mark.parametrize("moment", ["after PUT", "before DELETE"])
+def test_an_interruption_inside_the_worker_leaves_no_lock(server, monkeypatch, moment, interruption):
+    entries = keep_entries(server)
+    struck = []
+    exchange = TaskRuntime.exchange
+
+    def reach(point):
+        """Raises once, as a signal handler does in whichever task is running."""
+        if point == moment and not struck:
+            struck.append(asyncio.current_task())
+            assert entries
+            raise interruption
+
+    async def interrupted_exchange(runtime, message, deadline, stops):
+        reach(f"before {message.method}")
+        answer = await exchange(runtime, message, deadline, stops)
+        reach(f"after {message.method}")
+        return answer
+
+    async def main():
+        async with Kv(server.url, **PATIENT) as kv, kv.lock("l", ttl=3600):
+            pass
+
+    monkeypatch.setattr(TaskRuntime, "exchange", interrupted_exchange)
+    monkeypatch.setattr("akka_kv._locks.tenure.WITHDRAWAL_TIMEOUT", PATIENCE)
+    with pytest.raises(interruption):
+        asyncio.run(main())
+    assert isinstance(struck[0].exception(), interruption)
+    assert entries == {}
 
 
 @pytest.mark.parametrize("cancellations", [1, 5])

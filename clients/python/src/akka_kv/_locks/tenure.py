@@ -93,8 +93,7 @@ class Tenure:
         failure, self._removal_failure = self._removal_failure, None
         if failure:
             raise failure
-        # Under asyncio, Ctrl+C can strike inside the worker, which then has no time to take its write back.
-        if self.token is not None or (self._is_cut_off and self.record.may_exist):
+        if self.token is not None:
             await self._remove()
 
     async def _end(self) -> None:
@@ -103,6 +102,12 @@ class Tenure:
         # A worker that has not begun will find the end, and send nothing.
         if self._has_begun:
             await self.ring.runtime.wait(math.inf, self._done)
+        # Under asyncio, Ctrl+C can strike inside the worker, which then has no time to take its write back.
+        if self._is_cut_off:
+            try:
+                await self._remove()
+            except KvError as error:
+                self._removal_failure = error
 
     async def _work(self, waits: bool) -> None:
         self._has_begun = True
