@@ -137,8 +137,9 @@ class Tenure:
             grant = await self._contender.acquire(waits)
         except Exception as error:
             self._failure = error
-        # The time of a granted lock is running, and may be half gone.
-        await self._contender.leave_line(min(WITHDRAWAL_TIMEOUT, self._terms.timing.validity / 4))
+        # The time of a granted lock is running, and its first renewal may need the second half.
+        spare = grant.started_at + self._terms.timing.validity / 2 - monotonic() if grant else math.inf
+        await self._contender.leave_line(min(WITHDRAWAL_TIMEOUT, spare))
         return grant
 
     async def _hold(self, first: Grant) -> None:
