@@ -131,11 +131,16 @@ internal sealed class BatchRun(
         var lease = running.Lease ??= memory.LeaseFor(operation);
         // An operation must not wait for more memory while it holds a large value.
         lease.CanWait = operation.Value.Length <= MemoryBudget.SmallValue && running.Restarts < EntityRoute.Restarts;
-        var request = operation.Options.ToRequest(operation.Value, lease);
+        var options = operation.Options with { NotAfter = NotAfter(operation.Options.Timeout) };
+        var request = options.ToRequest(operation.Value, lease);
         running.Request = request = exchange.Span is { } span ? request with { Span = span } : request;
         running.Departure = Turn.Depart(operation, request);
         _unsent.Add(new BatchedRequest(request, running));
     }
+
+    /// <summary>When the client gives up, or this run reports an unknown outcome, whichever is first.</summary>
+    private long NotAfter(TimeSpan timeout) =>
+        Math.Min(expiry, (settings.TimeProvider.GetUtcNow() + timeout + EntityGate.Grace).ToUnixTimeMilliseconds());
 
     private void Send()
     {

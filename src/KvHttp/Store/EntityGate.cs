@@ -7,7 +7,7 @@ namespace KvHttp.Store;
 internal sealed class EntityGate(HttpSettings settings, IActorRef front, ILogger log)
 {
     /// <summary>A coordinator replies at its own deadline; if still silent this much later, it has failed.</summary>
-    private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     public IActorRef Front => front;
 

@@ -16,6 +16,9 @@ internal readonly record struct EntityOptions(
     /// <inheritdoc cref="ClientRequest.Window"/>
     public StampWindow? Window { get; init; }
 
+    /// <inheritdoc cref="ClientRequest.NotAfter"/>
+    public long? NotAfter { get; init; }
+
     /// <summary>An increment's amount.</summary>
     public long By { get; init; }
 
@@ -37,6 +40,7 @@ internal readonly record struct EntityOptions(
             KeepsExpiry = KeepsExpiry,
             Condition = Condition,
             Window = Window,
+            NotAfter = NotAfter,
             Memory = memory,
         },
         Operation.Delete => new DeleteEntity(Key, Quorum, Timeout)
@@ -44,6 +48,7 @@ internal readonly record struct EntityOptions(
             Given = Given,
             Condition = Condition,
             Window = Window,
+            NotAfter = NotAfter,
             Memory = memory,
         },
         Operation.Add => new AddEntity(Key, Quorum, Timeout, By)

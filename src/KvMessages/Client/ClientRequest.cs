@@ -36,6 +36,12 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     internal StampWindow? Window { get; init; }
 
     /// <summary>
+    /// When the sender gives up on a PUT or DELETE, in Unix milliseconds of ring time. The write gets no version after
+    /// that, however long it has waited, so it cannot outrank the sender's next write.
+    /// </summary>
+    internal long? NotAfter { get; init; }
+
+    /// <summary>
     /// The request is a step of a transaction, or of a request that has met one, and waits for no outcome. A read gets
     /// <see cref="Stored"/>, and so does a write whose condition or sum an intent has kept from being judged.
     /// </summary>

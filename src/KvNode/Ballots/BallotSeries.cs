@@ -51,6 +51,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
             return Refusal(clock.Hindrance);
         if (!plan.Request.MayHave(version))
             return Refusal("the write's window ended while another write of the key held it up");
+        if (clock.IsTooLateFor(plan.Request))
+            return Refusal(IWriteClock.TooLate);
 
         var isTraceable = _attempt.Ring is { } sentIn && plan.Replication.HasSameReplicas(ring, sentIn);
         var attempt = new Attempt(_attempt.Tag, isTraceable);

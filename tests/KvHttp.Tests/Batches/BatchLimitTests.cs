@@ -112,6 +112,19 @@ public sealed class BatchLimitTests
     }
 
     [Theory]
+    [InlineData(700, 700)]
+    [InlineData(9000, 3000)]
+    public async Task A_write_is_told_when_its_client_or_its_batch_gives_up(long clientWaits, long expected)
+    {
+        await using var listener = await StartAsync(new());
+        var now = _time.GetUtcNow().ToUnixTimeMilliseconds();
+
+        await listener.PostAsync(Batch.Puts(1), "?timeout=2000", $"{Batch.Json}\r\nKv-Not-After: {now + clientWaits}");
+
+        Assert.Equal(now + expected, Assert.Single(listener.Front.Requests).NotAfter);
+    }
+
+    [Theory]
     [InlineData("timeout")]
     [InlineData("stopping")]
     public async Task Running_operations_finish_and_no_more_start_after_the_timeout_or_during_a_stop(string reason)

@@ -105,6 +105,21 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
+    [InlineData(10, false, "prepare 10")]
+    [InlineData(9, false, "unavailable")]
+    [InlineData(9, true, "unknown")]
+    public void A_write_gets_no_ballot_once_its_sender_has_given_up(long notAfter, bool wasSent, string expected)
+    {
+        var script = new BallotScript
+        {
+            Request = new BallotScript().Request with { NotAfter = notAfter },
+            Inherited = wasSent ? new SentEntry(V(2), ExpiresAt: null, HashRing.Of(Conditional)) : default,
+        };
+
+        Assert.Equal(expected, script.Play("turn"));
+    }
+
+    [Theory]
     [InlineData("unlikely turn arrival found", 3, 2)]
     [InlineData("turn arrival ab:value", 3, 2)]
     [InlineData("turn arrival ab:empty arrival ab:ok", 10, 3)]

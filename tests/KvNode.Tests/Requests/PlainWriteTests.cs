@@ -56,6 +56,14 @@ public sealed class PlainWriteTests
         Assert.Equal(expected, new WriteScript { Window = new(after, until) }.Play(events));
 
     [Theory]
+    [InlineData(10, "a:ok b:ok", "write 10 abc, written 10")]
+    [InlineData(9, "", "unavailable")]
+    [InlineData(21, "a:newer b:newer", "write 10 abc, write 21 abc")]
+    [InlineData(20, "a:newer b:newer", "write 10 abc, unknown")]
+    public void A_write_gets_no_version_once_its_sender_has_given_up(long notAfter, string events, string expected) =>
+        Assert.Equal(expected, new WriteScript { NotAfter = notAfter }.Play(events));
+
+    [Theory]
     [InlineData("probe:15 a:newer b:newer", "probe, write 16 abc, written 16")]
     [InlineData("probe:15 a:ok b:shown", "probe, write 16 abc")]
     [InlineData("probe:none a:newer b:newer", "probe, write 10 abc, write 21 abc")]

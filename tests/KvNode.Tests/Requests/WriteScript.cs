@@ -28,9 +28,11 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
     public CountingClock Clock { get; } = new();
 
     public ClientRequest Request =>
-        new PutEntity(Stage.Key, Quorum, Stage.Deadline, new byte[1], null) { Window = Window };
+        new PutEntity(Stage.Key, Quorum, Stage.Deadline, new byte[1], null) { Window = Window, NotAfter = NotAfter };
 
     public StampWindow? Window { get; init; }
+
+    public long? NotAfter { get; init; }
 
     public Quorum Quorum { get; init; } = new(2, 3);
 

@@ -128,6 +128,12 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
             return;
         }
 
+        if (clock.IsTooLateFor(plan.Request))
+        {
+            Refuse(new Unavailable(IWriteClock.TooLate, plan.RetryAfter));
+            return;
+        }
+
         Stage = WriteStage.Asking;
         _status = version > above ? VersionStatus.AboveEarlier : VersionStatus.Unchecked;
         _entry = clock.Stamp(plan.Request, version);
@@ -211,7 +217,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private void Restamp()
     {
         if (_status == VersionStatus.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest
-            || !plan.Request.MayHave(version))
+            || !plan.Request.MayHave(version) || clock.IsTooLateFor(plan.Request))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             BeginRound(StampedAnew(version));
