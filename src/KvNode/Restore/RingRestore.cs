@@ -63,7 +63,7 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
 
     /// <summary>
     /// Until a loaded node has merged, a founder may still bring an older ring, which must not get the writes made on
-    /// the snapshot. If none does, the merge spreads those writes.
+    /// the snapshot. If none does, merges and repairs spread those writes.
     /// </summary>
     public bool WithholdsHints => _record is { Backup.Snapshot: not null, IsMerged: false };
 
