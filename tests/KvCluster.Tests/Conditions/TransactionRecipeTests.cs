@@ -44,4 +44,15 @@ public sealed class TransactionRecipeTests(SharedRing ring)
 
         Assert.Equal(Text + "\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + Script));
     }
+
+    [Theory]
+    [InlineData("binary", @"a\0b\xff", "YQBi/w==")]
+    [InlineData("empty", "", "")]
+    public async Task A_rename_keeps_any_bytes_and_adds_no_expiry(string key, string bytes, string base64)
+    {
+        var script = $"kv PUT {key} --data-binary @- < <(printf '{bytes}'); rename_key {key} {key}+new; "
+            + $"read_entry {key}+new; echo \"$value $ttl\"";
+
+        Assert.Equal($"{base64} 0\n", await RecipePage.Run(ring, Basics.Functions + Page.Functions + script));
+    }
 }
