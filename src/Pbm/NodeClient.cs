@@ -106,8 +106,9 @@ internal sealed class NodeClient(PbmOptions options, TextWriter output, TextWrit
 
     private string Explain(HttpRequestException failure) => failure.HttpRequestError switch
     {
-        HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError =>
-            $"Cannot connect to {Address}: {failure.Message}",
+        HttpRequestError.NameResolutionError => $"Cannot connect to {Address}: {failure.Message}",
+        HttpRequestError.ConnectionError =>
+            $"Cannot connect to {Address}: {failure.Message}. The node must be running. {PortAdvice}",
         HttpRequestError.SecureConnectionError =>
             $"The TLS handshake with {Address} failed. If the node runs without --secure, leave out --ca, KV_CA and "
             + $"https://. {PortAdvice}. Cause: {failure.GetBaseException().Message}",

@@ -8,7 +8,7 @@ namespace KvDeploy.Tests;
 public sealed class ZonedContainerSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private const string Entity = "127.0.0.1:8080/v0/entity?id=k";
-    private const string WayBack = "raise replicas";
+    private const string WayBack = "scale back up";
 
     private readonly SandboxHost _host = new();
     private string _values = "zones.enabled=true";

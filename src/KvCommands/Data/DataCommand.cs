@@ -11,7 +11,7 @@ internal static class DataCommand
     public static CommandRunner Runner { get; } = new(TimeSpan.FromSeconds(10), "how long to try, such as 500ms or 1m")
     {
         AdviceIfUnknown = " The write can still apply later, even if the key looks unchanged now. "
-            + "A repeat with the same --if-version is safe, but exits with 6 if this write has applied. "
+            + "If it had --if-version, a repeat is safe, but exits with 6 if this write has applied. "
             + "Any other repeat can undo a later write, so risk it only if no other client writes the key.",
     };
 

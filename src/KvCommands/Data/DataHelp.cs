@@ -11,7 +11,7 @@ internal sealed class DataHelp : SynchronousCommandLineAction
           0  done
           1  failed; a put, delete, increment, expire or transaction has written nothing
           2  bad usage
-          3  no ring reachable
+          3  no ring could serve the request in time, and nothing was written
           4  access denied
           5  not found
           6  condition failed, or a counter would pass its bound

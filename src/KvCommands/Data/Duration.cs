@@ -30,7 +30,7 @@ internal static class Duration
         if (milliseconds >= 1 && milliseconds <= longest.TotalMilliseconds)
             return TimeSpan.FromMilliseconds(Math.Round(milliseconds.Value));
         throw CommandFailure.Usage(milliseconds is null
-            ? $"{name} is '{text}', but needs a number and a unit (ms, s, m, h or d), such as 30s."
+            ? $"{name} is '{text}', but must be one positive number with one unit (ms, s, m, h or d), such as 90s."
             : $"{name} is {text}, but must be between 1ms and {longest.Days}d.");
     }
 

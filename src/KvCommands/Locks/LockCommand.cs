@@ -6,14 +6,26 @@ namespace KvCommands.Locks;
 /// <summary><c>akka-kv lock</c>.</summary>
 internal static class LockCommand
 {
+    private const string ExitCodes =
+        """
+          the program's own, or else:
+          1         failed
+          2         bad usage
+          3         no ring could serve the request in time
+          4         access denied
+          75        the lock is taken
+          76        the lock was lost
+          126, 127  the program cannot run (126), or was not found (127)
+          128 + n   signal n ended the program, or the wait for the lock
+        """;
+
     private static readonly TimeSpan DefaultTtl = TimeSpan.FromSeconds(15);
 
     private static readonly Argument<string> Name = new("name") { Description = "the key of the lease" };
 
     private static readonly Argument<string[]> Words = new("command")
     {
-        Description = "a program and its arguments, after --. Its exit status is passed on; "
-            + $"{ExitCode.LockBusy} means that the lock is taken, and {ExitCode.LockLost} that it was lost",
+        Description = "a program and its arguments, after --. Its exit status is passed on",
         Arity = ArgumentArity.OneOrMore,
     };
 
@@ -31,9 +43,13 @@ internal static class LockCommand
 
     public static Command Create()
     {
-        var command = new Command("lock", "Runs a command while it holds a lock, and ends it if the lock is lost")
+        var command = new CommandWithExamples(
+            "lock", "Runs a command while it holds a lock, and ends it if the lock is lost",
+            "lock locks/report -- ./report.sh --monthly")
         {
-            Name, Words, Ttl, Wait, NoWait, KeepApiKey,
+            ExitCodes = ExitCodes,
+            Arguments = { Name, Words },
+            Options = { Ttl, Wait, NoWait, KeepApiKey },
         };
         DataCommand.Runner.AddRingOptions(command);
         command.SetAction(parsed => RunAsync(parsed));

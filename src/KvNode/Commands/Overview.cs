@@ -15,7 +15,7 @@ internal sealed class Overview : SynchronousCommandLineAction
           akka-kv get greeting
 
         Options follow the command. --url or KV_URL names the ring; 'akka-kv help COMMAND' has the rest.
-        To add, remove or repair nodes, use the program pbm: see 'pbm help kv'.
+        To add, remove or repair nodes, use the program pbm. With a node running, see 'pbm help kv'.
         The manual starts at {ManualIndex()}
         """;
 

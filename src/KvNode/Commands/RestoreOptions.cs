@@ -16,14 +16,14 @@ internal static class RestoreOptions
 
     private static readonly Option<string> OfNode = new("--restore")
     {
-        Description = "found the ring from the snapshots in this folder or s3://bucket/path, if the data folder is "
-            + "empty and the ring is new; or restore this node backup into an empty data folder",
+        Description = "create a new ring from the snapshots in this folder or s3://bucket/path, or restore this node "
+            + "backup; either happens only if the data folder is empty",
         HelpName = "PLACE",
     };
 
     private static readonly Option<string> OfLocalRing = new("--restore")
     {
-        Description = "found the ring from the snapshots in this folder or s3://bucket/path, if the ring is new",
+        Description = "create the ring from the snapshots in this folder or s3://bucket/path, if the ring is new",
         HelpName = "PLACE",
     };
 

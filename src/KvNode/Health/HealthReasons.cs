@@ -13,9 +13,9 @@ internal static class HealthReasons
 
     private const string BringThemBack =
         "If those nodes are running, this one is cut off or was paused: try another node. Otherwise bring them back "
-        + "with their data; in Kubernetes, keep their claims, and raise replicas if it was lowered. A ring shrinks "
-        + "only by 'pbm kv leave' on a running node. Only if their data is gone for good, read 'When most copies are "
-        + "lost' in docs/operate/troubleshoot.md first: giving them up can lose writes";
+        + "with their data. In Kubernetes, keep their volumes and scale back up, since a ring shrinks only by "
+        + "'pbm kv leave' on a running node. Removing those nodes can lose writes, so if their data is lost, first "
+        + "read 'When most copies are lost' in docs/operate/troubleshoot.md";
 
     private const string FixThem = "Fix the faults of those nodes, and stop no other node meanwhile";
 

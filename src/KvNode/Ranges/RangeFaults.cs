@@ -47,7 +47,7 @@ internal sealed class RangeFaults(RangePlan plan)
             .Where(source => source.Fault is not null).Select(source => $"{source.Address}: {source.Fault}");
         return new NotEnoughReplicas(
             needed, lacking.Scanned, from, OutcomeUnknown: false,
-            $"partition {lacking.Partition} has {lacking.Scanned} of {needed} replicas that can be scanned: "
+            $"partition {lacking.Partition} needs {needed} replicas, but only {lacking.Scanned} can be scanned: "
                 + string.Join("; ", faults));
     }
 }

@@ -141,7 +141,7 @@ public sealed class RingVerdictTests
         Assert.Equal(RingVerdict.TextOf(cluster.Health!.Reasons[0]), warning);
         Assert.StartsWith("2 of the ring's 3 members cannot be reached (b:1, c:1), so 256 of 256", warning);
         Assert.Contains("try another node", warning);
-        Assert.Contains("raise replicas", warning);
+        Assert.Contains("scale back up", warning);
         Assert.Contains("When most copies are lost", warning);
     }
 
