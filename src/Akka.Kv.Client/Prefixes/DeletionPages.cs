@@ -108,7 +108,8 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
     {
         if (failure.Kind == FailureKind.Unknown)
             deletion.Doubt();
-        var (deleted, unconfirmed) = (failure.Problem?.Deleted ?? 0, failure.Problem?.Unconfirmed ?? []);
+        var deleted = failure.Problem?.Deleted ?? 0;
+        var unconfirmed = failure.Problem?.Unconfirmed ?? [];
         deletion.Count(deleted);
         // The repeated page may not list them any more, though most of their replicas still have the value.
         await deletion.DeleteAsync(unconfirmed, cancellationToken).ConfigureAwait(false);

@@ -30,7 +30,8 @@ internal static class ListCommand
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {
-        var (asJson, endsWithNul) = (parsed.GetValue(DataCommand.Json), parsed.GetValue(Null));
+        var asJson = parsed.GetValue(DataCommand.Json);
+        var endsWithNul = parsed.GetValue(Null);
         if (asJson && endsWithNul)
             throw CommandFailure.Usage("Give either --json or --null, not both.");
         if (parsed.GetValue(Values) && parsed.GetValue(Delimiter) is not null)

@@ -26,7 +26,8 @@ internal sealed class PrefixOperand(string description)
     /// <exception cref="CommandFailure">There are two prefixes, or it cannot be one.</exception>
     public string In(ParseResult parsed)
     {
-        var (plain, named) = (parsed.GetValue(Argument), parsed.GetValue(Option));
+        var plain = parsed.GetValue(Argument);
+        var named = parsed.GetValue(Option);
         RequireGiven(named ?? "", Environment.GetCommandLineArgs());
         return plain is null || named is null
             ? Operands.CheckLength(plain ?? named ?? "", "The prefix")

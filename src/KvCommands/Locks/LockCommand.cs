@@ -59,7 +59,8 @@ internal static class LockCommand
     /// <exception cref="CommandFailure">The arguments are wrong.</exception>
     public static LockSettings SettingsIn(ParseResult parsed)
     {
-        var (name, words) = (parsed.GetRequiredValue(Name), parsed.GetRequiredValue(Words));
+        var name = parsed.GetRequiredValue(Name);
+        var words = parsed.GetRequiredValue(Words);
         var fromDashes = parsed.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Count();
         // A name that looks like an option needs dashes of its own: lock -- -x -- true.
         if (name.StartsWith('-') && fromDashes == words.Length + 2 && words is ["--", _, ..])

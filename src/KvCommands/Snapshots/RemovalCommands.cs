@@ -38,7 +38,8 @@ internal static class RemovalCommands
             throw CommandFailure.Usage("Say which snapshots to keep, with --keep, --keep-for or both.");
 
         using var store = StoreOptions.Open(parsed, progress.Note);
-        var (snapshots, now) = (new SnapshotCatalog(store).List(), TimeProvider.System.GetUtcNow());
+        var snapshots = new SnapshotCatalog(store).List();
+        var now = TimeProvider.System.GetUtcNow();
         var pruner = new SnapshotPruner(store, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
         pruner.Sweep(snapshots.Where(snapshot => SnapshotRetention.IsAbandoned(snapshot, now)));
         var plan = retention.ForEachSeries(snapshots, now);

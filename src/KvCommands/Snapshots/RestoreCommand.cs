@@ -53,7 +53,8 @@ internal static class RestoreCommand
 
     private static async Task RunAsync(BulkCommand command)
     {
-        var (parsed, progress) = (command.Parsed, command.Progress);
+        var parsed = command.Parsed;
+        var progress = command.Progress;
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
         var settings = new RestoreSettings(
             prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))

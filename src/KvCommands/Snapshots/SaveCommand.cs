@@ -17,7 +17,8 @@ internal static class SaveCommand
 
     private static async Task RunAsync(BulkCommand command)
     {
-        var (parsed, time) = (command.Parsed, TimeProvider.System);
+        var parsed = command.Parsed;
+        var time = TimeProvider.System;
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
         var retention = RetentionOptions.In(parsed);
 

@@ -83,7 +83,9 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
     private long CheckParts(List<SnapshotPart> parts, Progress progress, Func<SnapshotPart, long> check)
     {
         var total = parts.Sum(part => part.Entries);
-        var (read, matching, damaged) = (0L, 0L, 0);
+        var read = 0L;
+        var matching = 0L;
+        var damaged = 0;
         progress.Begin("Verifying");
         using var workers = new PartWorkers<CheckResult>(SnapshotPart.AtOnce, Take);
         foreach (var part in parts)
@@ -124,7 +126,8 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
     {
         using var lines = new GZipStream(new MemoryStream(content), CompressionMode.Decompress);
         using var items = new PartLines(lines, manifest.LongestLine).Items().GetEnumerator();
-        var (count, last) = (0L, "");
+        var count = 0L;
+        var last = "";
         while (MoveNext(items, part))
         {
             var item = items.Current;

@@ -102,7 +102,8 @@ internal sealed class SnapshotTarget : IExportTarget
         if (_open is not { } part)
             return;
         _open = null;
-        var (reached, previous) = (_reached, _lastWrite);
+        var reached = _reached;
+        var previous = _lastWrite;
         _lastWrite = _workers.Start(() => Store(part, reached, previous));
     }
 

@@ -58,7 +58,8 @@ internal struct OperationDraft
 
     private readonly void CheckMembers(Operation operation)
     {
-        var (isPut, isAdd) = (operation == Operation.Put, operation == Operation.Add);
+        var isPut = operation == Operation.Put;
+        var isAdd = operation == Operation.Add;
         var isExpire = operation == Operation.Expire;
         _value.Check(isPut);
         if (_ttl > 0 && !isPut && !isAdd && !isExpire)

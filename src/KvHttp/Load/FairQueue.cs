@@ -104,7 +104,8 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     /// <returns>False if the request must go on waiting.</returns>
     private bool TryDecide(QueuedWork queued, TimeSpan now, bool isItsTurn)
     {
-        var (flow, window) = (queued.Flow, queued.Flow.Window);
+        var flow = queued.Flow;
+        var window = queued.Flow.Window;
         var work = window.Fit(queued.Work);
         if (!(isItsTurn ? HasRoomInTurn(window, queued, work, now) : window.IsWithinShare(flow, work)))
             return false;

@@ -30,7 +30,9 @@ internal sealed class SlowTransfer : IDisposable
 
     public SlowTransfer(MemoryBudget budget, HttpSettings settings, TimeSpan allowed, bool isUpload = false)
     {
-        (_budget, _shortages, _time) = (budget, budget.Shortages, settings.TimeProvider);
+        _budget = budget;
+        _shortages = budget.Shortages;
+        _time = settings.TimeProvider;
         _due = _time.GetElapsedTime(0) + allowed;
         var period = TimeSpan.FromMilliseconds(Math.Ceiling(settings.SlowTransfer.TotalMilliseconds / Checks));
         _timer = _time.CreateTimer(_ => Check(isUpload), null, isUpload ? period : allowed, period);

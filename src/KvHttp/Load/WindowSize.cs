@@ -98,7 +98,8 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <param name="load">The cost in flight now, with the answered request.</param>
     public void OnAnswer(in Departure request, bool isServed, long load, TimeSpan now)
     {
-        var (work, latency) = (request.Work, Math.Max(1e-6, (now - request.At).TotalSeconds));
+        var work = request.Work;
+        var latency = Math.Max(1e-6, (now - request.At).TotalSeconds);
         // A quick failure says nothing about the load.
         if (!isServed && latency <= Math.Min(work.Trips * _baseline.Seconds, UsualFor(work.Trips)) + 2 * _allowance)
             return;
@@ -167,7 +168,8 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <summary>The latency without a queue. It is capped, since a stall looks like slow hardware.</summary>
     private double UsualFor(double trips)
     {
-        var (alone, cap) = (trips * _baseline.Seconds, 2 * _allowance * Math.Max(2, trips));
+        var alone = trips * _baseline.Seconds;
+        var cap = 2 * _allowance * Math.Max(2, trips);
         return Math.Min(BusyFactor * alone, Math.Clamp(alone, cap, cap + _allowance));
     }
 

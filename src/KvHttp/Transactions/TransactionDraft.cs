@@ -43,7 +43,8 @@ internal struct TransactionDraft
     {
         var verb = _verb ?? throw Fault("op", "the field is missing");
         var key = _key ?? throw Fault("key", "the field is missing");
-        var (isPut, isCheck) = (verb == TransactionVerb.Put, verb == TransactionVerb.Check);
+        var isPut = verb == TransactionVerb.Put;
+        var isCheck = verb == TransactionVerb.Check;
         _value.Check(isPut);
         if (_ttl > 0 && !isPut && verb != TransactionVerb.Add)
             throw Fault("ttl", "only a put or an add may have this field");

@@ -19,7 +19,8 @@ public sealed class ChangeFilter
 
     public static ChangeFilter Of(params IEnumerable<KeyPrefix> prefixes)
     {
-        var (lengths, hashes) = (new HashSet<uint>(), new HashSet<uint>());
+        var lengths = new HashSet<uint>();
+        var hashes = new HashSet<uint>();
         foreach (var prefix in prefixes)
         {
             var length = prefix.Utf8.Length < Step ? prefix.Utf8.Length : prefix.Utf8.Length / Step * Step;

@@ -32,7 +32,8 @@ internal static class ProtoParser
         where T : IMessage
     {
         var reader = new ProtoReader(bytes);
-        var (parsedUpTo, fields) = (0, 0);
+        var parsedUpTo = 0;
+        var fields = 0;
         for (var start = 0; reader.Next(out var tag); start = reader.Position)
         {
             if (entries is not null && tag == EntryFormat.EntryTag)

@@ -112,7 +112,8 @@ internal static class ToProto
 
     public static Proto.Entry Map(Entry entry)
     {
-        var (key, stored) = (Wrap(entry.Key), Wrap(EntryCodec.ToBytes(entry)));
+        var key = Wrap(entry.Key);
+        var stored = Wrap(EntryCodec.ToBytes(entry));
         return new Proto.Entry { Key = key, Stored = stored, Checksum = RowChecksum.Of(key.Span, stored.Span) };
     }
 

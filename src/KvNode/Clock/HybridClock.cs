@@ -242,7 +242,9 @@ public sealed class HybridClock : IDisposable
     {
         lock (_ceiling.Saving)
         {
-            var (now, steady, lag) = (Read(first.AtLeast).Now, Steady, Expiry.LagBy(first));
+            var now = Read(first.AtLeast).Now;
+            var steady = Steady;
+            var lag = Expiry.LagBy(first);
             for (; ; )
             {
                 var last = Volatile.Read(ref _last);

@@ -135,7 +135,8 @@ internal sealed class HandoffManager(
 
     private void PassTurns(string node, bool wantsTurn)
     {
-        var (now, self) = (Context.System.Scheduler.MonotonicClock, replication.Peers.Self.Member.Address);
+        var now = Context.System.Scheduler.MonotonicClock;
+        var self = replication.Peers.Self.Member.Address;
         foreach (var (peer, hasTurn) in wantsTurn ? _turns.Ask(node, now) : _turns.Leave(node, now))
             remoting.Resolve(peer, Name).Tell(new HintsDelivered(self, 0) { HasTurn = hasTurn }, Self);
     }

@@ -35,7 +35,8 @@ internal sealed class HintLog : IDisposable
 
     private HintLog(IHintFolder folder, string peer, HintLogLimits limits)
     {
-        (_folder, _limits) = (folder, limits);
+        _folder = folder;
+        _limits = limits;
         _prefix = PrefixOf(peer, folder);
         _position = new HintPosition(folder, _prefix + "position");
     }

@@ -92,7 +92,8 @@ internal sealed class AnnouncedData
 
     private async Task CheckReplicaAsync(Replication replication, GcWatermarks marks)
     {
-        var (history, self) = (_data.Folder.History, replication.Ring.State!.Find(_data.Folder.Address));
+        var history = _data.Folder.History;
+        var self = replication.Ring.State!.Find(_data.Folder.Address);
         var facts = new ReplicaFacts(history, self, _data.Loss, LiveHistory.CutoffOf(marks), CopiesIn(replication));
         if (StartGuard.FindLoss(facts) is not { } loss)
             return;

@@ -91,7 +91,8 @@ internal sealed class CheckedFolder
     /// </summary>
     private async Task JoinAsync(RingSettings settings)
     {
-        var (address, stored) = (Node.Remoting.Address, RingStartup.Read(_ringStore));
+        var address = Node.Remoting.Address;
+        var stored = RingStartup.Read(_ringStore);
         if (await RingJoin.FindAsync(Node, settings, stored, Grace) is not var (other, news))
             return;
         if (stored is not null)

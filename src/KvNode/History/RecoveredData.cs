@@ -71,7 +71,8 @@ internal sealed class RecoveredData
 
     public RestoreCheck NewRestoreCheck(TimeProvider time)
     {
-        var (past, state) = (Facts.Past, Store.State);
+        var past = Facts.Past;
+        var state = Store.State;
         // Data without a history is as old as its newest entry.
         var lineage = Folder.Stores.KeepsHistory && state.Highest > Version.None
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)

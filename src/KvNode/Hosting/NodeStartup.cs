@@ -47,7 +47,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
         ActorSystem system, NodeSettings settings, ILoggerFactory loggers, TimeProvider time)
     {
         var traffic = new TrafficRecorder(time);
-        var (remoting, status) = (new AkkaRemoting(system, settings.Host), new NodeStatus(time.GetUtcNow(), traffic));
+        var remoting = new AkkaRemoting(system, settings.Host);
+        var status = new NodeStatus(time.GetUtcNow(), traffic);
         var node = new NodeContext(system, remoting, status, TelemetryStartup.CreateMeter(system), time, loggers)
         {
             ClientMemory = BudgetOf(settings, Shortage.ClientMemory),
@@ -62,7 +63,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     /// <summary>Loads or joins the ring, and starts the clock, the peer table and the gossiper.</summary>
     private async Task<Identity> LoadIdentityAsync()
     {
-        var (grace, copies) = (new RingGrace(settings.Repair.Grace), settings.Replication.ConfiguredCopies);
+        var grace = new RingGrace(settings.Repair.Grace);
+        var copies = settings.Replication.ConfiguredCopies;
         var folder = new CheckedFolder(node, storage, new DataOpener(node, settings.Storage, storage), grace, copies);
         var ring = await folder.EnterRingAsync(settings.RingKeeping, settings.Ring);
 
@@ -114,7 +116,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     /// <summary>Serves the other nodes, greets them, and fetches the writes that this node has missed.</summary>
     private async Task<Services> MeetPeersAsync(Identity identity, LocalData data)
     {
-        var (peers, gossiper) = (identity.Peers, identity.Gossiper);
+        var peers = identity.Peers;
+        var gossiper = identity.Gossiper;
         var store = data.Store;
         var history = data.History;
         var replicas = data.Replicas;
@@ -147,7 +150,8 @@ internal sealed class NodeStartup(NodeContext node, NodeSettings settings, INode
     private async Task<NodeHost> ServeClientsAsync(
         Identity identity, LocalData data, Services services, TrafficRecorder traffic)
     {
-        var (store, replication) = (data.Store, data.Replication);
+        var store = data.Store;
+        var replication = data.Replication;
         TelemetryStartup.Start(
             node, settings.Telemetry, replication, data.Readings, store, data.Handoff.Counters,
             settings.Storage.MemtableSize, settings.Zone);

@@ -24,7 +24,8 @@ internal static partial class RingAddresses
     public static string Host(SettingsReader reader)
     {
         var key = KeyOfHost(reader);
-        var (text, akkas) = (reader.Text(key), reader.Text(PublicHostKey));
+        var text = reader.Text(key);
+        var akkas = reader.Text(PublicHostKey);
         var host = NodeAddress.HostIn(text);
         var fault = host switch
         {

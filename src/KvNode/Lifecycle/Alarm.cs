@@ -34,7 +34,8 @@ internal sealed class Alarm(TimeProvider time, IActorRef owner)
     public void Clear()
     {
         _timer?.Dispose();
-        (_timer, _pending) = (null, null);
+        _timer = null;
+        _pending = null;
     }
 
     internal sealed class Ringing(Action action)

@@ -57,7 +57,8 @@ internal sealed class NodeStatus(DateTimeOffset startedAt, ITraffic traffic)
     {
         get
         {
-            var (state, reason) = (_state, Reason);
+            var state = _state;
+            var reason = Reason;
             return (state == NodeState.Ready && reason is not null ? NodeState.NotReady : state, reason);
         }
     }

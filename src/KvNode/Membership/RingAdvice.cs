@@ -23,6 +23,7 @@ internal sealed class RingAdvice(ILoggingAdapter log)
         var imbalance = RingShares.Overload(placement, copies) ?? RingShares.Unevenness(placement);
         if (imbalance is not null && imbalance != _imbalance)
             log.Warning(MembershipEvents.ZonesUneven, imbalance);
-        (_reviewed, _imbalance) = (ring, imbalance);
+        _reviewed = ring;
+        _imbalance = imbalance;
     }
 }

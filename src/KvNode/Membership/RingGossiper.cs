@@ -102,7 +102,8 @@ internal sealed class RingGossiper(
 
     private void Open(OwnData data)
     {
-        (_data, _gossipSender.DefaultFrom) = (data, requests.Copies);
+        _data = data;
+        _gossipSender.DefaultFrom = requests.Copies;
         _rules.IsRefilled = data.IsRefilled;
         start.Consent.Open(data.Supported, settings.Zone);
         founding.Open(data);

@@ -33,7 +33,8 @@ internal static class Format2System
     public static ActorSystem Start(Config node, PostgresLock? fence)
     {
         var journal = node.GetConfig(JournalSetup.Plugin);
-        var (provider, connection) = (journal.GetString("provider-name"), journal.GetString("connection-string"));
+        var provider = journal.GetString("provider-name");
+        var connection = journal.GetString("connection-string");
         if (provider.StartsWith("SQLite", StringComparison.Ordinal))
             connection = new SqliteConnectionStringBuilder(connection) { Pooling = false }.ConnectionString;
         var database = $"provider-name = {provider}, connection-string = {ConfigLayers.Quote(connection)}";

@@ -40,7 +40,8 @@ internal sealed class ClockMonitor
         _time = time;
         _peers = peers;
         _silentAfter = silentAfter;
-        (_setRefusal, _log) = (setRefusal, log);
+        _setRefusal = setRefusal;
+        _log = log;
         Poll();
     }
 
@@ -61,7 +62,8 @@ internal sealed class ClockMonitor
     /// <summary>Stamps a probe, and adds <paramref name="alive"/> as the answer to the peer's last message.</summary>
     public PeerHello Ask(Peer peer, PeerHello hello, PeerAlive alive)
     {
-        var (echo, now) = (EchoOf(peer), _clock.Steady);
+        var echo = EchoOf(peer);
+        var now = _clock.Steady;
         echo.Sent(now);
         return echo.Give(now) is var (stamp, held)
             ? hello with { AskedAt = now, Answer = WithTime(alive, stamp), HeldFor = held }
@@ -108,7 +110,8 @@ internal sealed class ClockMonitor
             _roundTrips[peer] = TimeSpan.FromMilliseconds(now - asked);
             isNews |= !_readings.TryGetValue(peer, out var former);
             var clock = ClockIn(alive, asked, now);
-            var (reading, before) = (clock.Reading, isNews ? clock.Reading : former.Clock.Reading);
+            var reading = clock.Reading;
+            var before = isNews ? clock.Reading : former.Clock.Reading;
             HasJump |= reading.Lowest > before.Highest || reading.Highest < before.Lowest;
             HasJump |= !isNews && Math.Sign(clock.Jump) != Math.Sign(former.Clock.Jump);
             _readings[peer] = (clock with { Reading = before.With(reading) }, now);

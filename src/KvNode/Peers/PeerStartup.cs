@@ -22,7 +22,8 @@ internal sealed class PeerStartup
     public PeerStartup(
         NodeContext node, HealthSettings settings, HashRing ring, RingMember self, HybridClock clock, int legacyFrame)
     {
-        (_node, _clock) = (node, clock);
+        _node = node;
+        _clock = clock;
         _links = new PeerLinks(
             node, settings.MaxBytesInFlight,
             () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : legacyFrame);

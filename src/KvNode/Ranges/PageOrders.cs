@@ -24,7 +24,8 @@ internal sealed class PageOrders(
     /// <param name="after">Where a node without a position begins; null = at the range's start.</param>
     public ScanPage NextOf(int source, Key? after)
     {
-        var (position, detail) = (merge.PositionOf(source) ?? after, merge.DetailOf(source));
+        var position = merge.PositionOf(source) ?? after;
+        var detail = merge.DetailOf(source);
         var filter = quotas is null
             ? null
             : new ScanFilter(now, DeadKeysOfRun * detail, LiveKeysOfFolder * detail, request.Listing?.Folders);

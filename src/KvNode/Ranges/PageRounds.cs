@@ -65,7 +65,9 @@ internal sealed class PageRounds
     /// <param name="after">All keys up to this one are merged; null = none are.</param>
     public void Begin(int round, Key? after, TimeSpan timeout)
     {
-        (_round, _after, _began) = (round, after, Now);
+        _round = round;
+        _after = after;
+        _began = Now;
         _until = _began + timeout;
         _wait.BeginRound(_began);
         for (var source = 0; source < _targets.Length; source++)

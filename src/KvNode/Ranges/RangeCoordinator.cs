@@ -155,7 +155,8 @@ internal sealed class RangeCoordinator : UntypedActor
 
     private void ResolveIntents(IReadOnlyList<Key> keys)
     {
-        var (self, until) = (Self, Context.System.Scheduler.MonotonicClock + _request.Timeout);
+        var self = Self;
+        var until = Context.System.Scheduler.MonotonicClock + _request.Timeout;
         _plan.Replication.Intents.Read(keys, until, reply => self.Tell(new IntentsRead(keys, reply), self));
     }
 
@@ -169,7 +170,8 @@ internal sealed class RangeCoordinator : UntypedActor
     {
         var sizes = _request.Listing is { WantsSizes: true } ? new List<int>() : null;
         var entries = _merge.Take(_chunkSize, sizes);
-        (_last, _next) = (_merge.Last ?? _last, _merge.Next ?? _next);
+        _last = _merge.Last ?? _last;
+        _next = _merge.Next ?? _next;
         var isLast = _merge.IsDone;
         var nodes = _request.IsCluster ? _plan.Sources.Length : 0;
         var scanned = _request.IsCluster ? _pages.Scanned : 0;

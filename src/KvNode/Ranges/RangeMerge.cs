@@ -150,7 +150,9 @@ internal sealed class RangeMerge(
         // The budget cannot end a page that has nowhere to go on.
         if (next is not null && budget?.TryAdmit(0) == false)
             return false;
-        (Last, Next, _deadName) = (key, next, isName ? key : null);
+        Last = key;
+        Next = next;
+        _deadName = isName ? key : null;
         foreach (var source in _sources)
             source.StepOver(key);
         return true;
@@ -159,7 +161,9 @@ internal sealed class RangeMerge(
     private void PassShown(Key key, Key? folder)
     {
         var last = folder is null ? key : FolderRule.LastIn(folder);
-        (Last, Next, _deadName) = (last, folder ?? key, null);
+        Last = last;
+        Next = folder ?? key;
+        _deadName = null;
         Left--;
         foreach (var source in _sources)
             source.SkipPast(last);

@@ -68,7 +68,8 @@ internal sealed class RangePlan(
     /// <summary>The first quota of each source of a cluster range.</summary>
     public PageQuota[] Quotas()
     {
-        var (shares, chunkSize) = (new KeyShares(ring, replication.Settings, Quorum.From), own.Settings.ChunkSize);
+        var shares = new KeyShares(ring, replication.Settings, Quorum.From);
+        var chunkSize = own.Settings.ChunkSize;
         return [.. Sources.Select(peer => new PageQuota(shares.Of(peer.Member), Sources.Length, chunkSize))];
     }
 

@@ -50,7 +50,8 @@ internal sealed class SnapshotScan : IDisposable
 
             if (draft.TryCut(row) is { } behind)
             {
-                (_after, _hasNext) = (behind, false);
+                _after = behind;
+                _hasNext = false;
                 _rows.Seek(behind);
                 continue;
             }

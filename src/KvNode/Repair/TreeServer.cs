@@ -20,8 +20,11 @@ internal sealed class TreeServer(RepairContext repair, OpenPromises promises) : 
     /// <param name="pageSize">In bytes. A page has at least one digest, or its reader would never get further.</param>
     public static Stamps Page(IEntryIndex index, ReadStamps request, int pageSize)
     {
-        var (numbers, depth) = (request.Parts?.Numbers ?? request.Buckets, request.Parts?.Depth ?? 0);
-        var (page, step, size) = (new List<EntryStamp>(), Math.Max(1, pageSize / Key.MaxBytes), 0L);
+        var numbers = request.Parts?.Numbers ?? request.Buckets;
+        var depth = request.Parts?.Depth ?? 0;
+        var page = new List<EntryStamp>();
+        var step = Math.Max(1, pageSize / Key.MaxBytes);
+        var size = 0L;
         while (true)
         {
             var after = page.Count > 0 ? page[^1].Key : request.After;

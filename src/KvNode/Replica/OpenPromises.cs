@@ -64,7 +64,8 @@ internal sealed class OpenPromises
         {
             foreach (var entry in entries)
                 Record(entry, sequenceNr);
-            (isFirst, _count) = (_count == 0 && _open.Count > 0, _open.Count);
+            isFirst = _count == 0 && _open.Count > 0;
+            _count = _open.Count;
         }
 
         if (isFirst)

@@ -79,7 +79,9 @@ internal static class ReplicaStartup
         NodeContext node, StorageSettings settings, LocalReplica store, Func<int, RepairMark> watermarks,
         HybridClock clock, ProvisionalWrites provisional, TimeSpan flushTimeout, ITextStore? scrub)
     {
-        var (system, table, highest) = (node.System, store.State.Table, store.Highest);
+        var system = node.System;
+        var table = store.State.Table;
+        var highest = store.Highest;
         // The clock must not repeat a stored version or ballot, even if the file with its ceiling is lost.
         if (!clock.TryObserve(highest))
         {

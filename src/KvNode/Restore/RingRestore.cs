@@ -90,7 +90,8 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
         {
             if (_record is not null)
                 return;
-            (_record, _isUnsaved) = (new RestoreRecord(Backup: null), true);
+            _record = new RestoreRecord(Backup: null);
+            _isUnsaved = true;
         }
 
         enlisted();
@@ -177,7 +178,8 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
                 throw new IOException(e.Message, e);
             }
 
-            (_record, _isUnsaved) = (record, false);
+            _record = record;
+            _isUnsaved = false;
         }
     }
 

@@ -156,7 +156,8 @@ internal sealed class BoundedPlacement
     {
         _isFresh[from] = false;
         var changed = false;
-        var (chain, reached) = (_chain, _chain[from]);
+        var chain = _chain;
+        var reached = _chain[from];
         var moves = _move.AsSpan(from * _nodes, _nodes);
         for (var to = 0; to < moves.Length; to++)
         {

@@ -94,7 +94,9 @@ internal sealed class Backfill(BackfillContext stream, ClientCopy copy, bool isC
     {
         foreach (var source in _sources.All)
             source.LeaveListing();
-        (_listing, _drained, _tried) = (null, null, (_tried.Count + 1, stream.Host.Now));
+        _listing = null;
+        _drained = null;
+        _tried = (_tried.Count + 1, stream.Host.Now);
     }
 
     private void FetchLogs()

@@ -70,7 +70,8 @@ internal sealed class ChangeFeed(RingMember member)
     public bool Take(Changes page)
     {
         var isNews = page.IsGap || Fault is not null;
-        (PageStart, Cursor) = (Cursor, page.Next);
+        PageStart = Cursor;
+        Cursor = page.Next;
         Answered = Polled;
         Fault = null;
         IsPolling = false;
@@ -88,7 +89,8 @@ internal sealed class ChangeFeed(RingMember member)
     {
         // A new ring ends all held polls, and says nothing against their members.
         var isRepeated = IsHeld && failure.Kind == FailureKind.RingChanged;
-        (IsPolling, IsHeld) = (false, false);
+        IsPolling = false;
+        IsHeld = false;
         if (isRepeated)
             return false;
         var isNews = Fault is null;

@@ -45,7 +45,9 @@ internal sealed class DirtyKeys
             DropWaiting();
         }
 
-        (_round, _roundBytes, _found) = (new Queue<DirtyKey>(_found.Keys.Values), _found.Bytes, new KeySet());
+        _round = new Queue<DirtyKey>(_found.Keys.Values);
+        _roundBytes = _found.Bytes;
+        _found = new KeySet();
     }
 
     /// <summary>The next key of the round, which must come back through <see cref="Return"/>; null = none.</summary>

@@ -101,7 +101,8 @@ internal sealed class ListingBackfill
         var rows = replies.SelectMany(
             reply => (reply.Value as ScannedPage)?.Entries ?? [], (reply, entry) => new Row(reply.Key.Ordinal, entry));
         var keys = rows.GroupBy(row => row.Entry.Key).Where(copies => end is null || copies.Key.CompareTo(end) <= 0);
-        var (now, found) = (_stream.Host.RingTime, 0);
+        var now = _stream.Host.RingTime;
+        var found = 0;
         foreach (var copies in keys.OrderBy(copies => copies.Key).Where(copies => !TrySkip(copies, now)))
         {
             found++;
@@ -109,12 +110,16 @@ internal sealed class ListingBackfill
                 _stream.Keys.AddFound(copies.Key).Add(copy.Node, ReportOf(copy.Entry));
             if (_stream.IsFull)
             {
-                (_after, _pageEntries, _wasFull) = (copies.Key, MinPage, true);
+                _after = copies.Key;
+                _pageEntries = MinPage;
+                _wasFull = true;
                 return;
             }
         }
 
-        (_after, IsDone, _wasFull) = (end, end is null, false);
+        _after = end;
+        IsDone = end is null;
+        _wasFull = false;
         _pageEntries = 2 * found > MinPage ? MinPage : Math.Min(2 * _pageEntries, MaxPage);
     }
 

@@ -49,7 +49,8 @@ internal sealed class LogBackfill(BackfillContext stream)
             }
 
             pages.Remove(lowest);
-            (span.After, span.Taken) = (page.Next, 0);
+            span.After = page.Next;
+            span.Taken = 0;
             if (page.Next.Position < span.UpTo)
                 needsNextPage = true;
             else

@@ -14,7 +14,9 @@ internal sealed class LongPoll : Watch
     public LongPoll(WatchKey request, IWatchHost host, WatchLimits limits)
         : base(host, limits, request.Key, request.Timeout)
     {
-        (_request, _until, Prefix) = (request, host.Now + request.Wait, KeyPrefix.Of(request.Key));
+        _request = request;
+        _until = host.Now + request.Wait;
+        Prefix = KeyPrefix.Of(request.Key);
         // A key that differs already needs no cursors.
         Keys.Add(request.Key);
     }
@@ -81,7 +83,8 @@ internal sealed class LongPoll : Watch
             return;
         if (!HasCome(Host.Now + TimeSpan.FromMilliseconds(Math.Min(left, Limits.Watch.Heartbeat.TotalMilliseconds))))
             return;
-        (_hasRead, _expiresAt) = (false, null);
+        _hasRead = false;
+        _expiresAt = null;
         Keys.Add(_request.Key);
     }
 }

@@ -12,7 +12,8 @@ internal sealed class PrefixIndex<T>
 
     public void Add(KeyPrefix prefix, T item)
     {
-        var (length, hash) = (prefix.Utf8.Length, XxHash64.Hash(prefix.Utf8.Span));
+        var length = prefix.Utf8.Length;
+        var hash = XxHash64.Hash(prefix.Utf8.Span);
         _byLengthAndHash.TryAdd(length, []);
         _byLengthAndHash[length].TryAdd(hash, []);
         _byLengthAndHash[length][hash].Add(item, prefix);
@@ -21,7 +22,8 @@ internal sealed class PrefixIndex<T>
 
     public void Remove(KeyPrefix prefix, T item)
     {
-        var (byHash, hash) = (_byLengthAndHash[prefix.Utf8.Length], XxHash64.Hash(prefix.Utf8.Span));
+        var byHash = _byLengthAndHash[prefix.Utf8.Length];
+        var hash = XxHash64.Hash(prefix.Utf8.Span);
         byHash[hash].Remove(item);
         if (byHash[hash].Count == 0)
             byHash.Remove(hash);

@@ -54,7 +54,8 @@ internal sealed class PrefixStream : Watch
     {
         _outbox.Ask();
         // Due times are checked only once in an interval.
-        var (heartbeat, interval) = (Limits.Watch.Heartbeat, Limits.Watch.Interval);
+        var heartbeat = Limits.Watch.Heartbeat;
+        var interval = Limits.Watch.Interval;
         _turnEnds = Host.Now + (heartbeat > 2 * interval ? heartbeat - interval : heartbeat / 2);
     }
 
@@ -86,7 +87,8 @@ internal sealed class PrefixStream : Watch
             Charge = FitMemory,
             Recent = _recent,
         };
-        (_backfill, _tokens) = (new Backfill(context, _copy, isCopyEmpty), new ResumeToken(Sources.Feeds, Prefix));
+        _backfill = new Backfill(context, _copy, isCopyEmpty);
+        _tokens = new ResumeToken(Sources.Feeds, Prefix);
     }
 
     protected override void Work()
@@ -119,7 +121,8 @@ internal sealed class PrefixStream : Watch
         if (_outbox.IsAsked && (!_outbox.IsEmpty || HasCome(_turnEnds)))
         {
             Host.Send(_outbox.Take());
-            (_sentAt, _turnEnds) = (Host.Now, Host.Now + Limits.Range.IdleTimeout);
+            _sentAt = Host.Now;
+            _turnEnds = Host.Now + Limits.Range.IdleTimeout;
         }
 
         FitMemory();
@@ -129,7 +132,8 @@ internal sealed class PrefixStream : Watch
 
     protected override Delivery Deliver(DirtyKey dirty, ReadOutcome outcome)
     {
-        var (key, value) = (dirty.Key, (outcome.Reply as Found)?.Entry);
+        var key = dirty.Key;
+        var value = (outcome.Reply as Found)?.Entry;
         // A deletion has reports of its own. An expiry may not: a replica that has missed a transaction's new value
         // takes the tombstone of that value for the removal of the intent.
         if (value is null && !dirty.MayBeDeleted && !_copy!.MayHaveExpiringValues)
@@ -156,7 +160,9 @@ internal sealed class PrefixStream : Watch
     private void Resume(Dictionary<int, ChangeCursor>? cursors)
     {
         StartOver(cursors);
-        (_checkpoint, _backfill, _recent) = (null, null, new RecentReads());
+        _checkpoint = null;
+        _backfill = null;
+        _recent = new RecentReads();
         _copy = cursors is null ? null : _copy;
         Host.Feeds.Hurry();
     }
@@ -185,7 +191,8 @@ internal sealed class PrefixStream : Watch
         var present = takesWaiting ? Sources.Present() : null;
         if (((Keys.IsEmpty ? present : null) ?? _checkpoint) is { } reached && Sources.HaveMissedNothingOf(reached))
             Sync(reached);
-        (_checkpoint, AwaitsPoll) = (Keys.IsEmpty ? null : present, present is null || backfill.AwaitsPoll);
+        _checkpoint = Keys.IsEmpty ? null : present;
+        AwaitsPoll = present is null || backfill.AwaitsPoll;
         Keys.BeginRound(takesWaiting);
         foreach (var source in takesWaiting ? Sources.All : [])
             source.BeginRound();

@@ -28,7 +28,8 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication replication, M
 
     public void Read(DirectedRead read, Action<ReadOutcome> then)
     {
-        var (timeout, lease) = (replication.Settings.Deadline, memory.Lease());
+        var timeout = replication.Settings.Deadline;
+        var lease = memory.Lease();
         var get = new GetEntity(read.Key, default, timeout) { Given = new(Ack: 0, From: 0), Memory = lease };
         var plan = new ReadPlan(get, hub.Self, replication, replication.Ring, read);
         // The coordinator answers at its own deadline, unless it has crashed.

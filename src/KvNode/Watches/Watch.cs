@@ -55,7 +55,8 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     /// <summary>Does whatever can be done now.</summary>
     public void Advance()
     {
-        (Due, AwaitsPoll) = (TimeSpan.MaxValue, false);
+        Due = TimeSpan.MaxValue;
+        AwaitsPoll = false;
         if (Sources.Feeds != host.Feeds)
             EnterEra();
         Sources.Refresh();
@@ -93,8 +94,10 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         // Subscribe first, so that the feeds do not fall idle in between.
         var sources = new WatchSources(host.Feeds, only, cursors);
         Unsubscribe();
-        (Sources, Keys) = (sources, new DirtyKeys());
-        (HasStarted, _waitingSince) = (false, null);
+        Sources = sources;
+        Keys = new DirtyKeys();
+        HasStarted = false;
+        _waitingSince = null;
     }
 
     /// <summary>Ends the watch if trying again has been of no use for too long.</summary>
@@ -117,7 +120,8 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         {
             if (!HasStarted)
                 Start();
-            (HasStarted, _waitingSince) = (true, null);
+            HasStarted = true;
+            _waitingSince = null;
             return true;
         }
 
@@ -141,7 +145,9 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     {
         while (HasCome(_pausedUntil) && Keys.Reading < window && Keys.Take() is { } dirty)
         {
-            var (keys, read, began) = (Keys, dirty.NextRead(Sources), host.Now);
+            var keys = Keys;
+            var read = dirty.NextRead(Sources);
+            var began = host.Now;
             host.Read(read, outcome =>
             {
                 // A read from before the watch started over could arrive after a newer one.

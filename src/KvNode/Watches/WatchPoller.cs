@@ -65,7 +65,8 @@ internal sealed class WatchPoller
                 continue;
             feeds.BeginPoll(feed, _replication.Clock.Expiry.Now);
             var (hold, timeout) = feed.IsHeld ? TimesOfHeldPoll() : (TimeSpan.Zero, _replication.Settings.Deadline);
-            var (poll, number) = (new ReadChanges(Watches.Filter, feed.Cursor) { Hold = hold }, feed.Polled);
+            var poll = new ReadChanges(Watches.Filter, feed.Cursor) { Hold = hold };
+            var number = feed.Polled;
             _calls.Ask(feeds.Ring, feed.Member, poll, timeout, reply => Take(feeds, feed, number, reply));
         }
     }
@@ -76,7 +77,8 @@ internal sealed class WatchPoller
     /// </summary>
     private (TimeSpan Hold, TimeSpan Timeout) TimesOfHeldPoll()
     {
-        var (deadline, shortest) = (_replication.Settings.Deadline, Watches.ShortestTimeout);
+        var deadline = _replication.Settings.Deadline;
+        var shortest = Watches.ShortestTimeout;
         var timeout = shortest > deadline ? shortest : deadline;
         return (HeldShare * timeout < _heartbeat ? HeldShare * timeout : _heartbeat, timeout);
     }

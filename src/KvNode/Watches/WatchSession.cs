@@ -43,7 +43,8 @@ internal sealed class WatchSession : IWatchHost
 
     public void Ask(IActorRef client)
     {
-        (_client, _largest.Read) = (client, _largest.Sent);
+        _client = client;
+        _largest.Read = _largest.Sent;
         ((PrefixStream)Watch).Ask();
         _hub.Poller.Watches.Wake(Watch);
     }

@@ -69,7 +69,9 @@ internal sealed class WatchSource(ChangeFeed feed, ChangeCursor? resumesFrom)
     /// <summary>Reports were lost, none of them below this version.</summary>
     public void Miss(Version lowest, string reason)
     {
-        (KnownBelow, ListedBelow, Fault) = (Min(KnownBelow, lowest), Min(ListedBelow, lowest), reason);
+        KnownBelow = Min(KnownBelow, lowest);
+        ListedBelow = Min(ListedBelow, lowest);
+        Fault = reason;
         ForgetUnneeded();
     }
 
@@ -84,7 +86,8 @@ internal sealed class WatchSource(ChangeFeed feed, ChangeCursor? resumesFrom)
 
     public void LeaveListing(string? fault = null)
     {
-        (ListedBelow, Fault) = (Version.None, fault ?? Fault);
+        ListedBelow = Version.None;
+        Fault = fault ?? Fault;
         ForgetUnneeded();
     }
 
@@ -103,7 +106,8 @@ internal sealed class WatchSource(ChangeFeed feed, ChangeCursor? resumesFrom)
         if (_waiting is null)
             return;
         Backlog ??= _waiting;
-        (Backlog.UpTo, Backlog.Lowest) = (feed.Cursor.Position, Min(Backlog.Lowest, _waiting.Lowest));
+        Backlog.UpTo = feed.Cursor.Position;
+        Backlog.Lowest = Min(Backlog.Lowest, _waiting.Lowest);
         _waiting = null;
     }
 

@@ -46,7 +46,8 @@ internal sealed class WatchTable
     /// <summary>Takes the reply to a poll. Copies on other nodes than a key's owners count in no quorum.</summary>
     public void Take(ChangeFeeds feeds, ChangeFeed feed, ReplicaReply reply)
     {
-        var (node, page) = (feed.Member.Ordinal, reply as Changes);
+        var node = feed.Member.Ordinal;
+        var page = reply as Changes;
         if (page is null ? feed.Fail((ReplicaFailed)reply) : feed.Take(page))
             WakeAll();
         _awake.UnionWith(_awaitingPoll);

@@ -37,7 +37,8 @@ internal static class EtcdInput
 
     private static IEnumerable<Item> Entries(JsonStream json, Action<string> note)
     {
-        var (hasKeys, hasValues) = (false, false);
+        var hasKeys = false;
+        var hasValues = false;
         foreach (var item in json.Entries(Parse))
         {
             hasKeys = hasKeys || item.Problem is null;

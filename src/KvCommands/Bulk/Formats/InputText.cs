@@ -136,7 +136,9 @@ internal sealed class InputText : TextReader
         _copy?.Write(_bytes, 0, count);
         BytesRead += count;
         _hasBadBytes = _hasBadBytes || !IsValid(count, isLast);
-        (_start, _end, _hasEnded) = (0, _decoder.GetChars(_bytes.AsSpan(0, count), _chars, isLast), isLast);
+        _start = 0;
+        _end = _decoder.GetChars(_bytes.AsSpan(0, count), _chars, isLast);
+        _hasEnded = isLast;
         // Without it, CsvHelper takes an open field that ends with an escaped quote for a closed one.
         if (isLast)
             _chars[_end++] = '\n';

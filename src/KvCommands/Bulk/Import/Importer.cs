@@ -126,7 +126,8 @@ internal sealed class Importer(
     /// <summary>Input from elsewhere was dated by other clocks, and its entries may still be alive there.</summary>
     private void WarnOfLead(ImportBatch batch)
     {
-        var (now, lead) = (time.GetUtcNow(), time.Lead);
+        var now = time.GetUtcNow();
+        var lead = time.Lead;
         if (_hasWarnedOfLead || lead < NotableLead
             || !batch.Entries.Exists(item => item.IsExpiredAt(now) && !item.IsExpiredAt(now - lead)))
             return;

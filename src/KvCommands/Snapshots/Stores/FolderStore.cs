@@ -57,7 +57,8 @@ internal sealed class FolderStore(string root) : ISnapshotStore
 
     public void Write(string id, string file, ArraySegment<byte> content)
     {
-        var (folder, path) = (Path.Combine(Name, id), PathOf(id, file));
+        var folder = Path.Combine(Name, id);
+        var path = PathOf(id, file);
         var partial = path + SnapshotNames.PartialSuffix;
         try
         {

@@ -50,7 +50,8 @@ internal static class S3Failures
 
     private static (StoreTrouble, string) JudgeAnswer(AmazonServiceException answer)
     {
-        var (status, code) = ((int)answer.StatusCode, answer.ErrorCode ?? "");
+        var status = (int)answer.StatusCode;
+        var code = answer.ErrorCode ?? "";
         var said = $"{OneLine(answer)} ({$"{status} {code}".TrimEnd()}).";
         if (status == 507 || code.Contains("Quota", StringComparison.Ordinal))
             return (StoreTrouble.Full, $"{said} Make room in the bucket, or keep fewer snapshots.");

@@ -40,7 +40,8 @@ internal static class S3Setup
         if (address.Endpoint is { } endpoint)
         {
             // Setting RegionEndpoint would clear the URL.
-            (config.ServiceURL, config.AuthenticationRegion) = (endpoint.AbsoluteUri, address.Region ?? "us-east-1");
+            config.ServiceURL = endpoint.AbsoluteUri;
+            config.AuthenticationRegion = address.Region ?? "us-east-1";
         }
         else if (address.Region is { } region)
         {

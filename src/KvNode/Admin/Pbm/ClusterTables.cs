@@ -102,7 +102,8 @@ internal static class ClusterTables
     private static string RepairTotals(ClusterReport cluster)
     {
         var all = cluster.Members.Select(member => member.Report?.AntiEntropy).OfType<AntiEntropyReport>().ToList();
-        var (copied, purged) = (all.Sum(one => one.CopiedEntries), all.Sum(one => one.PurgedRows));
+        var copied = all.Sum(one => one.CopiedEntries);
+        var purged = all.Sum(one => one.PurgedRows);
         return copied + purged == 0
             ? ""
             : $"\nRepairs and moves since these nodes started: {copied} entries copied "

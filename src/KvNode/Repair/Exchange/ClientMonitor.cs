@@ -30,7 +30,8 @@ internal sealed class ClientMonitor(RepairContext repair, HashRing ring)
 
     private void Ask(RingMember node)
     {
-        var (peer, now) = (repair.Replication.Peers[node], repair.Node.System.Scheduler.MonotonicClock);
+        var peer = repair.Replication.Peers[node];
+        var now = repair.Node.System.Scheduler.MonotonicClock;
         if (peer.State == HealthState.Open)
         {
             _open.Remove(node);

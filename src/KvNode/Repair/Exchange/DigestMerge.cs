@@ -19,7 +19,8 @@ internal sealed class DigestMerge(int participants)
 
     public void Add(int participant, Stamps page)
     {
-        (_pages[participant], _hasEnded[participant]) = (new Queue<EntryStamp>(page.Entries), page.IsLast);
+        _pages[participant] = new Queue<EntryStamp>(page.Entries);
+        _hasEnded[participant] = page.IsLast;
         _positions[participant] = page.IsLast ? null : page.Entries[^1].Key;
     }
 

@@ -99,7 +99,8 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
 
     private IEnumerable<List<KeyRepair>> Batches(IEnumerable<KeyRepair> keys)
     {
-        var (batch, size) = (new List<KeyRepair>(), 0L);
+        var batch = new List<KeyRepair>();
+        var size = 0L;
         foreach (var key in keys)
         {
             batch.Add(key);
@@ -107,7 +108,8 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
             if (!IsFull(batch.Count, size))
                 continue;
             yield return batch;
-            (batch, size) = ([], 0);
+            batch = [];
+            size = 0;
         }
 
         if (batch.Count > 0)

@@ -30,7 +30,8 @@ internal sealed class RepairCall(RingMember node, ReplicaRequest request) : Repl
 
     public void Send(Peer peer, ulong ring, TimeSpan deadline)
     {
-        (_peer, _breaks) = (peer, peer.Breaks);
+        _peer = peer;
+        _breaks = peer.Breaks;
         peer.Replicas.Tell(request with { Ring = ring, Deadline = deadline }, this);
     }
 

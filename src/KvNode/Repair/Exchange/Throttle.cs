@@ -30,7 +30,8 @@ internal sealed class Throttle(long rate, double share, NodeContext node)
         while (!_pause.IsCompleted)
             await _pause;
         Clients?.Poll();
-        var (worked, allowed) = (Lap(), Clients?.Pace.Share ?? share);
+        var worked = Lap();
+        var allowed = Clients?.Pace.Share ?? share;
         _owed += TimeSpan.FromSeconds(Math.Max((double)bytes / rate, worked.TotalSeconds / allowed)) - worked;
         if (_owed >= Shortest)
             await (_pause = PauseAsync());

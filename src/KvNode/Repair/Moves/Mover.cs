@@ -117,7 +117,8 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
 
     private async Task EndAsync(Transfer transfer)
     {
-        var (ring, done) = (transfer.Ring, transfer.Meter.Progress);
+        var ring = transfer.Ring;
+        var done = transfer.Meter.Progress;
         if (transfer.Stage == TransferStage.Refilling)
         {
             _log.Info(RepairEvents.Refilled, done.BytesDone);

@@ -55,7 +55,8 @@ internal sealed class Transfer(
 
         if (_left.Count == 0)
             return;
-        var (caller, self) = (new Caller(repair, ring), repair.Self);
+        var caller = new Caller(repair, ring);
+        var self = repair.Self;
         var roots = await PromiseBarrier.SurveyAsync(caller, stage, ring.Nodes.Union([self]), [.. _left]);
         NoteAbsent(roots);
         if (TransferRules.WaitsFor(stage, roots, self) is { } reason)
@@ -138,7 +139,8 @@ internal sealed class Transfer(
     private async Task<string?> ExchangeAsync(Caller caller, List<Job> work)
     {
         Participant[] participants = [.. work.SelectMany(job => job.Participants)];
-        var (exchange, began) = (NewExchange(caller, participants), repair.Node.Time.GetTimestamp());
+        var exchange = NewExchange(caller, participants);
+        var began = repair.Node.Time.GetTimestamp();
         var atOnce = RefillRules.AtOnce(stage, participants, repair.Settings);
         var jobs = new Queue<Job>(work);
         string? fault = null;

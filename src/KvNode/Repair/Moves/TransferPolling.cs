@@ -54,6 +54,8 @@ internal sealed class TransferPolling(HashRing ring, RingMember self)
     private void Rest(RingMember[] awaited, bool areBusy)
     {
         var others = ring.Nodes.Count(node => node != self);
-        (_awaited, AwaitsBusy, _pollsToSkip) = (awaited, areBusy, (others - 1) / RequestsPerPoll);
+        _awaited = awaited;
+        AwaitsBusy = areBusy;
+        _pollsToSkip = (others - 1) / RequestsPerPoll;
     }
 }

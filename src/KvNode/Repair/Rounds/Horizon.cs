@@ -25,7 +25,8 @@ internal static class Horizon
     /// <param name="now">Milliseconds since the Unix epoch, like the result.</param>
     public static long EndOfGrace(long now, TimeSpan grace)
     {
-        var (old, step) = (Math.Max(0, now - (long)grace.TotalMilliseconds), (long)Step(grace).TotalMilliseconds);
+        var old = Math.Max(0, now - (long)grace.TotalMilliseconds);
+        var step = (long)Step(grace).TotalMilliseconds;
         return old - (old % step);
     }
 

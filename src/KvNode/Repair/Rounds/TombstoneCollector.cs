@@ -58,7 +58,8 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         RepairMark[] marks = [.. Enumerable.Range(0, Key.Partitions).Select(repair.Marks.Of)];
         var due = Survey().Where(run => IsRepairedSince(run.Partition, marks[run.Partition])).ToList();
         var size = repair.Settings.FixedBatch ?? Batch;
-        var (waiting, isBehind) = (new Queue<EntryStamp>(), false);
+        var waiting = new Queue<EntryStamp>();
+        var isBehind = false;
         foreach (var (index, run) in due.Index())
         {
             foreach (var tombstone in repair.State.Index.OldTombstones(run))
@@ -111,7 +112,8 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
         var settled = Enumerable.Range(0, Key.Partitions).Select(partition => repair.Marks.Of(partition).Settled);
         var survey = repair.State.Index.SurveyTombstones(
             Horizon.Step(grace), Horizon.EndOfGrace(repair.Replication.Clock.Now, grace), [.. settled]);
-        (repair.Status.TombstoneBacklog, repair.Status.UnsettledTombstones) = (survey.Backlog, survey.Unsettled);
+        repair.Status.TombstoneBacklog = survey.Backlog;
+        repair.Status.UnsettledTombstones = survey.Unsettled;
         _surveyedAt = repair.Node.Time.GetTimestamp();
         return survey.Due;
     }

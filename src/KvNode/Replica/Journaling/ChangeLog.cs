@@ -77,7 +77,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
         if (after.Log != id || after.Position < first + _dropped || after.Position > End)
             return new Changes([], new ChangeCursor(id, End)) { IsGap = true };
 
-        var (page, position) = (new List<Change>(), after.Position);
+        var page = new List<Change>();
+        var position = after.Position;
         for (var bytes = 0; position < Math.Min(End, after.Position + PageScan) && bytes < PageBytes; position++)
         {
             var change = _changes[(int)(position - first)];

@@ -20,7 +20,8 @@ internal sealed class ChangeRecorder
 
     public ChangeRecorder(NodeContext node, StorageSettings settings)
     {
-        (_node, _settings) = (node, settings);
+        _node = node;
+        _settings = settings;
         node.Meter.CreateObservableGauge(
             "kv.watch.log.size", () => _log?.Bytes ?? 0, "By", "Size of the change log that watches read.");
     }
@@ -108,7 +109,8 @@ internal sealed class ChangeRecorder
     /// <summary>Ends the log, because a replay of the journal changes the state without a record.</summary>
     public void Suspend()
     {
-        (_log, _isSuspended) = (null, true);
+        _log = null;
+        _isSuspended = true;
         ReleaseAll();
     }
 

@@ -110,7 +110,8 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
                 Write(group);
                 break;
             case TrimLog trim:
-                (_toDelete, _asker) = (trim.SequenceNr, Sender);
+                _toDelete = trim.SequenceNr;
+                _asker = Sender;
                 DeleteSome();
                 break;
             case FlushNow:

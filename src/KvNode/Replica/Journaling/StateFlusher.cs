@@ -78,7 +78,8 @@ internal sealed class StateFlusher(
             metrics.Flushes.Record(node.Time.GetElapsedTime(began).TotalSeconds);
             _log.Debug(ReplicaEvents.Flushed, sequenceNr);
             _backoff.Reset();
-            (_isDue, _isTrimming) = (false, true);
+            _isDue = false;
+            _isTrimming = true;
             _served.AddRange(_askers);
             _askers.Clear();
             journal.Tell(new TrimLog(sequenceNr), Self);

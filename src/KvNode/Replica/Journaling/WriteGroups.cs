@@ -114,7 +114,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, NodeLimits lim
     {
         var done = (_committing, _event!);
         _former = _committing.Count;
-        (_committing, _event) = ([], null);
+        _committing = [];
+        _event = null;
         return done;
     }
 
@@ -122,7 +123,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, NodeLimits lim
     public List<JournalWrite> GiveUp()
     {
         List<JournalWrite> all = [.. _committing, .. TakeWaiting()];
-        (_committing, _event) = ([], null);
+        _committing = [];
+        _event = null;
         return all;
     }
 
@@ -137,7 +139,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, NodeLimits lim
 
     private List<Entry> TakeOldest()
     {
-        var (entries, size) = (new List<Entry>(), 0L);
+        var entries = new List<Entry>();
+        var size = 0L;
         var limit = CommitTime < SlowCommit ? maxGroup : SlowDiskFactor * maxGroup;
         while (_waiting.TryPeek(out var next))
         {
@@ -164,7 +167,8 @@ internal sealed class WriteGroups(long maxGroup, long maxWaiting, NodeLimits lim
     /// <summary>Takes the small writes out of turn. The writes of each partition keep their order.</summary>
     private List<Entry> TakeSmall()
     {
-        var (entries, size) = (new List<Entry>(), 0L);
+        var entries = new List<Entry>();
+        var size = 0L;
         var heldBack = new HashSet<int>();
         for (var left = _waiting.Count; left > 0; left--)
         {

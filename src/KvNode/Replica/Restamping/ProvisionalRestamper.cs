@@ -121,7 +121,9 @@ internal sealed class ProvisionalRestamper(
             _log.Warning(ReplicaEvents.RestampFailed, reason);
         _isFailing = true;
         _keys?.Dispose();
-        (_keys, _unanswered, _fault) = (null, 0, null);
+        _keys = null;
+        _unanswered = 0;
+        _fault = null;
         SetReceiveTimeout(null);
         PollAgain(TryAgainEvery);
     }

@@ -15,7 +15,8 @@ internal static class BufferedStateStartup
         ActorSystem system, IEntryTable table, KnownDamage damage, StorageSettings settings, Action syncJournal,
         CancellationToken stopping = default)
     {
-        var (checkpoints, guarded) = (new FlushCheckpoints(table), new GuardedTable(table, damage));
+        var checkpoints = new FlushCheckpoints(table);
+        var guarded = new GuardedTable(table, damage);
         return new BufferedState(
             guarded,
             settings.MemtableSize,

@@ -20,7 +20,8 @@ internal sealed class RowLoader : UntypedActor
     /// <param name="backlog">Incremented by senders, and decremented here for each finished request.</param>
     public RowLoader(Func<IEntryReader> open, int maxBatch, Backlog backlog)
     {
-        (_open, _backlog) = (open, backlog);
+        _open = open;
+        _backlog = backlog;
         _rows = new Entry?[maxBatch];
     }
 

@@ -25,7 +25,8 @@ internal sealed class JournalSetup(IJournalDatabase database) : Setup
     public static ActorSystemSetup AddTo(ActorSystemSetup setup, Config akka, bool isSynced, PostgresLock? schema)
     {
         var plugin = akka.GetConfig(Plugin);
-        var (provider, connection) = (plugin.GetString("provider-name", ""), plugin.GetString("connection-string", ""));
+        var provider = plugin.GetString("provider-name", "");
+        var connection = plugin.GetString("connection-string", "");
         if (provider.StartsWith("SQLite", StringComparison.OrdinalIgnoreCase))
             return With(new SqliteJournalDatabase(provider, connection, isSynced));
         if (!provider.StartsWith("PostgreSQL", StringComparison.OrdinalIgnoreCase))

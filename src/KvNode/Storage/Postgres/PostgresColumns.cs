@@ -16,8 +16,11 @@ internal sealed class PostgresColumns
     public PostgresColumns(IReadOnlyList<Entry> entries)
     {
         var count = entries.Count;
-        (_keys, _stored, _expiries) = (new byte[count][], new byte[count][], new long?[count]);
-        (_versions, _checksums) = (new long[count], new long[count]);
+        _keys = new byte[count][];
+        _stored = new byte[count][];
+        _expiries = new long?[count];
+        _versions = new long[count];
+        _checksums = new long[count];
         for (var i = 0; i < count; i++)
         {
             var entry = entries[i];

@@ -84,7 +84,9 @@ internal sealed class PostgresEntryCursor(PostgresLink link, Key from, Key? to) 
 
     private NpgsqlDataReader OpenPage(PostgresSession session)
     {
-        (_read, _asked, _hasSought) = (0, _hasSought ? ShortPage : Page, false);
+        _read = 0;
+        _asked = _hasSought ? ShortPage : Page;
+        _hasSought = false;
         var start = _excludesFrom ? "key > $1" : "key >= $1";
         _command = to is null
             ? session.Command(PageOf(start), Value(_from))

@@ -18,7 +18,8 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     /// are then synchronous, since a sync needs the lock's connection.</param>
     public PostgresJournalDatabase(string provider, string connection, bool isSynced, PostgresLock? schema)
     {
-        (_schema, _isSynced) = (schema, isSynced || schema is null);
+        _schema = schema;
+        _isSynced = isSynced || schema is null;
         var primary = schema?.Settings.Primary ?? new PostgresPrimary(meta: null);
         _pool = new PostgresJournalPool(connection, primary, Prepare);
         var dialect = provider == ProviderName.PostgreSQL15

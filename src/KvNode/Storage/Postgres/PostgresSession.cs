@@ -43,10 +43,12 @@ internal sealed class PostgresSession : IDisposable
     {
         var before = settings.Primary?.Current;
         var builder = Parse(settings.ConnectionString, before?.Address, settings.OnlyReads);
-        (builder.Pooling, builder.Enlist) = (false, false);
+        builder.Pooling = false;
+        builder.Enlist = false;
         // Given several hosts, Npgsql would avoid one for 10 s after it has ended a connection.
         builder.HostRecheckSeconds = 0;
-        (builder.AutoPrepareMinUsages, builder.MaxAutoPrepare) = (2, PreparedStatements);
+        builder.AutoPrepareMinUsages = 2;
+        builder.MaxAutoPrepare = PreparedStatements;
         Place = PlaceOf(settings);
         _connection = new NpgsqlConnection(builder.ConnectionString);
         try
@@ -111,7 +113,8 @@ internal sealed class PostgresSession : IDisposable
         if (parts.Host?.Split(',', StringSplitOptions.TrimEntries) is not { Length: > 1 } hosts)
             return parts;
         parts.Host = string.Join(',', hosts.OrderBy(host => host != firstHost && $"{host}:{parts.Port}" != firstHost));
-        (parts.TargetSessionAttributes, parts.LoadBalanceHosts) = (onlyReads ? "primary" : "read-write", false);
+        parts.TargetSessionAttributes = onlyReads ? "primary" : "read-write";
+        parts.LoadBalanceHosts = false;
         return parts;
     }
 

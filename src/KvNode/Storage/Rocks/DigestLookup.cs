@@ -45,8 +45,10 @@ internal sealed class DigestLookup(RocksDatabase database, IndexRows rows)
         for (var i = 0; i < batch.Length; i++)
         {
             var length = rows.KeyOf(batch[i].Key.Hash, batch[i].Key, _bytes.AsSpan(offset)).Length;
-            (_keys[i], _lengths[i]) = (Marshal.UnsafeAddrOfPinnedArrayElement(_bytes, offset), (nuint)length);
-            (_values[i], _errors[i]) = (0, 0);
+            _keys[i] = Marshal.UnsafeAddrOfPinnedArrayElement(_bytes, offset);
+            _lengths[i] = (nuint)length;
+            _values[i] = 0;
+            _errors[i] = 0;
             offset += length;
         }
 

@@ -45,7 +45,9 @@ internal sealed class RocksCursor : ISeekingCursor
     public RocksCursor(
         RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost, TombstoneRuns? runs = null)
     {
-        (_database, _last, _options) = (database, from, OptionsOf(from, to));
+        _database = database;
+        _last = from;
+        _options = OptionsOf(from, to);
         _lost = new Queue<DamagedRange>(lost.Where(range => range.Meets(from, to)));
         _handles = database.Enter();
         _runs = runs?.Begin(from, to);
@@ -72,7 +74,8 @@ internal sealed class RocksCursor : ISeekingCursor
             return null;
         var key = Key.FromUtf8(_rows.GetKeySpan());
         ThrowIfLost(key);
-        (_last, _position) = (key, Position.BehindRow);
+        _last = key;
+        _position = Position.BehindRow;
         return RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
     }
 
@@ -81,13 +84,15 @@ internal sealed class RocksCursor : ISeekingCursor
         if (_position == Position.AtEnd)
             return;
         _rows.Seek(key.Utf8.Span);
-        (_last, _position) = (key, Position.AtRow);
+        _last = key;
+        _position = Position.AtRow;
     }
 
     /// <summary>Whatever is unusual is left to <see cref="Next"/>.</summary>
     public (int Count, Entry? Last) PassTombstones(int most, PartitionSet partitions)
     {
-        var (count, last) = (0, (Entry?)null);
+        var count = 0;
+        var last = (Entry?)null;
         while (count < most && _position == Position.BehindRow && _lost.Count == 0)
         {
             var known = _runs?.RunAhead(_last);
@@ -97,7 +102,8 @@ internal sealed class RocksCursor : ISeekingCursor
                 break;
             partitions.Add(run.Partitions);
             count = Math.Min(most, count + (isInKnown ? RowsPerSeek : run.Rows));
-            (last, _last) = (run.Last, run.Last.Key);
+            last = run.Last;
+            _last = run.Last.Key;
         }
 
         return (count, last);
@@ -143,7 +149,9 @@ internal sealed class RocksCursor : ISeekingCursor
     {
         Span<byte> lastKey = stackalloc byte[Key.MaxBytes];
         Span<byte> lastRow = stackalloc byte[EntryCodec.MaxTombstoneSize];
-        var (count, keyLength, rowLength) = (0, 0, 0);
+        var count = 0;
+        var keyLength = 0;
+        var rowLength = 0;
         var partitions = new PartitionSet();
         while (count < Math.Min(most, TombstoneRuns.Longest))
         {

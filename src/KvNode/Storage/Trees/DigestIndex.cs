@@ -193,8 +193,10 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
 
     private void FoldBatch(ArraySegment<EntryStamp> digests)
     {
-        var (trees, former) = (Trees, store.Find(digests));
-        var (changed, branches) = (new List<EntryStamp>(digests.Count), new List<TreeBranch>());
+        var trees = Trees;
+        var former = store.Find(digests);
+        var changed = new List<EntryStamp>(digests.Count);
+        var branches = new List<TreeBranch>();
         _trees = null;
         for (var i = 0; i < digests.Count; i++)
         {

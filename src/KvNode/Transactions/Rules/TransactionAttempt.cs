@@ -158,7 +158,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
             var entry = await registers.AmendAsync(key.Key, basis => WithOwnIntent(known?.Settle(basis) ?? basis, own));
             if (entry.Intent == own)
             {
-                (key.Entry, key.FutureTag) = (entry.WithoutIntent(), entry.Version);
+                key.Entry = entry.WithoutIntent();
+                key.FutureTag = entry.Version;
                 return;
             }
 

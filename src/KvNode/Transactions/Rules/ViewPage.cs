@@ -20,7 +20,8 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
                 return new ViewClosed();
             var images = await ListAsync(ImagesUpTo(keys.Next));
             var registers = new Registers(host, host.Now + request.Timeout);
-            var (views, vetoes) = (registers.ReadViewsAsync(), Veto.DigestAsync(registers));
+            var views = registers.ReadViewsAsync();
+            var vetoes = Veto.DigestAsync(registers);
             await Fork.WhenAll([views, vetoes]);
             if ((await views).Find(viewId) is not { } view)
                 return new ViewClosed();
