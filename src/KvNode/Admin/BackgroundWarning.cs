@@ -1,6 +1,6 @@
 using KvMessages.Admin;
 using KvNode.Health;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Admin;
 

@@ -1,6 +1,7 @@
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
+using KvNode.Peers.Breaker;
 using KvNode.Peers.Health;
 using KvNode.Requests;
 

@@ -1,7 +1,7 @@
 using KvMessages.Peer;
 using KvNode.Health;
 using KvNode.Peers;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Tests.Health;
 

@@ -1,6 +1,6 @@
 using KvMessages.Peer;
 using KvNode.Health;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 using Second = KvNode.Health.CoordinatorHistory.Second;
 
 namespace KvNode.Tests.Health;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Tests.Health;
 

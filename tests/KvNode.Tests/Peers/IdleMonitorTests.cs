@@ -3,6 +3,7 @@ using KvMessages.Peer;
 using KvNode.Clock;
 using KvNode.History;
 using KvNode.Peers;
+using KvNode.Peers.Breaker;
 using KvNode.Peers.Health;
 using KvNode.Replica.Journaling;
 using KvNode.Tests.Clock;

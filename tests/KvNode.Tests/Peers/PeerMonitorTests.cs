@@ -5,6 +5,7 @@ using Akka.TestKit;
 using KvMessages.Peer;
 using KvNode.Lifecycle;
 using KvNode.Peers;
+using KvNode.Peers.Breaker;
 using KvNode.Peers.Health;
 using KvNode.Tests.History;
 

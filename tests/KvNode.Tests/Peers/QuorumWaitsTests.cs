@@ -1,6 +1,6 @@
 using KvMessages;
 using KvNode.Peers;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Peers;

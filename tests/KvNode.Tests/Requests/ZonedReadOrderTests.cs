@@ -1,6 +1,6 @@
 using KvMessages;
 using KvNode.Peers;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 using KvNode.Requests;
 using KvNode.Tests.Ring;
 using Microsoft.Extensions.Time.Testing;

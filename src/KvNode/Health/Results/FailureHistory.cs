@@ -1,4 +1,4 @@
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 

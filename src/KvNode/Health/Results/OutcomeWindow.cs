@@ -1,5 +1,5 @@
 using System.Numerics;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 

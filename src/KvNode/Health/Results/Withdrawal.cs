@@ -1,5 +1,5 @@
 using KvMessages.Peer;
-using KvNode.Peers.Health;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 

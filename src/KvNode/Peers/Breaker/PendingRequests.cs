@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>The requests open at one peer, the oldest first. Only one thread may change them at a time.</summary>
 internal sealed class PendingRequests

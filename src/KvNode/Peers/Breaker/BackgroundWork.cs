@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>Requests whose failure at one peer no client sees, since a retry or the other peers make up.</summary>
 internal enum BackgroundWork

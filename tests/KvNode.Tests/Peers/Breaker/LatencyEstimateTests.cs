@@ -1,6 +1,6 @@
 using KvNode.Peers.Health;
 
-namespace KvNode.Tests.Peers.Health;
+namespace KvNode.Tests.Peers.Breaker;
 
 public sealed class LatencyEstimateTests
 {

@@ -1,6 +1,7 @@
 using KvNode.Coordination;
+using KvNode.Peers.Health;
 
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>
 /// How fast a peer answers reads. Running percentiles reveal a stalled peer only after many answers, or never, so the

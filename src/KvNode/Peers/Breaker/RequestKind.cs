@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>What a request to a replica does, and for whom.</summary>
 internal enum RequestKind : byte

@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>
 /// An unanswered request, linked into its peer's <see cref="PendingRequests"/>. Only that peer changes it.

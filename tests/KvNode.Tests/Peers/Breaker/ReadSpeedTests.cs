@@ -1,7 +1,8 @@
 using KvNode.Coordination;
+using KvNode.Peers.Breaker;
 using KvNode.Peers.Health;
 
-namespace KvNode.Tests.Peers.Health;
+namespace KvNode.Tests.Peers.Breaker;
 
 public sealed class ReadSpeedTests
 {

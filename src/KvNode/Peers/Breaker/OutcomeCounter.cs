@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>Collects <see cref="OutcomeCounts"/> from any thread, without a lock.</summary>
 internal sealed class OutcomeCounter

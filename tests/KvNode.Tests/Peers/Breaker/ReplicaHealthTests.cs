@@ -1,6 +1,7 @@
+using KvNode.Peers.Breaker;
 using KvNode.Peers.Health;
 
-namespace KvNode.Tests.Peers.Health;
+namespace KvNode.Tests.Peers.Breaker;
 
 public sealed class ReplicaHealthTests
 {

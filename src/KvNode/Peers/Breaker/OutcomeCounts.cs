@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>How the requests of about one second have ended.</summary>
 /// <param name="FailedKeys">One bit for each key that has failed, chosen by its hash.</param>

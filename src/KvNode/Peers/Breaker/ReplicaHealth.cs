@@ -1,5 +1,6 @@
 using KvNode.Coordination;
 using KvNode.Lifecycle;
+using KvNode.Peers.Breaker;
 
 namespace KvNode.Peers.Health;
 

@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>A peer's unanswered requests, by what they wait for. Changed only under the peer's lock.</summary>
 internal sealed class OpenRequests

@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>How a peer answers this node's requests, and how often it starts.</summary>
 internal sealed class PeerCounters

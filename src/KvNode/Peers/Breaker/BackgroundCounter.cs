@@ -1,4 +1,4 @@
-namespace KvNode.Peers.Health;
+namespace KvNode.Peers.Breaker;
 
 /// <summary>Counts how one peer answers one kind of <see cref="BackgroundWork"/>. Thread-safe.</summary>
 internal sealed class BackgroundCounter(BackgroundWork work)
