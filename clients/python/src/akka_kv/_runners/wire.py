@@ -31,8 +31,12 @@ class Ticket:
         # True only from the moment that urllib3 asks for a connection until it gets one.
         self.is_unsent = False
         self.has_head = False
+        self._pid = os.getpid()
 
     def time_left(self) -> float:
+        # Under gevent, a greenlet that was connecting goes on in a forked process, with the parent's socket.
+        if self._pid != os.getpid():
+            raise ConnectionAbortedError("the call began before a fork")
         for stop in self.stops:
             if stop.is_set:
                 raise ConnectionAbortedError("the call was stopped")
