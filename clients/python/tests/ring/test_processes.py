@@ -42,9 +42,9 @@ def test_a_reader_that_goes_on_in_a_forked_process_takes_no_event_from_the_paren
         with Kv(timeout=60, attempt_timeout=60) as kv, kv.watch(key) as watch:
             assert Synced() in watch
             kv.put(key, "news")
+            descriptors = [each.fileno() for each in wire._wires if each.fileno() >= 0]
             if not os.fork():
                 # As a greenlet would, which is past every check of the process.
-                descriptors = [each.fileno() for each in wire._wires if each.fileno() >= 0]
                 print({os.read(descriptor, 1000) for descriptor in descriptors})
                 os._exit(0)
             os.wait()

@@ -33,3 +33,26 @@ def test_a_fork_during_a_connect_leaves_the_request_to_the_parent(server):
 
     assert server.seen == ["PATCH"]
     assert output == ["The call began before a fork, and stays with the parent.", "1"]
+
+
+def test_a_second_fork_spares_a_file_that_has_the_descriptor_of_an_inherited_connection(server):
+    source = """
+        import os, sys, tempfile, warnings
+        from akka_kv import Kv
+        from akka_kv._runners import wire
+        warnings.simplefilter("ignore", DeprecationWarning)  # Of a fork beside threads.
+        with Kv(sys.argv[1], timeout=60, attempt_timeout=60) as kv, tempfile.TemporaryFile() as file:
+            kv.get("k")
+            [descriptor] = [each.fileno() for each in wire._wires]
+            if not os.fork():
+                os.dup2(file.fileno(), descriptor)
+                if not os.fork():
+                    print(os.path.sameopenfile(file.fileno(), descriptor))
+                    os._exit(0)
+                os.wait()
+                os._exit(0)
+            os.wait()
+    """
+    server.script = lambda exchange: exchange.answer()
+
+    assert output_of(source, server.url) == ["True"]

@@ -115,6 +115,8 @@ def _cut_inherited_wires() -> None:
             os.dup2(dead_end, descriptor, inheritable=False)
         os.close(dead_end)
         os.close(other_end)
+    # The child may put the descriptors to another use before it forks again.
+    _wires.clear()
 
 
 if hasattr(os, "register_at_fork"):
