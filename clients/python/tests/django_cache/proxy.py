@@ -17,6 +17,8 @@ class Proxy(ThreadingHTTPServer):
         # What happens to each of the next writes: "lose answer", "hold" or "refuse".
         self.faults = []
         self.held = []
+        # Runs after a write was lost or held, and before its sender finds out.
+        self.meanwhile = lambda: None
         self._node = urllib3.connection_from_url(node, retries=False)
 
     def __enter__(self):
@@ -52,6 +54,8 @@ class _Handler(BaseHTTPRequestHandler):
                 proxy.held.append(request)
             elif fault == "lose answer":
                 proxy.forward(*request)
+            if fault:
+                proxy.meanwhile()
         elif fault == "refuse":
             self._answer(proxy.forward("POST", "/v0/batch", b"no JSON", request[3] | {"Content-Length": "7"}))
         else:

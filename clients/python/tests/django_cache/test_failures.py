@@ -70,6 +70,24 @@ def test_the_first_attempt_of_a_repeated_delete_cannot_remove_a_later_write(cach
     assert cache.get("key") == "later"
 
 
+def test_a_delete_whose_answer_is_lost_spares_the_lock_of_the_next_holder(cache, faulty, proxy):
+    proxy.faults = ["lose answer"]
+    proxy.meanwhile = lambda: cache.add("key", "next holder")
+
+    with pytest.raises(OutcomeUnknownError):
+        faulty.delete("key")
+    assert cache.get("key") == "next holder"
+
+
+def test_an_unconfirmed_delete_does_not_pass_for_done_if_a_touch_has_kept_the_value(cache, faulty, proxy):
+    proxy.faults = ["hold"]
+    proxy.meanwhile = lambda: cache.touch("key", 1000)
+
+    with pytest.raises(OutcomeUnknownError):
+        faulty.delete("key")
+    assert cache.get("key") == 1
+
+
 def test_a_failed_repeat_does_not_hide_that_the_first_attempt_may_have_applied(faulty, proxy):
     proxy.faults = ["lose answer", "refuse"]
 

@@ -9,7 +9,7 @@ from akka_kv import Delete, Entry, Get, Kv, Put
 from ._asynchronous import AsyncMethods
 from ._clients import SharedClient
 from ._format import decode, encode, folder_of, ring_key
-from ._writes import delete_with_repeat, write_once, write_with_repeat
+from ._writes import delete_once, write_once, write_with_repeat
 
 
 class KvCache(AsyncMethods):
@@ -94,7 +94,7 @@ class KvCache(AsyncMethods):
         return total
 
     def delete(self, key: Any, version: int | None = None) -> bool:
-        return delete_with_repeat(self.client, self._ring_key(key, version))
+        return delete_once(self.client, self._ring_key(key, version))
 
     def delete_many(self, keys: Iterable[Any], version: int | None = None) -> None:
         write_with_repeat(self.client, [Delete(key) for key in {self._ring_key(key, version) for key in keys}])

@@ -32,18 +32,8 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> None:
     _succeeded(results)
 
 
-def delete_with_repeat(client: Kv, key: str) -> bool:
-    """Returns whether the key had a value. Each attempt deletes only the version that it has read."""
-    try:
-        return _delete(client, key)
-    except OutcomeUnknownError as doubt:
-        try:
-            return _delete(client, key)
-        except UnavailableError as error:
-            raise doubt from error
-
-
-def _delete(client: Kv, key: str) -> bool:
+def delete_once(client: Kv, key: str) -> bool:
+    """Returns whether the call is known to have removed a value. It never tries another version after a doubt."""
     found: Entry | None = None
 
     def remove(entry: Entry | None) -> Deletion:
@@ -51,7 +41,17 @@ def _delete(client: Kv, key: str) -> bool:
         found = entry
         return DELETE
 
-    client.update(key, remove)
+    try:
+        client.update(key, remove)
+    except OutcomeUnknownError as doubt:
+        try:
+            remaining = client.get(key)
+        except UnavailableError as error:
+            raise doubt from error
+        # Another version may be a new value that must stay, or the old one after a touch or an incr.
+        if remaining is not None:
+            raise
+        return False
     return found is not None
 
 
