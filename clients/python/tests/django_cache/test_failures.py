@@ -88,6 +88,17 @@ def test_an_unconfirmed_delete_does_not_pass_for_done_if_a_touch_has_kept_the_va
     assert cache.get("key") == 1
 
 
+@pytest.mark.parametrize("name", REPEATED)
+def test_a_disconnect_does_not_hide_that_a_write_may_have_applied(cache, faulty, proxy, name):
+    call, expected = REPEATED[name]
+    proxy.faults = ["lose answer"]
+    proxy.meanwhile = faulty.disconnect
+
+    with pytest.raises(OutcomeUnknownError):
+        call(faulty)
+    assert cache.get("key") == expected
+
+
 def test_a_failed_repeat_does_not_hide_that_the_first_attempt_may_have_applied(faulty, proxy):
     proxy.faults = ["lose answer", "refuse"]
 

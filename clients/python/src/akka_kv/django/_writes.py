@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from time import monotonic, sleep
 
-from akka_kv import DELETE, ConflictError, Delete, Entry, Kv, OutcomeUnknownError, Put, Result, UnavailableError
+from akka_kv import DELETE, ConflictError, Delete, Entry, Kv, KvError, OutcomeUnknownError, Put, Result
 from akka_kv._calls.update import Deletion
 
 
@@ -46,7 +46,7 @@ def delete_once(client: Kv, key: str) -> bool:
     except OutcomeUnknownError as doubt:
         try:
             remaining = client.get(key)
-        except UnavailableError as error:
+        except KvError as error:
             raise doubt from error
         # Another version may be a new value that must stay, or the old one after a touch or an incr.
         if remaining is not None:
