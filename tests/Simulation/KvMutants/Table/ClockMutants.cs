@@ -31,9 +31,10 @@ internal static class ClockMutants
             new Edit("src/KvNode/Clock/TimeSource.cs", "if (others == Clock.RingTime.Own)", "if (wall > 0)"),
             new Edit(Clock, "if (comparison.Verdict == ClockVerdict.OddOneOut || next", "if (next"))
         {
-            Options = "--nodes 3 --faults farclock",
+            // The hold hides a jump from a node that runs, but not from one that starts with it.
+            Options = "--nodes 3 --faults farclock,crash --fault-interval 1 --rate 16",
             Says = "came back is ",
-            Limit = 10,
+            Limit = 20,
         },
         new(
             "lone-write-from-the-future",
