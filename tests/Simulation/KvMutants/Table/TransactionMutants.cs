@@ -47,8 +47,8 @@ internal static class TransactionMutants
             "A condition is judged only by the read before the intent",
             new Edit(
                 Attempt,
-                "(entry.WithoutIntent(), entry.Version)",
-                "(key.IsKnown ? key.Entry : entry.WithoutIntent(), entry.Version)"))
+                "key.Entry = entry.WithoutIntent();",
+                "key.Entry = key.IsKnown ? key.Entry : entry.WithoutIntent();"))
         {
             Test = "VerificationTests.A_write_between_the_first_read_and_the_intent_is_not_lost",
         },

@@ -61,7 +61,7 @@ internal static class VetoMutants
         Drawn(
             "vetoes-after-images",
             "A page reads the vetoes before the images",
-            new Edit(Page, "Veto.DigestAsync(registers));", "Task.FromResult(early));"),
+            new Edit(Page, "vetoes = Veto.DigestAsync(registers);", "vetoes = Task.FromResult(early);"),
             new Edit(
                 Page,
                 ListImages,

@@ -109,7 +109,7 @@ internal static class ViewMutants
         new(
             "view-checked-last",
             "A page checks its view before it scans",
-            new Edit(Page, "(registers.ReadViewsAsync(),", "(Task.FromResult(early),"),
+            new Edit(Page, "views = registers.ReadViewsAsync();", "views = Task.FromResult(early);"),
             new Edit(
                 Page,
                 ListKeys,
