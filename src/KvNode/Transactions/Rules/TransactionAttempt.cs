@@ -63,6 +63,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
             return;
         roster.Doing = "keeping the present values for a snapshot";
         await new Images(registers, _veto).KeepAsync(views, draft.Replaced, latest);
+        roster.Doing = "preparing the commit";
         await _veto.CastIfDueAsync(_intent!.Slot);
         if (!await CommitAsync(draft))
             roster.StartAllOver();
