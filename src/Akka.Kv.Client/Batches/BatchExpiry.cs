@@ -28,5 +28,5 @@ internal static class BatchExpiry
             node.ClockOffset = told - time.GetUtcNow().ToUnixTimeMilliseconds();
     }
 
-    private static TimeSpan LifeOf(TimeSpan timeout) => timeout < Longest ? timeout : Longest;
+    public static TimeSpan LifeOf(TimeSpan timeout) => timeout < Longest ? timeout : Longest;
 }

@@ -14,36 +14,23 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         2 * ring.Timeouts.Attempt.Ticks, ring.Timeouts.Call.Ticks));
 
     private readonly LeftOutNodes _leftOut = new(ring);
-
-    /// <summary>The latest expiry of a request that got no answer, in Unix milliseconds of ring time.</summary>
-    private long _straysExpireAt;
-
-    /// <summary>The node that was asked last. Unless the call has failed, it has answered and told its time.</summary>
-    private Node? _asked;
+    private readonly StrayPages _strays = new(ring.Clock);
 
     /// <returns>The acknowledged deletes.</returns>
     public async Task<long> RunAsync()
     {
         var deleted = await deletion.RunAsync(DeletePagesAsync).ConfigureAwait(false);
-        if (_straysExpireAt > 0)
-            await AwaitStraysAsync().ConfigureAwait(false);
-        return deleted;
-    }
-
-    /// <summary>A connection can break long before its request expires, and the node may hold that request.</summary>
-    private Task AwaitStraysAsync()
-    {
-        var left = BatchExpiry.TimeUntil(_straysExpireAt, _asked!, ring.Clock.Provider);
-        // The first request to a node is dated by the client's clock, which may be far ahead.
+        var left = _strays.TimeLeft();
         if (left > 2 * _perAttempt)
         {
             throw new KvOutcomeUnknownException(
                 "The keys are deleted, but a request that got no answer may still delete new ones for "
                 + $"{Math.Ceiling(left.TotalSeconds)} s, because this machine's clock is ahead of the ring's. "
-                + "Until then, write nothing under the prefix.");
+                + "Until then, write nothing under the prefix, even if a repeat succeeds.");
         }
 
-        return Backoff.PauseAsync(left, ring.Clock.Provider, cancellationToken);
+        await Backoff.PauseAsync(left, ring.Clock.Provider, cancellationToken).ConfigureAwait(false);
+        return deleted;
     }
 
     private async Task DeletePagesAsync()
@@ -76,7 +63,6 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         var call = new Call(ring, ring.NewDeadline() with { PerAttempt = _perAttempt }, key: null, cancellationToken);
         call.Prefer(_leftOut.PreferredNode);
         Failure? last = null;
-        var expiresAt = 0L;
         while (true)
         {
             if (await call.AttemptAsync(Next, Read).ConfigureAwait(false) is not var (node, (page, failure)))
@@ -87,8 +73,8 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
                 return null;
             if (failure.Kind == FailureKind.Refused)
                 throw failure.AsRefusal();
-            if (failure is { Kind: FailureKind.Unknown, Problem: null } && expiresAt > _straysExpireAt)
-                _straysExpireAt = expiresAt;
+            if (failure is { Kind: FailureKind.Unknown, Problem: null })
+                _strays.LoseLast();
             BatchExpiry.SetClock(node, failure.NodeTime, ring.Clock.Provider);
             if (await TakeStockAsync(failure).ConfigureAwait(false))
                 call.RenewDeadline();
@@ -97,9 +83,8 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
 
         Request Next(Node node)
         {
-            _asked = node;
-            expiresAt = BatchExpiry.For(node, call.Left < _perAttempt ? call.Left : _perAttempt, ring.Clock.Provider);
-            return RequestFor(after, expiresAt);
+            var notAfter = _strays.Date(node, call.Left < _perAttempt ? call.Left : _perAttempt);
+            return RequestFor(after, notAfter);
         }
     }
 
@@ -116,17 +101,18 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
         return deleted + unconfirmed.Length > 0;
     }
 
-    private Request RequestFor(string? after, long expiresAt) => new(
+    private Request RequestFor(string? after, long notAfter) => new(
         HttpMethod.Delete,
         $"/v0/keys?prefix={Uri.EscapeDataString(deletion.Prefix)}&after={Uri.EscapeDataString(after ?? "")}")
     {
         Body = ReadOnlyMemory<byte>.Empty,
-        NotAfter = expiresAt,
+        NotAfter = notAfter,
     };
 
     private WireDeletion Read(Answer answer)
     {
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+        _strays.Answered(answer.Node);
         _leftOut.Note(answer, LogLevel.Warning);
         return JsonSerializer.Deserialize(answer.Body, Wire.Default.WireDeletion)
             ?? throw new InvalidDataException("The page is null");

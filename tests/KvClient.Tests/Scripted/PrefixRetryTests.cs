@@ -15,10 +15,7 @@ public sealed class PrefixRetryTests
     {
         using var node = new ScriptedNode(FirstPage, Reply.Drop, LastPage);
         var options = Clients.OptionsFor(node);
-        var time = new SkippingClock(timer => timer.State is Task delay && !delay.GetType().IsGenericType)
-        {
-            HasRealTimeouts = true,
-        };
+        var time = SkippingDelays();
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         var counts = new Counts();
@@ -43,6 +40,22 @@ public sealed class PrefixRetryTests
 
         Assert.Contains("this machine's clock is ahead", error.Message);
         Assert.Equal(2, node.Requests.Count);
+    }
+
+    [Fact]
+    public async Task A_lost_page_is_waited_for_if_no_later_answer_tells_the_time()
+    {
+        using var node = new ScriptedNode(
+            Reply.Drop, Reply.Problem(405, "method-not-allowed"), Reply.Of(200, """{"entries":[]}"""));
+        var options = Clients.OptionsFor(node);
+        var time = SkippingDelays();
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+
+        Assert.Equal(0, await kv.DeletePrefixAsync("p"));
+
+        var expiry = long.Parse(node.Requests[0].Headers["Kv-Not-After"], CultureInfo.InvariantCulture);
+        Assert.InRange(time.GetUtcNow().ToUnixTimeMilliseconds(), expiry, long.MaxValue);
     }
 
     [Fact]
@@ -121,6 +134,9 @@ public sealed class PrefixRetryTests
 
         Assert.Empty(node.Requests);
     }
+
+    private static SkippingClock SkippingDelays() =>
+        new(timer => timer.State is Task delay && !delay.GetType().IsGenericType) { HasRealTimeouts = true };
 
     private static Reply Result(string status) =>
         Reply.Of(200, $$"""{"results":[{"key":"p3","status":{{status}} }]}""");
