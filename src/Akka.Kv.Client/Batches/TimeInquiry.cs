@@ -28,8 +28,9 @@ internal static class TimeInquiry
         DateTimeOffset? Read(Answer answer)
         {
             BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+            // This node's time may be wrong. A deadline that is too early costs only a retry.
             foreach (var other in ring.Pool.Nodes.Where(other => other.ClockOffset == 0))
-                other.ClockOffset = answer.Node.ClockOffset;
+                other.ClockOffset = Math.Min(0, answer.Node.ClockOffset);
             return long.TryParse(answer.Header("Kv-Time"), NumberStyles.None, CultureInfo.InvariantCulture, out var now)
                 ? Expiry.FromUnixMilliseconds(now)
                 : null;
