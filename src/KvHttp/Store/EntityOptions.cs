@@ -62,6 +62,7 @@ internal readonly record struct EntityOptions(
         {
             Given = Given,
             TimeToLive = TimeToLive,
+            NotAfter = NotAfter,
             Memory = memory,
         },
         _ => new GetEntity(Key, Quorum, Timeout) { Given = Given, Memory = memory },

@@ -36,8 +36,8 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     internal StampWindow? Window { get; init; }
 
     /// <summary>
-    /// When the sender gives up on a PUT or DELETE, in Unix milliseconds of ring time. The write gets no version after
-    /// that, however long it has waited, so it cannot outrank the sender's next write.
+    /// When the sender gives up, in Unix milliseconds of ring time. The write gets no version after that, however long
+    /// it has waited, so it cannot outrank the sender's next write. Increments have none, since they share ballots.
     /// </summary>
     internal long? NotAfter { get; init; }
 

@@ -13,9 +13,9 @@ def write_once(client: Kv, operation: Put) -> bool:
 
 
 def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> None:
-    """Repeats what has an unknown outcome, once its first attempt can no longer start.
+    """Repeats what has an unknown outcome, once its first attempt can no longer get a version.
 
-    The keys must differ. No operation may have a condition, since it would then get its version after its start.
+    The keys must differ. No operation may have a condition, since the repeat could fail on its own first attempt.
     """
     results = client.batch(operations)
     deadlines = {
