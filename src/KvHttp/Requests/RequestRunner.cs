@@ -31,7 +31,7 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
             context.CloseAfterwards();
             await context.RefuseAsync(ProtocolProblems.MalformedBody(error, settings));
         }
-        catch (Exception error) when (IsDisconnect(error))
+        catch (Exception error) when (IsDisconnect(error) || HasOutlivedListener(exchange, error))
         {
             HttpLog.ClientGone(log, request.Method, request.Path.Value!, error.Message);
             exchange.Abandon();
@@ -46,6 +46,10 @@ internal sealed class RequestRunner(HttpSettings settings, ILogger log)
     /// <summary>Kestrel wraps an abort during a body's read, and passes on a timeout of the socket as it is.</summary>
     private static bool IsDisconnect(Exception error) => error is ConnectionResetException or SocketException
         or ConnectionAbortedException or TaskCanceledException { InnerException: ConnectionAbortedException };
+
+    /// <summary>Kestrel waits only a second for the requests that its stop aborts, and then frees buffers.</summary>
+    private static bool HasOutlivedListener(Exchange exchange, Exception error) =>
+        error is ObjectDisposedException && exchange is { IsDraining: true, Context.Response.HasStarted: true };
 
     private static Func<HttpContext, ValueTask> Refusing(ProblemDocument problem) =>
         context => context.RefuseAsync(problem);

@@ -96,6 +96,24 @@ public sealed class StopTests
     }
 
     [Fact]
+    public async Task A_reply_that_comes_after_the_stop_is_no_error()
+    {
+        await using var listener = await Listener.StartAsync(level: LogLevel.Debug);
+        listener.Front.Answer = _ => null;
+        using var client = await listener.ConnectAsync();
+        await client.SendAsync(Listener.Request("PUT", "/v0/entity?id=k&timeout=20000", "v"));
+        await Eventually.Holds(() => listener.Front.Askers.Count == 1, "the front was asked");
+        await listener.Server.StopAsync(TimeSpan.Zero).WaitAsync(Eventually.Patience);
+
+        listener.Front.Askers.Single().Tell(new NotEnoughReplicas(2, 0, 3, OutcomeUnknown: true, "late"), null);
+
+        await Eventually.Holds(() => listener.Log.Lines.Any(IsItsEnd), "the request has ended");
+        Assert.Contains("The client of PUT /v0/entity disconnected", listener.Log.Lines.First(IsItsEnd));
+
+        static bool IsItsEnd(string line) => line.Contains("The client of PUT") || line.Contains("unhandled exception");
+    }
+
+    [Fact]
     public async Task The_port_can_be_bound_again_at_once()
     {
         await using var first = await Listener.StartAsync(Listener.Settings with { Port = FreePorts.Next() });
