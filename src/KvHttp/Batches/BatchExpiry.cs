@@ -17,8 +17,8 @@ internal static class BatchExpiry
         : null;
 
     /// <returns>Null while work may start.</returns>
-    public static string? WhyLate(long expiry, TimeProvider time) =>
-        time.GetUtcNow().ToUnixTimeMilliseconds() - expiry is > 0 and var late
+    public static string? WhyLate(long expiry, DateTimeOffset now) =>
+        now.ToUnixTimeMilliseconds() - expiry is > 0 and var late
             ? $"the time in {Header} passed {late} ms ago by the ring's time"
             : null;
 

@@ -122,7 +122,8 @@ internal sealed class BatchRun(
     private void Start(RunningOperation running)
     {
         var operation = running.Operation;
-        if (WhySkipped(operation.Options, running.ValuePass.Refusal, LeftFor(running)) is { } problem)
+        var now = settings.TimeProvider.GetUtcNow();
+        if (WhySkipped(operation.Options, running.ValuePass.Refusal, LeftFor(running), now) is { } problem)
         {
             Finish(running, BatchResult.Of(operation.Options.Key, problem));
             return;
@@ -131,7 +132,7 @@ internal sealed class BatchRun(
         var lease = running.Lease ??= memory.LeaseFor(operation);
         // An operation must not wait for more memory while it holds a large value.
         lease.CanWait = operation.Value.Length <= MemoryBudget.SmallValue && running.Restarts < EntityRoute.Restarts;
-        var options = operation.Options with { NotAfter = NotAfter(operation.Options.Timeout) };
+        var options = operation.Options with { NotAfter = NotAfter(now + operation.Options.Timeout) };
         var request = options.ToRequest(operation.Value, lease);
         running.Request = request = exchange.Span is { } span ? request with { Span = span } : request;
         running.Departure = Turn.Depart(operation, request);
@@ -139,8 +140,8 @@ internal sealed class BatchRun(
     }
 
     /// <summary>When the client gives up, or this run reports an unknown outcome, whichever is first.</summary>
-    private long NotAfter(TimeSpan timeout) =>
-        Math.Min(expiry, (settings.TimeProvider.GetUtcNow() + timeout + EntityGate.Grace).ToUnixTimeMilliseconds());
+    private long NotAfter(DateTimeOffset timesOutAt) =>
+        Math.Min(expiry, (timesOutAt + EntityGate.Grace).ToUnixTimeMilliseconds());
 
     private void Send()
     {
@@ -200,7 +201,7 @@ internal sealed class BatchRun(
         exchange.Meter.EndOperation(running.Operation.Options.Operation, result.Status, running.BeganAt);
     }
 
-    private ProblemDocument? WhySkipped(in EntityOptions options, string? refusal, TimeSpan left)
+    private ProblemDocument? WhySkipped(in EntityOptions options, string? refusal, TimeSpan left, DateTimeOffset now)
     {
         var isWrite = options.Operation != Operation.Get;
         if (refusal is not null)
@@ -208,7 +209,7 @@ internal sealed class BatchRun(
         // A batch that outlived the drain would lose the results of all its operations.
         if (exchange.IsDraining)
             return Problems.Unavailable(Admission.Stopping, settings.RetryAfter, isWrite);
-        if (BatchExpiry.WhyLate(expiry, settings.TimeProvider) is { } late)
+        if (BatchExpiry.WhyLate(expiry, now) is { } late)
             return Problems.Unavailable(late, settings.RetryAfter, isWrite);
         if (left > TimeSpan.Zero)
             return isWrite ? null : memory.WhyFull;

@@ -39,5 +39,5 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
     /// <summary>A transaction that outlived the drain would end with an unknown outcome.</summary>
     private string? WhyTooLate(HttpContext context) => Exchange.Of(context).IsDraining
         ? Admission.Stopping
-        : BatchExpiry.WhyLate(BatchExpiry.In(context.Request.Headers)!.Value, settings.TimeProvider);
+        : BatchExpiry.WhyLate(BatchExpiry.In(context.Request.Headers)!.Value, settings.TimeProvider.GetUtcNow());
 }
