@@ -11,7 +11,8 @@ sealed record Selection(Filter Tests, string Tools)
 
 static class Tiers
 {
-    private static readonly string[] Releases = ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725"];
+    private static readonly string[] Releases =
+        ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725", "b0f8ac7"];
 
     private const string PythonTools =
         "python3-aiohttp python3-django python3-django-redis python3-mypy python3-pytest python3-urllib3 ruff";

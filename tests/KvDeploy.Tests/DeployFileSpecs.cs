@@ -93,6 +93,7 @@ public sealed class DeployFileSpecs
     [InlineData("1a02457", null)]
     [InlineData("ffebee5", null)]
     [InlineData("9cb0725", null)]
+    [InlineData("b0f8ac7", null)]
     public async Task Every_released_value_is_accepted_and_no_newer_one_is_needed(string release, string? newer)
     {
         var values = $"--values=tests/Released/{release}/values.yaml";

@@ -20,6 +20,7 @@ public sealed class ReleasedPackageTests(SharedRing ring)
     [InlineData("1a02457")]
     [InlineData("ffebee5")]
     [InlineData("9cb0725")]
+    [InlineData("b0f8ac7")]
     public async Task Released_packages_share_cache_entries_and_a_lease_with_those_of_today(string commit)
     {
         var options = ring.Options();

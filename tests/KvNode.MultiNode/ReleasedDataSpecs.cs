@@ -24,6 +24,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ["1a02457"] = new(2027, 1, 1, 5, 30, 0, TimeSpan.Zero),
         ["ffebee5"] = new(2027, 1, 2, 6, 30, 0, TimeSpan.Zero),
         ["9cb0725"] = new(2027, 1, 3, 8, 30, 0, TimeSpan.Zero),
+        ["b0f8ac7"] = new(2027, 1, 4, 17, 30, 0, TimeSpan.Zero),
     };
 
     /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
@@ -31,7 +32,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [
         ("7476095", "ccas19"), ("378cccb", "ccounter"),
         ("1a02457", "ctxn1"), ("1a02457", "ctxn2"), ("ffebee5", "ctxn1"), ("ffebee5", "ctxn2"),
-        ("9cb0725", "ctxn1"), ("9cb0725", "ctxn2"),
+        ("9cb0725", "ctxn1"), ("9cb0725", "ctxn2"), ("b0f8ac7", "ctxn1"), ("b0f8ac7", "ctxn2"),
     ];
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
@@ -45,8 +46,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("stopped", "a", 30)]
     [InlineData("killed", "abc", 0)]
     [InlineData("backup", "a", 30)]
+    [InlineData("founded", "a", 30)]
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
-        AssertWhole("9cb0725", archive, letters, days);
+        AssertWhole("b0f8ac7", archive, letters, days);
 
     [Theory, Needs(Need.Time), InGate]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -64,6 +66,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("ffebee5", "stopped", "a", 30)]
     [InlineData("ffebee5", "killed", "abc", 0)]
     [InlineData("ffebee5", "backup", "a", 30)]
+    [InlineData("9cb0725", "stopped", "a", 30)]
+    [InlineData("9cb0725", "killed", "abc", 0)]
+    [InlineData("9cb0725", "backup", "a", 30)]
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 
@@ -85,7 +90,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
 
         await StartAll();
 
-        var expected = ReleasedRing.EntriesOf(commit, letters);
+        var expected = archive == "founded"
+            ? ReleasedRing.EntriesOfFounded(commit)
+            : ReleasedRing.EntriesOf(commit, letters);
         foreach (var node in _nodes)
         {
             using var ranges = new RangeClient(node.HttpPort);
@@ -99,8 +106,8 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         }
 
         await AssertTagsHold(tags);
-        if (archive == "stopped")
-            await AssertTransactionSurvives(StartAll);
+        if (archive is "stopped" or "founded")
+            await AssertTransactionSurvives(archive, StartAll);
 
         Task StartAll() => Task.WhenAll(Enumerable.Range(0, 3).Select(node => Start(archive, node, hasZones, time)));
 
@@ -116,7 +123,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     private static string FileOf(string commit, string name) =>
         Path.Combine(Repository.Root, "tests/Released", commit, name);
 
-    /// <summary>The ETag of each key that was written with a condition.</summary>
+    /// <summary>The ETags that the release gave out. Keys that were loaded from a snapshot share theirs.</summary>
     private static Dictionary<string, string> TagsOf(string commit, string archive) =>
         JsonNode.Parse(File.ReadAllText(FileOf(commit, "etags.json")))![archive]!
             .AsObject().ToDictionary(tag => tag.Key, tag => (string)tag.Value!);
@@ -132,11 +139,12 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 () => client.PutIf($"If-Match: {tag}", key, "third"), answer => (int?)answer.Status != 503,
                 "the ring takes conditional writes", Repairs.Patience);
             Assert.True(written.IsSuccess, $"{key}: {written}");
+            Assert.Equal(412, (int?)(await client.PutIf($"If-Match: {tag}", key, "fourth")).Status);
         }
     }
 
     /// <summary>Renames the first key to one that still sorts first, and restarts the ring.</summary>
-    private async Task AssertTransactionSurvives(Func<Task> startAll)
+    private async Task AssertTransactionSurvives(string archive, Func<Task> startAll)
     {
         var expected = await ReadRing();
         var (key, value) = expected[0];
@@ -153,7 +161,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
             () => _nodes.TrueForAll(node => node.Replication.Ring.Allows(RingLevel.Transactions)), "all have risen");
         await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
         _nodes.Clear();
-        Assert.All([1, 2, 3], node => Assert.Equal("6", DataFolder.FormatOf($"{_folder.Path}/stopped/node{node}")));
+        Assert.All([1, 2, 3], node => Assert.Equal("6", DataFolder.FormatOf($"{_folder.Path}/{archive}/node{node}")));
         await startAll();
         Assert.Equal(expected, await ReadRing());
     }

@@ -8,6 +8,7 @@ public sealed class CanStopTests : IDisposable
     [InlineData(ReleasedBuild.BeforeLevels)]
     [InlineData(ReleasedBuild.BeforeHealth)]
     [InlineData(ReleasedBuild.BeforeAdmission)]
+    [InlineData(ReleasedBuild.BeforeVetoes)]
     [InlineData(ReleasedBuild.Latest)]
     public async Task Older_members_count_as_healthy_and_an_upgraded_node_knows_whether_one_can_stop(string commit)
     {

@@ -56,7 +56,7 @@ public sealed class MixedClockTests : IDisposable
 
     private async Task StartWithValue(int older)
     {
-        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        var released = new ReleasedBuild(ReleasedBuild.BeforeVetoes);
         await released.Make();
         foreach (var node in _cluster.Nodes.Take(older))
             node.Binary = released.Node;

@@ -12,7 +12,7 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
     private readonly ReleasedBuild[] _later =
     [
         new(ReleasedBuild.BeforeTransactions), new(ReleasedBuild.BeforeHealth), new(ReleasedBuild.BeforeAdmission),
-        new(ReleasedBuild.Latest),
+        new(ReleasedBuild.BeforeVetoes), new(ReleasedBuild.Latest),
     ];
 
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;

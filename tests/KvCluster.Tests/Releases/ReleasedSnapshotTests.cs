@@ -11,6 +11,7 @@ public sealed class ReleasedSnapshotTests
     [InlineData(ReleasedBuild.BeforeTransactions, 300, true)]
     [InlineData(ReleasedBuild.BeforeHealth, 302, false)]
     [InlineData(ReleasedBuild.BeforeAdmission, 302, false)]
+    [InlineData(ReleasedBuild.BeforeVetoes, 302, false)]
     [InlineData(ReleasedBuild.Latest, 302, false)]
     public async Task A_released_snapshot_is_restored_whole(string commit, int count, bool maySplitTransactions)
     {

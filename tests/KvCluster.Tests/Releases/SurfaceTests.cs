@@ -40,7 +40,7 @@ public sealed class SurfaceTests
         string[] earlier =
         [
             ReleasedBuild.BeforeLevels, ReleasedBuild.BeforeZones, ReleasedBuild.BeforeTransactions,
-            ReleasedBuild.BeforeHealth, ReleasedBuild.BeforeAdmission,
+            ReleasedBuild.BeforeHealth, ReleasedBuild.BeforeAdmission, ReleasedBuild.BeforeVetoes,
         ];
         return released.Union(earlier.SelectMany(commit => File.ReadLines(FileOf(commit)))).Except(present);
 

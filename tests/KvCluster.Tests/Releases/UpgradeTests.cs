@@ -126,9 +126,12 @@ public sealed partial class UpgradeTests : IDisposable
         await MixedRingText.NeedsAnUpgradedNode("transaction", upgraded: _cluster[2], former: _cluster[0]);
     }
 
-    [Fact, Needs(Need.Releases)]
-    public Task A_ring_from_before_admission_keeps_running_transactions_and_can_go_back_after_its_last_node() =>
-        UpgradeBankAndTakeFirstNodeBack(new ReleasedBuild(ReleasedBuild.BeforeAdmission));
+    [Theory, Needs(Need.Releases)]
+    [InlineData(ReleasedBuild.BeforeAdmission)]
+    [InlineData(ReleasedBuild.BeforeVetoes)]
+    public Task A_ring_from_before_vetoes_keeps_running_transactions_and_can_go_back_after_its_last_node(
+        string commit) =>
+        UpgradeBankAndTakeFirstNodeBack(new ReleasedBuild(commit));
 
     [Fact, Needs(Need.Releases), InGate]
     public Task A_ring_of_the_latest_release_keeps_running_transactions_and_can_go_back_after_its_last_node() =>

@@ -35,7 +35,7 @@ public sealed class TwoDeadNodesTests : IDisposable
     [Fact, Needs(Need.Releases)]
     public async Task Beside_an_older_node_they_fail_and_every_node_can_still_go_back()
     {
-        var released = new ReleasedBuild(ReleasedBuild.Latest);
+        var released = new ReleasedBuild(ReleasedBuild.BeforeVetoes);
         await released.Make();
         await _cluster.StartStopped();
         var (victims, keys) = await ChooseVictims();

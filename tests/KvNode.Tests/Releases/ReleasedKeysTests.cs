@@ -6,7 +6,8 @@ namespace KvNode.Tests.Releases;
 /// <summary>The configuration of each released commit.</summary>
 public sealed class ReleasedKeysTests
 {
-    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725"];
+    public static TheoryData<string> Commits =>
+        ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725", "b0f8ac7"];
 
     [Theory]
     [MemberData(nameof(Commits))]

@@ -12,7 +12,7 @@ public sealed class ReleasedTypesTests
     /// <summary>Marks the lines of what a user's code has to supply.</summary>
     private const string Needs = " needs ";
 
-    private const string Latest = "9cb0725";
+    private const string Latest = "b0f8ac7";
 
     private const BindingFlags Members = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
@@ -24,7 +24,8 @@ public sealed class ReleasedTypesTests
 
     private readonly List<string> _today = [.. Assemblies.Select(Assembly.Load).SelectMany(Describe)];
 
-    public static TheoryData<string> Commits => ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", Latest];
+    public static TheoryData<string> Commits =>
+        ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725", Latest];
 
     [Theory]
     [MemberData(nameof(Commits))]

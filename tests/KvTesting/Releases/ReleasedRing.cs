@@ -11,6 +11,22 @@ public static class ReleasedRing
             .OrderBy(entry => entry.Key, StringComparer.Ordinal),
     ];
 
+    /// <summary>
+    /// The values of a ring that was founded from the commit's snapshot. Afterwards, the numbered keys that end in 2
+    /// were overwritten, and those that end in 3 were deleted.
+    /// </summary>
+    public static List<(string Key, string Value)> EntriesOfFounded(string commit)
+    {
+        var entries = EntriesOf(commit, "a").ToDictionary();
+        for (var tens = 0; tens < 300; tens += 10)
+        {
+            entries[$"a{tens + 2}"] = $"later-{tens + 2}";
+            entries.Remove($"a{tens + 3}");
+        }
+
+        return [.. entries.Select(entry => (entry.Key, entry.Value)).OrderBy(one => one.Key, StringComparer.Ordinal)];
+    }
+
     private static IEnumerable<(string Key, string Value)> RoundOf(string commit) => commit switch
     {
         "f1ccff8" =>
@@ -25,7 +41,8 @@ public static class ReleasedRing
             .. RoundOf("7476095"), ("counter", "15"),
             .. "01234".Select(digit => ($"blob{digit}", new string(digit, 100_000))),
         ],
-        "1a02457" or "ffebee5" or "9cb0725" => [.. RoundOf("378cccb"), ("txn0", "one"), ("txn1", "two")],
+        "1a02457" or "ffebee5" or "9cb0725" or "b0f8ac7" =>
+            [.. RoundOf("378cccb"), ("txn0", "one"), ("txn1", "two")],
         _ => throw new ArgumentException($"{commit} has left no ring", nameof(commit)),
     };
 }
