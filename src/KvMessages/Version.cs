@@ -4,8 +4,9 @@ namespace KvMessages;
 
 /// <summary>
 /// The version of one write: 44 bits of milliseconds since the Unix epoch, 10 bits of counter, 10 bits of the writing
-/// node's ordinal in the ring. Unique in the cluster, for ever: one version, one value. Larger is newer. A hybrid
-/// logical clock in the sense of Kulkarni, Demirbas et al., "Logical Physical Clocks" (2014) makes them.
+/// node's ordinal in the ring. Larger is newer. A key has one value under one version, for ever. Different keys may
+/// share a version, as all those that a ring has loaded from a snapshot do. A hybrid logical clock in the sense of
+/// Kulkarni, Demirbas et al., "Logical Physical Clocks" (2014) makes them.
 /// </summary>
 public readonly record struct Version(ulong Value) : IComparable<Version>
 {

@@ -27,7 +27,7 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
         // The partition's highest version is an upper bound for the key's.
         ReadReplica { IsOfVersion: true } =>
             state.Highest == Version.None ? new Held(null) : new Confirmed(state.Highest),
-        ReadReplica read when isCached => Confirm(read.Known),
+        ReadReplica read when isCached => Confirm(read.Key, read.Known),
         PurgeReplica when !canPurge => new ReplicaFailed($"{place} cannot remove rows"),
         _ => null,
     };
@@ -106,7 +106,8 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
             return Outbid(stored.Version > stored.Watermark.Cutoff ? stored.Version : stored.Watermark.Cutoff);
         if (stored.Entry is { } held)
             state.Show(held);
-        return new Promised(stored.Entry, state.ShownAs(prepare.Attempt), state.MayHaveForgotten(prepare.Attempt));
+        return new Promised(
+            stored.Entry, state.ShownAs(prepare.Key, prepare.Attempt), state.MayHaveForgotten(prepare.Attempt));
     }
 
     /// <summary>
@@ -125,10 +126,10 @@ internal sealed class ReplicaRules(ReplicaState state, string place)
     private static ReplicaReply? ByWatermark(ReplicaRequest request, Entry entry, StoredKey stored) =>
         WatermarkRules.Judge(stored.Watermark, request, entry.Version, stored.Entry);
 
-    private Confirmed Confirm(Version known)
+    private Confirmed Confirm(Key key, Version known)
     {
         // If the entry is lifted, its tag has been on record since its write began.
-        state.Show(known);
+        state.Show(key, known);
         return new Confirmed(known);
     }
 

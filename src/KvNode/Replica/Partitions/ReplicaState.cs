@@ -57,14 +57,14 @@ internal sealed class ReplicaState(Version highest, NodeLimits? limits = null)
         return isUnseen && incoming.Restamp(replaced).Equals(held) ? WriteDecision.Journal : WriteDecision.Superseded;
     }
 
-    /// <summary>Records that a read has seen the version.</summary>
-    public void Show(Version version) => _shown.Add(version);
+    /// <summary>Records that a read has seen the key's version.</summary>
+    public void Show(Key key, Version version) => _shown.Add(key, version);
 
     /// <summary>Records that a read or a ballot has seen the entry.</summary>
     public void Show(Entry entry) => _shown.Add(entry);
 
     /// <inheritdoc cref="ShownVersions.VersionsOf"/>
-    public IReadOnlyList<Version> ShownAs(Version tag) => _shown.VersionsOf(tag);
+    public IReadOnlyList<Version> ShownAs(Key key, Version tag) => _shown.VersionsOf(key, tag);
 
     /// <summary>Whether <see cref="ShownAs"/> may be incomplete.</summary>
     public bool MayHaveForgotten(Version tag) => _shown.MayHaveForgotten(tag);
@@ -118,5 +118,5 @@ internal sealed class ReplicaState(Version highest, NodeLimits? limits = null)
     /// <summary>
     /// Whether the entry was stored and read before a newer one replaced it. That counts as an acknowledgement.
     /// </summary>
-    private bool WasHeld(Entry entry) => _shown.Has(entry.Version);
+    private bool WasHeld(Entry entry) => _shown.Has(entry.Key, entry.Version);
 }

@@ -1,8 +1,9 @@
 namespace KvNode.Storage.Cache;
 
 /// <summary>
-/// The versions of recently used values, in ten bytes a key. It knows a key only by a part of its hash, so it may give
-/// the version of another key. That misleads nobody who only compares versions: each belongs to one key.
+/// The versions of recently used values, in ten bytes a key. A part of the hash chooses a key's slot, so keys can share
+/// one. Keys can also share a version, as all those of a snapshot do. So a slot holds its version masked with the key's
+/// whole hash, and any other key finds an arbitrary number there, which is none of its versions.
 /// </summary>
 /// <param name="size">In bytes.</param>
 internal sealed class VersionTable(int size)
@@ -11,6 +12,12 @@ internal sealed class VersionTable(int size)
     private const int Ways = 16;
 
     private const int SetSize = Ways * (sizeof(ushort) + sizeof(ulong));
+
+    /// <summary>The content of a slot that no key uses.</summary>
+    private const ulong Free = 0;
+
+    /// <summary>Odd, so different hashes give different masks. It is 2^64 divided by the golden ratio.</summary>
+    private const ulong Spread = 0x9E3779B97F4A7C15;
 
     /// <summary>A key's slot is the first of its set with its tag, so none of its former versions stays.</summary>
     private readonly ushort[] _tags = GC.AllocateArray<ushort>(Math.Max(1, size / SetSize) * Ways, pinned: true);
@@ -24,11 +31,24 @@ internal sealed class VersionTable(int size)
 
     private uint _evictions;
 
+    /// <summary>
+    /// No result is higher. Two nodes may find the same arbitrary number, and a replica that confirms it records it as
+    /// shown. A number from the future would then make all later writes look shown.
+    /// </summary>
+    private Version _highest;
+
     /// <summary>The bytes that may have been touched: see <see cref="CacheGrowth"/>.</summary>
     public int BytesInUse => _parts * _firstSets * SetSize;
 
     /// <returns><see cref="Version.None"/> if the key is unknown.</returns>
-    public Version Find(Key key) => SlotOf(key) is var slot and >= 0 ? new Version(_versions[slot]) : Version.None;
+    public Version Find(Key key)
+    {
+        var slot = SlotOf(key);
+        if (slot < 0 || _versions[slot] == Free)
+            return Version.None;
+        var version = new Version(_versions[slot] ^ MaskOf(key));
+        return version <= _highest ? version : Version.None;
+    }
 
     public void Set(Key key, Version version)
     {
@@ -41,14 +61,20 @@ internal sealed class VersionTable(int size)
             slot = SetOf(key) + (free >= 0 ? free : (int)(_evictions++ % Ways));
         }
 
-        (_tags[slot], _versions[slot]) = (TagOf(key), version.Value);
+        _tags[slot] = TagOf(key);
+        _versions[slot] = version.Value ^ MaskOf(key);
+        if (version > _highest)
+            _highest = version;
     }
 
     public void Forget(Key key)
     {
         if (SlotOf(key) is var slot and >= 0)
-            _versions[slot] = Version.None.Value;
+            _versions[slot] = Free;
     }
+
+    /// <summary>Keys in one slot agree in many bits of their hashes, which the product spreads.</summary>
+    private static ulong MaskOf(Key key) => key.Hash * Spread;
 
     /// <summary>Bits of the hash that choose no partition, no set within a part, and hardly the shard.</summary>
     private static ushort TagOf(Key key) => (ushort)(key.Hash >> 40);
@@ -57,7 +83,7 @@ internal sealed class VersionTable(int size)
     private int SetOf(Key key) =>
         ((TagOf(key) & (_parts - 1)) * _firstSets + (int)((uint)key.Hash % (uint)_firstSets)) * Ways;
 
-    private int FreeWayOf(Key key) => _versions.AsSpan(SetOf(key), Ways).IndexOf(Version.None.Value);
+    private int FreeWayOf(Key key) => _versions.AsSpan(SetOf(key), Ways).IndexOf(Free);
 
     /// <summary>Splits each set in two. Both keep all tags in place, so no key's slot is hidden by another.</summary>
     private bool TryGrow()
@@ -70,7 +96,7 @@ internal sealed class VersionTable(int size)
         for (var slot = 0; slot < used; slot++)
         {
             var stays = (_tags[slot] & _parts) == 0;
-            _versions[stays ? used + slot : slot] = Version.None.Value;
+            _versions[stays ? used + slot : slot] = Free;
         }
 
         _parts *= 2;

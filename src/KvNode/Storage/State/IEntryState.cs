@@ -37,8 +37,8 @@ internal interface IEntryState
     bool TryFind(Key key, Version above, out Entry? entry);
 
     /// <summary>
-    /// The version of the key's value if a cache has it, else <see cref="Version.None"/>. Rarely it is the version of
-    /// another key, so it only serves to be compared with one of this key.
+    /// The version of the key's value if a cache has it, else <see cref="Version.None"/>. Rarely it is an arbitrary
+    /// number, so it only serves to be compared with a version of this key.
     /// </summary>
     Version CachedVersion(Key key);
 

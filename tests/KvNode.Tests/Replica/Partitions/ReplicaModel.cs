@@ -121,7 +121,7 @@ internal sealed class ReplicaModel
         if (_state.IsBeingReplaced(key) || _held.GetValueOrDefault(key) is not { } held)
             return;
         Assert.DoesNotContain((key, held.Version), _clean);
-        _state.Show(held.Version);
+        _state.Show(key, held.Version);
         _shown.Add((key, held.Version));
     }
 

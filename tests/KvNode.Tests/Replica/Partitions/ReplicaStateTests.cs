@@ -67,7 +67,7 @@ public sealed class ReplicaStateTests
     [Fact]
     public void A_version_that_was_read_and_then_replaced_was_held()
     {
-        _state.Show(Value(5).Version);
+        _state.Show(Key, Value(5).Version);
 
         Assert.Equal(WriteDecision.AlreadyHeld, _state.Decide(Value(5), held: Value(7)));
         Assert.Equal(WriteDecision.Superseded, _state.Decide(Value(4), held: Value(7)));
@@ -104,7 +104,7 @@ public sealed class ReplicaStateTests
     [Fact]
     public void An_entry_that_was_read_keeps_its_version()
     {
-        _state.Show(Value(5).Version);
+        _state.Show(Key, Value(5).Version);
 
         Assert.Equal(WriteDecision.Superseded, _state.DecideReplace(Value(9), Value(5).Version, held: Value(5)));
     }

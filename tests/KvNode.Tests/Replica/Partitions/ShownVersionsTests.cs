@@ -5,6 +5,8 @@ namespace KvNode.Tests.Replica.Partitions;
 
 public sealed class ShownVersionsTests
 {
+    private static readonly Key Key = Key.Of("k");
+
     private readonly ShownVersions _shown = new(At(10));
 
     [Theory]
@@ -58,8 +60,8 @@ public sealed class ShownVersionsTests
         Assert.True(_shown.MayHave(At(20)));
         Assert.True(_shown.MayHave(At(30)));
         Assert.True(_shown.MayHaveForgotten(At(20)));
-        Assert.False(_shown.Has(At(30)));
-        Assert.Empty(_shown.VersionsOf(At(20)));
+        Assert.False(_shown.Has(Key, At(30)));
+        Assert.Empty(_shown.VersionsOf(Key, At(20)));
         Assert.False(_shown.MayHaveForgotten(At(21)));
     }
 
@@ -68,9 +70,9 @@ public sealed class ShownVersionsTests
     {
         _shown.AddPending(Lift(20, to: 30));
 
-        _shown.Add(At(30));
+        _shown.Add(Key, At(30));
 
-        Assert.Equal([At(30)], _shown.VersionsOf(At(20)));
+        Assert.Equal([At(30)], _shown.VersionsOf(Key, At(20)));
         Assert.False(_shown.MayHaveForgotten(At(20)));
     }
 
@@ -81,7 +83,7 @@ public sealed class ShownVersionsTests
 
         _shown.AddPending(Lift(20, to: 30).Expire());
 
-        Assert.True(_shown.Has(At(30)));
+        Assert.True(_shown.Has(Key, At(30)));
     }
 
     [Fact]
@@ -93,10 +95,25 @@ public sealed class ShownVersionsTests
 
         Assert.True(_shown.MayHave(At(30)));
         Assert.True(_shown.MayHaveForgotten(At(20)));
-        Assert.Empty(_shown.VersionsOf(At(20)));
+        Assert.Empty(_shown.VersionsOf(Key, At(20)));
     }
 
-    private static Entry Lift(int tag, int to) => Entry.Put(Key.Of("k"), At(tag), new byte[1]).Lift(At(to));
+    [Fact]
+    public void A_version_that_was_shown_of_one_key_proves_nothing_for_another()
+    {
+        var other = Key.Of("other");
+        _shown.Add(Lift(20, to: 30));
+
+        Assert.False(_shown.Has(other, At(30)));
+        Assert.Empty(_shown.VersionsOf(other, At(20)));
+
+        _shown.Add(other, At(30));
+
+        Assert.True(_shown.Has(other, At(30)));
+        Assert.Equal([At(30)], _shown.VersionsOf(Key, At(20)));
+    }
+
+    private static Entry Lift(int tag, int to) => Entry.Put(Key, At(tag), new byte[1]).Lift(At(to));
 
     private static Version At(int milliseconds) => Version.Of(milliseconds, 0, 0);
 }

@@ -31,6 +31,26 @@ public sealed class VersionCacheTests
         Assert.Equal(newer.Version, _cache.VersionOf(newer.Key));
     }
 
+    [Fact]
+    public void Keys_that_share_a_slot_and_a_version_are_told_apart()
+    {
+        var cache = new EntryCache(limit: 1, versions: 1);
+        var loaded = Version.Of(1_800_000_000_000, Version.MaxField, Version.MaxField);
+        var newer = Version.Of(loaded.Milliseconds + 1, 0, 0);
+        var twins = Enumerable.Range(0, 10_000).Select(i => Key.Of($"k{i}")).GroupBy(key => (ushort)(key.Hash >> 40))
+            .Where(keys => keys.Count() > 1).Select(keys => (keys.First(), keys.Last())).ToList();
+
+        Assert.NotEmpty(twins);
+        foreach (var (overwritten, read) in twins)
+        {
+            cache.Put(Entry.Put(overwritten, newer, new byte[1]));
+            cache.Put(Entry.Put(read, loaded, new byte[1]));
+
+            Assert.Equal(loaded, cache.VersionOf(read));
+            Assert.True(cache.VersionOf(overwritten) < loaded);
+        }
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(1_000)]

@@ -45,7 +45,7 @@ internal static class ReplicaMutants
             new Edit(
                 "src/KvNode/Replica/Partitions/ShownVersions.cs",
                 "if (version <= bound)",
-                "if (version <= bound || Has(version))"))
+                "if (version <= bound || IsHeld(SlotOf(key, version)))"))
         {
             Options = "--nodes 3 --faults lag --fault-interval 0.2 --set kv.storage.entry-cache=64KiB",
             Says = "does not report",
