@@ -20,13 +20,19 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     /// <summary>Why the loaded snapshots cannot found the ring, and what to do.</summary>
     public string? SnapshotFault { get; init; }
 
+    /// <summary>
+    /// What is wrong with other founders of a ring that has admitted its snapshot, and what to do. This node may serve,
+    /// but must not merge.
+    /// </summary>
+    public string? FaultOfOthers { get; init; }
+
     /// <summary>The <see cref="RestoreRecord.Voters"/> for a snapshot; null without a majority.</summary>
     public IReadOnlyDictionary<string, long>? Voters { get; init; }
 
     /// <summary>Whether the node's entries may meet those of others, in a quorum or a repair.</summary>
     public bool IsPassed => HasMajority && !AwaitsLevel && Objection is null;
 
-    /// <summary>What stands in the way of a merge, and what to do; null if nothing does.</summary>
+    /// <summary>What keeps this node from serving and merging, and what to do; null if nothing does.</summary>
     public string? Objection => (Foreign, TooFarApart) switch
     {
         ({ } foreign, _) => $"{foreign}. Restore the ring again, from the backups of one ring",

@@ -131,6 +131,30 @@ public sealed class FoundingTests
     }
 
     [Fact, Needs(Need.Time)]
+    public async Task A_late_founder_with_another_snapshot_serves_nothing_and_the_others_go_on()
+    {
+        NodeErrors.Expect(2726);
+        using var snapshot = new WrittenSnapshot(300);
+        using var other = new WrittenSnapshot(400, "other");
+        using var ring = new Cluster(Usual with { Nodes = 3 });
+        await ring.StartOnly([0, 1], snapshot.Options);
+        await ring[0].Serves(http => http.Put(KeyOf(0), "new"));
+
+        ring.Launch(ring[2], other.Options);
+        await ring[2].Says($"Stop {ring[2].Address}, move");
+        foreach (var node in (Node[])[ring[0], ring[1]])
+        {
+            await Eventually.Holds(
+                () => node.Pbm("moves"), moves => moves.Output.Contains(other.Id), "the merge waits for the third");
+            Assert.Equal("new", (await node.Serves(http => http.Get(KeyOf(0)))).Body);
+        }
+
+        await ring[2].Says("Ready at");
+        using var client = new RawClient(ring[2].Url);
+        Assert.Equal(503, (int?)(await client.Get(KeyOf(0), "ack=1")).Status);
+    }
+
+    [Fact, Needs(Need.Time)]
     public async Task A_ring_that_runs_without_a_founder_goes_on_when_that_founder_brings_a_snapshot()
     {
         NodeErrors.Expect(2726);

@@ -5,6 +5,9 @@ namespace KvNode.Tests.Restore;
 /// <summary>Rings and backups whose nodes are named by one letter each.</summary>
 internal static class Restores
 {
+    /// <summary>Ring time, in Unix milliseconds.</summary>
+    public const long Now = 5000;
+
     /// <summary>For a node that was never restored.</summary>
     public static RingRestore None => new(store: null, "a:1", RingCopies.All, () => Assert.Fail("a restore began"));
 
@@ -23,6 +26,22 @@ internal static class Restores
         SnapshotRules.AsBackup(
             $"{node}:1", new LoadedSnapshot(id, SnapshotRules.VersionOf(1000).Value),
             SnapshotRules.ShareOf(ring, $"{node}:1", copies));
+
+    /// <param name="kind">
+    /// <c>S</c> and <c>T</c> have loaded those snapshots; <c>A</c> was admitted with the first and <c>M</c> has merged
+    /// it; <c>C</c> has loaded it with a clock that was ahead; <c>B</c> and <c>r</c> have a backup; <c>e</c> is empty.
+    /// </param>
+    public static RestoreRecord RecordOf(char node, char kind, RingState ring, int copies)
+    {
+        var load = LoadOf(node, ring, kind == 'T' ? "T" : "S", copies);
+        return kind switch
+        {
+            'e' => new(Backup: null),
+            'B' or 'r' => new(BackupOf(node, ring)),
+            'C' => new(load with { Snapshot = load.Snapshot! with { SkippedUntil = Now + 1 } }),
+            _ => new(load, IsMerged: kind == 'M') { Voters = kind is 'A' or 'M' ? VotersOf("ab", ring) : null },
+        };
+    }
 
     /// <summary>The nodes as voters, each on the first folder that this ring knows.</summary>
     public static Dictionary<string, long> VotersOf(string nodes, RingState ring) =>

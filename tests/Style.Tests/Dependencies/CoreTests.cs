@@ -19,7 +19,7 @@ public sealed class CoreTests
         "RingMove", "FormerQuorums", "TransferTally", "SchedulerPlacement", "LossRules", "Pace", "StopRules",
         "FolderHistory", "Lineage", "ReplicaRules", "ShownVersions", "PromisedBallots", "Acceptors", "Attempt",
         "BallotQuorum", "BallotPause", "RestoreRules", "BackupShare", "KeptExpiry", "Narrowing", "TreeParts",
-        "BackupWatermarks", "KnownDeletions", "SnapshotRules",
+        "BackupWatermarks", "KnownDeletions", "SnapshotRules", "SnapshotVote",
         "StartChecks", "StartFacts", "Verdict",
         "SwitchRules", "RingLayout", "RingZones", "RingShares", "NodeZones", "CountedZone",
         "ZoneFounding", "FoundingRules", "PreferenceLists", "ZoneChecks", "ZoneNotes", "ZoneOverview",

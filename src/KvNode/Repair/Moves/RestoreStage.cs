@@ -37,6 +37,8 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
             throw new RepairException($"an operator: {objection}");
         }
 
+        if (check.FaultOfOthers is { } fault)
+            throw new RepairException($"an operator: {fault}");
         if (answers.Count < calls.Length)
             throw new RepairException(string.Join("; ", calls.Select(call => call.Fault).OfType<string>()));
         // The nodes that were restored from such backups raise it, and say what is in the way.
@@ -103,7 +105,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         // All calls fail once the ring has changed, and that must not undo a check that has passed.
         if (!answers.ContainsKey(repair.Self.Address))
             return repair.Restore.Check;
-        var check = SnapshotRules.Check(ring.State!, answers, repair.Replication.Clock.Now);
+        var check = new SnapshotVote(ring.State!, answers, repair.Replication.Clock.Now).ResultFor(repair.Self.Address);
         // The founders may yet give a tentative ring up for an existing one, and must then be free to drop their loads.
         if (Founding.IsUnderWay(repair.Node.Status))
             return check with { HasMajority = false };

@@ -35,6 +35,8 @@ internal sealed class AcceptLossCommand(MoveSources sources, LocalReplica store)
             return await AcceptAsync(check.Loss is null ? apart : $"{apart}.\n{check.Loss}", roots, isForced, end);
         if (sources.Restore.Check is { Foreign: not null } or { SnapshotFault: not null })
             throw new CommandFailedException(sources.Restore.Check.Objection!);
+        if (sources.Restore.Check.FaultOfOthers is { } fault)
+            throw new CommandFailedException(fault);
         if (roots.Restoring.Length > 0)
         {
             if (roots.Absence is null && await sources.FindLostRowsAsync(roots, isForced, end) is [_, ..] rows)
