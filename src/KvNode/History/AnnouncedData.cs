@@ -43,10 +43,9 @@ internal sealed class AnnouncedData
             ring.Restore.Begin(past.ToDump());
         }
 
-        var state = data.Store.State;
         var own = new OwnData(
-            () => state.Highest > Version.None, former => data.CheckForOtherRing(former, time),
-            OwnData.LevelOf(state.Table));
+            () => data.HasEntries, former => data.CheckForOtherRing(former, time),
+            OwnData.LevelOf(data.Store.State.Table));
         await ring.OpenAsync(
             gossiper, own with { HasTransactions = data.Folder.HasTransactions, IsRefilled = marks.IsRefilled });
         return new AnnouncedData(data, gossiper, time);

@@ -137,7 +137,8 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             return true;
         if (hasData && !CanBringAlong(data, caller))
             return true;
-        if (WithThisNode(other, caller, hasData) is not { } entered)
+        var bringsEntries = hasData || (RingJoin.IsNewTo(other, _self.Address) && data.HasEntries());
+        if (WithThisNode(other, caller, bringsEntries) is not { } entered)
             return false;
         if (!TrySave(entered, caller))
             return true;
