@@ -210,7 +210,7 @@ public sealed class SnapshotLoadTests : BackupTest
     private void AssertIndexed(List<Entry> stored)
     {
         using var table = SmallFolder.Table(Data);
-        var index = new DigestIndex(table.OpenDigests(), table);
+        var index = new DigestIndex(table.OpenDigests(), table, syncJournal: () => { });
         var expected = new HashTrees([]);
         var digests = stored.Select(EntryStamp.Of).OrderBy(digest => digest.Key, EntryStamp.Order).ToList();
         digests.ForEach(digest => expected.Replace(DigestRow.Absent(digest.Key), digest));

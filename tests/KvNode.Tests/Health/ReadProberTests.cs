@@ -26,7 +26,7 @@ public sealed class ReadProberTests : ActorTest
     {
         _errors = new ReadErrors(_damage, TimeProvider.System, Sys.Log);
         _table = MonitoredTable.Of(_rows, _errors);
-        _index = new DigestIndex(new MonitoredDigests(_digests, _errors), _table);
+        _index = new DigestIndex(new MonitoredDigests(_digests, _errors), _table, syncJournal: () => { });
         _prober = Sys.ActorOf(Props.Create(() => new ReadProber(_table, _index, _errors)));
     }
 
@@ -140,6 +140,8 @@ public sealed class ReadProberTests : ActorTest
         public string? Failing { get; set; }
 
         public int BatchSize => _inner.BatchSize;
+
+        public bool NeedsJournalSync => false;
 
         public void Enqueue(IReadOnlyList<Entry> entries) => _inner.Enqueue(entries);
 

@@ -14,7 +14,7 @@ internal sealed class IndexedCopy
 
     public IndexedCopy(IReadOnlyList<Entry> entries)
     {
-        _index = new DigestIndex(new MemoryDigests(), Table);
+        _index = new DigestIndex(new MemoryDigests(), Table, syncJournal: () => { });
         Assert.True(_index.Build(rows: 1));
         Apply(entries);
     }

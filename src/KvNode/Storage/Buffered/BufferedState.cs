@@ -150,7 +150,7 @@ internal sealed class BufferedState(
         // Without the guard, a scan continues past damaged rows.
         var scanned = new BufferedTable((table as GuardedTable)?.Inner ?? table, () => Buffers);
         lock (_filling)
-            return _index ??= new DigestIndex(table.OpenDigests(), scanned);
+            return _index ??= new DigestIndex(table.OpenDigests(), scanned, flush.SyncJournal);
     }
 
     /// <returns>The sequence number of the last event applied before the swap.</returns>

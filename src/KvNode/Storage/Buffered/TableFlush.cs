@@ -10,10 +10,12 @@ namespace KvNode.Storage.Buffered;
 internal sealed class TableFlush(
     IEntryTable table, FlushCheckpoints checkpoints, StorageSettings settings, Action syncJournal)
 {
+    public Action SyncJournal => syncJournal;
+
     /// <exception cref="EntryTableException">Any subset of the entries may have been written.</exception>
     public void Run(EntryBuffer buffer)
     {
-        syncJournal();
+        SyncJournal();
         var entries = buffer.Sorted();
         var raised = checkpoints.Raised(entries);
         using var writer = table.OpenWriter();

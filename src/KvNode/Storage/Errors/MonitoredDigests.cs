@@ -8,6 +8,8 @@ internal sealed class MonitoredDigests(IDigestStore store, ReadErrors errors) : 
 {
     public int BatchSize => store.BatchSize;
 
+    public bool NeedsJournalSync => store.NeedsJournalSync;
+
     public void Enqueue(IReadOnlyList<Entry> entries) => store.Enqueue(entries);
 
     /// <summary>Reports the reads of the queue. A fold reports its own reads, and a drain also writes.</summary>

@@ -10,9 +10,11 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// Keeps a state's index in the tables of <see cref="PostgresIndexSchema"/>. They may be ahead of the entry table or
-/// behind it, but only by events that the journal still has, and a start replays all of those.
+/// behind it, by events that a start replays. If the server has lost events, the next write of either marks the index
+/// as stale, and the next start builds it anew.
 /// </summary>
-internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
+/// <param name="loss">Null for a table that no node owns.</param>
+internal sealed class PostgresDigests(PostgresLink link, PostgresJournalLoss? loss) : IDigestStore
 {
     private const string Replace =
         """
@@ -24,8 +26,12 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         """;
 
     private readonly DigestQueue _queue = new();
+    private bool _isChecked;
 
     public int BatchSize => 2_000;
+
+    /// <summary>A journal in the same database needs no sync: its events precede their digests in one log.</summary>
+    public bool NeedsJournalSync => loss is not { SeesJournal: true };
 
     /// <summary>Tunes the planner of a new connection for the index's statements.</summary>
     public static void Prepare(PostgresSession session)
@@ -44,19 +50,20 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
 
     public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold, BatchSize);
 
-    public Key? ReadPosition() => link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index'")) switch
-    {
-        null => DigestIndex.FirstKey,
-        "" => null,
-        var hex => Key.FromUtf8(Convert.FromHexString(hex)),
-    };
+    public Key? ReadPosition() =>
+        Link().Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index'")) switch
+        {
+            null => DigestIndex.FirstKey,
+            "" => null,
+            var hex => Key.FromUtf8(Convert.FromHexString(hex)),
+        };
 
     public void WritePosition(Key? next) => Commit(
         "INSERT INTO meta VALUES ('index', encode($1, 'hex')) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
         Value(next?.Utf8 ?? default));
 
     /// <remarks>It commits, because no fold repeats a failed write that turns out to have landed.</remarks>
-    public IReadOnlyList<TreeBranch> ReadBranches() => link.Commit(static session =>
+    public IReadOnlyList<TreeBranch> ReadBranches() => Link().Commit(static session =>
     {
         // Wait for the write of a lost connection, which may yet commit.
         session.Execute("LOCK TABLE entry_branch IN SHARE MODE");
@@ -93,7 +100,16 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         Value(PlaceOf(range.Last, [0xFF])),
         Value(limit));
 
-    private List<EntryStamp> Select(string where, params NpgsqlParameter[] parameters) => link.Run(session =>
+    /// <summary>Returns the link. Its first use discards the index if an earlier run has left it stale.</summary>
+    private PostgresLink Link()
+    {
+        if (!_isChecked)
+            PostgresIndexSchema.ResetIfStale(link, loss);
+        _isChecked = true;
+        return link;
+    }
+
+    private List<EntryStamp> Select(string where, params NpgsqlParameter[] parameters) => Link().Run(session =>
     {
         using var command = session.Command(
             $"SELECT place, stored FROM entry_stamp WHERE {where}", Copies(parameters));
@@ -108,8 +124,9 @@ internal sealed class PostgresDigests(PostgresLink link) : IDigestStore
         return digests;
     });
 
-    private void Commit(string sql, params NpgsqlParameter[] parameters) => link.Commit(session =>
+    private void Commit(string sql, params NpgsqlParameter[] parameters) => Link().Commit(session =>
     {
+        PostgresIndexSchema.MarkIfJournalLost(session, loss);
         using var command = session.Command(sql, Copies(parameters));
         return command.ExecuteNonQuery();
     });

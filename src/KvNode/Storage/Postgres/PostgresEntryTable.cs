@@ -63,7 +63,8 @@ public sealed class PostgresEntryTable : IEntryTable
     }
 
     IDigestStore IEntryTable.OpenDigests() => _hasIndex
-        ? new PostgresDigests(_indexLink = new PostgresLink(_settings, PostgresDigests.Prepare))
+        ? new PostgresDigests(
+            _indexLink = new PostgresLink(_settings, PostgresDigests.Prepare), _settings.Lock?.JournalLoss)
         : new MemoryDigests();
 
     /// <summary>Makes the space reusable. <c>VACUUM FULL</c> would shrink the files, but block all reads.</summary>

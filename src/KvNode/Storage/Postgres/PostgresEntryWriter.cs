@@ -47,6 +47,7 @@ internal sealed class PostgresEntryWriter : IEntryWriter
             {
                 var level = _session.Text("SHOW synchronous_commit")!;
                 _session.Execute("SET synchronous_commit = off");
+                PostgresIndexSchema.MarkIfJournalLost(_session, settings.Lock?.JournalLoss);
                 return level;
             });
         }

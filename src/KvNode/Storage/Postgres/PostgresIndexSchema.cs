@@ -1,3 +1,4 @@
+using System.Globalization;
 using KvNode.Storage.Trees;
 using Npgsql;
 
@@ -5,7 +6,8 @@ namespace KvNode.Storage.Postgres;
 
 /// <summary>
 /// The tables of <see cref="PostgresDigests"/>. A digest's <c>place</c> is the key's hash (big-endian), then the key.
-/// The row 'index' of <c>meta</c> is the build's next key in hex, and empty once the index is complete.
+/// The row 'index' of <c>meta</c> is the build's next key in hex, and empty once the index is complete. The row
+/// 'index-stale' says that the journal has lost events, and holds the result of <see cref="PostgresJournalLoss.Find"/>.
 /// </summary>
 internal static class PostgresIndexSchema
 {
@@ -38,6 +40,38 @@ internal static class PostgresIndexSchema
     {
         using var link = new PostgresLink(settings);
         link.Commit(Empty);
+    }
+
+    /// <summary>
+    /// Marks the index as stale if the server has lost events. Call it on the connection that writes rows or digests,
+    /// once the state has handed them over and before they are committed: no crash then keeps them without the mark.
+    /// </summary>
+    public static void MarkIfJournalLost(PostgresSession session, PostgresJournalLoss? loss)
+    {
+        if (loss?.Find(session.Connection) is not { } sequenceNr)
+            return;
+        using var command = session.Command(
+            "INSERT INTO meta VALUES ('index-stale', $1) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+            PostgresSession.Value(sequenceNr));
+        command.ExecuteNonQuery();
+    }
+
+    /// <summary>
+    /// Discards an index that is marked as stale, so that it is built anew. The mark stays while the journal has events
+    /// from before the loss, since each replay of those would put their digests over the newer rows'.
+    /// </summary>
+    public static void ResetIfStale(PostgresLink link, PostgresJournalLoss? loss)
+    {
+        if (link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index-stale'")) is not { } mark)
+            return;
+        link.Commit(session =>
+        {
+            Array.ForEach(Empty, session.Execute);
+            if (loss?.IsTrimmed(long.Parse(mark, CultureInfo.InvariantCulture), session.Connection) == true)
+                session.Execute("DELETE FROM meta WHERE name = 'index-stale'");
+            MarkIfJournalLost(session, loss);
+            return true;
+        });
     }
 
     /// <summary>An update that finds room in its row's page leaves the index alone, which halves its cost.</summary>

@@ -39,7 +39,12 @@ internal sealed class PostgresJournalDatabase : IJournalDatabase
     public PostgresJournalEnd? End
     {
         get => _end;
-        set => _end = value;
+        set
+        {
+            _end = value;
+            if (value is not null)
+                _schema?.JournalLoss.Record(value);
+        }
     }
 
     public void Sync()

@@ -57,6 +57,9 @@ internal sealed class PostgresLock : IDisposable
 
     public PostgresTableSettings Settings { get; }
 
+    /// <summary>Shared by the schema's journal and its tables.</summary>
+    public PostgresJournalLoss JournalLoss { get; } = new();
+
     /// <summary>Takes the lock exclusively. Connections are admitted only after <see cref="Claim"/>.</summary>
     /// <param name="id">The id of the schema's entry table.</param>
     /// <exception cref="EntryTableException">Another node holds the lock.</exception>

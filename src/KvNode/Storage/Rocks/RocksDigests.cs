@@ -20,6 +20,8 @@ internal sealed class RocksDigests(RocksDatabase database, RocksDigestQueue queu
     /// <summary>Small, because the journal's writes wait while a batch is written.</summary>
     public int BatchSize => 512;
 
+    public bool NeedsJournalSync => false;
+
     public void Enqueue(IReadOnlyList<Entry> entries)
     {
         // The table has queued them in the batch that holds the entries.

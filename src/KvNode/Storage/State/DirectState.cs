@@ -9,7 +9,10 @@ namespace KvNode.Storage.State;
 /// <param name="headStart">The share of those bytes by which the first flush comes sooner.</param>
 internal sealed class DirectState(IDirectTable table, long flushBytes, double headStart = 0) : IEntryState
 {
-    private readonly DigestIndex _index = new(table.OpenDigests(), table);
+    private readonly DigestIndex _index = new(
+        table.OpenDigests(), table,
+        syncJournal: static () => throw new NotSupportedException("a direct table stores its index with its rows"));
+
     private readonly Lock _flushing = new();
     private long _applied = (long)(flushBytes * headStart);
 

@@ -10,7 +10,8 @@ namespace KvNode.Storage.Trees;
 /// after a failure or a crash is safe.
 /// </summary>
 /// <param name="table">Scanned by the build. It has every entry before that is queued.</param>
-internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntryIndex
+/// <param name="syncJournal">Called before each write, if <see cref="IDigestStore.NeedsJournalSync"/>.</param>
+internal sealed class DigestIndex(IDigestStore store, IEntryTable table, Action syncJournal) : IEntryIndex
 {
     public static readonly Key FirstKey = Key.FromUtf8([0]);
 
@@ -135,6 +136,8 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
                 return true;
             }
 
+            // The scan has the last word: a journal that has lost its end replays entries that are older than the rows.
+            store.Drain(Fold);
             var (digests, next) = DigestScan.Read(table, from, rows);
             Fold(digests);
             store.WritePosition(next);
@@ -209,7 +212,12 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table) : IEntr
         }
 
         if (changed.Count > 0)
+        {
+            if (store.NeedsJournalSync)
+                syncJournal();
             store.Write(changed, branches);
+        }
+
         _trees = trees;
     }
 }

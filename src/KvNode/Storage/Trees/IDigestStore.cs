@@ -12,6 +12,9 @@ internal interface IDigestStore
     /// <summary>The most digests for one <see cref="Find"/> or <see cref="Write"/>.</summary>
     int BatchSize { get; }
 
+    /// <summary>Whether a <see cref="Write"/> could outlast its entries, unless the journal is synced first.</summary>
+    bool NeedsJournalSync { get; }
+
     /// <summary>Queues the digests of entries that were just applied. Never waits for a disk.</summary>
     void Enqueue(IReadOnlyList<Entry> entries);
 

@@ -15,6 +15,8 @@ internal sealed class MemoryDigests : IDigestStore
 
     public int BatchSize => 1_000;
 
+    public bool NeedsJournalSync => false;
+
     public void Enqueue(IReadOnlyList<Entry> entries) => _queue.Enqueue(entries);
 
     public void Drain(Action<ArraySegment<EntryStamp>> fold) => _queue.Drain(fold, BatchSize);

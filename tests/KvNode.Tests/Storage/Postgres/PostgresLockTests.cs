@@ -125,11 +125,11 @@ public sealed class PostgresLockTests : IDisposable
     {
         const string endsWithSeven = "SELECT $1 = 'journal' AND $2 <= 7";
         using var journal = Journal(isSynced: false);
-        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 7);
+        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 7) { TrimQuery = "" };
         Open(journal).Dispose();
         Assert.True(journal.HasAllCommits());
 
-        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 8);
+        journal.End = journal.End with { SequenceNr = 8 };
         journal.Disconnect();
 
         Assert.False(journal.HasAllCommits());

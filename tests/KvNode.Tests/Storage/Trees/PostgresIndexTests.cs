@@ -48,6 +48,20 @@ public sealed class PostgresIndexTests : IDisposable
     }
 
     [Fact]
+    public void A_journal_that_is_kept_elsewhere_is_synced_before_a_digest_is_written()
+    {
+        _table.Dispose();
+        _state = TestState.Of(
+            _table = _home.Open("entries"), syncJournal: () => throw new SyncFailedException("the disk has failed"));
+        _state.Apply([Put("c", 3)], 2);
+
+        Assert.Throws<SyncFailedException>(() => Count(_state));
+
+        Restart();
+        EqualsScan(_state, Key.Of("c").Partition);
+    }
+
+    [Fact]
     public void Rows_that_bypass_the_state_cause_a_new_build()
     {
         Restart();

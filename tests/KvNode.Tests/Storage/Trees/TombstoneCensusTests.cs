@@ -17,7 +17,7 @@ public sealed class TombstoneCensusTests
 
     public TombstoneCensusTests()
     {
-        _index = new DigestIndex(_store, new MemoryTable());
+        _index = new DigestIndex(_store, new MemoryTable(), syncJournal: () => { });
         Assert.True(_index.Build(rows: 1));
     }
 
@@ -161,6 +161,8 @@ public sealed class TombstoneCensusTests
         public int Listed { get; private set; }
 
         public int BatchSize => _inner.BatchSize;
+
+        public bool NeedsJournalSync => false;
 
         public void Enqueue(IReadOnlyList<Entry> entries) => _inner.Enqueue(entries);
 

@@ -77,5 +77,12 @@ internal static class PostgresMutants
         {
             Test = "PostgresReconnectTests.A_failed_write_is_not_read_before_a_synchronous_standby_has_it",
         },
+        new(
+            "index-outlives-its-journal",
+            "A start trusts digests whose events the database has lost",
+            new Edit($"{Folder}/PostgresDigests.cs", "PostgresIndexSchema.MarkIfJournalLost(session, loss);", ""))
+        {
+            Test = "PostgresStaleIndexTests.The_index_describes_the_rows_after_a_crash_that_nobody_has_noticed",
+        },
     ];
 }
