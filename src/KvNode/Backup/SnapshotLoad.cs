@@ -31,9 +31,15 @@ internal sealed class SnapshotLoad(ISnapshot snapshot, LoadPlan plan, StorageSet
         folder.Load(() =>
         {
             Fill(folder.Files);
-            var loaded = new LoadedSnapshot(snapshot.Id, plan.Version.Value) { SkippedUntil = _skippedUntil };
-            return SnapshotRules.AsBackup(plan.Address, loaded, plan.Share);
+            return AsBackup();
         });
+    }
+
+    /// <summary>Describes the load, once all of <see cref="OwnEntries"/> have been read.</summary>
+    public RestoredBackup AsBackup()
+    {
+        var loaded = new LoadedSnapshot(snapshot.Id, plan.Version.Value) { SkippedUntil = _skippedUntil };
+        return SnapshotRules.AsBackup(plan.Address, loaded, plan.Share);
     }
 
     private void Fill(FolderFiles files)
@@ -53,7 +59,8 @@ internal sealed class SnapshotLoad(ISnapshot snapshot, LoadPlan plan, StorageSet
         state.Finish(indexed => progress.ReportStep("Indexing", indexed, Loaded));
     }
 
-    private IEnumerable<Entry> OwnEntries()
+    /// <summary>The entries of the founder's share that have not expired. Enumerate them once.</summary>
+    public IEnumerable<Entry> OwnEntries()
     {
         var isOwned = new bool[Key.Partitions];
         foreach (var partition in plan.Share.Partitions)

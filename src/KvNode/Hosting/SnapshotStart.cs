@@ -13,7 +13,7 @@ namespace KvNode.Hosting;
 internal sealed class SnapshotStart(
     NodeSettings settings, CurrentAccess access, TimeProvider time, ILoggerFactory loggers, ILogger log)
 {
-    private readonly RingState _configured = RingState.Of(settings.Ring.Count > 0 ? settings.Ring : [settings.Address]);
+    private readonly RingState _configured = ConfiguredRing(settings);
 
     /// <summary>Does not read the snapshot, which may have been pruned long ago.</summary>
     /// <returns>Null if the node is to load its snapshot.</returns>
@@ -45,19 +45,25 @@ internal sealed class SnapshotStart(
     {
         using var snapshot = source.Open(log);
         var version = await ChooseVersionAsync(snapshot, source.AllowsLowerTokens, stop);
-        var plan = new LoadPlan(
-            settings.Address,
-            SnapshotRules.ShareOf(_configured, settings.Address, settings.Replication.ConfiguredCopies),
-            version,
-            // This clock may be that far ahead of ring time, by which entries expire.
-            ExpiredUntil: (time.GetUtcNow() - settings.Clock.MaxDrift).ToUnixTimeMilliseconds(),
-            Math.Min(settings.Http.MaxValueSize, settings.Memory.MaxValueSize));
+        var plan = PlanOf(settings, version, time.GetUtcNow());
         var began = time.GetTimestamp();
         var progress = new CopyProgress(log, time, () => stop.IsCancellationRequested);
         var load = new SnapshotLoad(snapshot, plan, settings.Storage, progress);
         load.Run(settings.DataFolder);
         SnapshotLog.Loaded(log, snapshot.Id, Display.Duration(time.GetElapsedTime(began)), load.Loaded, load.Expired);
     }
+
+    /// <param name="now">By the founder's own clock.</param>
+    public static LoadPlan PlanOf(NodeSettings settings, Version version, DateTimeOffset now) => new(
+        settings.Address,
+        SnapshotRules.ShareOf(ConfiguredRing(settings), settings.Address, settings.Replication.ConfiguredCopies),
+        version,
+        // This clock may be that far ahead of ring time, by which entries expire.
+        ExpiredUntil: (now - settings.Clock.MaxDrift).ToUnixTimeMilliseconds(),
+        Math.Min(settings.Http.MaxValueSize, settings.Memory.MaxValueSize));
+
+    private static RingState ConfiguredRing(NodeSettings settings) =>
+        RingState.Of(settings.Ring.Count > 0 ? settings.Ring : [settings.Address]);
 
     /// <summary>Runs the node's remoting, and nothing else of it, for as long as the question takes.</summary>
     private async Task<(RingState Ring, string Node)?> AskPeersAsync()
