@@ -15,8 +15,10 @@ public static class UniqueVersions
     /// The ordinals of nodes that have lost their disks, and so their clocks' ceilings. Such a node may repeat a
     /// version, which does harm only on the same key.
     /// </param>
+    /// <param name="loaded">The version that all keys begin with, if the ring was founded from a snapshot.</param>
     public static IReadOnlyList<string> Objections(
-        IEnumerable<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, IReadOnlySet<int>? emptied = null)
+        IEnumerable<Operation> operations, IEnumerable<ReplicaSnapshot> snapshots, IReadOnlySet<int>? emptied = null,
+        ulong? loaded = null)
     {
         var inOperations = operations
             .Where(one => one is { IsAcknowledged: true, Version: not null, Kind: not OperationKind.Expire })
@@ -29,11 +31,13 @@ public static class UniqueVersions
             .SelectMany(copy => new[] { copy.Entry.Version, copy.Entry.Tag }.Distinct()
                 .Select(version => new Use(version, copy.Key, copy.Entry.Value, copy.Entry.ExpiresAt, copy)));
         return [.. inOperations.Concat(inSnapshots)
-            .GroupBy(use => (use.Version, emptied?.Contains((int)(use.Version & OrdinalMask)) == true ? use.Key : ""))
+            .GroupBy(use => (use.Version, IsShared(use.Version) ? use.Key : ""))
             .Select(ofVersion => (ofVersion.Key, Uses: Different(ofVersion)))
             .Where(ofVersion => ofVersion.Uses.Length > 1)
             .Select(ofVersion => $"version {ofVersion.Key.Version:x16} is used twice: "
                 + string.Join("; ", ofVersion.Uses.Select(use => use.Where)))];
+
+        bool IsShared(ulong version) => version == loaded || emptied?.Contains((int)(version & OrdinalMask)) == true;
     }
 
     private static Use[] Different(IEnumerable<Use> ofVersion)

@@ -51,6 +51,12 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether a disk stays broken until the nodes must have noticed it.</summary>
     public bool HasLastingFaults { get; init; }
 
+    /// <summary>Whether the ring is founded from a snapshot.</summary>
+    public bool HasSnapshot { get; init; }
+
+    /// <summary>Whether nodes join with old backups.</summary>
+    public bool HasOldBackups { get; init; }
+
     /// <summary>A checker has to object within so many seeds.</summary>
     public int Limit { get; init; }
 

@@ -59,6 +59,8 @@ internal sealed class Search
             "--calm", mutant.IsCalm.ToString(),
             "--zones", mutant.HasZones.ToString(),
             "--lasting", mutant.HasLastingFaults.ToString(),
+            "--snapshot", mutant.HasSnapshot.ToString(),
+            "--old-backups", mutant.HasOldBackups.ToString(),
             "--slow", "false",
             .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ];

@@ -81,6 +81,19 @@ public sealed class RarePathTests
             FaultInterval = TimeSpan.FromSeconds(30),
         });
 
+    [SimulatedFact, Needs(Need.Time)]
+    public void A_ring_is_founded_from_a_snapshot_with_each_kind_of_late_founder() => Reach(
+        [
+            "founding: late founder, SameSnapshot", "founding: late founder, NoSnapshot",
+            "founding: late founder, OtherSnapshot", "founding: late founder, ClockAhead",
+        ],
+        seed => Profile.Of(seed) with { Snapshot = true, Length = TimeSpan.FromSeconds(10) });
+
+    [SimulatedFact, Needs(Need.Time)]
+    public void A_node_joins_with_an_old_backup() => Reach(
+        ["backup restored on a joiner", "ring grown to 4"],
+        seed => MemberProfile.Of(seed, nodes: 3, copies: 2) with { OldBackups = true, Faults = FaultKinds.Move });
+
     [Fact]
     public void Windows_change_nothing_else_and_go_only_to_single_plain_writes()
     {

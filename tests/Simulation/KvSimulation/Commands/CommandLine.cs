@@ -94,6 +94,12 @@ internal static class CommandLine
     private static readonly Option<bool?> Ambushes =
         new("--ambushes") { Description = "whether faults wait for brief moments, such as a save [default: drawn]" };
 
+    private static readonly Option<bool?> Snapshot =
+        new("--snapshot") { Description = "whether the ring is founded from a snapshot [default: drawn]" };
+
+    private static readonly Option<bool?> OldBackups =
+        new("--old-backups") { Description = "whether new members bring old backups [default: drawn]" };
+
     private static readonly Option<bool?> Transactions =
         new("--transactions") { Description = "whether clients run transactions and save snapshots [default: drawn]" };
 
@@ -167,7 +173,7 @@ internal static class CommandLine
             + "clients saw. The exit status is 1 when a promise was not kept")
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
-            Windows, Async, Ambushes,
+            Windows, Async, Ambushes, Snapshot, OldBackups,
             Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
             SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
             Overload, Floods, Health, Laggards, Vetoes, Shrink, UntilObjection, Serve,
@@ -265,6 +271,8 @@ internal static class CommandLine
             HasWindows = parsed.GetValue(Windows) ?? WindowPlanner.IsDrawn(seed),
             HasAsyncDurability = parsed.GetValue(Async) ?? Profile.IsAsync(seed),
             Ambushes = parsed.GetValue(Ambushes) ?? AmbushPlanner.IsDrawn(seed),
+            Snapshot = parsed.GetValue(Snapshot) ?? SnapshotPlanner.IsDrawn(seed),
+            OldBackups = parsed.GetValue(OldBackups) ?? OldBackupPlanner.IsDrawn(seed),
             Transactions = transactions ?? TransactionPlanner.IsDrawn(seed),
             Crowds = parsed.GetValue(Crowds) ?? CrowdPlanner.IsDrawn(seed),
             Lasting = parsed.GetValue(Lasting) ?? LastingPlanner.IsDrawn(seed),
@@ -280,14 +288,7 @@ internal static class CommandLine
     private static bool HasZones(ParseResult parsed, ulong seed) =>
         parsed.GetValue(Zones) ?? (ZoneProfile.IsDrawn(seed) && parsed.GetValue(Conditions) != ConditionUse.Refused);
 
-    private static Latencies LatenciesOf(ParseResult parsed, RunOptions drawn)
-    {
-        var (roundTrip, sync) = (parsed.GetValue(RoundTrip), parsed.GetValue(Sync));
-        if (roundTrip is null && sync is null)
-            return Latencies.Draw(drawn, parsed.GetValue(Slow));
-        return new Latencies(
-            TimeSpan.FromMilliseconds(roundTrip ?? 0),
-            TimeSpan.FromMilliseconds(sync ?? 0),
-            parsed.GetValue(SlowNodes));
-    }
+    private static Latencies LatenciesOf(ParseResult parsed, RunOptions drawn) =>
+        Latencies.Given(parsed.GetValue(RoundTrip), parsed.GetValue(Sync), parsed.GetValue(SlowNodes))
+        ?? Latencies.Draw(drawn, parsed.GetValue(Slow));
 }

@@ -1,5 +1,4 @@
 using KvNode.Backup;
-using KvNode.Clock;
 using KvNode.History;
 using KvNode.Restore;
 using KvSimulation.Storage;
@@ -9,7 +8,7 @@ namespace KvSimulation.Faults;
 /// <summary>Destroys disks, but only as many as the store promises to survive: one copy of several at a time.</summary>
 internal sealed class DataLosses(Cluster cluster)
 {
-    private readonly Dictionary<Machine, List<Backup>> _backups = [];
+    private readonly Dictionary<Machine, List<RestoredDisk>> _backups = [];
 
     /// <summary>The machines whose data may be destroyed now.</summary>
     public IEnumerable<Machine> Candidates() => cluster.Rings.Merged.Present
@@ -52,27 +51,24 @@ internal sealed class DataLosses(Cluster cluster)
                 Watermarks = FolderWatermarks
                     .Of(machine.Address, StoredRings.OnDisk(machine), new SimulatedMarks(disk).Value).For(entries),
             };
-            _backups[machine].Add(new Backup(entries, new SimulatedCeiling(disk).Value, lineage, source));
+            _backups[machine].Add(new RestoredDisk(entries, new SimulatedCeiling(disk).Value, lineage, source));
         }
     }
 
+    public IEnumerable<Machine> BackedUp => cluster.Machines.Where(_backups.ContainsKey);
+
     public void ForgetBackups() => _backups.Clear();
 
-    /// <summary>Fills an empty disk as a restore does: with entries and a ceiling, but no ring and no marks.</summary>
+    /// <summary>Fills an empty disk from a backup.</summary>
     /// <returns>False if the owner has no backup.</returns>
     public bool TryRestore(Machine owner, Machine machine, int pick)
     {
         if (!_backups.TryGetValue(owner, out var backups))
             return false;
         // One of the older half, so that tombstones have gone since.
-        var (disk, (entries, clock, lineage, source)) = (machine.Hardware.Disk, backups[pick % backups.Count / 2]);
-        var state = SimulatedState.FileOf(disk);
-        state.Write(flushed => flushed.Content = flushed.Content.With(entries, 0));
-        state.Sync();
-        new SimulatedCeiling(disk).Value =
-            (Math.Max(clock.Ceiling, machine.Clock.Highest + (long)owner.MaxDrift.TotalMilliseconds), clock.Reached);
-        new SimulatedHistory(disk).Value = FolderHistory.Restored(lineage).ToString();
-        new SimulatedRestore(disk).Value = new RestoreRecord(source).ToString();
+        var backup = backups[pick % backups.Count / 2];
+        var ceiling = Math.Max(backup.Clock.Ceiling, machine.Clock.Highest + (long)owner.MaxDrift.TotalMilliseconds);
+        (backup with { Clock = (ceiling, backup.Clock.Reached) }).WriteTo(machine.Hardware.Disk);
         return true;
     }
 
@@ -84,7 +80,4 @@ internal sealed class DataLosses(Cluster cluster)
     private static bool HasTransactions(Machine machine) =>
         StoredRings.OnDisk(machine)?.Allows(RingLevel.Transactions) == true
         || RestoreRecord.Read(new SimulatedRestore(machine.Hardware.Disk).Value)?.Backup?.HasTransactions == true;
-
-    private sealed record Backup(
-        Entry[] Entries, (long Ceiling, ReachedTime? Reached) Clock, Lineage Lineage, RestoredBackup Source);
 }

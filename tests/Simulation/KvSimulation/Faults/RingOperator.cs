@@ -56,6 +56,9 @@ internal sealed class RingOperator
 
     private bool MayShrink => Wanted.Count() > _fewest;
 
+    /// <inheritdoc cref="OldBackups.Make"/>
+    public void MakeOldBackups(Prelude prelude) => OldBackups.Make(_cluster, _losses, prelude);
+
     /// <summary>Looks after the ring from now on.</summary>
     public void Poll()
     {
@@ -95,7 +98,9 @@ internal sealed class RingOperator
             _cluster.Reached.Add($"move: {change.Name} after a missed switch");
         if (change.Kind == FaultKinds.Loss)
             Destroy(machine, change, downFor);
-        if (change.Step == MemberStep.Join)
+        if (change.Step == MemberStep.JoinRestored && Fleet.Pick(_losses.BackedUp, change.Through) is { } owner)
+            _cluster.Reached.Add("backup restored on a joiner", _losses.TryRestore(owner, machine, pick: 0) ? 1 : 0);
+        if (change.Step is MemberStep.Join or MemberStep.JoinRestored)
             Fleet.Start(machine, Fleet.Joining(machine));
         else if (CommandOf(change, machine) is { } command)
             Fleet.Send(command, change.Through);
@@ -106,7 +111,7 @@ internal sealed class RingOperator
 
     private IEnumerable<Machine> CandidatesFor(MemberStep step) => step switch
     {
-        MemberStep.Join => Spare,
+        MemberStep.Join or MemberStep.JoinRestored => Spare,
         MemberStep.TakeIn => Spare.Concat(_cluster.InUse.Except(Wanted)),
         MemberStep.Leave when MayShrink => Wanted,
         MemberStep.Replace when Spare.Any() => Wanted,

@@ -34,6 +34,12 @@ internal sealed class KeyLedger
     /// <summary>False where a node may drop its promises, since it is refilled or loses the key.</summary>
     public required bool KeepsPromises { get; init; }
 
+    /// <summary>
+    /// Whether keys collide in the version cache. A replica may then confirm a number that is no version of the key,
+    /// which no read counts.
+    /// </summary>
+    public bool HasCollisions { get; init; }
+
     /// <summary>The entry, purge or promise has become part of the journal, whatever the node was told.</summary>
     public void OnCommitted(Entry entry)
     {
@@ -142,7 +148,7 @@ internal sealed class KeyLedger
         Predicate<Row> fits = row => row.Version == version && !row.IsTombstone;
         if (_rows.TryAdvance(fits))
             _showings.Show(_rows.Current);
-        else
+        else if (!HasCollisions || _rows.HasHad(row => row.Version == version))
             _complain($"confirms {version}, {WhyNot(fits)}");
     }
 

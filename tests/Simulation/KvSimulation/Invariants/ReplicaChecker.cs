@@ -34,6 +34,9 @@ internal sealed class ReplicaChecker
     /// <inheritdoc cref="KeyLedger.KeepsPromises"/>
     public required bool KeepsPromises { get; init; }
 
+    /// <inheritdoc cref="KeyLedger.HasCollisions"/>
+    public required bool HasCollisions { get; init; }
+
     /// <summary>A process has recovered its data, and starts its partitions.</summary>
     public void OnRecovered(Config config)
     {
@@ -78,7 +81,7 @@ internal sealed class ReplicaChecker
     /// The replica has acknowledged a lift. Few promises ask for its tag, so this checks what one would report now.
     /// </summary>
     public void OnLifted(Entry lift, ReplicaState state) =>
-        LedgerOf(lift.Key).CheckReport(lift.Tag, state.ShownAs(lift.Tag), state.MayHaveForgotten(lift.Tag));
+        LedgerOf(lift.Key).CheckReport(lift.Tag, state.ShownAs(lift.Key, lift.Tag), state.MayHaveForgotten(lift.Tag));
 
     private void CatchUp() => _journal?.CatchUp(_onCommitted);
 
@@ -87,7 +90,11 @@ internal sealed class ReplicaChecker
     private KeyLedger Open(Key key)
     {
         _journal!.First.Remove(key, out var first);
-        return _ledgers[key] = new KeyLedger(first, what => Object(key, what)) { KeepsPromises = KeepsPromises };
+        return _ledgers[key] = new KeyLedger(first, what => Object(key, what))
+        {
+            KeepsPromises = KeepsPromises,
+            HasCollisions = HasCollisions,
+        };
     }
 
     private void Object(Key key, string what)

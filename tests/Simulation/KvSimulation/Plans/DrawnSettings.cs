@@ -43,6 +43,9 @@ internal static class DrawnSettings
     /// <summary>As a storage class of one's own that was written for an earlier release.</summary>
     public static IReadOnlyList<string> NoTags { get; } = [.. SlowTable, $"{SimulatedStorage.KeepsTagsKey} = off"];
 
+    /// <summary>Nodes with a database make no backups, and load no snapshots.</summary>
+    public static IReadOnlyList<string> NoDatabase { get; } = [$"{SimulatedStorage.BufferedKey} = off"];
+
     public static IReadOnlyList<string> ThreeCopies { get; } = ["kv.replication.default-from = 3"];
 
     public static IReadOnlyList<string> LongGrace { get; } = ["kv.tombstones.gc-grace = 10d"];
@@ -51,9 +54,11 @@ internal static class DrawnSettings
     public static IReadOnlyList<string> OnSlowHardware { get; } =
         ["kv.clock.max-drift = 10s", "kv.clock.ceiling-window = 3s", "kv.repair.timeout = 10s"];
 
+    public static bool HasDatabase(ulong seed) => new SimulationRandom(seed, "table").Chance(0.15);
+
     public static IReadOnlyList<string> Of(ulong seed) =>
     [
-        .. new SimulationRandom(seed, "table").Chance(0.15) ? SlowTable : [],
+        .. HasDatabase(seed) ? SlowTable : [],
         .. new SimulationRandom(seed, "comparisons").Chance(0.5) ? Comparing : NotComparing,
         .. new SimulationRandom(seed, "sweep settings").Chance(0.25) ? QuickSweeps : [],
         .. new SimulationRandom(seed, "range settings").Chance(0.3) ? SmallChunks : ShortRuns,

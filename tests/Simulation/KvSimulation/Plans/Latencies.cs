@@ -38,6 +38,11 @@ internal sealed record Latencies(TimeSpan RoundTrip, TimeSpan Sync, int? SlowNod
     /// <summary>So long after its fault or its start, a node must be of full use again.</summary>
     public TimeSpan Recovery => TimeSpan.FromSeconds(2) + (PlainRounds * Round);
 
+    /// <summary>From milliseconds; null if neither time is given.</summary>
+    public static Latencies? Given(int? roundTrip, int? sync, int? slowNodes) => (roundTrip ?? sync) is null
+        ? null
+        : new(TimeSpan.FromMilliseconds(roundTrip ?? 0), TimeSpan.FromMilliseconds(sync ?? 0), slowNodes);
+
     /// <param name="isSlow">Null = drawn.</param>
     public static Latencies Draw(RunOptions run, bool? isSlow)
     {

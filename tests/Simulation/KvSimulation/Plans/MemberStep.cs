@@ -6,6 +6,9 @@ internal enum MemberStep
     /// <summary>A spare machine starts with <c>kv.ring.join</c>.</summary>
     Join,
 
+    /// <summary>As <see cref="Join"/>, with a member's oldest backup.</summary>
+    JoinRestored,
+
     /// <summary>A member takes in a lone empty node, or one whose join was cancelled.</summary>
     TakeIn,
 

@@ -71,6 +71,17 @@ internal sealed record RunOptions
     /// <summary>Whether the <see cref="DuelPlanner"/> adds its writes and faults.</summary>
     public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes;
 
+    public bool Snapshot { get; init; }
+
+    /// <summary>Whether the ring is founded from a snapshot, which tables without tags cannot load.</summary>
+    public bool HasSnapshot => Snapshot && Conditions != ConditionUse.Refused;
+
+    public bool OldBackups { get; init; }
+
+    /// <summary>Whether the <see cref="OldBackupPlanner"/> adds its joins and ranges.</summary>
+    public bool HasOldBackups =>
+        OldBackups && Members is not null && Faults.HasFlag(FaultKinds.Move) && Conditions != ConditionUse.Refused;
+
     public bool Transactions { get; init; }
 
     /// <inheritdoc cref="HasConditions"/>
@@ -95,7 +106,7 @@ internal sealed record RunOptions
     public bool LongGrace { get; init; }
 
     /// <summary>Only where no tombstone is collected can a stream get through a move without a reset.</summary>
-    public bool KeepsTombstones => LongGrace && HasWatches;
+    public bool KeepsTombstones => LongGrace && HasWatches && !HasOldBackups;
 
     public FaultKinds Faults { get; init; } = FaultKinds.All;
 
@@ -147,6 +158,8 @@ internal sealed record RunOptions
         .. DrawnSettings.Of(Seed),
         .. DrawnLimits.Of(this),
         .. MoveAmbushPlanner.SettingsOf(this),
+        .. HasSnapshot || HasOldBackups ? DrawnSettings.NoDatabase : [],
+        .. HasSnapshot ? SnapshotPlanner.TinyCaches : [],
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
         .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),
@@ -161,7 +174,7 @@ internal sealed record RunOptions
     /// health is judged by it.
     /// </summary>
     private bool UsesCopiesOfRing =>
-        HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults;
+        HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults || HasSnapshot;
 
     public static string AddressOf(int machine) => $"node{machine}:4053";
 
@@ -196,12 +209,14 @@ internal sealed record RunOptions
         ["latencies"] = Latencies.ToString(),
         ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),
+        ["old-backups"] = HasOldBackups ? "true" : "false",
         ["rate"] = Text(Rate),
         ["refusals"] = Refusals.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["seconds"] = Text(Length.TotalSeconds),
         ["set"] = string.Join(" ", Set),
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
         ["small-limits"] = HasSmallLimits ? "true" : "false",
+        ["snapshot"] = HasSnapshot ? "true" : "false",
         ["timeout"] = Text(Timeout.TotalSeconds),
         ["transactions"] = HasTransactions ? "true" : "false",
         ["watches"] = HasWatches ? "true" : "false",

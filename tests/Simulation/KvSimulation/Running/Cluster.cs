@@ -78,6 +78,9 @@ internal sealed class Cluster : IService
     /// <summary>The placement that the load begins with.</summary>
     public HashRing Founded { get; set; }
 
+    /// <summary>The version that all keys begin with; null unless the ring was founded from a snapshot.</summary>
+    public ulong? Loaded { get; set; }
+
     public ConfiguredZones Zones { get; }
 
     public Strays Strays { get; }
@@ -190,7 +193,11 @@ internal sealed class Cluster : IService
     private void Instrument(Machine machine)
     {
         var keepsOwners = _options is { Members: null, Zones: null };
-        machine.Hardware.Attach(new ReplicaChecker(machine, Reached) { KeepsPromises = keepsOwners });
+        machine.Hardware.Attach(new ReplicaChecker(machine, Reached)
+        {
+            KeepsPromises = keepsOwners,
+            HasCollisions = _options.HasSnapshot,
+        });
         machine.Hardware.Attach(new ReplicaDelays(machine.Hardware, Reached));
         if (HasBufferedTables)
             machine.Hardware.Attach(new SimulatedDatabase(machine, Reached));

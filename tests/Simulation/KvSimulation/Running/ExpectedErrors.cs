@@ -42,7 +42,7 @@ internal sealed class ExpectedErrors
         DiskTrouble => [2481],
         MemberChange { Step: MemberStep.RollBack } => [2405, 2801, 2803],
         // The backup may be from before a loss. The operator judges whether it is rightly refused.
-        MemberChange { Step: MemberStep.Restore } => [2803],
+        MemberChange { Step: MemberStep.Restore or MemberStep.JoinRestored } => [2803],
         MemberChange { Step: MemberStep.EarlierFolder or MemberStep.OtherFolder or MemberStep.EmptyAlone } => [2206],
         MemberChange { Step: MemberStep.LoseMajority } => [2714, 2716],
         MemberChange { Step: MemberStep.RestoreAll or MemberStep.Relocate } => [2723],

@@ -24,20 +24,7 @@ internal static class Format2Writes
             var value = CounterPlanner.IsCounter(keys[i]) ? "0" : $"former-{i}";
             var nodes = cluster.ReplicasOf(keys[i], owners);
             entries.Add((Entry.Put(Key.Of(keys[i]), version, Encoding.ASCII.GetBytes(value)), nodes));
-            history.Add(new Operation
-            {
-                Client = 0,
-                Node = nodes[0],
-                Kind = OperationKind.Put,
-                Key = keys[i],
-                Value = value,
-                Ack = copies,
-                From = copies,
-                Outcome = Outcome.Acknowledged,
-                Start = 0,
-                End = 0,
-                Version = version.Value,
-            });
+            history.Add(Prelude.PutOf(entries[^1].Entry, nodes[0], copies));
         }
 
         foreach (var machine in cluster.InUse)

@@ -45,6 +45,7 @@ internal sealed class RunVerdict(
             RowsGo = fleet is not null,
             LastLoss = fleet?.LastLoss ?? 0,
             Emptied = fleet?.Emptied,
+            Loaded = cluster.Loaded,
             Setbacks = transactions.Setbacks,
             Unsynced = unsynced,
         };

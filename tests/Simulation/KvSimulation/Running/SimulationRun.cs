@@ -3,6 +3,7 @@ using KvHistory.Promises;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 using KvSimulation.Transactions;
 
@@ -15,7 +16,7 @@ namespace KvSimulation.Running;
 /// </summary>
 internal sealed class SimulationRun
 {
-    /// <summary>For the start of a cluster, for its healing, for the last reads.</summary>
+    /// <summary>For the healing of a cluster, and for the last reads.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     /// <summary>So that peers which were cut off are heard of again.</summary>
@@ -93,7 +94,7 @@ internal sealed class SimulationRun
     {
         var injector = new FaultInjector(_world, _cluster, _history, _operator);
         injector.Refresh();
-        Start();
+        new RingStart(_world, _cluster, _plan, _history, _operator).Run(_disks);
         _operator?.Poll();
         injector.Plan(_plan.Faults);
         _cluster.Refusals.Begin();
@@ -125,6 +126,7 @@ internal sealed class SimulationRun
         Perform(last.Reads(Keys), "the last reads");
         _disks.PollAll();
         var replicas = inspector.Read(Keys);
+        var indexes = new IndexChecker(_world, _cluster).Objections();
         Finish(last);
         FinishTransactions();
         _idle.Await();
@@ -133,7 +135,7 @@ internal sealed class SimulationRun
             [
                 .. new RunVerdict(_world, _cluster, _plan.Options, _history, _operator?.Fleet)
                     .Objections(replicas, _disks.Snapshots, OwnersOf),
-                .. answers.Objections, .. answers.AtRest(_cluster.Machines),
+                .. indexes, .. answers.Objections, .. answers.AtRest(_cluster.Machines),
             ],
             replicas);
     }
@@ -208,39 +210,6 @@ internal sealed class SimulationRun
         _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
         new SwitchTrigger(_world, _cluster, request => _clients[request.Client].Take(request))
             .Plan(bySwitch[true], _plan.Options.Length);
-    }
-
-    private void Start()
-    {
-        if (_plan.Faults.Any(planned => planned.Fault is MemberChange { Step: MemberStep.EarlierFolder }))
-            _operator!.Playbook.Earlier.Run(Keys);
-        // Who has such tables may have them from the release before.
-        if (_cluster.HasBufferedTables)
-            Format2Writes.Store(_world, _cluster, _plan.Options, Keys, _history);
-        foreach (var machine in _cluster.InUse)
-            machine.Start();
-        Wait(() => _cluster.AllUp, "the cluster has not started");
-        if (_plan.Options.Zones is not { } zones)
-            return;
-        _reached.Add(zones.Unzoned == 0 ? "zoned run from the founding" : "zoned run founded without zones");
-        if (_operator is null)
-            AwaitFoundingMove();
-    }
-
-    /// <summary>The checks for fixed members allow for no move, so they begin after it.</summary>
-    private void AwaitFoundingMove()
-    {
-        Wait(
-            () => _cluster.InUse.All(machine => machine.Node?.Replication.Ring is { IsZoned: true, IsMoving: false }),
-            "the new ring has not applied its zones");
-        for (var end = _world.Now + Patience; !_cluster.InUse.All(_cluster.Rings.HasShed); _world.RunFor(Settling / 10))
-        {
-            if (_world.Now > end)
-                throw new SimulationException($"the founders have not shed their former shares within {Patience}");
-        }
-
-        _cluster.Founded = _cluster.Machines[0].Node!.Replication.Ring;
-        _disks.Forget();
     }
 
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)

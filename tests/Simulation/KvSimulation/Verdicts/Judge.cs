@@ -38,6 +38,9 @@ internal sealed class Judge(
     /// <summary>The ordinals of the nodes whose disks were destroyed.</summary>
     public IReadOnlySet<int>? Emptied { get; init; }
 
+    /// <inheritdoc cref="Cluster.Loaded"/>
+    public ulong? Loaded { get; init; }
+
     /// <summary>The times at which an operator has given up writes, in their order.</summary>
     public IReadOnlyList<Setback> Setbacks { get; init; } = [];
 
@@ -71,7 +74,8 @@ internal sealed class Judge(
             .. WriteWindows.Objections([.. operations, .. reads], [.. snapshots, .. disks]),
             .. KeepsTags ? ConditionAnswers.WithTags(load, LastWrites) : ConditionAnswers.WithoutTags(load, LastWrites),
             .. UniqueVersions.Objections(
-                [.. resolved, .. reads, .. LastWrites], snapshots.Concat(disks).Select(WithoutLostCommits), Emptied),
+                [.. resolved, .. reads, .. LastWrites], snapshots.Concat(disks).Select(WithoutLostCommits), Emptied,
+                Loaded),
         ];
         load = Unsynced.Excuse(load);
         var (watched, since) = (Unsynced.ExcuseWatched(Watched), long.MinValue);
