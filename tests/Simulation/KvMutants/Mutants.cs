@@ -13,7 +13,7 @@ internal static class Mutants
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,
         .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All, .. ForwardMutants.All,
         .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. VetoMutants.All,
-        .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All,
+        .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All, .. CopyMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);

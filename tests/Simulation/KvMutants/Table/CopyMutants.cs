@@ -1,0 +1,44 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs with data that comes from a snapshot or a backup, and in the index that describes a copy.</summary>
+internal static class CopyMutants
+{
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "version-confirmed-for-another-key",
+            "The version cache confirms a version for every key that shares its slot",
+            new Edit("src/KvNode/Storage/Cache/VersionTable.cs", "=> key.Hash * Spread;", "=> key.Hash * Spread * 0;"))
+        {
+            HasSnapshot = true,
+            Limit = 10,
+        },
+        new(
+            "late-founder-stops-the-ring",
+            "A late founder's wrong snapshot or clock stops the founders that serve",
+            new Edit("src/KvNode/Restore/SnapshotVote.cs", "atFault.Contains(self) ||", "atFault.Length > 0 ||"))
+        {
+            HasSnapshot = true,
+            Says = "the majority of the founders does not serve",
+            Limit = 30,
+        },
+        new(
+            "joiner-with-a-backup-counts-as-intact",
+            "A node that joins with an old backup is not refilled, so ranges show its deleted keys",
+            new Edit("src/KvNode/History/CheckedFolder.cs", "(other)).HasEntries", "(other)) is null"))
+        {
+            ChangesMembers = true,
+            HasOldBackups = true,
+            Says = "has something older of",
+            Limit = 30,
+        },
+        new(
+            "replaced-row-still-counted",
+            "A hash tree keeps counting the bytes of a row that was replaced",
+            new Edit("src/KvNode/Storage/Trees/TreeBranch.cs", "this[Bytes] += sign * (", "this[Bytes] += ("))
+        {
+            Says = "has a wrong tree",
+            Limit = 3,
+        },
+    ];
+}
