@@ -156,5 +156,6 @@ public sealed class CeilingFile : ICeilingStore, IReachedTimeStore, IDisposable
 
     private static InvalidDataException Damaged(string path) => new(
         $"{path} is damaged: the node cannot tell which versions it has issued. If this machine's clock was never set "
-        + "back, move the file aside; otherwise move the data folder aside and let the replicas refill the node");
+        + "back, move the file aside. Otherwise move the data folder aside to have the node refilled, but only if the "
+        + "other nodes are ready and hold replicas of its keys");
 }

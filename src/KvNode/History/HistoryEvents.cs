@@ -25,6 +25,6 @@ internal static class HistoryEvents
 
     [LogEvent(2805)]
     public const string EndNotRecorded =
-        "cannot record in the data folder that it may lack acknowledged writes: {reason}. Start the node only with its "
-        + "original files, or with an empty folder";
+        "cannot record in the data folder that it may lack acknowledged writes: {reason}. Start the node with its "
+        + "original files. Use an empty folder only if the other nodes are ready and hold replicas of its keys";
 }

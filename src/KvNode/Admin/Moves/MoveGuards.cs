@@ -77,13 +77,17 @@ internal sealed class MoveGuards(HashRing ring, ClusterReport cluster, int copie
         string[] risks = [.. new[] { RiskOfNewRing(), RiskOfSplit(), RiskOfLoss(node.Member) }.OfType<string>()];
         return isForced || risks.Length == 0
             ? null
-            : $"{address} was not removed: {string.Join("; and ", risks)}. If it is gone for good, add --force";
+            : $"{address} was not removed: {string.Join("; and ", risks)}. If its data is gone for good, add --force";
     }
 
     public string? WhyNotReplace(string old, string successor, bool isForced)
     {
         if (old == successor)
-            return $"a node that keeps its address needs no command: start {old} with an empty folder and --join";
+        {
+            return $"a node that keeps its address needs no command: start {old} with its data folder. If that folder "
+                + "is lost, start the node with an empty folder and --join";
+        }
+
         if (ring.Find(successor) is not null)
             return $"{successor} is already a member, so it cannot replace another one";
         return cluster.ReportOf(old) is null ? WhyNotRemove(old, isForced) : WhyNotLeave(old);

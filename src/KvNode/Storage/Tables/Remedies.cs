@@ -1,10 +1,14 @@
 namespace KvNode.Storage;
 
-/// <summary>Advice for damaged or mismatched data. It never says to delete what may be a key's only copy.</summary>
+/// <summary>
+/// Advice for damaged or mismatched data. It never says to delete what may be a key's only copy, and must be safe to
+/// follow when all nodes give it at once.
+/// </summary>
 internal static class Remedies
 {
     public const string Refill =
-        "If the keys have replicas on other nodes, you can instead move the folder aside to have the node refilled";
+        "You can instead move the folder aside to have the node refilled, but only if the other nodes are ready and "
+        + "hold replicas of its keys";
 
     public const string Restore = $"Restore a backup of the whole data folder. {Refill}";
 
