@@ -24,14 +24,26 @@ internal static class StartChecks
     /// </summary>
     private const string ForeignTransactions =
         "this node's data belongs to another ring, and includes transactions, whose records would collide with this "
-        + "ring's. Give the node an empty data folder (and database schema). To keep the values, run the data as a "
-        + "ring of its own, and copy them with a snapshot. A backup of this ring may be restored again, and must then "
-        + "be started with --join";
+        + "ring's. To keep the values, run the data as a ring of its own, and copy them with a snapshot. To join "
+        + "without them, move the data folder (and database schema) aside. A backup of this ring may be restored "
+        + "again, and must then be started with --join";
 
     private const string ForeignSnapshot =
-        "this node's data was loaded from a snapshot, and its entries could replace newer ones in a running ring. Give "
-        + "the node an empty data folder, and start it with --join. To write a snapshot into a running ring, use "
-        + "'akka-kv snapshot restore'";
+        "this node's data was loaded from a snapshot, and its entries could replace newer ones in a running ring. To "
+        + "join without this data, move the data folder aside, and start the node with --join. To write a snapshot "
+        + "into a running ring, use 'akka-kv snapshot restore'";
+
+    private const string AddressesInManual = "See 'Changing addresses' in docs/operate/members.md";
+
+    /// <summary>
+    /// The two ways to change addresses. The first starts with a command that refuses if the ring needs this folder.
+    /// </summary>
+    private const string NewAddress =
+        "A node cannot change its address by itself. Keep the folder, and use the former address if you can. If only "
+        + "this node has a new address, run 'pbm kv replace <former> <new>' on a running member, without --force. Once "
+        + "that has succeeded, move the folder aside, and start this node with --join. Otherwise stop all nodes, run "
+        + "'akka-kv backup' for each, move the folders aside, and start each node with --restore and the new --peers. "
+        + $"With PostgreSQL the steps differ. {AddressesInManual}";
 
     /// <summary>
     /// In the order in which a start makes them. Only a join departs from this order: it may open the data (steps 4 to
@@ -43,8 +55,9 @@ internal static class StartChecks
         RefuseIf<FolderFacts>(
             f => f.Owner is not null && NodeAddress.Canonical(f.Owner) != f.Address
                 && f.Stored is { Nodes.Length: > 1 } && f.Stored.Find(f.Address) is not null,
-            f => $"the data folder belongs to the member {f.Owner}, but this node is {f.Address}. Start this node "
-                + "with its own folder, or with an empty one and --join"),
+            f => $"the data folder belongs to the member {f.Owner}, but this node is {f.Address}. Keep the folder, "
+                + "which that member needs, and start this node with its own. If this node's folder is lost and the "
+                + $"other nodes are ready, start it with a new folder and --join. {AddressesInManual}"),
 
         // 2. May the data be taken into another ring? If --join stays on the command line, it must not merge a folder
         // that was mounted by mistake into the ring.
@@ -56,7 +69,7 @@ internal static class StartChecks
             f => RingLineage.IsSuperseded(f.Stored, f.Other, f.Address)
                 || (f.HaveSameFounders && RingLineage.KnownMember(f.Other, f.Address) is not null),
             f => $"kv.ring.join: this node's data folder belongs to another ring, and {f.Address} has been a member of "
-                + "the new ring with another folder. Start the node with that folder, or with an empty one"),
+                + $"the new ring with another folder. {RingAgreement.ChooseFolder}"),
         RefuseIf<JoinFacts>(
             f => f.Stored.Allows(RingLevel.Conditions) && !f.Other.Allows(RingLevel.Identified),
             _ => "kv.ring.join: this node's data includes conditional writes, which an earlier release cannot read. "
@@ -82,8 +95,7 @@ internal static class StartChecks
             f => $"{f.Address} has left the ring. To rejoin, start with an empty folder and --join"),
         RefuseIf<RingFacts>(
             f => !f.IsPresent,
-            f => $"{f.Address} is not in the ring {MembersOf(f.Ring)}, which the data folder belongs to. A node cannot "
-                + "change its address: use the former address, or start with an empty data folder"),
+            f => $"{f.Address} is not in the ring {MembersOf(f.Ring)}, which the data folder belongs to. {NewAddress}"),
 
         // 4. Does the configuration lead to this node's entries?
         RefuseIf<DatabaseFacts>(

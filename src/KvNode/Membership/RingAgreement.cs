@@ -10,6 +10,12 @@ namespace KvNode.Membership;
 internal sealed class RingAgreement(
     string self, IReadOnlyList<string> configured, TimeSpan recentFor, TimeProvider time)
 {
+    /// <summary>Advice for a folder of an earlier ring. The later ring may have started empty by mistake.</summary>
+    public const string ChooseFolder =
+        "Keep both folders. To continue with the later ring's data, start the node with the other folder, or with a "
+        + "new one and --join. To go back to this folder's data, stop all nodes, and start each with its earlier "
+        + "folder";
+
     private const string Remedy = "start this node with --join and the address of one of those nodes";
 
     private readonly Dictionary<string, ForeignReport> _foreign = [];
@@ -66,8 +72,7 @@ internal sealed class RingAgreement(
         var isShared = members.Length > 1 && members.Count(_agreeing.Contains) * 2 > members.Length;
         return later.Length > 0 && !isShared
             ? $"this node's data folder belongs to an earlier ring: {self} has since been a member of the ring of "
-                + $"{Names(later)}, with another folder. Start the node with that folder, or with an empty one and "
-                + "--join"
+                + $"{Names(later)}, with another folder. {ChooseFolder}"
             : null;
     }
 
@@ -89,7 +94,7 @@ internal sealed class RingAgreement(
             .FindAll(ring => RingLineage.KnownMember(ring, self) is not null);
         return claimants.Exists(ring => claimants.Count * 2 > ring.Members.Length)
             ? $"this node has been a member of the ring of {names}, most of which is still running. To rejoin, "
-                + "start this node with an empty folder and --join"
+                + "move this node's data folder aside, and start it with --join. Keep the folder if you need its data"
             : null;
     }
 

@@ -34,7 +34,7 @@ public sealed class StartChecksTests
     [InlineData("a:1", "x:1", 2000, Serve)]
     [InlineData("a:1 b:1", "x:1", 2000, "refuse: first run 'pbm kv join a:1'")]
     [InlineData("a:1 b:1", "a:1 x:1", 500, Serve)]
-    [InlineData("a:1 b:1", "a:1 x:1", 2000, "refuse: with another folder")]
+    [InlineData("a:1 b:1", "a:1 x:1", 2000, "refuse: with another folder. Keep both folders")]
     [InlineData("a:1 b:1", "a:1 b:1", 500, "refuse: with another folder")]
     [InlineData("a:1 b:1", "a:1 b:1", 0, Serve)]
     public void A_folder_mounted_by_mistake_does_not_join(string own, string other, long started, string verdict) =>
@@ -79,7 +79,9 @@ public sealed class StartChecksTests
     [InlineData("a:1", false, Serve)]
     [InlineData("x:1", true, "refuse: x:1 is not in the ring a:1, b:1")]
     [InlineData("c:1", false, "refuse: c:1 has left the ring")]
-    [InlineData("x:1", false, "refuse: cannot change its address")]
+    [InlineData("x:1", false, "refuse: cannot change its address by itself. Keep the folder")]
+    [InlineData("x:1", false, "refuse: run 'pbm kv replace <former> <new>' on a running member, without --force")]
+    [InlineData("x:1", false, "refuse: stop all nodes, run 'akka-kv backup' for each")]
     public void A_node_must_be_in_its_ring(string address, bool isNew, string verdict) => AssertVerdict(
         verdict, new RingFacts(address, Three.With(Three.Nodes[2] with { Status = RingStatus.Removed }), isNew));
 
