@@ -145,7 +145,8 @@ public sealed class FoundingTests
         foreach (var node in (Node[])[ring[0], ring[1]])
         {
             await Eventually.Holds(
-                () => node.Pbm("moves"), moves => moves.Output.Contains(other.Id), "the merge waits for the third");
+                () => node.Pbm("moves"), moves => moves.Output.Contains(other.Id), "the merge waits for the third",
+                Eventually.Patience);
             Assert.Equal("new", (await node.Serves(http => http.Get(KeyOf(0)))).Body);
         }
 

@@ -29,7 +29,7 @@ internal static class Recovery
     }
 
     /// <summary>Repeats a command of the palette <c>kv</c> until it succeeds.</summary>
-    public static Task<(int? ExitCode, string Output)> Pbm(this Node node, params string[] words) => Eventually.Holds(
+    public static Task<(int ExitCode, string Output)> Pbm(this Node node, params string[] words) => Eventually.Holds(
         async () =>
         {
             using var pbm = new ChildProcess([KvNodeBinary.Pbm, $"127.0.0.1:{node.PbmPort}", "kv", .. words]);
