@@ -55,7 +55,8 @@ internal static class PostgresFailure
         PostgresErrorCodes.ReadOnlySqlTransaction =>
             "The server is read-only, perhaps a standby: connect to the primary",
         PostgresErrorCodes.DataCorrupted or PostgresErrorCodes.IndexCorrupted =>
-            "The database is damaged: check the server log, then restore a backup or refill the node from the replicas",
+            "The database is damaged: check the server log, then restore a backup. Refill the node from the replicas "
+            + "only if the other nodes are ready, since they may use the same server",
         null => "Check that the server is running, reachable and writable. The operation will be retried",
         _ => "The operation will be retried",
     };
