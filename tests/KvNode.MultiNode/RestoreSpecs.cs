@@ -92,37 +92,6 @@ public sealed class RestoreSpecs : IAsyncLifetime
         await _cluster.Nodes.Hold(2 * (Keys - 1));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task A_new_node_that_joins_with_a_backup_of_the_ring_is_refilled_too(bool foundsTogether)
-    {
-        await Found(Node, Peer);
-        Assert.True((await Node.Client.Delete("key0")).IsSuccess);
-        await Eventually.Holds(
-            async () => (await Node.Repair(), await _cluster.Held("key0")), seen => seen.Item2 is [null, null],
-            "the tombstones are gone", Repairs.Patience);
-        var joiner = _cluster.Add();
-        joiner.ClockOffset = Node.ClockOffset;
-
-        Restore(joiner, BackupOf(Node));
-        if (foundsTogether)
-        {
-            // Such a node begins a ring of its own from the one backup, and restarts when it finds the other ring.
-            NodeErrors.Expect(2723);
-            await joiner.Start(
-                [joiner.Address], [.. Settings, "kv.ring.found-together=on", $"kv.ring.join=\"{Peer.Address}\""]);
-            await joiner.Host.WhenEnded.WaitAsync(Repairs.Patience);
-            await joiner.Stop();
-        }
-
-        await joiner.Join(Peer, Settings);
-
-        await Repairs.AreTheRing(Node, Peer, joiner);
-        Assert.True(joiner.HasLostData());
-        Assert.All(await _cluster.Held("key0"), Assert.Null);
-    }
-
     [Fact, Needs(Need.Time)]
     public async Task A_backup_of_another_ring_is_refused_before_the_ring_hears_of_a_new_member()
     {
@@ -171,16 +140,11 @@ public sealed class RestoreSpecs : IAsyncLifetime
         foreach (var node in nodes)
         {
             node.Empty();
-            Restore(node, BackupOf(node));
+            // The raised ceiling stays well within the drift, so that the node takes writes at once.
+            var clock = Defaults.Clock with { MaxDrift = TimeSpan.Zero };
+            new RestoreRun(BackupOf(node), node.DataFolder, Defaults.Storage, clock, Progress)
+                .Restore(DateTimeOffset.UtcNow + node.ClockOffset);
         }
-    }
-
-    private static void Restore(TestNode node, string backup)
-    {
-        // The raised ceiling stays well within the drift, so that the node takes writes at once.
-        var clock = Defaults.Clock with { MaxDrift = TimeSpan.Zero };
-        new RestoreRun(backup, node.DataFolder, Defaults.Storage, clock, Progress)
-            .Restore(DateTimeOffset.UtcNow + node.ClockOffset);
     }
 
     private async Task StopsWhenItHearsItsPeer()

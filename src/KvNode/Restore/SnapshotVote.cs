@@ -68,7 +68,7 @@ internal sealed class SnapshotVote
         var fault = WhyMixed() ?? WhyClockWasAhead() ?? (voters is null ? WhyTooFew() : null) ?? WhyUncovered(check);
         return check with
         {
-            HasMajority = voters is not null,
+            HasMajority = voters is not null && fault is null,
             Voters = voters,
             SnapshotFault = fault is null ? null : $"{fault}. {StartOver}",
         };
@@ -90,8 +90,9 @@ internal sealed class SnapshotVote
             + "folder there aside, and start again, so that the ring refills it. Leave the other nodes as they are";
         // If two snapshots were admitted, neither side would give way to the other.
         var hasRival = Array.Exists(atFault, node => _answers[node]!.IsAdmitted);
+        // The majority is not this node's then. It would outlast the fault once no loaded founder answers.
         return atFault.Contains(self) || hasRival
-            ? check with { SnapshotFault = fault }
+            ? check with { HasMajority = false, SnapshotFault = fault }
             : check with { FaultOfOthers = fault };
     }
 

@@ -41,7 +41,7 @@ public sealed class SnapshotVoteTests
         var check = VoteOf(founders, copies).ResultFor("a:1");
 
         Assert.Contains(verdict, check.Objection ?? (check.IsPassed ? check.Loss?.ToString() ?? "pass" : "wait"));
-        Assert.Null(check.FaultOfOthers);
+        Assert.Equal((null, check.IsPassed), (check.FaultOfOthers, check.HasMajority));
     }
 
     /// <param name="founders">As above.</param>
@@ -62,7 +62,7 @@ public sealed class SnapshotVoteTests
         foreach (var node in "abcde"[..founders.Length])
         {
             var check = vote.ResultFor($"{node}:1");
-            Assert.Equal(serving.Contains(node), check.IsPassed);
+            Assert.Equal((serving.Contains(node), serving.Contains(node)), (check.IsPassed, check.HasMajority));
             Assert.Contains(
                 $"The ring was founded from the snapshot S. Stop {atFault}, move",
                 check.IsPassed ? check.FaultOfOthers : check.Objection);
