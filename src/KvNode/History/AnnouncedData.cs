@@ -43,9 +43,10 @@ internal sealed class AnnouncedData
             ring.Restore.Begin(past.ToDump());
         }
 
+        var state = data.Store.State;
         var own = new OwnData(
-            () => data.HasEntries, former => data.CheckForOtherRing(former, time),
-            OwnData.LevelOf(data.Store.State.Table));
+            () => state.Highest > Version.None, former => data.CheckForOtherRing(former, time),
+            OwnData.LevelOf(state.Table));
         await ring.OpenAsync(
             gossiper, own with { HasTransactions = data.Folder.HasTransactions, IsRefilled = marks.IsRefilled });
         return new AnnouncedData(data, gossiper, time);

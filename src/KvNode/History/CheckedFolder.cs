@@ -101,10 +101,7 @@ internal sealed class CheckedFolder
             (await OpenOnceAsync(other)).CheckForOtherRing(stored, Node.Time);
         }
 
-        // A restored backup has entries, but no ring.
-        var hasData = stored is not null
-            || (RingJoin.IsNewTo(other, Address) && (await OpenOnceAsync(other)).HasEntries);
-        var entered = RingJoin.Enter(other, news.Node, address, Node.Time, hasData);
+        var entered = RingJoin.Enter(other, news.Node, address, Node.Time, hasData: stored is not null);
         // Such a ring needs a table that keeps tags, and perhaps intents. Opening the table checks that.
         if (entered.Allows(RingLevel.Conditions))
             await OpenOnceAsync(entered);

@@ -33,9 +33,6 @@ internal sealed class RecoveredData
     /// <summary>Null if the data has all that the last run had made durable.</summary>
     public Verdict.Refill? Loss { get; }
 
-    /// <inheritdoc cref="OwnData.HasEntries"/>
-    public bool HasEntries => Store.State.Highest > Version.None;
-
     /// <exception cref="IOException">The data is refused or unusable.</exception>
     public static async Task<RecoveredData> OpenAsync(CheckedFolder folder, IDataOpener opener, RingState ring)
     {
@@ -77,7 +74,7 @@ internal sealed class RecoveredData
         var past = Facts.Past;
         var state = Store.State;
         // Data without a history is as old as its newest entry.
-        var lineage = Folder.Stores.KeepsHistory && HasEntries
+        var lineage = Folder.Stores.KeepsHistory && state.Highest > Version.None
             ? past.Origin ?? past.Lineage ?? new Lineage(0, state.Highest.Milliseconds)
             : null;
         var checkedFor = past.Origin is null ? past.Incarnation : 0;

@@ -137,8 +137,7 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
             return true;
         if (hasData && !CanBringAlong(data, caller))
             return true;
-        var bringsEntries = hasData || (RingJoin.IsNewTo(other, _self.Address) && data.HasEntries());
-        if (WithThisNode(other, caller, bringsEntries) is not { } entered)
+        if (WithThisNode(other, caller, hasData) is not { } entered)
             return false;
         if (!TrySave(entered, caller))
             return true;

@@ -32,22 +32,17 @@ internal static class RingJoin
         return outcome.News is { } news ? (RingIn(news), news.Node) : null;
     }
 
-    /// <summary>Whether the node would enter the ring as a joiner, and not as one of its members.</summary>
-    public static bool IsNewTo(RingState ring, string address) =>
-        ring.Find(address) is null or { Status: RingStatus.Joining } or { IsDead: true };
-
     /// <summary>Adds the node to a ring if necessary, and gives it a new incarnation.</summary>
     /// <param name="source">The node that has sent the ring.</param>
     /// <param name="hasData">
-    /// Whether the node brings entries, from another ring or a backup. It is then recorded as having lost its data, so
-    /// a refill verifies all its rows before any range reads them. A move verifies only the partitions that it gains.
+    /// Whether the node brings data from another ring. It is then recorded as having lost its data.
     /// </param>
     /// <exception cref="IOException">The ring has no room for it.</exception>
     public static RingState Enter(RingState ring, string source, string address, TimeProvider time, bool hasData)
     {
         try
         {
-            if (IsNewTo(ring, address))
+            if (ring.Find(address) is null or { Status: RingStatus.Joining } or { IsDead: true })
                 ring = new TakeIn(address).ApplyTo(ring);
         }
         catch (InvalidOperationException e)

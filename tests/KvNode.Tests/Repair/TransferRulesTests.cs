@@ -61,6 +61,35 @@ public sealed class TransferRulesTests
         Assert.Equal(compared, string.Concat(participants.Select(participant => participant.Node.Address[0]).Order()));
     }
 
+    /// <param name="self">The joiner d, or a member.</param>
+    /// <param name="role">Null = the copying has no work for the node in this partition.</param>
+    [Theory]
+    [InlineData("d", true, false, "Target")]
+    [InlineData("d", true, true, "Target")]
+    [InlineData("d", false, true, "Stray")]
+    [InlineData("d", false, false, null)]
+    [InlineData("a", false, true, null)]
+    public void A_joiner_verifies_the_rows_that_it_brings_also_where_it_gains_nothing(
+        string self, bool gains, bool hasRows, string? role)
+    {
+        var ring = HashRing.Of(RingState.Of("a:1", "b:1", "c:1").Copying(new TakeIn("d:1")));
+        var own = ring.Nodes.Single(node => node.Address == $"{self}:1");
+        var partition = Enumerable.Range(0, KvMessages.Key.Partitions)
+            .First(one => ring.Next!.Owners(one, 3).Contains(own) == gains);
+        var summary = new PartitionSummary(default, default, true);
+        summary = hasRows ? summary with { Root = summary.Root with { Hash = 1 } } : summary;
+        var answers = ring.Nodes.Select(node => (node, new Roots([summary], 3, Version.None, false)));
+        var roots = new TreeRoots(ring, [partition], [.. answers], null);
+
+        var participants = TransferRules.Participants(TransferStage.Copying, roots, own, partition);
+
+        Assert.Equal(
+            role,
+            TransferRules.Concerns(TransferStage.Copying, roots, own, partition)
+                ? $"{participants.Single(each => each.Node == own).Role}"
+                : null);
+    }
+
     [Theory]
     [InlineData("c", true, false)]
     [InlineData("bc", true, false)]

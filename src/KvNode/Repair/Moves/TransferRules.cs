@@ -36,8 +36,7 @@ internal static class TransferRules
     /// <summary>Whether the stage has work for the node in this partition.</summary>
     public static bool Concerns(TransferStage stage, TreeRoots roots, RingMember self, int partition) => stage switch
     {
-        TransferStage.Copying =>
-            !roots.IsOwner(self, partition) && roots.Owners(roots.Ring.Next!, partition).Contains(self),
+        TransferStage.Copying => Gains(roots, self, partition) || BringsRows(roots, self, partition),
         TransferStage.CatchingUp => roots.Owners(roots.Ring, partition).Contains(self),
         TransferStage.Restoring => roots.IsOwner(self, partition),
         TransferStage.CleaningUp => !roots.IsOwner(self, partition),
@@ -53,7 +52,8 @@ internal static class TransferRules
                 participant => participant.IsOwner || participant.Node == self);
         }
 
-        var own = stage == TransferStage.Copying || roots.IsOwner(self, partition) ? Role.Target : Role.Stray;
+        var isTarget = stage == TransferStage.Copying ? Gains(roots, self, partition) : roots.IsOwner(self, partition);
+        var own = isTarget ? Role.Target : Role.Stray;
         var participants = roots.Participants(partition, node => node == self ? own : Role.Source);
         return stage == TransferStage.CatchingUp
             ? WithoutNewOwners(participants, roots, self, partition)
@@ -122,6 +122,17 @@ internal static class TransferRules
             { Role: Role.Target } own => participants.Max(each => each.Summary.Root.Bytes) - own.Summary.Root.Bytes,
             _ => 0,
         };
+
+    private static bool Gains(TreeRoots roots, RingMember self, int partition) =>
+        !roots.IsOwner(self, partition) && roots.Owners(roots.Ring.Next!, partition).Contains(self);
+
+    /// <summary>
+    /// Whether a joining node has rows of the partition, as from a backup or an earlier membership. No repair has
+    /// verified them, and ranges read all rows of a member. So the deleted keys among them must go before the switch.
+    /// </summary>
+    private static bool BringsRows(TreeRoots roots, RingMember self, int partition) =>
+        !roots.Ring.Members.Contains(self) && Array.Exists(
+            roots.Participants(partition, _ => Role.Source), each => each.Node == self && each.Summary.Root.Hash != 0);
 
     /// <summary>Until the ring holds the number of copies, an absent node's setting may change the owners.</summary>
     private static bool CanCopyAhead(TreeRoots roots, RingMember self) =>

@@ -23,9 +23,9 @@ internal static class CopyMutants
             Limit = 30,
         },
         new(
-            "joiner-with-a-backup-counts-as-intact",
-            "A node that joins with an old backup is not refilled, so ranges show its deleted keys",
-            new Edit("src/KvNode/History/CheckedFolder.cs", "(other)).HasEntries", "(other)) is null"))
+            "joiner-keeps-unverified-rows",
+            "A node that joins with an old backup verifies only what it gains, so ranges show deleted keys",
+            new Edit("src/KvNode/Repair/Moves/TransferRules.cs", " || BringsRows(roots, self, partition),", ","))
         {
             ChangesMembers = true,
             HasOldBackups = true,
