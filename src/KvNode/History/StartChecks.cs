@@ -41,9 +41,9 @@ internal static class StartChecks
     private const string NewAddress =
         "A node cannot change its address by itself. Keep the folder, and use the former address if you can. If only "
         + "this node has a new address, run 'pbm kv replace <former> <new>' on a running member, without --force. Once "
-        + "that has succeeded, move the folder aside, and start this node with --join. Otherwise stop all nodes, run "
-        + "'akka-kv backup' for each, move the folders aside, and start each node with --restore and the new --peers. "
-        + $"With PostgreSQL the steps differ. {AddressesInManual}";
+        + "that has succeeded, move the folder aside, and start this node with --join and without --peers. Otherwise "
+        + "stop all nodes, run 'akka-kv backup' for each, move the folders aside, and start each node with --restore "
+        + $"and the new --peers. With PostgreSQL the steps differ. {AddressesInManual}";
 
     /// <summary>
     /// In the order in which a start makes them. Only a join departs from this order: it may open the data (steps 4 to
