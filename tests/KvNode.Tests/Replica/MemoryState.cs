@@ -105,6 +105,11 @@ internal sealed class MemoryState : IEntryState
         return Flushed = Mark.SequenceNr;
     }
 
+    public void EndReplay()
+    {
+        // It has no table that could be ahead of the journal.
+    }
+
     public void BeginJournal(long end) => Mark = new JournalMark(Mark.Journal + "-anew", 0);
 
     public void ForgetLost() => Table.ForgetLost();

@@ -49,6 +49,12 @@ internal sealed class PostgresNode : IAsyncDisposable
             Assert.Equal(key, await _client.GetStringAsync($"?id={key}&timeout=30000"));
     }
 
+    public async Task<string?> ETagOf(string key)
+    {
+        using var response = await _client.GetAsync($"?id={key}&timeout=30000");
+        return response.Headers.ETag?.Tag;
+    }
+
     /// <param name="url">Relative to <c>/v0/entity</c>.</param>
     public async Task<HttpStatusCode> StatusOf(string url)
     {

@@ -172,6 +172,7 @@ internal sealed class JournalLog : UntypedPersistentActor, IWithTimers
             _deleted = _deleted < 0 ? LastSequenceNr : _deleted;
             if (_check.IsWhole(LastSequenceNr))
             {
+                _state.EndReplay();
                 _progress.Recovered(PersistenceId, LastSequenceNr);
                 _progress.Opened();
                 Context.Parent.Tell(new LogRecovered(_replayed), Self);

@@ -9,6 +9,10 @@ namespace KvNode.Storage.Buffered;
 /// The state for a table that is slower than memory, with a bounded buffer of committed entries in front of it. The
 /// table does not track its position in the journal, so a start replays every event that the journal still has.
 /// </summary>
+/// <remarks>
+/// Lookups, the cache and the index take a buffered entry for its key's newest. A replayed entry may not be, so until
+/// <see cref="EndReplay"/> the state only fills its buffer.
+/// </remarks>
 /// <param name="table">Used only for reading.</param>
 /// <param name="limit">The size limit of the buffers, in bytes.</param>
 internal sealed class BufferedState(
@@ -33,6 +37,7 @@ internal sealed class BufferedState(
     private long _gathered;
 
     private DigestIndex? _index;
+    private volatile bool _isReplaying = true;
 
     /// <summary>A failed sync. A later one proves nothing, so no flush may succeed and trim the journal.</summary>
     private TableStoppedException? _stopped;
@@ -88,10 +93,10 @@ internal sealed class BufferedState(
     {
         lock (_filling)
         {
-            Cache?.BeginCommit(entries);
-            _buffers.Filling.Put(entries);
-            Cache?.EndCommit(entries);
-            Digests.Enqueue(entries);
+            if (_isReplaying)
+                _buffers.Filling.Put(entries);
+            else
+                Publish(entries);
             foreach (var entry in entries)
             {
                 _gathered += EntryBuffer.SizeOf(entry);
@@ -102,8 +107,25 @@ internal sealed class BufferedState(
         }
     }
 
+    public void EndReplay()
+    {
+        if (!_isReplaying)
+            return;
+        using var replay = new ReplayMerge(table, checkpoints, Buffers.Filling);
+        foreach (var entries in replay.Batches())
+        {
+            lock (_filling)
+                Publish(entries);
+        }
+
+        _isReplaying = false;
+    }
+
     public long Flush()
     {
+        // The flush timer may fire during a long replay. No event may be trimmed yet.
+        if (_isReplaying)
+            return JournalMark.Unknown;
         lock (_flushing)
         {
             if (_stopped is not null)
@@ -129,6 +151,15 @@ internal sealed class BufferedState(
         Persist();
         table.Reclaim(Stopping);
         return !Stopping.IsCancellationRequested;
+    }
+
+    /// <summary>Hands each key's newest entry to the buffer, the cache and the index.</summary>
+    private void Publish(IReadOnlyList<Entry> entries)
+    {
+        Cache?.BeginCommit(entries);
+        _buffers.Filling.Put(entries);
+        Cache?.EndCommit(entries);
+        Digests.Enqueue(entries);
     }
 
     private bool TryFindUncached(Key key, Version above, out Entry? entry)

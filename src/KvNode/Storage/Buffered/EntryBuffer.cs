@@ -55,7 +55,7 @@ internal sealed class EntryBuffer(int expected = 0)
         }
     }
 
-    /// <summary>All entries in key order. Call it only after the last put.</summary>
+    /// <summary>All entries in key order. Later puts do not change the result.</summary>
     public IEnumerable<Entry> Sorted() => _entries.Sorted();
 
     /// <summary>The entries of a range, in the order of their keys.</summary>

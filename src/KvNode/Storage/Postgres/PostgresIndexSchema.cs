@@ -1,4 +1,3 @@
-using System.Globalization;
 using KvNode.Storage.Trees;
 using Npgsql;
 
@@ -7,7 +6,7 @@ namespace KvNode.Storage.Postgres;
 /// <summary>
 /// The tables of <see cref="PostgresDigests"/>. A digest's <c>place</c> is the key's hash (big-endian), then the key.
 /// The row 'index' of <c>meta</c> is the build's next key in hex, and empty once the index is complete. The row
-/// 'index-stale' says that the journal has lost events, and holds the result of <see cref="PostgresJournalLoss.Find"/>.
+/// 'index-stale' says that the journal has lost events since the index was last discarded.
 /// </summary>
 internal static class PostgresIndexSchema
 {
@@ -48,27 +47,19 @@ internal static class PostgresIndexSchema
     /// </summary>
     public static void MarkIfJournalLost(PostgresSession session, PostgresJournalLoss? loss)
     {
-        if (loss?.Find(session.Connection) is not { } sequenceNr)
-            return;
-        using var command = session.Command(
-            "INSERT INTO meta VALUES ('index-stale', $1) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-            PostgresSession.Value(sequenceNr));
-        command.ExecuteNonQuery();
+        if (loss?.HasLostEvents(session.Connection) == true)
+            session.Execute("INSERT INTO meta VALUES ('index-stale', '') ON CONFLICT (name) DO NOTHING");
     }
 
-    /// <summary>
-    /// Discards an index that is marked as stale, so that it is built anew. The mark stays while the journal has events
-    /// from before the loss, since each replay of those would put their digests over the newer rows'.
-    /// </summary>
+    /// <summary>Discards an index that is marked as stale, so that it is built anew.</summary>
     public static void ResetIfStale(PostgresLink link, PostgresJournalLoss? loss)
     {
-        if (link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index-stale'")) is not { } mark)
+        if (link.Run(static db => db.Text("SELECT value FROM meta WHERE name = 'index-stale'")) is null)
             return;
         link.Commit(session =>
         {
             Array.ForEach(Empty, session.Execute);
-            if (loss?.IsTrimmed(long.Parse(mark, CultureInfo.InvariantCulture), session.Connection) == true)
-                session.Execute("DELETE FROM meta WHERE name = 'index-stale'");
+            session.Execute("DELETE FROM meta WHERE name = 'index-stale'");
             MarkIfJournalLost(session, loss);
             return true;
         });

@@ -16,7 +16,6 @@ internal sealed class PostgresJournalCalls(
     PostgresJournalDatabase database, JournalTableConfig tables, TaskScheduler actor)
 {
     private readonly string _endQuery = EndQueryOf(tables);
-    private readonly string _trimQuery = TrimQueryOf(tables);
     private readonly string _settle = SettleStatementOf(tables);
 
     /// <summary>Begins a recovery, which accepts any end and compares it with the state.</summary>
@@ -24,7 +23,7 @@ internal sealed class PostgresJournalCalls(
     {
         database.End = null;
         var sequenceNr = await RunAsync(read, cancellation);
-        var end = EndOf(journal, sequenceNr);
+        var end = new PostgresJournalEnd(_endQuery, journal, sequenceNr);
         database.End = end;
         if (sequenceNr == 0)
             return 0;
@@ -44,7 +43,7 @@ internal sealed class PostgresJournalCalls(
         {
             var rejections = await RunAsync(write, cancellation);
             if (rejections.All(static rejection => rejection is null))
-                database.End = EndOf(last.PersistenceId, last.HighestSequenceNr);
+                database.End = new PostgresJournalEnd(_endQuery, last.PersistenceId, last.HighestSequenceNr);
             return rejections;
         }
         catch (PostgresException e) when (e.SqlState == PostgresErrorCodes.UniqueViolation)
@@ -63,9 +62,6 @@ internal sealed class PostgresJournalCalls(
             return true;
         },
         cancellation);
-
-    private PostgresJournalEnd EndOf(string journal, long sequenceNr) =>
-        new(_endQuery, journal, sequenceNr) { TrimQuery = _trimQuery };
 
     private async Task<T> RunAsync<T>(Func<Task<T>> call, CancellationToken cancellation)
     {
@@ -99,15 +95,6 @@ internal sealed class PostgresJournalCalls(
         var columns = tables.EventJournalTable.ColumnNames;
         return $"""
             SELECT coalesce(max({Quoted(columns.SequenceNumber)}), 0) >= $2 FROM {NameOf(tables)}
-            WHERE {Quoted(columns.PersistenceId)} = $1
-            """;
-    }
-
-    private static string TrimQueryOf(JournalTableConfig tables)
-    {
-        var columns = tables.EventJournalTable.ColumnNames;
-        return $"""
-            SELECT coalesce(min({Quoted(columns.SequenceNumber)}), 0) > $2 FROM {NameOf(tables)}
             WHERE {Quoted(columns.PersistenceId)} = $1
             """;
     }

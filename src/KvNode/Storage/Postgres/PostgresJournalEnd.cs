@@ -9,21 +9,14 @@ namespace KvNode.Storage.Postgres;
 /// <param name="Query">Tells whether the journal <c>$1</c> reaches the event <c>$2</c>.</param>
 internal sealed record PostgresJournalEnd(string Query, string Journal, long SequenceNr)
 {
-    /// <summary>Tells whether the journal <c>$1</c> is trimmed beyond the event <c>$2</c>.</summary>
-    public required string TrimQuery { get; init; }
-
-    public bool IsIn(NpgsqlConnection connection) => Ask(Query, connection);
-
-    public bool IsTrimmedIn(NpgsqlConnection connection) => Ask(TrimQuery, connection);
+    public bool IsIn(NpgsqlConnection connection)
+    {
+        using var command = Command(Query, connection);
+        return (bool)command.ExecuteScalar()!;
+    }
 
     public NpgsqlCommand Command(string sql, NpgsqlConnection connection) => new(sql, connection)
     {
         Parameters = { new NpgsqlParameter { Value = Journal }, PostgresSession.Value(SequenceNr) },
     };
-
-    private bool Ask(string sql, NpgsqlConnection connection)
-    {
-        using var command = Command(sql, connection);
-        return (bool)command.ExecuteScalar()!;
-    }
 }

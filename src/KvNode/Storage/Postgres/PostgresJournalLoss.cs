@@ -10,8 +10,8 @@ internal sealed class PostgresJournalLoss
 {
     private volatile PostgresJournalEnd? _last;
 
-    /// <summary>Where the journal ended when it was last found to have lost events.</summary>
-    private volatile PostgresJournalEnd? _cut;
+    /// <summary>Whether the journal was reopened with an earlier end than it had before.</summary>
+    private volatile bool _wasCut;
 
     /// <summary>False if the journal is kept elsewhere, or has not been read yet.</summary>
     public bool SeesJournal => _last is not null;
@@ -20,16 +20,10 @@ internal sealed class PostgresJournalLoss
     public void Record(PostgresJournalEnd end)
     {
         if (_last is { } last && last.Journal == end.Journal && end.SequenceNr < last.SequenceNr)
-            _cut = end;
+            _wasCut = true;
         _last = end;
     }
 
-    /// <returns>A number that no surviving event from before the loss exceeds; null if nothing was lost.</returns>
     /// <remarks>The cut is read last: it is set before a new event can take a lost one's number.</remarks>
-    public long? Find(NpgsqlConnection connection) =>
-        _last is { } last && !last.IsIn(connection) ? last.SequenceNr : _cut?.SequenceNr;
-
-    /// <summary>Whether no start will replay this event or an earlier one.</summary>
-    public bool IsTrimmed(long sequenceNr, NpgsqlConnection connection) =>
-        _last is { } last && (last with { SequenceNr = sequenceNr }).IsTrimmedIn(connection);
+    public bool HasLostEvents(NpgsqlConnection connection) => (_last is { } last && !last.IsIn(connection)) || _wasCut;
 }

@@ -87,6 +87,11 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
         return FlushTable();
     }
 
+    public void EndReplay()
+    {
+        // The table knows its position in the journal, so every replayed event was newer than its rows.
+    }
+
     public void BeginJournal(long end) => table.BeginJournal();
 
     public void ForgetLost() => table.ForgetLost();

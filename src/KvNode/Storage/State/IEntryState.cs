@@ -51,6 +51,10 @@ internal interface IEntryState
     /// <inheritdoc cref="IDirectTable.Apply"/>
     void Apply(IReadOnlyList<Entry> entries, long sequenceNr);
 
+    /// <summary>Makes the state ready for use, once it has all events of the journal. Later calls do nothing.</summary>
+    /// <exception cref="EntryTableException">The table cannot be read.</exception>
+    void EndReplay();
+
     /// <inheritdoc cref="IDirectTable.Flush"/>
     long Flush();
 

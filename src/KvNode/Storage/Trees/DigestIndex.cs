@@ -136,8 +136,6 @@ internal sealed class DigestIndex(IDigestStore store, IEntryTable table, Action 
                 return true;
             }
 
-            // The scan has the last word: a journal that has lost its end replays entries that are older than the rows.
-            store.Drain(Fold);
             var (digests, next) = DigestScan.Read(table, from, rows);
             Fold(digests);
             store.WritePosition(next);

@@ -102,6 +102,7 @@ public sealed class RepairRulesTests : PartitionTest
         table.OpenWriter().Mark([new FlushMark(Key.Partition, FlushMark.TakenOver, V(9))]);
         var direct = new MemoryState { Fault = new EntryDamagedException(Key, "damaged") };
         var buffered = BufferedStateStartup.Start(Sys, table, new KnownDamage(), Samples.Settings, () => { });
+        buffered.EndReplay();
         var store = TestStore.Of(isBuffered ? buffered : direct, journal: TestActor);
         var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
 
@@ -122,6 +123,7 @@ public sealed class RepairRulesTests : PartitionTest
         var table = new MemoryTable();
         var uncached = Samples.Settings with { EntryCache = 0 };
         var state = BufferedStateStartup.Start(Sys, table, new KnownDamage(), uncached, () => { });
+        state.EndReplay();
         state.Apply([Value(5)], 1);
         state.Flush();
         table.Damaged = Key;

@@ -15,6 +15,16 @@ internal static class TestState
         IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20,
         EntryCache? entries = null)
     {
+        var state = Replaying(table, loader, syncJournal, cache, entries);
+        state.EndReplay();
+        return state;
+    }
+
+    /// <summary>Like <see cref="Of"/>, but the journal has yet to be replayed.</summary>
+    public static BufferedState Replaying(
+        IEntryTable table, IActorRef? loader = null, Action? syncJournal = null, long cache = 1 << 20,
+        EntryCache? entries = null)
+    {
         var marks = new FlushCheckpoints(table);
         return new BufferedState(
             table,

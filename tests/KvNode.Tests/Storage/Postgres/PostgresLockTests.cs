@@ -125,7 +125,7 @@ public sealed class PostgresLockTests : IDisposable
     {
         const string endsWithSeven = "SELECT $1 = 'journal' AND $2 <= 7";
         using var journal = Journal(isSynced: false);
-        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 7) { TrimQuery = "" };
+        journal.End = new PostgresJournalEnd(endsWithSeven, "journal", 7);
         Open(journal).Dispose();
         Assert.True(journal.HasAllCommits());
 

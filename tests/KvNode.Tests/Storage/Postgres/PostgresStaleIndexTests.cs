@@ -84,6 +84,30 @@ public sealed class PostgresStaleIndexTests : IDisposable
     }
 
     [Fact]
+    public async Task Reads_find_the_rows_that_are_newer_than_the_replayed_events()
+    {
+        NodeErrors.Expect(2302, 2311, 2403);
+        string? written;
+        await using (var node = await Start())
+        {
+            Sql("CREATE FUNCTION refuse() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE ''refused''; END'");
+            Sql("CREATE TRIGGER refuse BEFORE DELETE ON journal EXECUTE FUNCTION refuse()");
+            await LoseWrites(node);
+            await node.Put("after");
+            await node.Flush();
+            written = await node.ETagOf("rewritten");
+        }
+
+        Sql("DROP FUNCTION refuse CASCADE");
+        await using var restarted = await Start();
+        await Fold(restarted);
+
+        Assert.NotNull(written);
+        Assert.Equal(written, await restarted.ETagOf("rewritten"));
+        Assert.Equal(Sql(Rows), Sql(Digests));
+    }
+
+    [Fact]
     public async Task Once_the_lost_events_are_flushed_only_one_start_builds_the_index()
     {
         const string Marks = "SELECT count(*) FROM meta WHERE name = 'index-stale'";

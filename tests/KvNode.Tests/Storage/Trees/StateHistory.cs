@@ -96,6 +96,7 @@ internal sealed class StateHistory : IDisposable
             };
         foreach (var (sequenceNr, entries) in _journal.Where(@event => @event.SequenceNr > _state.Mark.SequenceNr))
             _state.Apply(entries, sequenceNr);
+        _state.EndReplay();
     }
 
     private Entry? Find(Key key, IEntryReader reader)
