@@ -55,10 +55,18 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
             _full.Clear();
             _lanes.ForEach(static lane => lane.Ceiling?.Reserved = 0);
             _lanes.ForEach(static lane => lane.Window.Group.Requests.Reserved = 0);
-            for (var blocked = 0; blocked < _lanes.Count;)
-                blocked += TryServe(_lanes[blocked], now) ? 0 : 1;
-            for (var goesOn = true; goesOn && changed is { Waiting.Count: > 0 };)
-                goesOn = TryDecide(changed.Window.NextOf(changed, now), now, isItsTurn: false);
+            var blocked = 0;
+            while (blocked < _lanes.Count)
+            {
+                if (!TryServe(_lanes[blocked], now))
+                    blocked++;
+            }
+
+            while (changed is { Waiting.Count: > 0 })
+            {
+                if (!TryDecide(changed.Window.NextOf(changed, now), now, isItsTurn: false))
+                    break;
+            }
         }
     }
 

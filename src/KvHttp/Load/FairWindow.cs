@@ -15,7 +15,7 @@ internal sealed class FairWindow(
 
     private const int FewFlows = 1024;
 
-    private readonly ConcurrentDictionary<(string, bool, bool, Ceiling?, bool), Flow> _flows = [];
+    private readonly ConcurrentDictionary<FlowKey, Flow> _flows = [];
     private readonly ConcurrentDictionary<(Ceiling?, bool HoldsMemory), Lane> _lanes = [];
     private readonly WindowSize? _size = limits.OverloadWait is { } wait ? new(limits, wait) : null;
     private int _untilSweep = FewFlows;
@@ -40,7 +40,7 @@ internal sealed class FairWindow(
     /// <summary>Large requests and ballots have their own flows, so an import does not cost a client a lease.</summary>
     public Flow FlowOf(string client, in Work work)
     {
-        var name = (client, work.IsLarge, work.HasBallots, work.Ceiling, work.HoldsMemory);
+        var name = new FlowKey(client, work.IsLarge, work.HasBallots, work.Ceiling, work.HoldsMemory);
         if (_flows.TryGetValue(name, out var flow))
             return flow;
         if (Interlocked.Decrement(ref _untilSweep) == 0)
@@ -183,4 +183,7 @@ internal sealed class FairWindow(
             _flows.TryRemove(entry);
         Volatile.Write(ref _untilSweep, Math.Max(FewFlows, _flows.Count));
     }
+
+    private readonly record struct FlowKey(
+        string Client, bool IsLarge, bool HasBallots, Ceiling? Ceiling, bool HoldsMemory);
 }

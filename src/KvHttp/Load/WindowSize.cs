@@ -86,8 +86,11 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     {
         var (period, intoPeriod) = Math.DivRem(timeOfDay.UtcTicks, 10 * overloadWait.Ticks);
         var drain = TimeSpan.FromSeconds(Math.Min(_recent?.Latency ?? 0, 6 * _allowance));
+        // A period has just begun.
         var isDue = period != _period && intoPeriod < overloadWait.Ticks;
+        // The smallest window has nothing to lose by measuring, and in every fourth period no overloaded one is spared.
         var isRequired = Size == limits.MinSize || (IsOverloaded(now) && period % 4 == 0);
+        // In the other periods, an overloaded window measures only if that costs little.
         if (isDue && (isRequired || (IsOverloaded(now) && !IsMeasuringCostly())))
             _baseline.BeginMeasuring(now, drain, mayRise: isRequired || _lateSince is not null);
         else if (_baseline.TryEndMeasuring(now, out var hasSample))

@@ -15,6 +15,9 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     /// <summary>It may wait for other requests of its keys.</summary>
     public bool HasBallots { get; init; }
 
+    /// <summary>A transaction that writes.</summary>
+    public bool IsTransaction { get; init; }
+
     /// <summary>A batch can make do with less, by running fewer operations at once.</summary>
     public bool IsDivisible { get; init; }
 
@@ -32,8 +35,6 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
     public int Permits => Ceiling is null ? 0 : Requests * Weight;
 
     public bool LacksPermits => Ceiling?.CanSpare(Permits, HoldsMemory) == false;
-
-    public bool IsTransaction => Trips == TransactionTrips;
 
     public bool IsLarge => Cost > 2 * Unit + MemoryBudget.SmallValue;
 
@@ -57,5 +58,6 @@ internal readonly record struct Work(long Cost, int Requests = 1, int Trips = 1)
         request.Writes ? TransactionTrips : 2)
     {
         HasBallots = true,
+        IsTransaction = request.Writes,
     };
 }

@@ -130,7 +130,7 @@ public sealed class WindowSizeTests
     [Fact]
     public void A_missed_deadline_counts_even_where_slow_hardware_would_excuse_so_late_an_answer()
     {
-        var work = new Work(First / 2, Trips: 8);
+        var work = new Work(First / 2, Trips: 8) { IsTransaction = true };
         _size.OnAnswer(new Departure(work, default, work.Cost, IsAlone: true), isServed: true, work.Cost, 2 * Second);
 
         _size.OnAnswer(new Departure(work, 2 * Second, First, IsAlone: false), isServed: false, First, 5 * Second);
