@@ -40,11 +40,15 @@ internal sealed record HttpsCredentials(ServedChain? Chain, string? Fault = null
         }
     }
 
-    /// <summary>A doubt about the next chain's root counts only against a chain in use that is worth keeping.</summary>
-    private IEnumerable<Flaw> ToleratedIn(ServedChain next, DateTimeOffset now) =>
-        Chain is not null && Chain.WhyUnusable(now) is null && !CertificateChecks.IsSelfIssued(Chain.Leaf)
-            ? Chain.Flaws
-            : next.Flaws.Where(flaw => flaw.RefusedBy == RefusedBy.Unknown).Concat(Chain?.Flaws ?? []);
+    /// <summary>The flaws that the next chain may have, and still replace the one in use.</summary>
+    private IEnumerable<Flaw> ToleratedIn(ServedChain next, DateTimeOffset now)
+    {
+        // The chain in use is worth keeping, so the next one may have only the same flaws.
+        if (Chain is not null && Chain.WhyUnusable(now) is null && !CertificateChecks.IsSelfIssued(Chain.Leaf))
+            return Chain.Flaws;
+        // Otherwise a mere doubt about the next chain's root is no reason to refuse it.
+        return next.Flaws.Where(flaw => flaw.RefusedBy == RefusedBy.Unknown).Concat(Chain?.Flaws ?? []);
+    }
 
     private static ServedChain Check(
         SecureFile file, X509Certificate2 own, X509Certificate2Collection issuers, DateTimeOffset now)

@@ -10,10 +10,13 @@ internal static class JoinRules
     public static JoinVerdict Judge(RingState own, RingState other, string self, string caller, bool hasData)
     {
         var isAlone = own.Nodes.Length == 1;
+        // An operator has invited this lone node. With data, it goes only if it is started with --join.
         if (isAlone && other.Find(self) is { Status: RingStatus.Joining, IsWanted: true })
             return hasData ? JoinVerdict.Stay : JoinVerdict.Join;
+        // The other ring has never known this node as a member.
         if (RingLineage.KnownMember(other, self) is null)
             return JoinVerdict.Stay;
+        // An emptied member has begun a ring of one. It returns, unless its data is older than its membership.
         if (isAlone)
             return hasData && RingLineage.IsSuperseded(own, other, self) ? JoinVerdict.Stay : JoinVerdict.Rejoin;
         // All founders have lost their data, and have founded a new ring before a later member could contact them.

@@ -18,12 +18,15 @@ internal static class SwitchRules
         RingState own, string self, RingState its, string sender, RingConsent consent, Func<long, bool> isRefilled)
     {
         var bare = own.Merge(RingMove.WithoutSwitch(its));
+        // The sender's switch is doubted if the sender has lost data since, or if this node has and nobody seconds it.
         var isDoubted = IsOnOldFolder(sender, its, own)
             || (LossOf(self, bare) is { } loss && !isRefilled(loss) && !IsSeconded(self, bare, its, sender, consent));
         var heard = isDoubted ? RingMove.WithoutSwitch(its) : Witnessed(its, sender);
+        // This node drops its own switch if its folder is outdated, or if it is no member and has heard of a later one.
         var givesWay = IsOnOldFolder(self, own, its)
             || (!IsMember(self, own) && RingMove.IsAhead(heard, RingMove.WithoutSwitch(own)));
         var merged = (givesWay ? RingMove.WithoutSwitch(own) : own).Merge(heard);
+        // A switch that was left out is taken after all, if the members cannot have recorded a different one.
         var isAdopted = heard.Version != its.Version && its.Includes(merged)
             && CannotSwitchWithout(sender, merged) && consent.SpeaksForMembers(merged);
         return isAdopted ? its : merged;

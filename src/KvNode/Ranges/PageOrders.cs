@@ -6,7 +6,10 @@ namespace KvNode.Ranges;
 internal sealed class PageOrders(
     RangeEntities request, RangeMerge merge, PageQuota[]? quotas, RangeSettings settings, long now)
 {
-    /// <summary>With a second one, a deletion that a replica has missed costs no round.</summary>
+    /// <summary>
+    /// The live keys that a replica sends of each folder. Two, so that a missed deletion of the first costs no further
+    /// round.
+    /// </summary>
     public const int LiveKeysOfFolder = 2;
 
     /// <summary>The older nodes that drop values without telling their sizes, and so have to send them.</summary>

@@ -4,8 +4,8 @@ using KvNode.Peers.Health;
 namespace KvNode.Repair.Exchange;
 
 /// <summary>
-/// Asks all nodes how their clients fare, for the <see cref="Pace"/> of a transfer. Not only its sources: a client of
-/// any node may be waiting for one of them. It never waits for an answer.
+/// Polls all nodes for their clients' latency, to set the <see cref="Pace"/> of a transfer. Any node's clients may be
+/// waiting for a source. It never waits for an answer.
 /// </summary>
 internal sealed class ClientMonitor(RepairContext repair, HashRing ring)
 {
