@@ -4,7 +4,8 @@ import {
 } from './operations.js';
 import type { Call, SendOptions } from './transport/call.js';
 import { errorOf } from './transport/problem.js';
-import { type Effect, RetryRule } from './transport/retry-rule.js';
+import type { Effect } from './transport/request.js';
+import { RetryRule } from './transport/retry-rule.js';
 import type { Ring } from './transport/ring.js';
 
 export type BatchResult = ({ ok: true } & Result) | { ok: false; key: string; error: KvError };

@@ -1,6 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Readable } from 'node:stream';
-import type { Effect } from './retry-rule.js';
+
+/** A versioned write has one version as its condition, and so cannot apply twice. */
+export type Effect = 'read' | 'versioned-write' | 'write';
 
 export type Query = Record<string, string | number | undefined>;
 

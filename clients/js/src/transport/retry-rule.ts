@@ -1,8 +1,6 @@
 import { type KvError, KvOutcomeUnknownError, KvUnavailableError } from '../errors.js';
 import { isCertificateError } from './exchange.js';
-
-/** A versioned write has one version as its condition, and so cannot apply twice. */
-export type Effect = 'read' | 'versioned-write' | 'write';
+import type { Effect } from './request.js';
 
 /** Whether another attempt, or another node, might end differently. */
 export function isTransient(error: unknown): error is KvUnavailableError | KvOutcomeUnknownError {
