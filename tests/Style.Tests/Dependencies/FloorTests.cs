@@ -56,6 +56,12 @@ public sealed class FloorTests
         .Select(file => Product.FolderOf(file.Path))
         .Except(Floors.Select(row => row.Folder)));
 
+    [Fact]
+    public void The_node_s_readme_lists_the_folders_by_floor() => Assert.Equal(
+        Floors.Where(row => row.Folder != Product.Root).GroupBy(row => row.Floor, row => $"`{row.Folder}`")
+            .Select(floor => FormattableString.Invariant($"- {floor.Key}: {string.Join(", ", floor)}")),
+        SourceTree.File("src/KvNode/README.md").Lines.Where(line => line.StartsWith('-')));
+
     [Theory]
     [MemberData(nameof(Folders))]
     public void A_folder_uses_only_what_its_floor_allows(string folder)
