@@ -46,6 +46,9 @@ internal static class StorageEvents
     public const string ScrubPositionLost =
         "cannot read or save the scrub's position, so after a start it may begin at an earlier key: {reason}";
 
+    [LogEvent(2447)]
+    public const string IndexBuilding = "building the hash trees from the entries; repairs and moves wait until then";
+
     [LogEvent(2461)]
     public const string ServerUnsafe =
         "the PostgreSQL server runs with {settings}: a power failure on the server can lose acknowledged writes and "

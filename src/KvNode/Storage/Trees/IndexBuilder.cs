@@ -11,6 +11,7 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Backoff _backoff = settings.NewBackoff();
+    private bool _isLogged;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -35,8 +36,7 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
             if (index.Build(Page))
                 Context.Stop(Self);
             else
-                Self.Tell(new Step(), Self);
-            _backoff.Reset();
+                GoOn();
         }
         catch (IOException e)
         {
@@ -44,6 +44,16 @@ internal sealed class IndexBuilder(DigestIndex index, StorageSettings settings) 
             _log.Warning(StorageEvents.IndexFailed, pause.TotalMilliseconds, e.Message);
             Timers.StartSingleTimer(Name, new Step(), pause);
         }
+    }
+
+    /// <summary>An index that takes only one page is not worth a line in the log.</summary>
+    private void GoOn()
+    {
+        if (!_isLogged)
+            _log.Info(StorageEvents.IndexBuilding);
+        _isLogged = true;
+        _backoff.Reset();
+        Self.Tell(new Step(), Self);
     }
 
     private sealed record Step;
