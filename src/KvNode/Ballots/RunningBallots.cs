@@ -22,6 +22,9 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
     private Turn? _turn;
     private ReplyGuard _reply;
 
+    /// <summary>Ring time before the read, by which its entry's expiry is judged.</summary>
+    private long _readAt;
+
     public RunningBallots(BallotPlan plan, ICoordinator coordinator)
     {
         _plan = plan;
@@ -59,7 +62,7 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
                 _write.OnReply(served.Reply);
                 return true;
             case Stored { Entry: null or { Intent: null } } read:
-                _write.OnRead(read.SeenAt(_replication.WriteClock.ExpiryTime));
+                _write.OnRead(read.SeenAt(_readAt));
                 return true;
             case ClientReply failure:
                 _write.OnFailure(failure);
@@ -112,7 +115,11 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
         return true;
     }
 
-    void IBallotHost.Read() => _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), _self, _replication));
+    void IBallotHost.Read()
+    {
+        _readAt = _replication.WriteClock.ExpiryTime;
+        _asks.Spawn(ReadCoordinator.Props(_plan.ToRead(_span), _self, _replication));
+    }
 
     void IBallotHost.AskAll(Ballot ballot, int round, ReplicaRequest request)
     {

@@ -1,5 +1,7 @@
 using KvMessages;
+using KvNode.Clock;
 using KvNode.Requests;
+using KvNode.Tests.Clock;
 
 namespace KvNode.Tests.Requests;
 
@@ -28,6 +30,23 @@ public sealed class PlainReadTests : ActorTest
         Assert.Equal((isHedged, isHedged), (_host.Asked.Contains(2), _host.Reply is Found));
     }
 
+    [Fact]
+    public void A_value_that_expires_while_the_answers_are_under_way_is_found()
+    {
+        var time = new ManualTime();
+        var usual = new Stage(this).Replication;
+        using var clock = new HybridClock(time, new MemoryCeiling(), 0, new(Stage.Deadline, Stage.Deadline));
+        var replication = new Replication(usual.Peers, clock, usual.Settings, time) { Hints = usual.Hints };
+        var expiring = new Held(Entry.Put(Stage.Key, Value.Version, Value.Value, time.Milliseconds + 1));
+        var read = Start(replication);
+
+        time.Milliseconds += 400;
+        read.OnAnswer(new ReplicaAnswer(1, 0, expiring));
+        read.OnAnswer(new ReplicaAnswer(1, 1, expiring));
+
+        Assert.IsType<Found>(_host.Reply);
+    }
+
     private PlainRead StartWithSpent(double budget)
     {
         var usual = new Stage(this).Replication;
@@ -35,6 +54,11 @@ public sealed class PlainReadTests : ActorTest
         var replication = new Replication(usual.Peers, usual.Clock, settings, new ManualTime()) { Hints = usual.Hints };
         for (var i = 0; i < ExtraAsks.Most; i++)
             replication.Extra.TryHedge();
+        return Start(replication);
+    }
+
+    private PlainRead Start(Replication replication)
+    {
         var request = new GetEntity(Stage.Key, new Quorum(2, 3), TimeSpan.FromSeconds(2));
         var plan = new ReadPlan(request, TestActor, replication, replication.Ring);
         var read = new PlainRead(plan, _host, until: request.Timeout);

@@ -17,6 +17,12 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
     /// <summary>A new round begins only when the ring's members change.</summary>
     private int _round = 1;
 
+    /// <summary>
+    /// The time by which expiry is judged. It is taken before any replica is asked: by the time of the last answer, a
+    /// value that the replicas have shown may have expired, although the key was renewed in time.
+    /// </summary>
+    private long _judgedAt;
+
     private enum Stage : byte
     {
         Asking,
@@ -44,6 +50,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
 
     public void Start()
     {
+        _judgedAt = plan.ExpiryTime;
         plan.Extra.Earn(plan.Quorum.Ack);
         Proceed(plan.ExpectedHere);
         Schedule();
@@ -130,7 +137,7 @@ internal sealed class PlainRead(IReadPlan plan, IReadHost host, TimeSpan until)
                     WriteBack(replica, _quorum.Newest!);
                     break;
                 case ReadAction.Answer:
-                    Answer(_quorum.Response(plan.ExpiryTime, plan.NameOf));
+                    Answer(_quorum.Response(_judgedAt, plan.NameOf));
                     break;
                 default:
                     if (_stage == Stage.Answered && _quorum.IsComplete)

@@ -116,7 +116,11 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         roster[operation.Key] != _pivot
         && (!Locks(transaction, operation) || OperationRules.IsWorthReading(operation, _host));
 
-    private async Task ReadAsync(TransactionKey key) => key.Entry = await Reader.GetAsync(key.Key, _intent);
+    private async Task ReadAsync(TransactionKey key)
+    {
+        var askedAt = _host.Clock.ExpiryTime;
+        key.Learn(await Reader.GetAsync(key.Key, _intent), askedAt);
+    }
 
     private async Task<ViewList> ReadViewsAsync()
     {
@@ -155,11 +159,12 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         for (Outcome? outcome = null; key.IsWanted;)
         {
             var known = outcome;
+            var askedAt = _host.Clock.ExpiryTime;
             key.MayHaveIntent = true;
             var entry = await registers.AmendAsync(key.Key, basis => WithOwnIntent(known?.Settle(basis) ?? basis, own));
             if (entry.Intent == own)
             {
-                key.Entry = entry.WithoutIntent();
+                key.Learn(entry.WithoutIntent(), askedAt);
                 key.FutureTag = entry.Version;
                 return;
             }
@@ -167,7 +172,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
             key.MayHaveIntent = false;
             outcome = await _outcomes.LearnAsync(entry.Intent!, own);
             if (key.HasCondition)
-                key.Entry = await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true);
+                key.Learn(await Reader.ReadAgainAsync(key.Key, outcome, willAmend: true), askedAt);
             // Without a transaction that wants this key, the attempt may be far ahead by now.
             if (key.IsWanted)
                 roster.AnswerRefused();

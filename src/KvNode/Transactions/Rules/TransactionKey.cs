@@ -54,16 +54,20 @@ internal sealed class TransactionKey(Key key, IWriteClock clock)
     public bool HasExceededGrace { get; set; }
 
     /// <summary>Its state at some moment of the attempt, without an intent; null = it had no row.</summary>
-    public Entry? Entry
-    {
-        get;
-        set => (field, IsKnown, _knownAt) = (value, true, clock.ExpiryTime);
-    }
+    public Entry? Entry { get; private set; }
 
     /// <summary>The value that the next transaction finds; null = none.</summary>
     public Entry? Live => (_written ?? Entry) is { } entry && entry.IsLiveAt(_knownAt) ? entry : null;
 
     public Task RunAsync(Func<TransactionKey, Task> step) => Step = TryAsync(step);
+
+    /// <param name="askedAt">Ring time before the step that has found the entry.</param>
+    public void Learn(Entry? entry, long askedAt)
+    {
+        Entry = entry;
+        IsKnown = true;
+        _knownAt = askedAt;
+    }
 
     /// <summary>
     /// The attempt takes effect at some time between these two. If the value expires between them, nobody knows whether
