@@ -13,6 +13,7 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
         {
             MaxResultSize = settings.Batch.MaxResultSize,
             Memory = memory.Body,
+            NotAfter = BatchExpiry.In(context.Request.Headers) is { } time and < long.MaxValue ? time : null,
             Span = exchange.Span,
         };
         var beganAt = operations.Select(_ => exchange.Meter.BeginOperation()).ToArray();

@@ -49,6 +49,17 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
 
     internal bool NeedsBallot => this is AddEntity || Condition is not null;
 
+    /// <summary>Whether it has a deadline or a time to live, which need the present ring time.</summary>
+    internal bool IsTimed => NotAfter is not null || this switch
+    {
+        PutEntity put => put.TimeToLive is not null,
+        // Its ballot may serve other increments, which have one.
+        AddEntity => true,
+        ExpireEntity expire => expire.TimeToLive is not null,
+        TransactionRequest all => all.Operations.Any(static operation => operation.TimeToLive is not null),
+        _ => false,
+    };
+
     internal bool MayHave(Version version) => Window is not { } window || window.Contains(version);
 }
 

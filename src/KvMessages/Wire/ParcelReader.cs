@@ -6,6 +6,7 @@ namespace KvMessages.Wire;
 public ref struct ParcelReader
 {
     private const uint ItemTag = (Proto.Parcel.ItemsFieldNumber << 3) | 2;
+    private const uint TimeTag = (Proto.Parcel.RingTimeFieldNumber << 3) | 1;
 
     private static readonly Proto.ParcelItem NoItem = new();
 
@@ -17,7 +18,9 @@ public ref struct ParcelReader
     /// <exception cref="SerializationException">The bytes are no parcel.</exception>
     public ParcelReader(Parcel parcel, TimeSpan now)
     {
-        var headSize = Math.Min(ParcelWriter.HeadSize, parcel.Bytes.Length);
+        var bytes = parcel.Bytes.Span;
+        var hasTime = bytes.Length > ParcelWriter.HeadSize && bytes[ParcelWriter.HeadSize] == TimeTag;
+        var headSize = Math.Min(ParcelWriter.HeadSize + (hasTime ? 1 + sizeof(long) : 0), bytes.Length);
         var head = ProtoParser.Parse<Proto.Parcel>(parcel.Bytes[..headSize]);
         if (head is not { HasRun: true, HasAskedBy: true, HasSent: true, HasTaken: true })
             throw new SerializationException("invalid parcel: fields 1 to 4 must come first");
@@ -25,6 +28,7 @@ public ref struct ParcelReader
         AskedBy = head.AskedBy;
         Sent = head.Sent;
         Taken = head.Taken;
+        RingTime = head.HasRingTime ? head.RingTime : null;
         _now = now;
         _fields = new ProtoReader(parcel.Bytes[headSize..]);
     }
@@ -40,6 +44,9 @@ public ref struct ParcelReader
 
     /// <summary><see cref="Sent"/> of the last parcel that the sender got from the run <see cref="AskedBy"/>.</summary>
     public ulong Taken { get; }
+
+    /// <summary>The sender's ring time, in Unix milliseconds; null if it is unsure, or of an older release.</summary>
+    internal long? RingTime { get; }
 
     /// <summary>The number of the current request, or of the request that the current reply answers.</summary>
     public readonly uint Number => _item.Number;

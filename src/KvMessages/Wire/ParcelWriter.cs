@@ -44,14 +44,19 @@ public sealed class ParcelWriter(uint run)
     /// <param name="askedBy">The receiver's run whose requests this parcel answers.</param>
     /// <param name="sent">The bytes of all parcels to the receiver, this one included.</param>
     /// <param name="taken">The value of <c>sent</c> in the last parcel that came from the receiver.</param>
-    public Parcel Take(uint askedBy, ulong sent = 0, ulong taken = 0)
+    public Parcel Take(uint askedBy, ulong sent = 0, ulong taken = 0) => Take(askedBy, sent, taken, ringTime: null);
+
+    /// <param name="ringTime">See <see cref="ParcelReader.RingTime"/>. <see cref="Size"/> does not count it.</param>
+    internal Parcel Take(uint askedBy, ulong sent, ulong taken, long? ringTime)
     {
-        _parcel.Run = run;
-        _parcel.AskedBy = askedBy;
-        _parcel.Sent = sent;
-        _parcel.Taken = taken;
-        var bytes = GC.AllocateUninitializedArray<byte>(Size);
-        _parcel.WriteTo(bytes.AsSpan());
+        var head = new Proto.Parcel { Run = run, AskedBy = askedBy, Sent = sent, Taken = taken };
+        if (ringTime is { } time)
+            head.RingTime = time;
+        // Two messages in a row read as one. A single one would have its items before the time.
+        var headSize = head.CalculateSize();
+        var bytes = GC.AllocateUninitializedArray<byte>(headSize + Size - HeadSize);
+        head.WriteTo(bytes.AsSpan(0, headSize));
+        _parcel.WriteTo(bytes.AsSpan(headSize));
         _parcel = new Proto.Parcel();
         Size = HeadSize;
         return new Parcel(bytes);

@@ -25,6 +25,12 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>A majority holds the basis under one version, which is not below the attempt's tag.</summary>
     private bool _isFirm;
 
+    /// <summary>
+    /// The basis has expired during the prepare. It may have been renewed after the promises were made, so it counts as
+    /// absent only once a majority has accepted this ballot's entry or lift.
+    /// </summary>
+    private bool _hasJustExpired;
+
     /// <summary>A replica was silent or refused this ballot, so another may learn more of the attempt's fate.</summary>
     private bool _mayLearnMore;
 
@@ -37,6 +43,12 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
 
     /// <summary>Whether the new value is made from the basis, as a sum is.</summary>
     public bool UsesBasis { get; init; }
+
+    /// <summary>The time by which expiry is judged, from before the prepare.</summary>
+    public long PreparedAt { get; init; }
+
+    /// <summary>Asked when the ballot could write. If not, it lifts, and leaves the write to the next ballot.</summary>
+    public Func<bool> MayWrite { get; init; } = static () => true;
 
     /// <inheritdoc cref="AmendEntity.Change"/>
     public Func<Entry, Entry>? Amendment { get; init; }
@@ -136,10 +148,11 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
             position => _promises[position] is Promised promise && (promise.Entry?.Version ?? Version.None) == version);
         _mayLearnMore = Array.Exists(_promises, answer => answer is null or Superseded);
         Live = basis?.IsLiveAt(now) == true ? basis : null;
+        _hasJustExpired = Live is null && basis?.IsLiveAt(PreparedAt) == true;
         _isImpatient = false;
         if (Amendment is not null || IsBlocked)
             return Lift(basis);
-        if (_isFirm && _fate == Fate.Dead && ConditionHolds())
+        if (_isFirm && _fate == Fate.Dead && ConditionHolds() && MayWrite())
         {
             _phase = Phase.Writing;
             Attempt = new Attempt(ballot, IsTraceable: true);
@@ -163,7 +176,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
             return IsAccepted ? BallotStep.Amended : WithoutMajority();
         if (_fate == Fate.Applied)
             return BallotStep.Applied;
-        if (!_isFirm && !IsAccepted)
+        if ((!_isFirm || _hasJustExpired) && !IsAccepted)
             return WithoutMajority();
         if (_fate == Fate.Leading)
         {

@@ -58,6 +58,9 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         var attempt = new Attempt(_attempt.Tag, isTraceable);
         var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt)
         {
+            PreparedAt = clock.ExpiryTime,
+            // The promises bring the peers' time, which a paused node may not have known when it took the version.
+            MayWrite = () => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request),
             UsesBasis = plan.Request is AddEntity,
             Amendment = (plan.Request as AmendEntity)?.Change,
         };
@@ -171,6 +174,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         return stage switch
         {
             _ when _conflicts > 0 => $"{silence}: conflicted with other writes to the key {_conflicts} times",
+            ConditionalStage.Pausing when clock.MustWait(plan.Request) => IWriteClock.Unchecked,
             ConditionalStage.Voting when plan.IsContended =>
                 $"{silence}: waited for another node's write to the key. Send a busy key's writes to one node",
             ConditionalStage.Voting => Last!.Quorum.Explain(silence),

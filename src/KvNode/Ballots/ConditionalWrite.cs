@@ -160,6 +160,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Refuse(Apart);
         else if (plan.IsClosing && _ballots.Last is { } last && plan.IsPromiseHandled(last.Quorum.Ballot))
             Fail("a later write closes the promise");
+        else if (clock.MustWait(plan.Request))
+            Pause(IWriteClock.Recheck);
         else if (!isFirstTry || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
             Vote();
         else if (Yields())

@@ -12,6 +12,7 @@ internal sealed record ClockComparison
         Difference = 0,
         AtLeast = RingTime.Own,
         AtMost = RingTime.Own,
+        Unheld = RingTime.Own,
         Confirmed = RingTime.Own,
     };
 
@@ -53,6 +54,15 @@ internal sealed record ClockComparison
     /// </summary>
     public long Lead { get; init; }
 
+    /// <summary>The time that the wall clocks of a majority have reached, including any jump that is held.</summary>
+    public required RingTime Unheld { get; init; }
+
+    /// <summary>The local wall clock minus the monotonic clock; null before the first poll.</summary>
+    public long? Own { get; init; }
+
+    /// <summary>Whether the <see cref="StepCheck"/> waits for the peers.</summary>
+    public bool AwaitsStepCheck { get; init; }
+
     /// <param name="members">The size of the ring, this node included.</param>
     /// <param name="own">The local wall clock minus the steady clock.</param>
     /// <param name="peers">The peers whose clocks were measured.</param>
@@ -69,6 +79,7 @@ internal sealed record ClockComparison
         // A silent peer's clock may have been set back since, so it must not move the time forward.
         var earliest = peers.Select(peer => peer.Reading.Lowest).Append(own).Min();
         long[] heard = [.. peers.Where(peer => peer.IsHeard).Select(peer => peer.Reading.Lowest)];
+        var atLeast = RingTime.Of(members, peers.Select(peer => peer.IsHeard ? peer.Reading.Lowest : earliest));
         return new ClockComparison
         {
             Verdict = isOutvoted ? ClockVerdict.OddOneOut
@@ -77,7 +88,8 @@ internal sealed record ClockComparison
             IsMade = isMade,
             Nodes = [.. named.Select(peer => peer.Node)],
             Difference = named.Select(peer => peer.Reading.LeastDifference(own)).DefaultIfEmpty().MinBy(Math.Abs),
-            AtLeast = RingTime.Of(members, peers.Select(peer => peer.IsHeard ? peer.Reading.Lowest : earliest)),
+            AtLeast = atLeast,
+            Unheld = atLeast,
             AtMost = RingTime.Of(members, peers.Select(peer =>
                 peer.IsHeard ? peer.Reading.Highest : Math.Min(peer.Reading.Highest, own))),
             Confirmed = heard.Length >= members / 2 ? RingTime.Of(members, heard) : null,

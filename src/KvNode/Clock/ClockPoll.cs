@@ -17,4 +17,9 @@ internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyLi
     public ulong Ring { get; init; }
 
     public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
+
+    /// <summary>Whether a majority of the clocks, or all that are heard, were asked for after this moment.</summary>
+    /// <param name="moment">By the monotonic clock.</param>
+    public bool WasReadAfter(long moment) =>
+        Heard.Count(peer => peer.AskedAt > moment) is var count && (count > Members / 2 || count == Heard.Count());
 }

@@ -7,8 +7,48 @@ namespace KvNode.Clock;
 /// </summary>
 internal readonly struct ExpiryClock(HybridClock clock)
 {
-    /// <summary>The ring's time, by which reads judge. Until a peer has answered, it is the wall clock's.</summary>
+    /// <summary>
+    /// Ring time, by which requests judge. It follows a jump of most clocks at once, since such a jump is usually
+    /// right. Until a peer has answered, it is the wall clock's.
+    /// </summary>
     public long Now => NowBy(clock.Comparison);
+
+    /// <summary>
+    /// <see cref="Now"/> without a jump that is <see cref="JumpHold">held</see>. Versions go by it, and so must
+    /// whatever is compared with them or cannot be undone.
+    /// </summary>
+    public long Held => HeldBy(clock.Comparison);
+
+    /// <summary>
+    /// The latest ring time that this node or a peer knows. A time to live counts from it, and a deadline is judged by
+    /// it. It may be behind while <see cref="IsInDoubt"/>.
+    /// </summary>
+    public long Latest => LatestBy(clock.Comparison);
+
+    /// <summary>
+    /// <see cref="Now"/>, for a peer; null unless a majority confirms it. What was only heard is never passed on, so a
+    /// wrong time cannot circulate. A ring of one tells nothing, since no other clock checks its own.
+    /// </summary>
+    public long? Told =>
+        clock.Comparison is { Confirmed: not null } comparison && comparison.Unheld != RingTime.Own
+            ? NowBy(comparison)
+            : null;
+
+    /// <summary>
+    /// Whether the wall clock has just stepped ahead, and the <see cref="StepCheck"/> is not over. Asking starts that
+    /// check.
+    /// </summary>
+    public bool IsInDoubt
+    {
+        get
+        {
+            var comparison = clock.Comparison;
+            if (!StepCheck.IsStep(comparison.Own, clock.WallClock() - clock.Steady))
+                return comparison.AwaitsStepCheck;
+            clock.Steps.Raise();
+            return true;
+        }
+    }
 
     /// <summary>
     /// Values that had expired by then may become tombstones; null = none may, since no majority of clocks confirms the
@@ -44,11 +84,20 @@ internal readonly struct ExpiryClock(HybridClock clock)
     {
         var steady = clock.Steady;
         var other = comparison.IsMade ? comparison.LatestPossible + steady : clock.Provisional.WallClock(steady);
-        return Math.Max(NowBy(comparison), other ?? 0);
+        return Math.Max(LatestBy(comparison), other ?? 0);
+    }
+
+    private long LatestBy(ClockComparison comparison) =>
+        Math.Max(NowBy(comparison), clock.Heard.Offset + clock.Steady ?? 0);
+
+    private long NowBy(ClockComparison comparison)
+    {
+        var (wall, steady) = (clock.WallClock(), clock.Steady);
+        return Math.Max(HeldBy(comparison), steady + comparison.Unheld.With(wall - steady));
     }
 
     /// <summary>The measurements bound the ring's time from both sides; between them the local clock decides.</summary>
-    private long NowBy(ClockComparison comparison)
+    private long HeldBy(ClockComparison comparison)
     {
         var (now, least) = clock.Read(comparison.AtLeast);
         return now <= least ? least : Math.Max(least, Math.Min(now, clock.Read(comparison.AtMost).RingTime));

@@ -96,6 +96,10 @@ public sealed class HybridClock : IDisposable
 
     internal ExpiryClock Expiry => new(this);
 
+    internal HeardTime Heard { get; } = new();
+
+    internal StepSignal Steps { get; } = new();
+
     /// <summary>The provisional time used before a peer has answered, and its mapping to real time.</summary>
     internal ProvisionalTime Provisional => _provisional;
 
@@ -192,6 +196,8 @@ public sealed class HybridClock : IDisposable
         _reached?.Reached = Keeper.Saved;
         _source.HoldAt(Keeper.Counted);
         Comparison = comparison;
+        Heard.Apply(poll);
+        Steps.Reset();
         // A restart would take the jump for time that has passed, so a new hold is saved at once.
         if (Keeper.Saved?.Hold is { } hold && hold != formerHold && !Interlocked.Exchange(ref _isHoldUnsaved, true))
             _timer.Change(TimeSpan.Zero, _ceiling.Period);

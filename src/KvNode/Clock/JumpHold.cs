@@ -1,15 +1,15 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Ignores a jump of a wall clock ahead of its steady clock until the jump has lasted. What expires by a wrong time is
-/// gone for good, and ring time cannot come back. Each node holds its own clock, and votes with the held time, so ring
-/// time follows once the jump has lasted on a majority. Times are offsets from the steady clock, in milliseconds.
+/// Keeps a jump of a wall clock ahead of its steady clock out of versions, the floor and the sweep, until the jump has
+/// lasted. None of those can come back. Each node holds its own clock, and votes with the held time, so they follow
+/// once the jump has lasted on a majority. Times are offsets from the steady clock, in milliseconds.
 /// </summary>
 internal sealed class JumpHold(long maxDrift)
 {
     /// <summary>
     /// How long a jump must last, in milliseconds. An NTP client polls every 64 s after a step, so it has several tries
-    /// to undo a wrong one. A longer hold would end more of the values early that get their <c>ttl</c> meanwhile.
+    /// to undo a wrong one.
     /// </summary>
     public const long Duration = 5 * 60_000;
 

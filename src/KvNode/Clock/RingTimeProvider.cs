@@ -1,11 +1,12 @@
 namespace KvNode.Clock;
 
-/// <summary>Provides <see cref="ExpiryClock.Now"/> to code that would do harm with a badly wrong wall clock.</summary>
-internal sealed class RingTimeProvider(HybridClock clock, TimeProvider time) : TimeProvider
+/// <summary>Provides ring time to code that would do harm with a badly wrong wall clock.</summary>
+/// <param name="read">Reads one of the times of an <see cref="ExpiryClock"/>.</param>
+internal sealed class RingTimeProvider(Func<long> read, TimeProvider time) : TimeProvider
 {
     public override long TimestampFrequency => time.TimestampFrequency;
 
-    public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeMilliseconds(clock.Expiry.Now);
+    public override DateTimeOffset GetUtcNow() => DateTimeOffset.FromUnixTimeMilliseconds(read());
 
     public override long GetTimestamp() => time.GetTimestamp();
 

@@ -7,6 +7,7 @@ namespace KvNode.Clock;
 /// <item>The clocks vote, in a <see cref="ClockComparison"/>.</item>
 /// <item>The <see cref="Holdover"/> carries the time on while no majority agrees.</item>
 /// <item>The <see cref="TimeFloor"/> carries it on when a majority has stepped back.</item>
+/// <item>The <see cref="StepCheck"/> tells whether a pause may have outdated the readings.</item>
 /// <item>The local wall clock is judged against the others.</item>
 /// </list>
 /// Times are offsets from this node's steady clock, in milliseconds.
@@ -18,6 +19,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
     private readonly JumpHold _hold = new(maxDrift);
     private readonly Holdover _holdover = new(restored);
     private readonly TimeFloor _floor = new(maxDrift);
+    private readonly StepCheck _step = new();
     private ClockVerdict _verdict = ClockVerdict.Agrees;
 
     /// <summary>Ring time at the last poll; null until a majority has agreed in this run.</summary>
@@ -37,6 +39,9 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
 
     /// <inheritdoc cref="TimeFloor.Offset"/>
     public long? Floor => _floor.Offset;
+
+    /// <inheritdoc cref="StepCheck.NoticedAt"/>
+    public long? UncheckedSince => _step.NoticedAt;
 
     /// <summary>The ring time to tell peers; null = this node knows none yet.</summary>
     public long? Told => Floor > _holdover.Reached ? Floor : _holdover.Reached;
@@ -63,7 +68,15 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
         Saved = new ReachedTime(poll.Ring, _floor.Reached) { Hold = _hold.Saved };
         var walls = Compare(poll with { Peers = [.. poll.Peers.Select(peer => peer.Unheld())] });
         var lead = time - Math.Max(walls.AtLeast.With(poll.Own), byClocks.AtLeast.With(counted.Own));
-        return Judge(result with { Lead = lead }, walls, poll);
+        _step.Apply(poll);
+        result = result with
+        {
+            Lead = lead,
+            Unheld = walls.Unheld,
+            Own = poll.Own,
+            AwaitsStepCheck = UncheckedSince is not null,
+        };
+        return Judge(result, walls, poll);
     }
 
     private ClockComparison Compare(ClockPoll poll) =>

@@ -55,7 +55,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
         Hardware = () => new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond),
         NodesInRing = () => replication.Ring.Members.Length,
         QuorumWait = new QuorumWaits(replication.Peers, replication.Time).Of,
-        TimeProvider = new RingTimeProvider(replication.Clock, replication.Time),
+        TimeProvider = new RingTimeProvider(() => replication.Clock.Expiry.Latest, replication.Time),
     };
 
     public IActorRef StartFront(Coordinators coordinators, RingGrace grace)

@@ -46,13 +46,21 @@ internal sealed class ClockMonitor
     }
 
     /// <summary>Whether the last poll found nothing wrong.</summary>
-    public bool Agree => _verdict == ClockVerdict.Agrees && _refused is null;
+    public bool Agree =>
+        _verdict == ClockVerdict.Agrees && _refused is null && _clock.Keeper.UncheckedSince is null;
 
     /// <summary>Whether a majority of the clocks is heard, and none is far from this node's.</summary>
     public bool IsConfirmed => _clock.Comparison is { Confirmed: not null, Verdict: ClockVerdict.Agrees };
 
     /// <summary>Whether a peer's clock was found to have been set since the last poll.</summary>
     public bool HasJump { get; private set; }
+
+    /// <summary>The peers whose clocks the <see cref="StepCheck"/> waits for.</summary>
+    public IEnumerable<Peer> Outdated => _readings
+        .Where(known => known.Value.Clock.AskedAt <= _clock.Keeper.UncheckedSince).Select(known => known.Key)
+        .Intersect(_peers.Others);
+
+    public StepSignal Steps => _clock.Steps;
 
     /// <summary>How long the last probe of each peer that is up has taken.</summary>
     public IEnumerable<TimeSpan> RoundTrips => _peers.Others
@@ -117,7 +125,7 @@ internal sealed class ClockMonitor
             _readings[peer] = (clock with { Reading = before.With(reading) }, now);
         }
 
-        if (isNews)
+        if (isNews || _clock.Keeper.UncheckedSince is not null)
             Poll();
     }
 

@@ -19,6 +19,9 @@ internal sealed class PeerMonitor(
 {
     public const string Name = "peers";
 
+    /// <summary>Probes are stamped in milliseconds, and must differ from those that were sent before a pause.</summary>
+    private static readonly TimeSpan AfterStep = TimeSpan.FromMilliseconds(2);
+
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly PeerHello _hello = new(node.Remoting.Address, node.Remoting.Run);
     private readonly PeerAlive _alive = new(node.Remoting.Address, node.Remoting.Run);
@@ -56,6 +59,7 @@ internal sealed class PeerMonitor(
         _liveness = new PeerLiveness(node, settings, peers, _greeting, _log, Probe);
         peers.Changed += _polls.Notify;
         detector.Advanced += _polls.Notify;
+        clocks.Steps.Raised += _polls.PollNow;
         _greeting.Check();
         foreach (var peer in peers.Others)
         {
@@ -83,6 +87,9 @@ internal sealed class PeerMonitor(
             case PollTimer.Changed:
                 _polls.Resume();
                 break;
+            case RereadClocks:
+                clocks.Outdated.ToList().ForEach(Probe);
+                break;
             case HelloTimeout:
                 _greeting.TimeOut();
                 break;
@@ -106,6 +113,7 @@ internal sealed class PeerMonitor(
     {
         peers.Changed -= _polls.Notify;
         detector.Advanced -= _polls.Notify;
+        clocks.Steps.Raised -= _polls.PollNow;
         // The peers learn of the last commits, and so can tell a copy that lacks them.
         foreach (var peer in peers.Others.Where(peer => peer.State != HealthState.Open))
             Probe(peer);
@@ -182,6 +190,8 @@ internal sealed class PeerMonitor(
         }
 
         clocks.Poll();
+        if (clocks.Outdated.Any())
+            Timers.StartSingleTimer(nameof(RereadClocks), new RereadClocks(), AfterStep);
         _latency.Sample(clocks.RoundTrips, node.Commits.Latest);
         peers.Self.Offer = ForwardOffer.In(Alive, node.System.Scheduler.MonotonicClock);
         _greeting.Check();
@@ -199,6 +209,8 @@ internal sealed class PeerMonitor(
     }
 
     private sealed record HelloTimeout;
+
+    private sealed record RereadClocks;
 }
 
 /// <summary>Asks the <see cref="PeerMonitor"/> to probe a peer now. Only its own answer counts, not hearsay.</summary>

@@ -26,7 +26,8 @@ internal sealed class PeerStartup
         _clock = clock;
         _links = new PeerLinks(
             node, settings.MaxBytesInFlight,
-            () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : legacyFrame);
+            () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : legacyFrame,
+            new ParcelClock(clock));
         var answers = Durations.Histogram(
             node.Meter, "kv.replica.request.duration", "Duration of a request to a replica, by peer.");
         Table = new PeerTable(ring, self, member => new Peer(

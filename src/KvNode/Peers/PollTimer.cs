@@ -2,7 +2,7 @@ namespace KvNode.Peers;
 
 /// <summary>
 /// Times the polls of the <see cref="PeerMonitor"/>: one per probe interval, but on an idle node only those at which a
-/// probe is due. Only <see cref="Notify"/> is for other threads.
+/// probe is due. Only <see cref="Notify"/> and <see cref="PollNow"/> are for other threads.
 /// </summary>
 internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimerScheduler timers, IActorRef monitor)
 {
@@ -42,6 +42,8 @@ internal sealed class PollTimer(PeerSettings settings, TimeProvider time, ITimer
         if (Interlocked.Exchange(ref _isListening, false))
             monitor.Tell(new Changed(), ActorRefs.NoSender);
     }
+
+    public void PollNow() => monitor.Tell(new Due(), ActorRefs.NoSender);
 
     /// <summary>The next poll comes when it would have come had none been skipped.</summary>
     public void Resume()

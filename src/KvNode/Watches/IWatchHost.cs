@@ -11,8 +11,11 @@ internal interface IWatchHost
     /// <summary>Monotonic.</summary>
     TimeSpan Now { get; }
 
-    /// <summary>The time by which values expire, in milliseconds since the Unix epoch.</summary>
+    /// <summary>The time that is compared with versions: see <see cref="Clock.ExpiryClock.Held"/>.</summary>
     long RingTime { get; }
+
+    /// <summary>The time by which values expire, in milliseconds since the Unix epoch.</summary>
+    long ExpiryTime { get; }
 
     HashRing Ring { get; }
 

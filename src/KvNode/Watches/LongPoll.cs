@@ -79,7 +79,7 @@ internal sealed class LongPoll : Watch
     /// <summary>No log reports an expiry before the sweep. The ring's time may jump, so no sleep is long.</summary>
     private void WatchExpiry()
     {
-        if (_expiresAt - Host.RingTime is not { } left)
+        if (_expiresAt - Host.ExpiryTime is not { } left)
             return;
         if (!HasCome(Host.Now + TimeSpan.FromMilliseconds(Math.Min(left, Limits.Watch.Heartbeat.TotalMilliseconds))))
             return;

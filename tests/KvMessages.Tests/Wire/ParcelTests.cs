@@ -24,6 +24,22 @@ public sealed class ParcelTests
         Assert.False(reader.Next());
     }
 
+    [Theory]
+    [InlineData(null, 0)]
+    [InlineData(null, 1)]
+    [InlineData(1_800_000_000_000, 0)]
+    [InlineData(1_800_000_000_000, 1)]
+    public void Ring_time_is_known_before_the_first_message(long? time, int messages)
+    {
+        var writer = new ParcelWriter(run: 7);
+        Assert.True(messages == 0 || writer.TryAdd(1, new ReplicaFailed("first"), TimeSpan.Zero, limit: 100));
+
+        var reader = new ParcelReader(writer.Take(askedBy: 9, sent: 0, taken: 0, time), now: TimeSpan.Zero);
+
+        Assert.Equal(time, reader.RingTime);
+        Assert.Equal((messages == 1, false), (reader.Next(), reader.Next()));
+    }
+
     [Fact]
     public void A_message_that_does_not_fit_leaves_the_parcel_unchanged()
     {

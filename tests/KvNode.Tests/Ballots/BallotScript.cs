@@ -19,6 +19,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["value"] = Holds(Value(3)),
         ["deleted"] = Holds(Entry.Tombstone(Stage.Key, V(3))),
         ["expired"] = Holds(Value(3, expiresAt: 0)),
+        ["expiring"] = Holds(Value(3, expiresAt: 15)),
         ["five"] = Holds(Text("5")),
         ["almost-full"] = Holds(Text($"{long.MaxValue - 1}")),
         ["fifty"] = Holds(Text("50", version: 15)),
@@ -51,6 +52,9 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
 
     public ClientRequest Request { get; init; } =
         new PutEntity(Stage.Key, new Quorum(2, 3), Stage.Deadline, new byte[1], null) { Condition = Condition.Absent };
+
+    /// <summary>What this node holds of the key.</summary>
+    public Entry? Copy { get; init; }
 
     public bool IsClosing { get; init; }
 
@@ -111,6 +115,10 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["no-memory"] = () => _lacksMemory = true,
         ["cut-off"] = () => _isCutOff = true,
         ["apart"] = () => _clock.IsCompared = false,
+        ["step"] = () => _clock.IsInDoubt = true,
+        ["checked"] = () => _clock.IsInDoubt = false,
+        ["later"] = () => _clock.HeardAhead = 1000,
+        ["expiry"] = () => _clock.Observe(V(15)),
         ["bad-clock"] = () => _clock.IsHindered = true,
     };
 
@@ -133,7 +141,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         return _transcript.ToString();
     }
 
-    public LocalCopy FindCopy() => new(_isUnlikely ? Value(3) : null, IsInStep: true);
+    public LocalCopy FindCopy() => new(_isUnlikely ? Value(3) : Copy, IsInStep: true);
 
     public bool IsPromiseHandled(Version ballot) => _isPromiseHandled;
 

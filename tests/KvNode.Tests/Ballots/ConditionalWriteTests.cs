@@ -120,6 +120,37 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
+    [InlineData("step turn alarm", "")]
+    [InlineData("step turn checked alarm ab:empty", "prepare 10, write")]
+    [InlineData("step turn deadline", "not applied")]
+    [InlineData("turn step ab:empty checked alarm ab:deleted", "prepare 10, lift, prepare 11, write")]
+    [InlineData("turn later ab:empty alarm", "prepare 10, lift, unavailable")]
+    public void A_ballot_with_a_deadline_writes_only_by_a_time_that_is_sure(string events, string expected)
+    {
+        var script = new BallotScript { Request = new BallotScript().Request with { NotAfter = 100 } };
+
+        Assert.StartsWith(expected, script.Play(events), StringComparison.Ordinal);
+        Assert.Equal(expected.Split("prepare").Length - 1, script.Ballots);
+    }
+
+    [Theory]
+    [InlineData("turn ab:expired", "prepare 10, lift, condition failed")]
+    [InlineData("turn expiry ab:expiring", "prepare 10, lift")]
+    [InlineData("turn expiry ab:expiring ab:ok", "prepare 10, lift, condition failed")]
+    [InlineData("turn expiry ab:expiring ab:outbid", "prepare 10, lift, conflict")]
+    public void A_value_that_expires_during_the_prepare_refuses_only_once_its_lift_is_accepted(
+        string events, string expected)
+    {
+        var script = new BallotScript
+        {
+            Request = new BallotScript().Request with { Condition = Condition.Present },
+            Copy = Value(3),
+        };
+
+        Assert.Equal(expected, script.Play(events));
+    }
+
+    [Theory]
     [InlineData("unlikely turn arrival found", 3, 2)]
     [InlineData("turn arrival ab:value", 3, 2)]
     [InlineData("turn arrival ab:empty arrival ab:ok", 10, 3)]

@@ -23,7 +23,7 @@ public sealed class HeldClockTests : IDisposable
     [InlineData(true)]
     [InlineData(false, 0L, Day)]
     [InlineData(true, 0L, Day)]
-    public void It_reaches_no_version_expiry_sweep_or_ceiling(bool isPolled, params long[] peers)
+    public void It_reaches_no_version_sweep_or_ceiling(bool isPolled, params long[] peers)
     {
         Poll(peers);
 
@@ -33,11 +33,39 @@ public sealed class HeldClockTests : IDisposable
         _time.FireTimers();
 
         Assert.True(_clock.TryNext(out var version), _clock.Hindrance);
-        Assert.Equal((True, True, True), (version.Milliseconds, _clock.Now, _clock.Expiry.Now));
-        Assert.Equal((True + 5, True - Drift), (_clock.Expiry.After(5), _clock.Expiry.SweepUpTo));
+        Assert.Equal((True, True, True), (version.Milliseconds, _clock.Now, _clock.Expiry.Held));
+        Assert.Equal(True - Drift, _clock.Expiry.SweepUpTo);
         Assert.False(_clock.TryObserve(Version.Of(True + Day, 0, 2)));
         Assert.InRange(_ceiling.Saved, True, True + Drift);
         Assert.Equal(True, _ceiling.Reached!.Time);
+    }
+
+    [Theory]
+    [InlineData(Day)]
+    [InlineData(Day, 0L, Day)]
+    [InlineData(0L, 0L, 0L)]
+    public void Expiry_follows_a_majority_at_once_and_returns_with_it(long expected, params long[] peers)
+    {
+        long[] right = [.. peers.Select(_ => 0L)];
+        Poll(right);
+
+        _time.Set(Day);
+        Poll(peers);
+        Assert.Equal((True + expected, True + expected + 5), (_clock.Expiry.Now, _clock.Expiry.After(5)));
+
+        _time.Set(-Day);
+        Poll(right);
+        Assert.Equal((True, True + 5), (_clock.Expiry.Now, _clock.Expiry.After(5)));
+    }
+
+    [Fact]
+    public void A_ring_of_one_follows_before_any_poll()
+    {
+        Poll();
+
+        _time.Set(Day);
+
+        Assert.Equal(True + Day + 5, _clock.Expiry.After(5));
     }
 
     [Theory]

@@ -170,7 +170,7 @@ public sealed class ClockMonitorTests : ActorTest
         EventFilter.Warning(contains: "jumped 66 s ahead").ExpectOne(_monitor.Poll);
 
         Assert.Equal((held, 0L, 66_000L), (told.Time, told.Lead, told.Jump));
-        Assert.Equal(held, _clock.Expiry.Now);
+        Assert.Equal((held, held + 66_000), (_clock.Expiry.Held, _clock.Expiry.Now));
         _time.Set(-66_000);
         EventFilter.Info(contains: "follows the clocks again").ExpectOne(() => BothAnswer(ahead: 0));
     }

@@ -18,6 +18,15 @@ internal sealed class CountingClock : IWriteClock
 
     public long ExpiryTime => _last;
 
+    public long HeldTime => _last;
+
+    /// <summary>How far a peer's ring time is ahead.</summary>
+    public long HeardAhead { get; set; }
+
+    public long LatestTime => _last + HeardAhead;
+
+    public bool IsInDoubt { get; set; }
+
     public int OpenProvisional { get; private set; }
 
     public void Observe(Version seen) => _last = seen.Milliseconds > 100 ? _last : Math.Max(_last, seen.Milliseconds);

@@ -64,6 +64,24 @@ public sealed class PlainWriteTests
         Assert.Equal(expected, new WriteScript { NotAfter = notAfter }.Play(events));
 
     [Theory]
+    [InlineData(2, 100L, "checked alarm", "wait, write 11 abc")]
+    [InlineData(2, 100L, "alarm checked alarm", "wait, wait, write 12 abc")]
+    [InlineData(2, 100L, "later checked alarm", "wait, unavailable")]
+    [InlineData(2, 100L, "deadline checked alarm", "wait, not applied")]
+    [InlineData(2, null, "", "write 10 abc")]
+    [InlineData(1, 100L, "", "write 10 abc")]
+    public void After_a_step_of_the_clock_a_quorum_write_with_a_deadline_waits_for_the_time(
+        int ack, long? notAfter, string events, string expected) => Assert.Equal(
+        expected,
+        new WriteScript { Quorum = new(ack, 3), NotAfter = notAfter, Clock = { IsInDoubt = true } }.Play(events));
+
+    [Theory]
+    [InlineData("step a:newer b:newer")]
+    [InlineData("later a:newer b:newer")]
+    public void A_write_that_a_pause_may_have_made_late_is_not_restamped(string events) =>
+        Assert.Equal("write 10 abc, unknown", new WriteScript { NotAfter = 100 }.Play(events));
+
+    [Theory]
     [InlineData("probe:15 a:newer b:newer", "probe, write 16 abc, written 16")]
     [InlineData("probe:15 a:ok b:shown", "probe, write 16 abc")]
     [InlineData("probe:none a:newer b:newer", "probe, write 10 abc, write 21 abc")]

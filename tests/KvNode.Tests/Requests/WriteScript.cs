@@ -59,6 +59,12 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
         {
             if (name == "deadline")
                 write.OnDeadline();
+            else if (name == "alarm")
+                write.OnAlarm();
+            else if (name is "step" or "checked")
+                Clock.IsInDoubt = name == "step";
+            else if (name == "later")
+                Clock.HeardAhead = 1000;
             else if (name.StartsWith("probe:", StringComparison.Ordinal))
                 write.OnProbed(int.TryParse(name[6..], provider: null, out var newest) ? V(newest) : null);
             else
@@ -83,6 +89,8 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
     public TimeSpan StartDeadline() => Stage.Deadline;
 
     public void Probe(TimeSpan until) => _transcript.Add("probe");
+
+    public void SetAlarm(TimeSpan pause) => _transcript.Add("wait");
 
     public void Ask(int round, int replica, ReplicaRequest request)
     {

@@ -33,6 +33,8 @@ internal sealed class ModelHost : IWatchHost
 
     public long RingTime => (long)Now.TotalMilliseconds;
 
+    public long ExpiryTime => RingTime;
+
     public HashRing Ring => _ring.Ring;
 
     public ChangeFeeds Feeds { get; private set; }

@@ -16,8 +16,8 @@ namespace KvNode.Peers.Links;
 /// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
 /// <param name="replicas">Receives the peer's requests.</param>
 internal sealed class PeerLink(
-    IRemoting remoting, string peer, LinkSession session, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory)
-    : UntypedActor, IWithTimers
+    IRemoting remoting, string peer, LinkSession session, Func<int> maxFrame, IActorRef replicas, MemoryBudget memory,
+    IParcelClock ringTime) : UntypedActor, IWithTimers
 {
     /// <summary>
     /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
@@ -190,7 +190,7 @@ internal sealed class PeerLink(
         {
             // Empty parcels count as 0 bytes, or the two nodes would acknowledge each other forever.
             var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
-            _other.Tell(_parcel.Take(session.PeerRun, sent, _flow.Taken), Self);
+            _other.Tell(_parcel.Take(session.PeerRun, sent, _flow.Taken, ringTime.Told), Self);
         }
     }
 
@@ -199,6 +199,9 @@ internal sealed class PeerLink(
         try
         {
             var reader = new ParcelReader(parcel, _clock.MonotonicClock);
+            // Before the delivery: a write that learns of a newer version must know the time too.
+            if (reader.RingTime is { } time)
+                ringTime.Hear(time);
             if (reader.Run != session.PeerRun)
             {
                 // The answers packed so far are for the peer's previous run.

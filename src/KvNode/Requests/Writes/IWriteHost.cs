@@ -10,6 +10,9 @@ internal interface IWriteHost
     /// <summary>Asks a quorum for the key's version, for <see cref="PlainWrite.OnProbed"/>.</summary>
     void Probe(TimeSpan until);
 
+    /// <summary>Arranges for <see cref="PlainWrite.OnAlarm"/>.</summary>
+    void SetAlarm(TimeSpan pause);
+
     /// <summary>The answer goes to <see cref="PlainWrite.OnAnswer"/>.</summary>
     void Ask(int round, int replica, ReplicaRequest request);
 

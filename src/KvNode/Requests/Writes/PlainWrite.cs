@@ -44,6 +44,8 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>A write whose last replacement is not its entry waits for the outcome in the old ring.</summary>
     private bool MayMove => Stage == WriteStage.Asking && (_replacement is null || _replacement == _entry);
 
+    private WriteVersions Versions => new(plan, clock);
+
     private string Silence => Deadline.Explain(plan.Request.Timeout);
 
     public void Start()
@@ -56,15 +58,13 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         }
 
         _until = host.StartDeadline();
-        if (plan.AsksForVersion)
-        {
-            Stage = WriteStage.Probing;
-            host.Probe(_until);
-        }
-        else
-        {
-            Stamp(above: null);
-        }
+        Begin();
+    }
+
+    public void OnAlarm()
+    {
+        if (Stage == WriteStage.AwaitingTime)
+            Begin();
     }
 
     /// <param name="newest">The newest version that a quorum has reported; null = no quorum has answered.</param>
@@ -84,9 +84,10 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
 
     public void OnDeadline()
     {
-        if (Stage == WriteStage.Probing)
+        if (Stage is WriteStage.Probing or WriteStage.AwaitingTime)
         {
-            Refuse(NotApplied($"the lookup of the key's version got {Silence}"));
+            var isProbing = Stage == WriteStage.Probing;
+            Refuse(NotApplied(isProbing ? $"the lookup of the key's version got {Silence}" : IWriteClock.Unchecked));
             return;
         }
 
@@ -109,28 +110,28 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
             plan.HintNewOwners(_entry);
     }
 
+    private void Begin()
+    {
+        if (plan.AsksForVersion)
+        {
+            Stage = WriteStage.Probing;
+            host.Probe(_until);
+        }
+        else
+        {
+            Stamp(above: null);
+        }
+    }
+
     private void Stamp(Version? above)
     {
         _isProvisional = clock.TryBeginProvisional(plan.Request.Key);
-        if (above is { } newest)
-            clock.Observe(newest);
-        if (plan.Request.Window is { } window)
-            clock.Observe(window.Lowest);
-        if (!clock.TryNext(out var version))
+        if (!Versions.TryTakeFirst(above, out var version, out var refusal))
         {
-            Refuse(new Unavailable(clock.Hindrance, plan.RetryAfter));
-            return;
-        }
-
-        if (!plan.Request.MayHave(version))
-        {
-            Refuse(new ConditionFailed(version, 0, plan.Quorum.From));
-            return;
-        }
-
-        if (clock.IsTooLateFor(plan.Request))
-        {
-            Refuse(new Unavailable(IWriteClock.TooLate, plan.RetryAfter));
+            if (refusal is null)
+                AwaitTime();
+            else
+                Refuse(refusal);
             return;
         }
 
@@ -138,6 +139,12 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         _status = version > above ? VersionStatus.AboveEarlier : VersionStatus.Unchecked;
         _entry = clock.Stamp(plan.Request, version);
         AskAll();
+    }
+
+    private void AwaitTime()
+    {
+        Stage = WriteStage.AwaitingTime;
+        host.SetAlarm(IWriteClock.Recheck);
     }
 
     private void AskAll()
@@ -213,11 +220,10 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
         }
     }
 
-    /// <summary>Replicas hold a newer version. The clock is past it, unless it is too far ahead to follow.</summary>
+    /// <summary>Replicas hold a newer version.</summary>
     private void Restamp()
     {
-        if (_status == VersionStatus.Pinned || !clock.TryNext(out var version) || version <= _quorum.Newest
-            || !plan.Request.MayHave(version) || clock.IsTooLateFor(plan.Request))
+        if (_status == VersionStatus.Pinned || !Versions.TryTakeAbove(_quorum.Newest, out var version))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)
             BeginRound(StampedAnew(version));

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvNode.Lifecycle;
 
 namespace KvNode.Requests;
 
@@ -9,6 +10,7 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
     private readonly ICoordinator _coordinator;
     private readonly PlainWrite _write;
     private readonly Activity? _span;
+    private Alarm? _alarm;
     private ReplyGuard _reply;
 
     public RunningWrite(WritePlan plan, ICoordinator coordinator)
@@ -36,6 +38,9 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
             case AskArguments again:
                 _coordinator.Asks.AskByActor(again);
                 return true;
+            case Alarm.Ringing ringing:
+                _alarm!.Take(ringing)?.Invoke();
+                return true;
             case Deadline:
                 _write.OnDeadline();
                 return true;
@@ -47,6 +52,7 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
     public void End()
     {
         _coordinator.Asks.GiveUp();
+        _alarm?.Clear();
         _span?.Dispose();
         _write.End();
     }
@@ -58,6 +64,9 @@ internal sealed class RunningWrite : IRunningRequest, IWriteHost
     }
 
     void IWriteHost.Probe(TimeSpan until) => _coordinator.Asks.Spawn(VersionProbe.Props(_plan, until));
+
+    void IWriteHost.SetAlarm(TimeSpan pause) =>
+        (_alarm ??= new Alarm(_plan.Replication.Time, _coordinator.Self)).Set(pause, _write.OnAlarm);
 
     void IWriteHost.Ask(int round, int replica, ReplicaRequest request) =>
         _plan.Ask(_coordinator.Asks, request, round, replica, _span);

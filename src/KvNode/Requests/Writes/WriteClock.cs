@@ -14,6 +14,12 @@ internal sealed class WriteClock(HybridClock clock, NodeLimits limits) : IWriteC
 
     public long ExpiryTime => clock.Expiry.Now;
 
+    public long HeldTime => clock.Expiry.Held;
+
+    public long LatestTime => clock.Expiry.Latest;
+
+    public bool IsInDoubt => clock.Expiry.IsInDoubt;
+
     public void Observe(Version seen) => clock.TryObserve(seen);
 
     public bool TryNext(out Version version) => clock.TryNext(out version);

@@ -1,12 +1,15 @@
 namespace KvNode.Requests;
 
-/// <summary>The states of a <see cref="PlainWrite"/>, in order. It may skip some, and never goes back.</summary>
+/// <summary>The states of a <see cref="PlainWrite"/>, in order. It may skip some.</summary>
 internal enum WriteStage : byte
 {
     Starting,
 
     /// <summary>A quorum is asked for the key's version. Nothing is stamped yet.</summary>
     Probing,
+
+    /// <summary>Ring time is <see cref="IWriteClock.IsInDoubt">in doubt</see>. The write then begins again.</summary>
+    AwaitingTime,
 
     /// <summary>The entry is sent, and the client waits. A restamp or a new ring begins another round.</summary>
     Asking,

@@ -15,6 +15,8 @@ internal sealed class Roster
     /// </summary>
     private static readonly TimeSpan LastMoment = TimeSpan.FromMilliseconds(5);
 
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
     private readonly IReadOnlyList<QueuedTransaction> _group;
     private readonly IProcedureHost _host;
     private readonly List<QueuedTransaction> _present;
@@ -128,6 +130,21 @@ internal sealed class Roster
             if (changed.Count > 0)
                 StartOver(transaction, changed);
         }
+    }
+
+    /// <summary>Waits until ring time can start a time to live, and refuses those whose clients have given up.</summary>
+    public async Task KeepTimelyAsync()
+    {
+        var clock = _host.Clock;
+        while (_present.Exists(transaction => clock.MustWait(transaction.Request)))
+        {
+            if (_host.Now >= Until)
+                throw new StepFailedException(new Unavailable(IWriteClock.Unchecked, RetryAfter));
+            await _host.PauseAsync(IWriteClock.Recheck);
+        }
+
+        foreach (var late in _present.FindAll(one => one.Writes && clock.IsTooLateFor(one.Request)))
+            Answer(late, new Unavailable(IWriteClock.TooLate, RetryAfter));
     }
 
     public void StartAllOver() => _present.ToList().ForEach(transaction => StartOver(transaction, changed: []));

@@ -56,6 +56,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         foreach (var key in roster.Keys)
             key.TakeEffect(earliest, latest);
         roster.KeepVerified();
+        await roster.KeepTimelyAsync();
 
         var draft = new CommitDraft(roster, _host.Quorum);
         draft.RunTransactions();

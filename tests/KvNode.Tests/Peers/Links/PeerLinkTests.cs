@@ -39,7 +39,7 @@ public sealed class PeerLinkTests : ActorTest
         var maxFrame = () => MaxParcel + PeerLink.Overhead;
         var session = new LinkSession(MaxOnTheWay);
         _link = Sys.ActorOf(
-            Props.Create(() => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory)));
+            Props.Create(() => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory, new NoParcelClock())));
     }
 
     [Fact]

@@ -48,6 +48,14 @@ internal sealed class Procedure : SynchronizationContext
     /// <summary>Does all that it can without this step, and then the step.</summary>
     public Procedure After(string name) => End(name, step => step.Effect());
 
+    /// <summary>Like <see cref="After"/>, but something else happens before the step's answer arrives.</summary>
+    public Procedure AnswerLate(string name, Action meanwhile) => End(name, step =>
+    {
+        var answer = step.Effect();
+        meanwhile();
+        return answer;
+    });
+
     public Procedure Fail(string name) => End(name, _ => Failure(isUnknown: false));
 
     public Procedure LeaveUnknown(string name, bool isApplied) => End(name, step => Unknown(step, isApplied));

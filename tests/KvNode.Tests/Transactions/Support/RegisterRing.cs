@@ -47,6 +47,15 @@ internal sealed class RegisterRing : IWriteClock
 
     public long ExpiryTime => 1_000_000 + (long)Now.TotalMilliseconds;
 
+    public long HeldTime => ExpiryTime;
+
+    public long LatestTime => ExpiryTime;
+
+    /// <summary>Ring time is in doubt until then.</summary>
+    public TimeSpan DoubtUntil { get; set; }
+
+    public bool IsInDoubt => Now < DoubtUntil;
+
     bool IWriteClock.IsCompared => true;
 
     bool IWriteClock.IsApart => false;

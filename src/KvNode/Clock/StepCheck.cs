@@ -1,0 +1,29 @@
+namespace KvNode.Clock;
+
+/// <summary>
+/// Notices that the wall clock has stepped ahead of the monotonic clock, and waits for new readings of the peers'
+/// clocks. Either the wall clock is wrong now, or the monotonic clock has stood still, as in a paused VM. In that case
+/// all earlier readings are behind by the pause, and so is ring time.
+/// </summary>
+internal sealed class StepCheck
+{
+    /// <summary>In milliseconds. A smaller step is within the error between clocks.</summary>
+    public const long LeastStep = 100;
+
+    private long? _own;
+
+    /// <summary>When the unchecked step was noticed, by the monotonic clock; null = there is none.</summary>
+    public long? NoticedAt { get; private set; }
+
+    /// <param name="before">The wall clock minus the monotonic clock, as is <paramref name="now"/>.</param>
+    public static bool IsStep(long? before, long now) => now - before > LeastStep;
+
+    public void Apply(ClockPoll poll)
+    {
+        if (IsStep(_own, poll.Own))
+            NoticedAt = poll.Steady;
+        _own = poll.Own;
+        if (NoticedAt is { } at && poll.WasReadAfter(at))
+            NoticedAt = null;
+    }
+}

@@ -1,0 +1,129 @@
+using KvNode.Clock;
+
+namespace KvNode.Tests.Clock;
+
+/// <summary>A node of three whose monotonic clock stands still during a pause.</summary>
+public sealed class PausedClockTests : IDisposable
+{
+    private const long Pause = 12_000;
+
+    private readonly ManualTime _time = new();
+    private readonly HybridClock _clock;
+    private readonly PeerClock[] _peers = new PeerClock[2];
+    private int _signals;
+
+    /// <summary>How far the wall clock is behind the true time.</summary>
+    private long _lag;
+
+    public PausedClockTests()
+    {
+        _clock = new HybridClock(
+            _time, new MemoryCeiling(), 1, new ClockSettings(TimeSpan.FromMinutes(1), TimeSpan.FromSeconds(3)),
+            new MemoryProvisional());
+        _clock.Steps.Raised += () => _signals++;
+        Read(0, 1);
+    }
+
+    private long True => _time.Milliseconds + _lag;
+
+    private ExpiryClock Expiry => _clock.Expiry;
+
+    [Theory]
+    [InlineData(Pause)]
+    [InlineData(8 * 3_600_000)]
+    public void Ring_time_is_in_doubt_from_a_step_until_both_peers_have_been_read_again(long pause)
+    {
+        _time.Set(pause);
+
+        Assert.Equal((true, true, 1), (Expiry.IsInDoubt, Expiry.IsInDoubt, _signals));
+        Poll();
+        Assert.True(Expiry.IsInDoubt);
+        Read(0);
+        Assert.True(Expiry.IsInDoubt);
+        Read(1);
+        Assert.Equal((false, True + 5, 1), (Expiry.IsInDoubt, Expiry.After(5), _signals));
+    }
+
+    [Fact]
+    public void A_peer_that_is_down_is_not_waited_for()
+    {
+        _time.Set(Pause);
+        Poll();
+
+        _peers[1] = _peers[1] with { IsHeard = false };
+        Read(0);
+
+        Assert.Equal((false, True), (Expiry.IsInDoubt, Expiry.Latest));
+    }
+
+    [Fact]
+    public void A_wrong_step_changes_no_time_to_live()
+    {
+        _time.Set(Pause);
+        _lag = -Pause;
+        Poll();
+
+        Read(0, 1);
+
+        Assert.Equal((false, True + 5), (Expiry.IsInDoubt, Expiry.After(5)));
+    }
+
+    [Theory]
+    [InlineData(StepCheck.LeastStep)]
+    [InlineData(-Pause)]
+    public void A_small_step_or_one_back_raises_no_doubt(long step)
+    {
+        _time.Set(step);
+
+        Assert.Equal((false, 0), (Expiry.IsInDoubt, _signals));
+    }
+
+    [Fact]
+    public void If_the_wall_clock_stood_still_too_a_parcel_starts_a_time_to_live_but_is_not_passed_on()
+    {
+        _lag = Pause;
+
+        _clock.Heard.Hear(True, _clock.Steady);
+        _clock.Heard.Hear(True - Pause, _clock.Steady);
+        Poll();
+
+        Assert.InRange(Expiry.After(5)!.Value, True + 4, True + 5);
+        Assert.Equal((True - Pause, True - Pause), (Expiry.Now, Expiry.Told));
+    }
+
+    [Fact]
+    public void What_a_parcel_has_told_counts_until_the_clocks_are_read_again()
+    {
+        _clock.Heard.Hear(True + Pause, _clock.Steady);
+
+        _time.Milliseconds += 5000;
+        Read(0);
+        Assert.InRange(Expiry.Latest, True + Pause - 1, True + Pause);
+        Read(1);
+        Assert.Equal(True, Expiry.Latest);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_clock_that_no_other_confirms_is_told_to_nobody(int members)
+    {
+        _clock.Follow(new ClockPoll(members, _clock.Steady, _time.Milliseconds - _clock.Steady, []));
+
+        Assert.Null(Expiry.Told);
+    }
+
+    public void Dispose() => _clock.Dispose();
+
+    private void Read(params int[] peers)
+    {
+        _time.Milliseconds++;
+        var offset = True - _clock.Steady;
+        foreach (var peer in peers)
+            _peers[peer] = new PeerClock($"{peer}", new ClockReading(offset, offset), true) { AskedAt = _clock.Steady };
+        Poll();
+    }
+
+    private void Poll() =>
+        _clock.Follow(new ClockPoll(3, _clock.Steady, _time.Milliseconds - _clock.Steady, [.. _peers]));
+}

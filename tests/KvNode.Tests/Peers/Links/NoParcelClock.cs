@@ -1,0 +1,11 @@
+using KvNode.Peers.Links;
+
+namespace KvNode.Tests.Peers.Links;
+
+/// <summary>For a link between nodes that tell each other no time.</summary>
+internal sealed class NoParcelClock : IParcelClock
+{
+    public long? Told => null;
+
+    public void Hear(long time) => Assert.Fail("no parcel has told a time");
+}

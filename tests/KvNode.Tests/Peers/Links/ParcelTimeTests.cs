@@ -1,0 +1,36 @@
+using KvMessages;
+using KvMessages.Peer;
+using KvMessages.Wire;
+using KvNode.Peers.Links;
+
+namespace KvNode.Tests.Peers.Links;
+
+public sealed class ParcelTimeTests : ActorTest
+{
+    [Fact]
+    public void A_link_tells_ring_time_and_notes_the_peer_s_before_it_delivers_anything()
+    {
+        var other = CreateTestProbe();
+        var remoting = new FakeRemoting(_ => other) { Run = 7, MaxFrame = int.MaxValue };
+        var maxFrame = () => 100_000;
+        var clock = new ReportingClock(TestActor);
+        var link = Sys.ActorOf(Props.Create(() => new PeerLink(
+            remoting, "b:1", new LinkSession(100_000, null), maxFrame, TestActor, new MemoryBudget(1 << 20), clock)));
+        var writer = new ParcelWriter(run: 9);
+        Assert.True(writer.TryAdd(1, new ReadReplica(Key.Of("key")), TimeSpan.Zero, int.MaxValue));
+
+        link.Tell(writer.Take(askedBy: 0, sent: 0, taken: 0, ringTime: 2000));
+
+        ExpectMsg(2000L);
+        ExpectMsg<ReadReplica>();
+        LastSender.Tell(new Held(null));
+        Assert.Equal(1000, new ParcelReader(other.ExpectMsg<Parcel>(), TimeSpan.Zero).RingTime);
+    }
+
+    private sealed class ReportingClock(IActorRef listener) : IParcelClock
+    {
+        public long? Told => 1000;
+
+        public void Hear(long time) => listener.Tell(time);
+    }
+}
