@@ -17,8 +17,8 @@ internal static class RingTimeWarning
         return cluster.WithWarning(lead > 0
             ? $"ring time is {distance} ahead of the nodes' clocks, which have stepped back. See 'Clocks that stepped "
                 + "back' in docs/operate/troubleshoot.md"
-            : $"ring time is {distance} behind the nodes' clocks, which have jumped ahead. It follows them once the "
-                + $"jump has lasted {JumpHold.Duration / 60_000} minutes, so correct them now if they are "
+            : $"the nodes' clocks have jumped {distance} ahead. What has expired by the new time is removed once the "
+                + $"jump has lasted {JumpHold.Duration / 60_000} minutes, so correct the clocks now if they are "
                 + "wrong. See 'Clocks that jumped ahead' in docs/operate/troubleshoot.md");
     }
 

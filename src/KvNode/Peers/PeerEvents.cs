@@ -54,8 +54,8 @@ internal static class PeerEvents
 
     [LogEvent(2129)]
     public const string ClocksJumpedAhead =
-        "the clocks have jumped {jump} s ahead; the ring's time follows them only if that lasts for {time} s. See "
-        + "docs/operate/troubleshoot.md, 'Clocks that jumped ahead'";
+        "the clocks have jumped {jump} s ahead; what has expired by the new time is removed if that lasts for {time} "
+        + "s. See docs/operate/troubleshoot.md, 'Clocks that jumped ahead'";
 
     [LogEvent(2131)]
     public const string SettingsDiffer =

@@ -23,14 +23,14 @@ public sealed class MixedClockTests : IDisposable
         using var older = new RawClient(_cluster[0].Url);
 
         _clocks.Jump();
-        await StatusSays("(48 h) behind the nodes");
+        await StatusSays("(48 h) ahead. What has expired");
         await Eventually.Holds(() => older.Put("k", "v"), put => (int?)put.Status == 503, "it is outvoted", Limit);
         Assert.True((await _upgraded.Put("meanwhile", "v", "ack=3")).IsSuccess);
         Assert.Equal("v", (await older.Get("session")).Body);
 
         _clocks.Correct();
         await Eventually.Holds(() => older.Put("k", "v"), put => put.IsSuccess, "the older node writes again", Limit);
-        await Eventually.Holds(Status, status => !status.Contains("ring time is"), "the warning has ended", Limit);
+        await Eventually.Holds(Status, status => !status.Contains("have jumped"), "the warning has ended", Limit);
         Assert.Equal("v", (await _upgraded.Get("session", "ack=3")).Body);
     }
 
