@@ -1,13 +1,13 @@
 namespace KvNode.Requests;
 
 /// <summary>
-/// Takes the versions of a <see cref="PlainWrite"/>, within its write window and before its deadline. Each check follows
-/// <see cref="IWriteClock.TryNext"/>, since the machine may be paused at any moment.
+/// Takes the versions of a <see cref="PlainWrite"/>, within its write window and before its deadline. Each check
+/// follows <see cref="IWriteClock.TryNext"/>, since the machine may be paused at any moment.
 /// </summary>
 internal readonly struct WriteVersions(IWritePlan plan, IWriteClock clock)
 {
     /// <param name="above">The newest version that a quorum has reported, if one was asked.</param>
-    /// <param name="refusal">The client's answer if there is no version; null if the write is to try again soon.</param>
+    /// <param name="refusal">The client's answer if there is no version; null = the write is to try again.</param>
     public bool TryTakeFirst(Version? above, out Version version, out ClientReply? refusal)
     {
         refusal = null;

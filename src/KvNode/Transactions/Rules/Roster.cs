@@ -132,7 +132,7 @@ internal sealed class Roster
         }
     }
 
-    /// <summary>Waits until ring time can start a time to live, and refuses those whose clients have given up.</summary>
+    /// <summary>Waits until ring time is sure, and refuses the writers whose clients have given up.</summary>
     public async Task KeepTimelyAsync()
     {
         var clock = _host.Clock;

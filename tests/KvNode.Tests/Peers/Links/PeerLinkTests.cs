@@ -38,8 +38,8 @@ public sealed class PeerLinkTests : ActorTest
         };
         var maxFrame = () => MaxParcel + PeerLink.Overhead;
         var session = new LinkSession(MaxOnTheWay);
-        _link = Sys.ActorOf(
-            Props.Create(() => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory, new NoParcelClock())));
+        _link = Sys.ActorOf(Props.Create(
+            () => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory, new NoParcelClock())));
     }
 
     [Fact]
