@@ -18,8 +18,14 @@ internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyLi
 
     public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
 
-    /// <summary>Whether a majority of the clocks, or all that are heard, were asked for after this moment.</summary>
+    /// <summary>
+    /// Whether a majority of the clocks, or all that are heard, were asked for after this moment. It takes at least one
+    /// peer, since a node that resumes from a pause may find all its connections closed.
+    /// </summary>
     /// <param name="moment">By the monotonic clock.</param>
-    public bool WasReadAfter(long moment) =>
-        Heard.Count(peer => peer.AskedAt > moment) is var count && (count > Members / 2 || count == Heard.Count());
+    public bool WasReadAfter(long moment)
+    {
+        var count = Heard.Count(peer => peer.SentAt > moment);
+        return Members == 1 || count > Members / 2 || (count > 0 && count == Heard.Count());
+    }
 }

@@ -24,6 +24,12 @@ internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard
     /// <summary>When the last reading was asked for, by this node's steady clock.</summary>
     public long AskedAt { get; init; } = long.MaxValue;
 
+    /// <summary>
+    /// When this node sent the message that the last reading answers. An echo's <see cref="AskedAt"/> adds the time for
+    /// which the peer held that message, during which this node may have been paused.
+    /// </summary>
+    public long SentAt { get; init; } = long.MaxValue;
+
     /// <summary>The wall clock as it is.</summary>
     public ClockReading Wall => new(Reading.Lowest + Jump, Reading.Highest + Jump);
 

@@ -57,7 +57,7 @@ internal sealed class ClockMonitor
 
     /// <summary>The peers whose clocks the <see cref="StepCheck"/> waits for.</summary>
     public IEnumerable<Peer> Outdated => _readings
-        .Where(known => known.Value.Clock.AskedAt <= _clock.Keeper.UncheckedSince).Select(known => known.Key)
+        .Where(known => known.Value.Clock.SentAt <= _clock.Keeper.UncheckedSince).Select(known => known.Key)
         .Intersect(_peers.Others);
 
     public StepSignal Steps => _clock.Steps;
@@ -100,7 +100,8 @@ internal sealed class ClockMonitor
         return WithTime(alive, askedAt) with { SentAt = now };
     }
 
-    public void Hear(PeerAlive alive)
+    /// <param name="echoed">The stamp that an answer from <see cref="AnswerIn"/> echoes.</param>
+    public void Hear(PeerAlive alive, long? echoed = null)
     {
         if (_peers.FindOther(alive.Node) is not { } peer)
             return;
@@ -117,7 +118,7 @@ internal sealed class ClockMonitor
         {
             _roundTrips[peer] = TimeSpan.FromMilliseconds(now - asked);
             isNews |= !_readings.TryGetValue(peer, out var former);
-            var clock = ClockIn(alive, asked, now);
+            var clock = ClockIn(alive, asked, now) with { SentAt = echoed ?? asked };
             var reading = clock.Reading;
             var before = isNews ? clock.Reading : former.Clock.Reading;
             HasJump |= reading.Lowest > before.Highest || reading.Highest < before.Lowest;

@@ -151,7 +151,7 @@ internal sealed class PeerMonitor(
     {
         if (clocks.AnswerIn(hello) is { } answer)
         {
-            Hear(answer);
+            Hear(answer, echoed: hello.Answer!.AskedAt);
             _plan.Of(peer).Echoed(Now);
         }
         else if (peer.Member.Ordinal < peers.Self.Member.Ordinal)
@@ -161,13 +161,13 @@ internal sealed class PeerMonitor(
         }
     }
 
-    private void Hear(PeerAlive alive)
+    private void Hear(PeerAlive alive, long? echoed = null)
     {
         detector.Hear(alive.Node, alive.Own, alive.Seen);
         peers.FindOther(alive.Node)?.Faults = alive.Faults;
         _liveness.Heard(alive, Sender, isAnswer: true);
         peers.FindOther(alive.Node)?.Offer = ForwardOffer.In(alive, node.System.Scheduler.MonotonicClock);
-        clocks.Hear(alive);
+        clocks.Hear(alive, echoed);
         _settings.Hear(alive);
         if (clocks.HasJump)
             _polls.Resume();

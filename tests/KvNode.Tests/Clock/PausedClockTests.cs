@@ -57,6 +57,18 @@ public sealed class PausedClockTests : IDisposable
     }
 
     [Fact]
+    public void The_doubt_lasts_while_no_peer_is_heard()
+    {
+        _time.Set(Pause);
+        _peers[0] = _peers[0] with { IsHeard = false };
+        _peers[1] = _peers[1] with { IsHeard = false };
+
+        Poll();
+
+        Assert.True(Expiry.IsInDoubt);
+    }
+
+    [Fact]
     public void A_wrong_step_changes_no_time_to_live()
     {
         _time.Set(Pause);
@@ -120,7 +132,7 @@ public sealed class PausedClockTests : IDisposable
         _time.Milliseconds++;
         var offset = True - _clock.Steady;
         foreach (var peer in peers)
-            _peers[peer] = new PeerClock($"{peer}", new ClockReading(offset, offset), true) { AskedAt = _clock.Steady };
+            _peers[peer] = new PeerClock($"{peer}", new ClockReading(offset, offset), true) { SentAt = _clock.Steady };
         Poll();
     }
 

@@ -175,6 +175,25 @@ public sealed class ClockMonitorTests : ActorTest
         EventFilter.Info(contains: "follows the clocks again").ExpectOne(() => BothAnswer(ahead: 0));
     }
 
+    [Fact]
+    public void After_a_pause_only_answers_to_later_messages_end_the_doubt()
+    {
+        BothAnswer(ahead: 0);
+        var (stamp, shown) = (_clock.Steady, _time.Milliseconds);
+        _time.Set(8000);
+        _monitor.Poll();
+        _time.Milliseconds += 500;
+
+        // These probes were sent 400 ms into the pause, and have waited in the sockets.
+        foreach (var node in new[] { "b:1", "c:1" })
+            _monitor.Hear(new PeerAlive(node, 1) { AskedAt = stamp + 400, Time = shown + 400 }, echoed: stamp);
+
+        Assert.Equal((true, 2), (_clock.Expiry.IsInDoubt, _monitor.Outdated.Count()));
+        Answer("b:1", ahead: 0);
+        Answer("c:1", ahead: 0);
+        Assert.Equal((false, _time.Milliseconds), (_clock.Expiry.IsInDoubt, _clock.Expiry.Now));
+    }
+
     private void BothAnswer(long ahead)
     {
         Answer("b:1", ahead);
