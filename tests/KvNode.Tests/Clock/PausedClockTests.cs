@@ -68,6 +68,24 @@ public sealed class PausedClockTests : IDisposable
         Assert.True(Expiry.IsInDoubt);
     }
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void In_a_ring_of_five_the_doubt_lasts_until_two_peers_are_back(int back, bool isInDoubt)
+    {
+        _time.Set(Pause);
+        Poll();
+        var stale = _peers[1] with { IsHeard = false };
+        _time.Milliseconds++;
+        var offset = True - _clock.Steady;
+        var fresh = _peers[0] with { Reading = new ClockReading(offset, offset), SentAt = _clock.Steady };
+        PeerClock[] peers = [.. Enumerable.Repeat(fresh, back), .. Enumerable.Repeat(stale, 4 - back)];
+
+        _clock.Follow(new ClockPoll(5, _clock.Steady, offset, peers));
+
+        Assert.Equal((isInDoubt, isInDoubt), (Expiry.IsInDoubt, Expiry.Latest < True));
+    }
+
     [Fact]
     public void A_wrong_step_changes_no_time_to_live()
     {
