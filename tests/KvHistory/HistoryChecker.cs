@@ -16,6 +16,7 @@ public static class HistoryChecker
         .. VersionOrder.Objections(operations),
         .. StableTags.Objections(operations),
         .. WriteWindows.Objections(operations, []),
+        .. Deadlines.Objections(operations),
         .. Expiry.Objections(operations),
         .. ConditionChecker.Objections(operations),
         .. LinearizabilityChecker.Check(operations).Select(verdict => verdict.Message),

@@ -24,6 +24,9 @@ public sealed record Operation : HistoryEntry
     /// <summary>The write window of a plain write; null = it may have any version.</summary>
     public WriteWindow? Window { get; init; }
 
+    /// <summary>The <c>Kv-Not-After</c> of a write, in milliseconds since the Unix epoch; null = none.</summary>
+    public long? NotAfter { get; init; }
+
     /// <summary>The increment of an <see cref="OperationKind.Add"/>; null elsewhere.</summary>
     public Increment? Increment { get; init; }
 
@@ -114,9 +117,10 @@ public sealed record Operation : HistoryEntry
         CultureInfo.InvariantCulture,
         $"{Milliseconds(Start)}..{Milliseconds(End)} ms c{Client} n{Node} {What()}{Terms} {Ack}/{From}: {Answer()}");
 
-    /// <summary>The condition, the increment, the new expiry and the window, each with a space before it.</summary>
+    /// <summary>The condition, increment, new expiry, window and deadline, each with a space before it.</summary>
     internal string Terms => (Condition is null ? "" : $" if {Condition}") + (Increment is null ? "" : $" {Increment}")
-        + (NewExpiry is null ? "" : $" {NewExpiry}") + (Window is null ? "" : $" {Window}");
+        + (NewExpiry is null ? "" : $" {NewExpiry}") + (Window is null ? "" : $" {Window}")
+        + (NotAfter is { } deadline ? string.Create(CultureInfo.InvariantCulture, $" not-after {deadline}") : "");
 
     private static string Milliseconds(long ticks) =>
         TimeSpan.FromTicks(ticks).TotalMilliseconds.ToString("F3", CultureInfo.InvariantCulture);

@@ -51,38 +51,22 @@ public sealed class ExpiryTests
     [Theory]
     [MemberData(nameof(Good))]
     public void What_the_clocks_allow_is_fine(string what, Operation[] operations) =>
-        Assert.True(Expiry.Objections(operations) is [], what);
+        Assert.True(Objections(operations) is [], what);
 
     [Theory]
     [MemberData(nameof(Bad))]
     public void What_no_clock_explains_is_found(string what, Operation[] operations) =>
-        Assert.True(Expiry.Objections(operations) is [_], what);
+        Assert.True(Objections(operations) is [_, ..], what);
 
     [Theory]
-    [InlineData(long.MaxValue, 0)]
-    [InlineData(0, 1)]
-    public void Only_a_write_made_alone_may_be_restamped_over_a_newer_value_and_expire_unread(long slack, int count)
+    [InlineData(1, 0)]
+    [InlineData(2, 1)]
+    public void Only_a_write_made_alone_may_be_restamped_over_a_newer_value_and_expire_unread(ulong counter, int count)
     {
-        var lasting = Put("a", 0, 1) with { Version = 5 };
-        var older = Put("b", 0, 3) with { Version = 4, ExpiresAt = 50, ExpirySlack = slack };
+        var lasting = Put("a", 0, 1) with { Version = 5 << 10 };
+        var older = Put("b", 0, 3) with { Version = counter << 10, ExpiresAt = 50, Ack = 1 };
 
-        Assert.Equal(count, Expiry.Objections([lasting, older, Missed(60)]).Count);
-    }
-
-    [Fact]
-    public void An_objection_says_what_was_to_be_seen()
-    {
-        var read = Missed(10);
-        Assert.Equal([$"{read}, but before it there was {Brief}"], Expiry.Objections([read, Brief]));
-    }
-
-    [Fact]
-    public void Keys_on_which_nothing_expires_are_registers()
-    {
-        Operation[] lost = [Put("a", 0, 1) with { Version = 5 }, Missed(10)];
-        Assert.Empty(Expiry.Objections(lost));
-        Assert.Single(LinearizabilityChecker.Check(lost));
-        Assert.Empty(LinearizabilityChecker.Check([Brief, Missed(60)]));
+        Assert.Equal(count, Objections([lasting, older, Missed(60)]).Count);
     }
 
     [Fact]
@@ -115,6 +99,9 @@ public sealed class ExpiryTests
         Assert.Equal(tombstone, Holding(1, value).AsOf(50).Entries["k"]);
         Assert.Equal(value, Holding(1, value).AsOf(49).Entries["k"]);
     }
+
+    private static List<string> Objections(Operation[] operations) =>
+        [.. Expiry.Objections(operations), .. LinearizabilityChecker.Check(operations).Select(one => one.Message)];
 
     private static Operation Lasting(long start) => Put("b", start, start + 1) with { Version = 7 };
 

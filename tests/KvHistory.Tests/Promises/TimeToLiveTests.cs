@@ -26,8 +26,8 @@ public sealed class TimeToLiveTests
     {
         Operation[] operations = [Brief, Found(5, 58), Get(null, 55, 56) with { Clocks = new ClockReadings(55, 56) }];
 
-        Assert.Empty(Expiry.Objections(operations));
-        Assert.Single(Expiry.Objections(operations.Select(new TimesToLive(operations, []).Resolve)));
+        Assert.Empty(LinearizabilityChecker.Check(operations));
+        Assert.Single(LinearizabilityChecker.Check(operations.Select(new TimesToLive(operations, []).Resolve)));
     }
 
     [Fact]

@@ -18,7 +18,7 @@ namespace KvHistory.Files;
 /// Times are ticks of 100 ns, a version has 16 hex digits, a dash is nothing. A conditional write goes on with
 /// <c>if absent|present|VERSION</c>, an increment with <c>by NUMBER</c> and, if it has a time to live,
 /// <c>until AT SLACK</c>, then its <c>min NUMBER</c> and <c>max NUMBER</c>; an expiry change with <c>to AT SLACK</c>.
-/// A write with a window has <c>between AFTER UNTIL</c>.
+/// A write with a window has <c>between AFTER UNTIL</c>, and one with a deadline <c>not-after TIME</c>.
 /// The OUTCOME is acknowledged, refused or unknown. Where values expire,
 /// <c>expires AT</c>, <c>slack LENGTH</c> and <c>clocks EARLIEST LATEST</c> (<see cref="ClockReadings"/>) follow, in
 /// milliseconds. Behind the COUNT of a range its entries follow, each as <c>"KEY" "VALUE" VERSION EXPIRES|-</c>.

@@ -6,7 +6,7 @@ namespace KvHistory.Linearizability;
 /// history is linearizable if and only if each object's part of it is, which A. Horn and D. Kroening, "Faster
 /// linearizability checking via P-compositionality" (2015), make use of in the same way.
 /// <para>
-/// A key with values that expire is no register: <see cref="Promises.Expiry"/> judges it. Conditions are left to
+/// A key with values that expire has a <see cref="LapseSearch"/>. The conditions of other keys are left to
 /// <see cref="Conditions.ConditionChecker"/>: here a write that may have applied is like any other.
 /// </para>
 /// </summary>
@@ -21,7 +21,6 @@ public static class LinearizabilityChecker
     public static IReadOnlyList<KeyVerdict> Check(
         IEnumerable<Operation> operations, long maxSteps = DefaultMaxSteps) =>
         [.. operations.GroupBy(operation => operation.Key)
-            .Where(ofKey => ofKey.All(operation => operation.ExpiresAt is null))
             .OrderBy(ofKey => ofKey.Key, StringComparer.Ordinal)
             .SelectMany(ofKey => CheckKey(ofKey.Key, [.. ofKey], maxSteps))];
 
@@ -31,6 +30,13 @@ public static class LinearizabilityChecker
         var numbers = operations.Where(operation => operation.IsQuorum).Select(operation => operation.From);
         foreach (var from in numbers.Distinct().Order())
         {
+            if (Array.Exists(operations, operation => operation.ExpiresAt is not null))
+            {
+                if (new LapseSearch(operations, from, maxSteps).Run() is { } objection)
+                    yield return objection;
+                continue;
+            }
+
             var verdict = RegisterSearch.Run(RegisterHistory.Of(operations, from), maxSteps);
             if (verdict == Verdict.NotLinearizable)
                 yield return new Contradiction(key, from, maxSteps).Explain(operations);
