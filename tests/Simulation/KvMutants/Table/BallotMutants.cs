@@ -49,8 +49,8 @@ internal static class BallotMutants
             "A 412 names an entry that only a minority holds",
             new Edit(
                 Quorum,
-                "!_isFirm && !IsAccepted",
-                "!_isFirm && !IsAccepted && (ConditionHolds() || Attempt.Exists)"))
+                "_hasJustExpired) && !IsAccepted",
+                "_hasJustExpired) && !IsAccepted && (ConditionHolds() || Attempt.Exists)"))
         {
             Test = "BallotQuorumTests.A_refusal_names_an_entry_of_a_minority_only_when_a_majority_has_taken_its_lift",
         },

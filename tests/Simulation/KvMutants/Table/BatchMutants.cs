@@ -44,7 +44,7 @@ internal static class BatchMutants
         new(
             "late-batch-write-stamped",
             "A write that was held up after its start gets a version although its client has given up",
-            new Edit("src/KvNode/Requests/Writes/IWriteClock.cs", "ExpiryTime > notAfter", "notAfter < 0"))
+            new Edit("src/KvNode/Requests/Writes/IWriteClock.cs", "LatestTime > notAfter", "notAfter < 0"))
         {
             Test = "PlainWriteTests.A_write_gets_no_version_once_its_sender_has_given_up",
         },

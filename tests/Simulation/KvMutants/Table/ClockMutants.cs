@@ -47,7 +47,7 @@ internal static class ClockMutants
         },
         new(
             "brief-jump-followed",
-            "Ring time follows a jump ahead of all clocks after a second, and values expire for good",
+            "The sweep follows a jump ahead of all clocks after a second, and values expire for good",
             new Edit("src/KvNode/Clock/JumpHold.cs", "poll.Steady + Duration)", "poll.Steady + 1000)"))
         {
             Options = "--health --faults clock",

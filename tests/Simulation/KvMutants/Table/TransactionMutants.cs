@@ -47,8 +47,8 @@ internal static class TransactionMutants
             "A condition is judged only by the read before the intent",
             new Edit(
                 Attempt,
-                "key.Entry = entry.WithoutIntent();",
-                "key.Entry = key.IsKnown ? key.Entry : entry.WithoutIntent();"))
+                "key.Learn(entry.WithoutIntent(), askedAt);",
+                "key.Learn(key.IsKnown ? key.Entry : entry.WithoutIntent(), askedAt);"))
         {
             Test = "VerificationTests.A_write_between_the_first_read_and_the_intent_is_not_lost",
         },

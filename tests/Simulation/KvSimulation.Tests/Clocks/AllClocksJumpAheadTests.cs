@@ -6,11 +6,14 @@ public sealed class AllClocksJumpAheadTests
     private static readonly ClocksAhead TwoDays = new(TimeSpan.FromDays(2));
 
     [SimulatedFact]
-    public void No_request_fails_and_no_value_expires_in_a_brief_jump() => Assert.All((int[])[1, 2, 3], nodes =>
+    public void No_request_fails_and_no_value_is_lost_in_a_brief_jump() => Assert.All((int[])[1, 2, 3], nodes =>
     {
         var run = Run(nodes, "brief jump held", Fault(-1, at: 5, lasting: 6, TwoDays));
 
         Assert.All(run.History.Operations, request => Assert.True(request.IsDecided, request.ToString()));
+        Assert.Contains(run.History.Operations, read => read is { IsWrite: false, Value: null });
+        Assert.Equal(1, run.Reached["ring time: requests follow a jump"]);
+        Assert.Equal(1, run.Reached["ring time: requests return with the clocks"]);
     });
 
     [SimulatedFact]
@@ -22,12 +25,6 @@ public sealed class AllClocksJumpAheadTests
     public void A_lasting_jump_is_followed() => Assert.All(
         (int[])[1, 3], nodes => Run(nodes, "lasting jump followed", Fault(-1, at: 5, lasting: 310, TwoDays)));
 
-    [SimulatedFact]
-    public void A_suspended_majority_follows_the_node_that_kept_running() => Run(
-        nodes: 3, "suspended node has caught up",
-        Fault(-1, at: 5, lasting: 70, new Pause(0) { StopsClock = true }),
-        Fault(-2, at: 5, lasting: 70, new Pause(1) { StopsClock = true }));
-
     private static RunResult Run(int nodes, string situation, params PlannedFault[] faults)
     {
         var first = faults[0];
@@ -35,7 +32,7 @@ public sealed class AllClocksJumpAheadTests
         {
             Seed = 1,
             Nodes = nodes,
-            Length = first.At + first.For + TimeSpan.FromSeconds(8),
+            Length = first.At + first.For + TimeSpan.FromSeconds(12),
             Set = ["kv.cluster.enabled = off", "kv.storage.sweep-interval = 2s"],
         };
         var values = ClockJumpPlanner.IsBriefJump(first) ? new ClockJumpPlanner(options).PlanValues(first, 0) : [];

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using KvSimulation.Leases;
 using KvSimulation.Overload;
 using KvSimulation.Plans;
 
@@ -34,6 +35,11 @@ internal static class CommandLine
     private static readonly Option<bool?> Vetoes = new("--vetoes")
     {
         Description = "whether transactions miss two nodes; only --nodes and --set apply [default: as for --laggards]",
+    };
+
+    private static readonly Option<bool?> Leases = new("--leases")
+    {
+        Description = "whether leases meet suspended nodes; only --nodes and --set apply [default: as for --laggards]",
     };
 
     private static readonly Option<double?> Hours =
@@ -115,18 +121,6 @@ internal static class CommandLine
     private static readonly Option<bool?> Zones =
         new("--zones") { Description = "whether the nodes have zones, and whole zones fail [default: drawn]" };
 
-    private static readonly Option<bool?> Slow =
-        new("--slow") { Description = "whether links or disks are slow throughout [default: drawn]" };
-
-    private static readonly Option<int?> RoundTrip =
-        new("--round-trip") { Description = "milliseconds added to each round trip, in place of drawn latencies" };
-
-    private static readonly Option<int?> Sync =
-        new("--sync") { Description = "milliseconds added to each sync of a disk, in place of drawn latencies" };
-
-    private static readonly Option<int?> SlowNodes =
-        new("--slow-nodes") { Description = "how many nodes have that round trip and sync [default: all]" };
-
     private static readonly Option<int?> Clients = new("--clients") { Description = "how many [default: drawn]" };
 
     private static readonly Option<int?> HotKeys =
@@ -174,9 +168,10 @@ internal static class CommandLine
         {
             Seed, Seeds, Hours, Faults, Nodes, Clients, HotKeys, Rate, FaultInterval, Set, Parallel, HistoryFolder,
             Windows, Async, Ambushes, Snapshot, OldBackups,
-            Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones, Slow, RoundTrip, Sync,
-            SlowNodes, Transactions, Crowds, Lasting, Refusals, SmallLimits,
-            Overload, Floods, Health, Laggards, Vetoes, Shrink, UntilObjection, Serve,
+            Members, Copies, Spares, Conditions, Watches, Increments, Batches, Calm, Zones,
+            LatencyOptions.Slow, LatencyOptions.RoundTrip, LatencyOptions.Sync, LatencyOptions.SlowNodes,
+            Transactions, Crowds, Lasting, Refusals, SmallLimits,
+            Overload, Floods, Health, Laggards, Vetoes, Leases, Shrink, UntilObjection, Serve,
         };
         command.SetAction(parsed => Run(parsed, arguments));
         return command;
@@ -204,12 +199,21 @@ internal static class CommandLine
 
         SeedReport RunSeed(ulong seed) => isOverload
             ? runner.Run(OverloadOf(seed) with { Set = parsed.GetValue(Set) ?? [] })
+            : HasLeases(seed)
+                ? runner.Run(new LeasePlan(seed, parsed.GetValue(Nodes)) { Set = parsed.GetValue(Set) ?? [] })
             : runner.Run(PlanOf(parsed, seed));
+
+        bool HasLeases(ulong seed) => parsed.GetValue(Leases) ?? (IsAllDrawn(parsed) && LeasePlan.IsDrawn(seed));
 
         OverloadPlan OverloadOf(ulong seed) =>
             OverloadProfile.Of(seed, parsed.GetValue(Nodes), parsed.GetValue(Floods) ?? []);
 
-        void ShrinkSeed(ulong seed) => ShrinkReport.Write(PlanOf(parsed, seed), Console.Out);
+        // Each key of a run with leases has only a few operations anyway.
+        void ShrinkSeed(ulong seed)
+        {
+            if (!HasLeases(seed))
+                ShrinkReport.Write(PlanOf(parsed, seed), Console.Out);
+        }
     }
 
     /// <summary>The same runs, but for what each seed has of its own.</summary>
@@ -254,7 +258,7 @@ internal static class CommandLine
             drawn = ZoneProfile.Of(drawn, parsed.GetValue(Nodes));
         if (transactions == true && drawn.Conditions == ConditionUse.Refused)
             drawn = drawn with { Conditions = ConditionUse.Mixed };
-        drawn = drawn.On(LatenciesOf(parsed, drawn));
+        drawn = drawn.On(LatencyOptions.Of(parsed, drawn));
         return drawn with
         {
             Length = parsed.GetValue(Hours) is { } hours ? TimeSpan.FromHours(hours) : drawn.Length,
@@ -287,8 +291,4 @@ internal static class CommandLine
     /// <summary>Tables that refuse conditions allow no zones either.</summary>
     private static bool HasZones(ParseResult parsed, ulong seed) =>
         parsed.GetValue(Zones) ?? (ZoneProfile.IsDrawn(seed) && parsed.GetValue(Conditions) != ConditionUse.Refused);
-
-    private static Latencies LatenciesOf(ParseResult parsed, RunOptions drawn) =>
-        Latencies.Given(parsed.GetValue(RoundTrip), parsed.GetValue(Sync), parsed.GetValue(SlowNodes))
-        ?? Latencies.Draw(drawn, parsed.GetValue(Slow));
 }

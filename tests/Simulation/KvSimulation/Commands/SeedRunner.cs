@@ -1,6 +1,7 @@
 using System.Text.Json;
 using KvHistory.Files;
 using KvHistory.Timelines;
+using KvSimulation.Leases;
 using KvSimulation.Overload;
 using KvSimulation.Plans;
 
@@ -17,11 +18,16 @@ internal sealed class SeedRunner(string? folder)
         return OverloadRun.Of(plan, log, timeline);
     }
 
-    public SeedReport Run(Plan plan)
+    public SeedReport Run(Plan plan) => Run(
+        plan.Options.Seed, log => SimulationRun.Of(plan, log), plan.Faults.Select(one => one.Fault.Kind.ToString()));
+
+    public SeedReport Run(LeasePlan plan) =>
+        Run(plan.Seed, log => LeaseRun.Of(plan, log), plan.Interruptions.Select(one => one.Kind.ToString()));
+
+    private SeedReport Run(ulong seed, Func<TextWriter?, RunResult> run, IEnumerable<string> faults)
     {
-        var seed = plan.Options.Seed;
         using var log = OpenLog(seed);
-        var result = SimulationRun.Of(plan, log);
+        var result = run(log);
         if (folder is not null)
             Save(seed, result);
         return new SeedReport
@@ -29,7 +35,7 @@ internal sealed class SeedRunner(string? folder)
             Seed = seed,
             Objections = result.Objections,
             Operations = result.History.Operations.Count,
-            Faults = plan.Faults.CountBy(planned => planned.Fault.Kind.ToString()).ToDictionary(),
+            Faults = faults.CountBy(kind => kind).ToDictionary(),
             Reached = result.Reached.Counts,
             Steps = result.Steps,
             History = HistoryFile.Digest(result.History),

@@ -9,7 +9,6 @@ internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
     /// <summary>By then all nodes know that a clock is right again.</summary>
     private static readonly TimeSpan Heard = TimeSpan.FromSeconds(2);
 
-    private readonly Dictionary<Machine, (SimulatedProcess Process, TimeSpan Since)> _suspended = [];
     private TimeSpan _lastFar = -Heard;
 
     public void Jump(Machine machine, TimeSpan by)
@@ -45,16 +44,6 @@ internal sealed class ClockFaults(SimulationWorld world, ClockErrors errors)
         errors.AreAllAhead = by > TimeSpan.Zero;
         foreach (var machine in all)
             machine.Clock.JumpFar(by);
-    }
-
-    /// <summary>The machine's process has just been paused.</summary>
-    public void Suspend(Machine machine) => _suspended[machine] = (machine.Hardware.Process, world.Now);
-
-    /// <summary>Call it before the process goes on. One that has started meanwhile has seen the clock run.</summary>
-    public void Resume(Machine machine)
-    {
-        if (_suspended.Remove(machine, out var suspended) && !suspended.Process.IsDead)
-            machine.Hardware.Clock.Omit(world.Now - suspended.Since);
     }
 
     public void Drift(Machine machine, int partsPerMillion, TimeSpan length)

@@ -102,8 +102,6 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             case Pause pause:
                 cluster.Machines[pause.Node].Hardware.Pause();
                 cluster.Machines[pause.Node].Disk.Excuse(planned.For);
-                if (pause.StopsClock)
-                    _clocks.Suspend(cluster.Machines[pause.Node]);
                 break;
             default:
                 InjectIntoClocks(planned);
@@ -144,7 +142,6 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
                 _restarts[planned].End();
                 break;
             case Pause pause when !IsActive<Pause>(other => other.Node == pause.Node):
-                _clocks.Resume(cluster.Machines[pause.Node]);
                 cluster.Machines[pause.Node].Hardware.Resume();
                 break;
             case ClocksAhead ahead:

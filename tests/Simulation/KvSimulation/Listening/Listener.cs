@@ -33,6 +33,9 @@ internal sealed class Listener
 
     public Admission Admission { get; }
 
+    /// <summary>What a batch's response tells in <c>Kv-Time</c>.</summary>
+    public DateTimeOffset Time => _settings.TimeProvider.GetUtcNow();
+
     /// <summary>Runs a request for one key, a transaction, or a request for a view.</summary>
     public Task<ClientReply> AskAsync(ClientRequest request)
     {
@@ -64,12 +67,12 @@ internal sealed class Listener
     public ValueTask<ClientReply> AskAsync(string client, ClientRequest request) =>
         Admission.Windows.RunAsync(request, new Requester(client), BypassAsync);
 
-    /// <param name="requests">They have different keys, and the same timeout.</param>
+    /// <param name="requests">They have different keys, and the same timeout and deadline.</param>
     /// <param name="started">See <see cref="AdmittedBatch.Started"/>.</param>
     public Task<ClientReply>[] AskBatch(
         string client, IReadOnlyList<ClientRequest> requests, Action<ClientRequest, Task>? started = null) =>
         new AdmittedBatch(_settings, Admission, _front, requests, _contexts.Log) { Started = started }
-            .Begin(_contexts.Of(client));
+            .Begin(requests[0].NotAfter is { } deadline ? _contexts.Until(client, deadline) : _contexts.Of(client));
 
     /// <summary>Asks the front without admission.</summary>
     public ValueTask<ClientReply> BypassAsync(ClientRequest request) =>

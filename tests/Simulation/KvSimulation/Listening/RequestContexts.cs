@@ -1,5 +1,7 @@
 using System.Diagnostics.Metrics;
+using System.Globalization;
 using KvHttp.Audit;
+using KvHttp.Batches;
 using KvHttp.Connections;
 using KvHttp.Requests;
 using KvHttp.Responses;
@@ -22,6 +24,14 @@ internal sealed class RequestContexts(HttpSettings settings, ILoggerFactory logg
     public ILogger Log { get; } = loggers.CreateLogger(nameof(KvHttp));
 
     public HttpContext Of(string client) => _contexts.GetValueOrDefault(client) ?? (_contexts[client] = Open(client));
+
+    /// <summary>A request with <c>Kv-Not-After</c>, on a connection of its own.</summary>
+    public HttpContext Until(string client, long deadline)
+    {
+        var context = Open(client);
+        context.Request.Headers[BatchExpiry.Header] = deadline.ToString(CultureInfo.InvariantCulture);
+        return context;
+    }
 
     private static Meter DisposedMeter()
     {

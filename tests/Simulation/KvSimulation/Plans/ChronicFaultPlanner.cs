@@ -32,7 +32,6 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
         var length = DrawSeconds(32, 42);
         return kind switch
         {
-            FaultKinds.Pause when _chance.Chance(0.3) => Suspended(node, at),
             FaultKinds.Pause => Flapping(new Pause(node), at, length),
             FaultKinds.Crash => Flapping(new Crash(node), at, length),
             FaultKinds.Partition when _chance.Chance(0.4) => Flapping(DrawCut(node), at, length),
@@ -51,14 +50,6 @@ internal sealed class ChronicFaultPlanner(RunOptions options)
         var back = DrawSeconds(0.5, 4);
         for (var at = from; at < from + length; at += away + back)
             yield return Planned(fault, at, away);
-    }
-
-    /// <summary>One node or all the others, for longer than the allowed drift.</summary>
-    private List<PlannedFault> Suspended(int node, TimeSpan at)
-    {
-        var length = DrawSeconds(70, 80);
-        var nodes = _chance.Chance(0.5) ? [node] : AllNodes.Except([node]);
-        return [.. nodes.Select(one => Planned(new Pause(one) { StopsClock = true }, at, length))];
     }
 
     /// <summary>They follow their time server one after the other. In half of the runs it stays wrong.</summary>

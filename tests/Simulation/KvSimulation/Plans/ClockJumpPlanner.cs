@@ -3,7 +3,7 @@ using KvNode.Clock;
 
 namespace KvSimulation.Plans;
 
-/// <summary>Draws a jump ahead of all clocks, and the values that would expire if ring time followed it.</summary>
+/// <summary>Draws a jump ahead of all clocks, and the values that would be lost if the sweep followed it.</summary>
 internal sealed class ClockJumpPlanner(RunOptions options)
 {
     public static readonly TimeSpan Hold = TimeSpan.FromMilliseconds(JumpHold.Duration);
@@ -13,6 +13,9 @@ internal sealed class ClockJumpPlanner(RunOptions options)
 
     /// <summary>By then every running node has saved its hold.</summary>
     private static readonly TimeSpan Noticed = TimeSpan.FromSeconds(2);
+
+    /// <summary>Long enough to read each key when it may no longer be hidden.</summary>
+    private static readonly TimeSpan ReadsAfter = TimeSpan.FromSeconds(11);
 
     private static readonly TimeSpan RequestInterval = TimeSpan.FromSeconds(1.5);
 
@@ -38,7 +41,7 @@ internal sealed class ClockJumpPlanner(RunOptions options)
     /// <param name="firstClient">This client and the next two must be free.</param>
     public IEnumerable<PlannedOperation> PlanValues(PlannedFault jump, int firstClient)
     {
-        for (var turn = 0; turn * RequestInterval < jump.At + jump.For + 2 * Noticed; turn++)
+        for (var turn = 0; turn * RequestInterval < jump.At + jump.For + ReadsAfter; turn++)
         {
             var isPut = turn < BriefPlanner.Keys || _chance.Chance(0.15);
             var key = turn % BriefPlanner.Keys;

@@ -58,10 +58,7 @@ internal sealed record PowerLoss(IReadOnlyList<int> Nodes) : Fault(FaultKinds.Po
 
 internal sealed record Pause(int Node) : Fault(FaultKinds.Pause)
 {
-    /// <summary>Whether the monotonic clock stands still meanwhile, as on a suspended VM.</summary>
-    public bool StopsClock { get; init; }
-
-    public override string ToString() => $"{(StopsClock ? "suspend" : "pause")} n{Node}";
+    public override string ToString() => $"pause n{Node}";
 }
 
 /// <summary>The node's partitions fall behind its other actors, by up to so much for each message or lookup.</summary>

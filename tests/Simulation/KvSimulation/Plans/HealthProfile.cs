@@ -9,7 +9,6 @@ internal static class HealthProfile
     public static readonly TimeSpan Recovery = TimeSpan.FromMinutes(1);
 
     private static readonly TimeSpan AfterRecovery = TimeSpan.FromSeconds(4);
-    private static readonly TimeSpan SuspensionMargin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LengthWithoutFaults = TimeSpan.FromSeconds(45);
 
     /// <summary>Leaves time for a read to fail, and for the verdict to be checked half a minute later.</summary>
@@ -79,20 +78,12 @@ internal static class HealthProfile
     private static TimeSpan LoadUntil(PlannedFault planned) =>
         planned.At + (planned.For > TimeSpan.Zero ? planned.For : LoadAfterStep);
 
-    /// <summary>
-    /// A node that was away only once is healthy as soon as it is back, whatever has failed meanwhile. So clients send
-    /// requests only at both ends of a suspension.
-    /// </summary>
-    private static bool Suspends(PlannedFault planned, TimeSpan at) => planned.Fault is Pause { StopsClock: true }
-        && at > planned.At + SuspensionMargin && at < planned.At + planned.For - SuspensionMargin;
-
     private static Plan PlanOf(
         RunOptions options, List<PlannedFault> faults, TimeSpan ordinaryUntil, TimeSpan carelessUntil)
     {
         var load = new SteadyLoadPlanner(options);
         List<PlanElement> elements =
             [.. faults, .. load.PlanOrdinary(ordinaryUntil), .. load.PlanCareless(carelessUntil)];
-        elements.RemoveAll(element => element is PlannedRequest && faults.Exists(one => Suspends(one, element.At)));
         options = options with { Clients = load.Clients };
         if (faults.Find(ClockJumpPlanner.IsBriefJump) is { } jump)
         {

@@ -13,6 +13,10 @@ internal sealed class ClockErrors(
 
     private static readonly TimeSpan Rounding = TimeSpan.FromMilliseconds(2);
 
+    /// <summary>So long after a jump of all clocks, the requests that have gone by it have ended.</summary>
+    private static readonly TimeSpan JumpForgotten = TimeSpan.FromSeconds(5);
+
+    private TimeSpan _allAheadUntil;
     private (TimeSpan Least, TimeSpan Most) _near;
     private (TimeSpan Least, TimeSpan Most) _any;
     private (TimeSpan Since, TimeSpan Until) _delayed;
@@ -24,8 +28,13 @@ internal sealed class ClockErrors(
     /// </summary>
     public TimeSpan MostAhead => _near.Most;
 
-    /// <summary>Whether the far errors are a jump ahead of all clocks, which even a ring of one must ignore.</summary>
-    public bool AreAllAhead { get; set; }
+    /// <summary>Whether the far errors are a jump ahead of all clocks. Requests follow it, but only while it lasts.
+    /// </summary>
+    public bool AreAllAhead
+    {
+        get => _allAheadUntil == TimeSpan.MaxValue;
+        set => _allAheadUntil = value ? TimeSpan.MaxValue : world.Now + JumpForgotten;
+    }
 
     private TimeSpan MaxDrift => machines[0].MaxDrift;
 
@@ -76,6 +85,7 @@ internal sealed class ClockErrors(
         Note();
         // A clock that is far ahead still chooses among the times that the readings of the others allow.
         var choice = _any.Most > _near.Most ? _longestDelay : TimeSpan.Zero;
+        countsFar |= world.Now < _allAheadUntil;
         return At(world.Now + (countsFar ? _any : _near).Most + _drift + Rounding + choice);
     }
 

@@ -34,7 +34,7 @@ internal sealed class ExpectedErrors
 
     private static int[] EventsOf(Fault fault) => fault switch
     {
-        FarClock or ClockJump or ClocksAhead or Pause { StopsClock: true } => [2121],
+        FarClock or ClockJump or ClocksAhead => [2121],
         // A commit that lands late takes the sequence number of the reopened log's first event.
         DiskTrouble { What: DiskTroubleKind.InDoubt } => [2302, 2481],
         DiskTrouble { What: DiskTroubleKind.Rots } => [2442, 2443],

@@ -34,6 +34,26 @@ public class ClockTests
     }
 
     [SimulatedFact]
+    public void Timers_stand_still_with_the_monotonic_clock()
+    {
+        using var world = new SimulationWorld(1);
+        var node = world.Node("a");
+        var fired = new List<double>();
+        // One would be due during the pause, and one after it.
+        using var early = node.TimeProvider.CreateTimer(Note, null, 2 * Second, Timeout.InfiniteTimeSpan);
+        using var late = node.TimeProvider.CreateTimer(Note, null, 20 * Second, Timeout.InfiniteTimeSpan);
+        world.RunFor(Second);
+        node.Pause();
+        world.RunFor(10 * Second);
+        node.Clock.Omit(10 * Second);
+        node.Resume();
+        world.RunFor(60 * Second);
+        Assert.Equal([12, 30], fired);
+
+        void Note(object? state) => fired.Add(world.Now.TotalSeconds);
+    }
+
+    [SimulatedFact]
     public void A_change_of_the_drift_does_not_move_the_clock()
     {
         using var world = new SimulationWorld(1);

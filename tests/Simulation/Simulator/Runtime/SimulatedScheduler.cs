@@ -60,10 +60,9 @@ internal sealed class SimulatedScheduler : SchedulerBase, IDateTimeOffsetNowTime
     {
         if (_isStopped)
             throw new SchedulerException("The scheduler has been stopped: nothing can be scheduled any more");
-        var time = _clock.TrueTime(delay);
         // Further away than time reaches is never.
-        if (time.Ticks < long.MaxValue - _world.Ticks)
-            _world.After(time, () => Fire(interval, action, cancelable), _process);
+        if (_clock.TrueTime(delay).Ticks < long.MaxValue - _world.Ticks)
+            _process.SetTimer(delay, () => Fire(interval, action, cancelable));
     }
 
     private void Fire(TimeSpan interval, Action action, ICancelable? cancelable)

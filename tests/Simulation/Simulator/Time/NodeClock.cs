@@ -29,19 +29,21 @@ internal sealed class NodeClock(SimulationWorld world)
     /// <summary>What the wall clock shows too much.</summary>
     public TimeSpan Offset { get; private set; }
 
+    /// <summary>The ticks of all pauses that were omitted.</summary>
+    public long Omitted { get; private set; }
+
     /// <summary>How much too fast both clocks run.</summary>
     public int DriftPartsPerMillion { get; private set; }
 
     /// <summary>Moves the wall clock forwards or backwards.</summary>
     public void Jump(TimeSpan by) => Offset += by;
 
-    /// <summary>
-    /// Takes the time of a pause out of the monotonic clock, as on a suspended VM. Timers keep their true time.
-    /// </summary>
+    /// <summary>Takes the time of a pause out of the monotonic clock and the timers, as on a suspended VM.</summary>
     public void Omit(TimeSpan pause)
     {
         _shown -= pause.Ticks;
         Offset += pause;
+        Omitted += pause.Ticks;
     }
 
     /// <summary>Lets both clocks run too fast, or too slowly; timers that wait keep their true time.</summary>

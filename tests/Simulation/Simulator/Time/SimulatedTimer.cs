@@ -30,8 +30,7 @@ internal sealed class SimulatedTimer(SimulatedProcess process, Action callback) 
         return ValueTask.CompletedTask;
     }
 
-    private void Schedule(TimeSpan after) =>
-        _next = process.World.After(process.Clock.TrueTime(after), Fire, process);
+    private void Schedule(TimeSpan after) => _next = process.SetTimer(after, Fire);
 
     private void Fire()
     {

@@ -158,11 +158,21 @@ internal sealed class SimulatedProcess
     /// </summary>
     public void Rest(TimeSpan time) => _rest += time;
 
+    /// <summary>Lets something happen once the monotonic clock has advanced by the delay.</summary>
+    public WorldEvent SetTimer(TimeSpan delay, Action action)
+    {
+        var timer = World.After(Clock.TrueTime(delay), action, this);
+        timer.Omitted = Clock.Omitted;
+        return timer;
+    }
+
     /// <summary>Lets an event happen now, or when the process goes on, or never.</summary>
     public void Receive(WorldEvent @event)
     {
         if (IsStopped)
             _missed.Enqueue(@event);
+        else if (@event.Omitted < Clock.Omitted)
+            Postpone(@event);
         else if (!IsDead)
             Enter(@event.Happen);
     }
@@ -196,6 +206,14 @@ internal sealed class SimulatedProcess
     public string Describe(int index) => $"{Name} {_ready[index]}";
 
     private string Name => Node?.Name ?? "world";
+
+    /// <summary>A timer has stood still for as long as the monotonic clock.</summary>
+    private void Postpone(WorldEvent timer)
+    {
+        var due = timer.Time + Clock.Omitted - timer.Omitted!.Value;
+        timer.Omitted = Clock.Omitted;
+        World.Events.Add(timer, Math.Max(due, World.Ticks));
+    }
 
     private void BeginBlocking(IRunnable work) => BlockingTurn.Begin(this, () => Enter(work.Run));
 

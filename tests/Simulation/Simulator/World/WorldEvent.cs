@@ -14,6 +14,9 @@ internal sealed class WorldEvent(Action action, SimulatedProcess? process)
     /// <summary>The place in the queue; -1 outside of it.</summary>
     public int Place { get; set; } = -1;
 
+    /// <summary>Of a timer: <see cref="NodeClock.Omitted"/> when its time was set. Null for other events.</summary>
+    public long? Omitted { get; set; }
+
     public SimulatedProcess? Process => process;
 
     public void Happen() => action();

@@ -1,0 +1,83 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs that end a lease early, or let a write pass its deadline, when nodes are slow or suspended.</summary>
+internal static class LeaseMutants
+{
+    private const string Clock = "src/KvNode/Clock/ExpiryClock.cs";
+    private const string WriteClock = "src/KvNode/Requests/Writes/IWriteClock.cs";
+    private const string Leases = "--leases true";
+    private const string Missed = "has missed a value";
+
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "parcels-without-time",
+            "Parcels carry no ring time, so a node whose clocks have both stood still grants leases that have expired",
+            new Edit("src/KvNode/Peers/Links/IParcelClock.cs", "Told => clock.Expiry.Told;", "Told => null;"))
+        {
+            Options = Leases,
+            Limit = 10,
+        },
+        new(
+            "no-wait-after-a-step",
+            "A resumed node starts a time to live without new readings of its peers' clocks",
+            new Edit(WriteClock, "=> write.IsTimed && IsInDoubt;", "=> false;"))
+        {
+            Options = Leases,
+            Limit = 10,
+        },
+        new(
+            "step-checked-by-a-minority",
+            "A resumed node whose connections were closed trusts its ring time as soon as one peer is back",
+            new Edit("src/KvNode/Clock/ClockPoll.cs", "own > Members / 2;", "own > Members / 2 || read * own > 0;"))
+        {
+            Test = "PausedClockTests.In_a_ring_of_five_the_doubt_lasts_until_two_peers_are_back",
+        },
+        new(
+            "deadline-without-the-peers-time",
+            "A resumed node judges a deadline by its own ring time, and restamps a late write over a newer one",
+            new Edit(WriteClock, "&& LatestTime > notAfter;", "&& ExpiryTime > notAfter;"))
+        {
+            Options = Leases,
+            Says = "after its deadline",
+            Limit = 80,
+        },
+        new(
+            "ttl-from-the-held-time",
+            "Requests go by the held time, so values that are written after a laptop wakes end with the hold",
+            new Edit(Clock, "steady + comparison.Unheld.With(wall - steady)", "Math.Min(wall, 0)"))
+        {
+            Options = Leases,
+            Says = Missed,
+            Limit = 20,
+        },
+        new(
+            "read-judged-at-its-end",
+            "A read judges expiry when its last answer arrives, and misses a value that was renewed meanwhile",
+            new Edit("src/KvNode/Requests/Reads/PlainRead.cs", "Response(_judgedAt,", "Response(plan.ExpiryTime,"))
+        {
+            Options = Leases,
+            Says = Missed,
+            Limit = 40,
+        },
+        new(
+            "check-judged-at-its-end",
+            "A transaction judges expiry when it has read a key, and its check fails on a lease that was renewed",
+            new Edit(
+                "src/KvNode/Transactions/Rules/TransactionKey.cs", "_knownAt = askedAt;",
+                "_knownAt = Math.Max(askedAt, clock.ExpiryTime);"))
+        {
+            Options = Leases,
+            Says = Missed,
+            Limit = 40,
+        },
+        new(
+            "refusal-by-a-value-that-just-expired",
+            "A ballot refuses because its basis expired during the prepare, although that may have been renewed",
+            new Edit("src/KvNode/Ballots/BallotQuorum.cs", "(!_isFirm || _hasJustExpired)", "!_isFirm"))
+        {
+            Test =
+                "ConditionalWriteTests.A_value_that_expires_during_the_prepare_refuses_only_once_its_lift_is_accepted",
+        },
+    ];
+}

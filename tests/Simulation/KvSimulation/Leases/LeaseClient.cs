@@ -1,0 +1,89 @@
+using KvHistory;
+using KvSimulation.Clients;
+using KvSimulation.Listening;
+
+namespace KvSimulation.Leases;
+
+/// <summary>Sends calls, any number at once, and records them with the bounds of their times.</summary>
+internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, History history, RingTimeBounds bounds)
+{
+    private static readonly TimeSpan Patience = LeaseCall.Timeout + TimeSpan.FromSeconds(1);
+
+    private readonly TimeSpan _began = world.Now;
+    private readonly Quorum _quorum = Quorum.Majority(Math.Min(3, cluster.Machines.Count));
+
+    /// <summary>The last <c>Kv-Time</c>, minus the client's monotonic clock at its arrival.</summary>
+    private DateTimeOffset _told = cluster.Machines[0].Listener.Time - world.Now;
+    private int _open;
+
+    public bool IsIdle => _open == 0;
+
+    /// <summary>Ring time as the client estimates it.</summary>
+    public DateTimeOffset RingTime => _told + world.Now;
+
+    public void Send(LeaseCall call, Action<Operation>? done = null)
+    {
+        var (start, machine) = (world.Now, cluster.Machines[call.Node]);
+        _open++;
+        var open = new OpenCall(world, call.Node, answer =>
+        {
+            _open--;
+            var operation = Record(call, start, answer);
+            history.Add(operation);
+            done?.Invoke(operation);
+        });
+        open.GiveUpAfter(Patience);
+        // A paused node gets the request when it goes on, even if the client has left.
+        world.After(cluster.Way(), () => Deliver(call, machine.Listener, open), machine.Hardware.Process);
+    }
+
+    private void Deliver(LeaseCall call, Listener listener, OpenCall open)
+    {
+        var request = call.ToRequest(_quorum);
+        var isBatch = call is { NotAfter: not null, IsInTransaction: false };
+        var asked = isBatch ? listener.AskBatch(Listener.AnyClient, [request])[0] : listener.AskAsync(request);
+        asked.ContinueWith(
+            reply => Return(reply, isBatch ? listener.Time : null),
+            CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+
+        void Return(Task<ClientReply> reply, DateTimeOffset? time) => world.After(cluster.Way(), () =>
+        {
+            _told = time - world.Now ?? _told;
+            open.Answer(call.AnswerOf(reply.Result));
+        });
+    }
+
+    private Operation Record(LeaseCall call, TimeSpan start, Answer answer)
+    {
+        var (from, until) = (start - _began, world.Now - _began);
+        var (clocks, earliest) = (bounds.Readings(call, from, until), bounds.EarliestStart(call, from, until));
+        // A write with an unknown outcome may be stamped at any later time.
+        var expiry = call.TimeToLive is { } life
+            ? new NewExpiry(
+                earliest + (long)life.TotalMilliseconds,
+                answer.Outcome == Outcome.Unknown ? long.MaxValue : clocks.Latest - earliest)
+            : null;
+        var isPut = call.Kind == OperationKind.Put;
+        return new Operation
+        {
+            Client = 0,
+            Node = call.Node,
+            Kind = call.Kind,
+            Key = call.Key,
+            Value = isPut ? call.Value : answer.Value,
+            Condition = call.Condition,
+            NotAfter = bounds.MayVersionsDiffer(from, until) ? null : call.NotAfter,
+            NewExpiry = isPut ? null : expiry,
+            Ack = _quorum.Ack,
+            From = _quorum.From,
+            Outcome = answer.Outcome!.Value,
+            Start = start.Ticks,
+            End = world.Ticks,
+            Version = answer.Version,
+            Status = answer.Status,
+            ExpiresAt = isPut ? expiry?.At : answer.ExpiresAt,
+            ExpirySlack = isPut ? expiry?.Slack ?? 0 : 0,
+            Clocks = clocks,
+        };
+    }
+}
