@@ -8,7 +8,7 @@ internal static class TimeInquiry
 {
     /// <returns>Null if the node's release does not tell.</returns>
     /// <exception cref="KvException">The ring has failed or refused.</exception>
-    public static async Task<DateTimeOffset?> AskAsync(Ring ring)
+    public static async Task<ToldTime?> AskAsync(Ring ring)
     {
         var request = new Request(HttpMethod.Post, "/v0/batch") { Body = BatchFormat.Write([]), IsJson = true };
         var call = new Call(ring, ring.NewDeadline(), key: null, CancellationToken.None);
@@ -25,15 +25,24 @@ internal static class TimeInquiry
 
         throw call.Unavailable(last);
 
-        DateTimeOffset? Read(Answer answer)
+        ToldTime? Read(Answer answer)
         {
             BatchExpiry.ReadClock(answer, ring.Clock.Provider);
             // This node's time may be wrong. A deadline that is too early costs only a retry.
             foreach (var other in ring.Pool.Nodes.Where(other => other.ClockOffset == 0))
                 other.ClockOffset = Math.Min(0, answer.Node.ClockOffset);
-            return long.TryParse(answer.Header("Kv-Time"), NumberStyles.None, CultureInfo.InvariantCulture, out var now)
-                ? Expiry.FromUnixMilliseconds(now)
-                : null;
+            // A node without the second header has only one ring time, by which its versions go too.
+            return TimeIn(answer, "Kv-Time") is { } now ? new(now, TimeIn(answer, "Kv-Held-Time") ?? now) : null;
         }
     }
+
+    private static DateTimeOffset? TimeIn(Answer answer, string header) =>
+        long.TryParse(answer.Header(header), NumberStyles.None, CultureInfo.InvariantCulture, out var time)
+            ? Expiry.FromUnixMilliseconds(time)
+            : null;
 }
+
+/// <summary>A node's answer to a <see cref="TimeInquiry"/>.</summary>
+/// <param name="Now">The time by which expiry and deadlines are judged.</param>
+/// <param name="Held">The time that versions go by. It ignores a jump of the clocks until the jump has lasted.</param>
+internal sealed record ToldTime(DateTimeOffset Now, DateTimeOffset Held);

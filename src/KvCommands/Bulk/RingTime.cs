@@ -13,6 +13,9 @@ internal sealed class RingTime(KvClient client, TimeProvider machine) : TimeProv
 
     private volatile Reading? _last;
 
+    /// <summary>Whether it tells <see cref="ToldTime.Held"/> instead, which is for what cannot be undone.</summary>
+    public bool IsHeld { get; init; }
+
     /// <summary>False before the first reading, and for releases whose ring time never leads their clocks.</summary>
     public bool IsKnown => _last?.Time is not null;
 
@@ -27,8 +30,8 @@ internal sealed class RingTime(KvClient client, TimeProvider machine) : TimeProv
     {
         if (_last is { } last && machine.GetElapsedTime(last.TakenAt) < MaxAge)
             return;
-        var time = await TimeInquiry.AskAsync(client.Ring);
-        _last = new(time, machine.GetTimestamp());
+        var told = await TimeInquiry.AskAsync(client.Ring);
+        _last = new(IsHeld ? told?.Held : told?.Now, machine.GetTimestamp());
     }
 
     public override DateTimeOffset GetUtcNow() =>

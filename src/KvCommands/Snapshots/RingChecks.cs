@@ -47,12 +47,13 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
     /// <summary>Finds the node whose next version would be the lowest.</summary>
     /// <exception cref="CommandFailure">No node answers.</exception>
     /// <exception cref="KvException">The ring has failed or refused.</exception>
-    public async Task<VersionClock> SlowestClockAsync(RingTime ringTime)
+    public async Task<VersionClock> SlowestClockAsync()
     {
         var answers = await AskUntilAsync(answer => answer.Date is not null);
         var dated = answers.Where(answer => answer.Date is not null).ToList();
         if (dated.Count == 0)
             throw Unanswered("its time");
+        var ringTime = new RingTime(client, time) { IsHeld = true };
         await ringTime.RefreshAsync();
         var now = ringTime.IsKnown ? ringTime.GetUtcNow() : (DateTimeOffset?)null;
         var ring = answers.Select(answer => answer.Ring).FirstOrDefault(name => name is not null);
@@ -66,7 +67,7 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
         await timer.WaitForNextTickAsync();
     }
 
-    /// <summary>A node takes versions from its wall clock only while that is near ring time.</summary>
+    /// <summary>A node takes versions from its wall clock only while that is near the held ring time.</summary>
     private static DateTimeOffset VersionTimeOf(DateTimeOffset wallClock, DateTimeOffset? ringTime) =>
         ringTime is { } now && (wallClock > now || now - wallClock > MaxDrift) ? now : wallClock;
 

@@ -24,7 +24,7 @@ internal sealed class SnapshotRestorer(
         var total = settings.Keys is null
             ? snapshot.VerifyChecksums(prefix, progress)
             : RequireAll(settings.Keys, snapshot);
-        await new TokenOrder(_ring, _ringTime, settings, progress).EnsureAsync(snapshot.Manifest);
+        await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot.Manifest);
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 

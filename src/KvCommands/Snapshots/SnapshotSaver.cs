@@ -11,8 +11,11 @@ internal sealed class SnapshotSaver(
 
     private readonly SnapshotCatalog _catalog = new(store);
 
-    /// <summary>Dates the snapshots. By a wall clock that jumps, an older one could pass for the newest.</summary>
-    private readonly RingTime _ringTime = new(client, time);
+    /// <summary>
+    /// Dates and prunes the snapshots. By a time that jumps, an older one could pass for the newest, and recent ones
+    /// for old.
+    /// </summary>
+    private readonly RingTime _ringTime = new(client, time) { IsHeld = true };
 
     private volatile WholeListing? _listing;
 

@@ -1,7 +1,7 @@
 namespace KvCommands.Snapshots;
 
 /// <summary>Keeps versions, and so fencing tokens, rising across a restore.</summary>
-internal sealed class TokenOrder(RingChecks ring, RingTime ringTime, RestoreSettings settings, Progress progress)
+internal sealed class TokenOrder(RingChecks ring, RestoreSettings settings, Progress progress)
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(250);
@@ -10,7 +10,7 @@ internal sealed class TokenOrder(RingChecks ring, RingTime ringTime, RestoreSett
     /// <exception cref="CommandFailure">That would take too long, and lower tokens are not accepted.</exception>
     public async Task EnsureAsync(SnapshotManifest snapshot)
     {
-        var clock = await ring.SlowestClockAsync(ringTime);
+        var clock = await ring.SlowestClockAsync();
         var lag = snapshot.LastWrite() - clock.Time;
         if (lag > MaxWait)
         {
@@ -36,7 +36,8 @@ internal sealed class TokenOrder(RingChecks ring, RingTime ringTime, RestoreSett
             throw new CommandFailure(
                 ExitCode.Failure,
                 $"{gap} Versions and fencing tokens would go backwards. Correct the clocks, or restore after that "
-                + "time. To accept lower fencing tokens, add --allow-lower-tokens.");
+                + "time. If the clocks have just been set forward, try again in five minutes. "
+                + "To accept lower fencing tokens, add --allow-lower-tokens.");
         }
 
         progress.Warn(

@@ -172,5 +172,11 @@ public sealed record HttpSettings
     /// <summary>Called from any thread.</summary>
     internal QuorumWait QuorumWait { get; init; } = (_, _, _) => TimeSpan.Zero;
 
+    /// <summary>
+    /// Ring time without a jump of the clocks that is held, in Unix milliseconds; null = none is ever held. Called from
+    /// any thread.
+    /// </summary>
+    internal Func<long>? HeldTime { get; init; }
+
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

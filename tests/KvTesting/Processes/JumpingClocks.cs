@@ -2,13 +2,14 @@ using CliWrap;
 
 namespace KvTesting.Processes;
 
-/// <summary>Sets the wall clocks of some nodes two days ahead, all at once. The machine's clock stays right.</summary>
+/// <summary>Sets the wall clocks of some nodes ahead, all at once. The machine's clock stays right.</summary>
 public sealed class JumpingClocks : IDisposable
 {
     private readonly TestFolder _folder = new();
 
     /// <param name="nodes">It affects their next launch.</param>
-    public JumpingClocks(IEnumerable<Node> nodes)
+    /// <param name="seconds">The size of the jump.</param>
+    public JumpingClocks(IEnumerable<Node> nodes, int seconds = 2 * 86_400)
     {
         var library = Path.Combine(_folder.Path, "jumping-clocks.so");
         var source = Repository.PathOf("tests/KvTesting/Processes/jumping-clocks.c");
@@ -17,6 +18,7 @@ public sealed class JumpingClocks : IDisposable
         {
             node.Variables["LD_PRELOAD"] = library;
             node.Variables["CLOCK_JUMP_FILE"] = JumpFile;
+            node.Variables["CLOCK_JUMP_SECONDS"] = $"{seconds}";
         }
     }
 

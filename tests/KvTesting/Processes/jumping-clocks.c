@@ -1,4 +1,4 @@
-/* Preloaded into a node by JumpingClocks.cs: the wall clock is two days ahead while the file CLOCK_JUMP_FILE exists. */
+/* Preloaded by JumpingClocks.cs: the wall clock is CLOCK_JUMP_SECONDS ahead while the file CLOCK_JUMP_FILE exists. */
 #include <errno.h>
 #include <stdlib.h>
 #include <sys/syscall.h>
@@ -12,7 +12,7 @@ int clock_gettime(clockid_t clock, struct timespec *time)
 
     int error = errno;
     if ((clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE) && access(getenv("CLOCK_JUMP_FILE"), F_OK) == 0)
-        time->tv_sec += 2 * 86400;
+        time->tv_sec += atol(getenv("CLOCK_JUMP_SECONDS"));
     errno = error;
     return 0;
 }
