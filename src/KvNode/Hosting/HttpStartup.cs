@@ -53,6 +53,7 @@ internal sealed class HttpStartup(NodeContext node, NodeSettings settings, Repli
     public static HttpSettings InRing(HttpSettings http, Replication replication, CommitTimer commits) => http with
     {
         Hardware = () => new(replication.Peers.Self.Offer?.Latency ?? TimeSpan.Zero, commits.BytesPerSecond),
+        HeldTime = () => replication.Clock.Expiry.Held,
         NodesInRing = () => replication.Ring.Members.Length,
         QuorumWait = new QuorumWaits(replication.Peers, replication.Time).Of,
         TimeProvider = new RingTimeProvider(() => replication.Clock.Expiry.Latest, replication.Time),
