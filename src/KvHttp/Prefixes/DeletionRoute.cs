@@ -52,7 +52,7 @@ internal sealed class DeletionRoute
         var prefix = KeyPrefix.Of(query.Prefix);
         var quorum = Quorum.Majority(delete.Quorum.From);
         var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, _settings.RangePageTimeout);
-        return AnswerAsync(context, listing with { WaitsForAll = true }, delete);
+        return AnswerAsync(context, listing with { WaitsForAll = true, IgnoresJump = true }, delete);
     }
 
     /// <summary>A condition or a body may be meant to spare keys, so neither is ignored.</summary>

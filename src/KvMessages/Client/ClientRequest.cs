@@ -38,6 +38,7 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
     /// <summary>
     /// When the sender gives up, in Unix milliseconds of ring time. The write gets no version after that, however long
     /// it has waited, so it cannot outrank the sender's next write. Increments have none, since they share ballots.
+    /// A transaction only has to begin by then.
     /// </summary>
     internal long? NotAfter { get; init; }
 
@@ -49,14 +50,15 @@ public abstract record ClientRequest(Key Key, Quorum Quorum, TimeSpan Timeout) :
 
     internal bool NeedsBallot => this is AddEntity || Condition is not null;
 
-    /// <summary>Whether it has a deadline or a time to live, which need the present ring time.</summary>
+    /// <summary>Whether it has a deadline or sets an expiry, which needs the present ring time.</summary>
     internal bool IsTimed => NotAfter is not null || this switch
     {
-        PutEntity put => put.TimeToLive is not null,
-        // Its ballot may serve other increments, which have one.
+        PutEntity put => put.TimeToLive is not null || put.KeepsExpiry,
+        // A sum keeps the counter's expiry.
         AddEntity => true,
         ExpireEntity expire => expire.TimeToLive is not null,
-        TransactionRequest all => all.Operations.Any(static operation => operation.TimeToLive is not null),
+        TransactionRequest all => all.Operations.Any(
+            static operation => operation.TimeToLive is not null || operation.Verb == TransactionVerb.Add),
         _ => false,
     };
 

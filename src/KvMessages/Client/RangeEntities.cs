@@ -22,6 +22,12 @@ public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsClust
 
     /// <summary>True: a node is left out only if it is down, fails or times out, and never for being slow.</summary>
     internal bool WaitsForAll { get; init; }
+
+    /// <summary>
+    /// Whether it also lists the values that have expired only by a recent jump of the clocks. They return if the jump
+    /// is undone, so a deletion must not miss them.
+    /// </summary>
+    internal bool IgnoresJump { get; init; }
 }
 
 /// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>

@@ -17,9 +17,9 @@ internal static class RingTimeWarning
         return cluster.WithWarning(lead > 0
             ? $"ring time is {distance} ahead of the nodes' clocks, which have stepped back. See 'Clocks that stepped "
                 + "back' in docs/operate/troubleshoot.md"
-            : $"the nodes' clocks have jumped {distance} ahead. What has expired by the new time is removed once the "
-                + $"jump has lasted {JumpHold.Duration / 60_000} minutes, so correct the clocks now if they are "
-                + "wrong. See 'Clocks that jumped ahead' in docs/operate/troubleshoot.md");
+            : $"the nodes' clocks have jumped {distance} ahead, and values now expire by the new time. If the clocks "
+                + $"are wrong, correct them within {JumpHold.Duration / 60_000} minutes of the jump, or those values "
+                + "are lost. See 'Clocks that jumped ahead' in docs/operate/troubleshoot.md");
     }
 
     /// <summary>As <c>172800 s (48 h)</c>.</summary>

@@ -59,8 +59,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         var quorum = new BallotQuorum(key, acceptors, version, plan.Request.Condition, attempt)
         {
             PreparedAt = clock.ExpiryTime,
-            // The promises bring the peers' time, which a paused node may not have known when it took the version.
-            MayWrite = () => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request),
+            MayWrite = IsTimely,
             UsesBasis = plan.Request is AddEntity,
             Amendment = (plan.Request as AmendEntity)?.Change,
         };
@@ -183,6 +182,13 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
             _ => $"{silence}: queued behind other requests for the key",
         };
     }
+
+    /// <summary>
+    /// The promises bring the peers' time, which a paused node may not have known when it took the version. By that
+    /// time the deadline may have passed, or the basis may have expired, and a sum would keep its expiry.
+    /// </summary>
+    private bool IsTimely(Entry? live) => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request)
+        && (live?.ExpiresAt is null || live.IsLiveAt(clock.LatestTime));
 }
 
 /// <summary>The request's entry, while a replica may hold it.</summary>

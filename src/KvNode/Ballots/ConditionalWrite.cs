@@ -160,7 +160,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Refuse(Apart);
         else if (plan.IsClosing && _ballots.Last is { } last && plan.IsPromiseHandled(last.Quorum.Ballot))
             Fail("a later write closes the promise");
-        else if (clock.MustWait(plan.Request))
+        // The doubt usually ends during the first prepare, and without a majority that fails at once.
+        else if (clock.MustWait(plan.Request) && _ballots.Last is not null)
             Pause(IWriteClock.Recheck);
         else if (!isFirstTry || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
             Vote();

@@ -19,14 +19,13 @@ internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyLi
     public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
 
     /// <summary>
-    /// Whether a majority of the clocks were asked for after this moment. This node's own counts once all peers that
-    /// are heard have answered. Those alone may be too few, since a resumed node may find its connections closed.
+    /// Whether a majority of the clocks, or all that are heard, were asked for after this moment. It takes at least one
+    /// peer: the others close their connections to a paused node, so it hears none when it resumes.
     /// </summary>
     /// <param name="moment">By the monotonic clock.</param>
     public bool WasReadAfter(long moment)
     {
         var read = Heard.Count(peer => peer.SentAt > moment);
-        var own = read == Heard.Count() ? 1 : 0;
-        return read + own > Members / 2;
+        return Members == 1 || read > Members / 2 || (read > 0 && read == Heard.Count());
     }
 }

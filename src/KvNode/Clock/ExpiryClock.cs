@@ -21,7 +21,7 @@ internal readonly struct ExpiryClock(HybridClock clock)
 
     /// <summary>
     /// The latest ring time that this node or a peer knows. A time to live counts from it, and a deadline is judged by
-    /// it. It may be behind while <see cref="IsInDoubt"/>.
+    /// it. It may be wrong while <see cref="IsInDoubt"/>.
     /// </summary>
     public long Latest => LatestBy(clock.Comparison);
 
@@ -30,13 +30,12 @@ internal readonly struct ExpiryClock(HybridClock clock)
     /// wrong time cannot circulate. A ring of one tells nothing, since no other clock checks its own.
     /// </summary>
     public long? Told =>
-        clock.Comparison is { Confirmed: not null } comparison && comparison.Unheld != RingTime.Own
+        clock.Comparison is { Confirmed: not null } comparison && comparison.Unheld != RingTime.Own && !IsInDoubt
             ? NowBy(comparison)
             : null;
 
     /// <summary>
-    /// Whether the wall clock has just stepped ahead, and the <see cref="StepCheck"/> is not over. Asking starts that
-    /// check.
+    /// Whether the wall clock has just stepped, and the <see cref="StepCheck"/> is not over. Asking starts it.
     /// </summary>
     public bool IsInDoubt
     {

@@ -1,9 +1,9 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Notices that the wall clock has stepped ahead of the monotonic clock, and waits for new readings of the peers'
-/// clocks. Either the wall clock is wrong now, or the monotonic clock has stood still, as in a paused VM. In that case
-/// all earlier readings are behind by the pause, and so is ring time.
+/// Notices that the wall clock has stepped against the monotonic clock, and waits for new readings of the peers'
+/// clocks. Either the wall clock was set, or the monotonic clock is at fault: it stands still in a paused VM. In that
+/// case all earlier readings are wrong by the step, and so is ring time.
 /// </summary>
 internal sealed class StepCheck
 {
@@ -16,7 +16,7 @@ internal sealed class StepCheck
     public long? NoticedAt { get; private set; }
 
     /// <param name="before">The wall clock minus the monotonic clock, as is <paramref name="now"/>.</param>
-    public static bool IsStep(long? before, long now) => now - before > LeastStep;
+    public static bool IsStep(long? before, long now) => Math.Abs(now - (before ?? now)) > LeastStep;
 
     public void Apply(ClockPoll poll)
     {

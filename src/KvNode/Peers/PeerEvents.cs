@@ -50,12 +50,13 @@ internal static class PeerEvents
         + "docs/operate/troubleshoot.md, 'Clocks that stepped back'";
 
     [LogEvent(2128)]
-    public const string ClocksCaughtUp = "the ring's time follows the clocks again";
+    public const string ClocksCaughtUp = "the time in new versions follows the clocks again";
 
     [LogEvent(2129)]
     public const string ClocksJumpedAhead =
-        "the clocks have jumped {jump} s ahead; what has expired by the new time is removed if that lasts for {time} "
-        + "s. See docs/operate/troubleshoot.md, 'Clocks that jumped ahead'";
+        "the clocks have jumped {jump} s ahead, and values now expire by the new time. If the clocks are wrong, "
+        + "correct them within {time} s, or those values are lost. See docs/operate/troubleshoot.md, "
+        + "'Clocks that jumped ahead'";
 
     [LogEvent(2131)]
     public const string SettingsDiffer =

@@ -36,7 +36,7 @@ internal sealed class RangeCoordinator : UntypedActor
         _plan = plan;
         _request = plan.Request;
         _chunkSize = plan.Own.Settings.ChunkSize;
-        _now = plan.Replication.Clock.Expiry.Now;
+        _now = plan.ExpiryTime;
         if (_request.Listing is { } listing)
         {
             var limits = plan.Own.Settings;

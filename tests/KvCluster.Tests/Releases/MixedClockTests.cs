@@ -23,7 +23,7 @@ public sealed class MixedClockTests : IDisposable
         using var older = new RawClient(_cluster[0].Url);
 
         _clocks.Jump();
-        await StatusSays("(48 h) ahead. What has expired");
+        await StatusSays("(48 h) ahead, and values");
         await Eventually.Holds(() => older.Put("k", "v"), put => (int?)put.Status == 503, "it is outvoted", Limit);
         Assert.True((await _upgraded.Put("meanwhile", "v", "ack=3")).IsSuccess);
         Assert.Equal("v", (await older.Get("session")).Body);

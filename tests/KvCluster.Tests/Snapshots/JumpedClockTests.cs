@@ -40,6 +40,19 @@ public sealed class JumpedClockTests : IDisposable
         Assert.Equal(1, exitCode);
     }
 
+    [Fact, Needs(Need.SlowDisks)]
+    public async Task The_deletion_of_a_prefix_includes_the_values_that_the_jump_hides()
+    {
+        await _cluster.StartStopped();
+        using var client = new RawClient(_cluster[0].Url);
+        await Jump();
+
+        Assert.True((await client.Call(HttpMethod.Delete, "/v0/keys?prefix=brief")).IsSuccess);
+        _clocks.Correct();
+
+        Assert.Equal(404, (int?)(await client.Get("brief")).Status);
+    }
+
     public void Dispose()
     {
         _kv.Dispose();

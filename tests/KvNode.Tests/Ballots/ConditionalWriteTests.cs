@@ -120,10 +120,10 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
-    [InlineData("step turn alarm", "")]
-    [InlineData("step turn checked alarm ab:empty", "prepare 10, write")]
-    [InlineData("step turn deadline", "not applied")]
-    [InlineData("turn step ab:empty checked alarm ab:deleted", "prepare 10, lift, prepare 11, write")]
+    [InlineData("step cut-off turn", "not applied")]
+    [InlineData("step turn checked ab:empty", "prepare 10, write")]
+    [InlineData("step turn ab:empty alarm alarm deadline", "prepare 10, lift, not applied")]
+    [InlineData("turn step ab:empty alarm checked alarm ab:deleted", "prepare 10, lift, prepare 11, write")]
     [InlineData("turn later ab:empty alarm", "prepare 10, lift, unavailable")]
     public void A_ballot_with_a_deadline_writes_only_by_a_time_that_is_sure(string events, string expected)
     {
@@ -134,21 +134,18 @@ public sealed class ConditionalWriteTests
     }
 
     [Theory]
+    [InlineData("turn ab:expiring", "prepare 10, write")]
+    [InlineData("turn later ab:expiring", "prepare 10, lift")]
+    public void Nothing_is_built_on_a_value_that_has_expired_by_the_peers_time(string events, string expected) =>
+        Assert.Equal(expected, IfPresent().Play(events));
+
+    [Theory]
     [InlineData("turn ab:expired", "prepare 10, lift, condition failed")]
     [InlineData("turn expiry ab:expiring", "prepare 10, lift")]
     [InlineData("turn expiry ab:expiring ab:ok", "prepare 10, lift, condition failed")]
     [InlineData("turn expiry ab:expiring ab:outbid", "prepare 10, lift, conflict")]
     public void A_value_that_expires_during_the_prepare_refuses_only_once_its_lift_is_accepted(
-        string events, string expected)
-    {
-        var script = new BallotScript
-        {
-            Request = new BallotScript().Request with { Condition = Condition.Present },
-            Copy = Value(3),
-        };
-
-        Assert.Equal(expected, script.Play(events));
-    }
+        string events, string expected) => Assert.Equal(expected, IfPresent().Play(events));
 
     [Theory]
     [InlineData("unlikely turn arrival found", 3, 2)]
@@ -201,4 +198,7 @@ public sealed class ConditionalWriteTests
 
         Assert.Equal(V(10), script.Abandoned);
     }
+
+    private static BallotScript IfPresent() =>
+        new() { Request = new BallotScript().Request with { Condition = Condition.Present }, Copy = Value(3) };
 }

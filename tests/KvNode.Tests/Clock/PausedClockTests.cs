@@ -69,21 +69,36 @@ public sealed class PausedClockTests : IDisposable
     }
 
     [Theory]
-    [InlineData(1, true)]
-    [InlineData(2, false)]
-    public void In_a_ring_of_five_the_doubt_lasts_until_two_peers_are_back(int back, bool isInDoubt)
+    [InlineData(1, Pause)]
+    [InlineData(2, Pause)]
+    [InlineData(1, 8 * 3_600_000)]
+    public void In_a_ring_of_five_the_first_peer_that_is_back_tells_ring_time(int back, long pause)
     {
-        _time.Set(Pause);
+        _time.Set(pause);
         Poll();
         var stale = _peers[1] with { IsHeard = false };
         _time.Milliseconds++;
         var offset = True - _clock.Steady;
-        var fresh = _peers[0] with { Reading = new ClockReading(offset, offset), SentAt = _clock.Steady };
+        var right = new ClockReading(offset, offset);
+        var fresh = _peers[0] with { Reading = right, RingTime = right, SentAt = _clock.Steady };
         PeerClock[] peers = [.. Enumerable.Repeat(fresh, back), .. Enumerable.Repeat(stale, 4 - back)];
 
         _clock.Follow(new ClockPoll(5, _clock.Steady, offset, peers));
 
-        Assert.Equal((isInDoubt, isInDoubt), (Expiry.IsInDoubt, Expiry.Latest < True));
+        Assert.Equal((false, True), (Expiry.IsInDoubt, Expiry.Latest));
+    }
+
+    [Fact]
+    public void A_monotonic_clock_that_leaps_ahead_is_told_to_nobody()
+    {
+        _time.Milliseconds += Pause;
+        _time.Set(-Pause);
+
+        Assert.Null(Expiry.Told);
+        Poll();
+        Assert.Null(Expiry.Told);
+        Read(0, 1);
+        Assert.Equal(True, Expiry.Told);
     }
 
     [Fact]
@@ -100,8 +115,8 @@ public sealed class PausedClockTests : IDisposable
 
     [Theory]
     [InlineData(StepCheck.LeastStep)]
-    [InlineData(-Pause)]
-    public void A_small_step_or_one_back_raises_no_doubt(long step)
+    [InlineData(-StepCheck.LeastStep)]
+    public void A_small_step_raises_no_doubt(long step)
     {
         _time.Set(step);
 

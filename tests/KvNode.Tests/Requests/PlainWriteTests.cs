@@ -65,7 +65,7 @@ public sealed class PlainWriteTests
 
     [Theory]
     [InlineData(2, 100L, "checked alarm", "wait, write 11 abc")]
-    [InlineData(2, 100L, "alarm checked alarm", "wait, wait, write 12 abc")]
+    [InlineData(2, 100L, "alarm checked alarm", "wait, wait, write 11 abc")]
     [InlineData(2, 100L, "later checked alarm", "wait, unavailable")]
     [InlineData(2, 100L, "deadline checked alarm", "wait, not applied")]
     [InlineData(2, null, "", "write 10 abc")]
@@ -74,6 +74,10 @@ public sealed class PlainWriteTests
         int ack, long? notAfter, string events, string expected) => Assert.Equal(
         expected,
         new WriteScript { Quorum = new(ack, 3), NotAfter = notAfter, Clock = { IsInDoubt = true } }.Play(events));
+
+    [Fact]
+    public void A_write_without_a_quorum_does_not_wait_for_the_time() => Assert.Equal(
+        "not applied", new WriteScript { NotAfter = 100, HasQuorum = false, Clock = { IsInDoubt = true } }.Play(""));
 
     [Theory]
     [InlineData("step a:newer b:newer")]

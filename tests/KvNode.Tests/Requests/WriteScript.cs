@@ -42,6 +42,8 @@ internal sealed class WriteScript : IWritePlan, IWriteHost
 
     public bool AsksForVersion { get; init; }
 
+    public bool HasQuorum { get; init; } = true;
+
     public bool SuitsBallot { get; init; } = true;
 
     public bool IsMoving { get; init; }

@@ -33,17 +33,32 @@ public sealed class TimelinessTests : StoryTest
         Assert.Equal("a=0 b=0", LocalRows);
     }
 
-    [Fact]
-    public void A_transaction_does_not_commit_once_its_client_has_given_up()
+    [Theory]
+    [InlineData(100, "a=1 b=0")]
+    [InlineData(101, "a=0 b=0")]
+    public void A_transaction_is_refused_if_the_peers_time_shows_that_it_began_late(long heardAhead, string rows)
     {
         var put = Coordinator.Send(Request(Put("a", "1")) with { NotAfter = Ring.ExpiryTime + 100 }).Before("lock a");
 
-        Ring.Now += TimeSpan.FromMilliseconds(101);
+        Ring.HeardAhead = heardAhead;
+        Ring.Now += TimeSpan.FromSeconds(1);
         put.Finish();
 
-        Assert.Equal(IWriteClock.TooLate, Assert.IsType<Unavailable>(put.Reply).Detail);
-        Assert.Equal("a=0 b=0", LocalRows);
+        Assert.Equal((rows, rows == "a=0 b=0"), (LocalRows, put.Reply is Unavailable));
         AssertClean();
+    }
+
+    [Fact]
+    public void An_add_does_not_build_on_a_counter_that_has_expired_by_the_peers_time()
+    {
+        Begin(Put("c", "100") with { TimeToLive = 1000 }).Finish();
+        Ring.HeardAhead = 1600;
+        var add = Begin(Add("c", 1) with { TimeToLive = 600_000 }).After("read views").Before("read c");
+
+        Ring.HeardAhead = 0;
+        Ring.Now += TimeSpan.FromMilliseconds(1600);
+
+        Assert.Equal("c=1", add.Finish());
     }
 
     [Fact]

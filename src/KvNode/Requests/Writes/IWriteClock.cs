@@ -5,7 +5,8 @@ internal interface IWriteClock
 {
     const string TooLate = "the write's deadline passed before it got a version";
 
-    const string Unchecked = "this node's clock has stepped ahead, and too few peers have told it the time since";
+    const string Unchecked =
+        "this node was paused or its clock was set, and it has yet to get the time from its peers. Try another node";
 
     /// <summary>How soon a write asks <see cref="MustWait"/> again. The doubt usually lasts one round trip.</summary>
     static readonly TimeSpan Recheck = TimeSpan.FromMilliseconds(10);
@@ -37,7 +38,7 @@ internal interface IWriteClock
     bool TryNext(out Version version);
 
     /// <summary>
-    /// Whether the write has a time to live or a deadline, and ring time may be behind. Ask after
+    /// Whether the write has a time to live or a deadline, and ring time may be wrong. Ask after
     /// <see cref="TryNext"/>, since the machine may be paused between the two calls.
     /// </summary>
     bool MustWait(ClientRequest write) => write.IsTimed && IsInDoubt;

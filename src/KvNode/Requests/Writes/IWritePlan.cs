@@ -17,6 +17,9 @@ internal interface IWritePlan
     /// <summary>Whether a quorum is asked for the key's version before the write is stamped.</summary>
     bool AsksForVersion { get; }
 
+    /// <summary>Whether enough of the replicas are up.</summary>
+    bool HasQuorum { get; }
+
     /// <summary>Whether a ballot would use the same replicas, and the ring allows one.</summary>
     bool SuitsBallot { get; }
 

@@ -63,7 +63,11 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
 
     public void OnAlarm()
     {
-        if (Stage == WriteStage.AwaitingTime)
+        if (Stage != WriteStage.AwaitingTime)
+            return;
+        if (clock.MustWait(plan.Request))
+            AwaitTime();
+        else
             Begin();
     }
 
@@ -144,7 +148,10 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     private void AwaitTime()
     {
         Stage = WriteStage.AwaitingTime;
-        host.SetAlarm(IWriteClock.Recheck);
+        if (plan.HasQuorum)
+            host.SetAlarm(IWriteClock.Recheck);
+        else
+            Refuse(NotApplied(IWriteClock.Unchecked));
     }
 
     private void AskAll()

@@ -46,13 +46,13 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
     {
         get
         {
-            var up = 0;
-            foreach (var replica in Replicas.AsSpan())
-                up += Replication.Peers[replica].State == HealthState.Closed ? 1 : 0;
+            var up = CountUp();
             var isLarge = Request is PutEntity put && put.Value.Length >= Replication.Settings.AskVersionFrom;
             return Quorum.IsMajority && up >= Quorum.Ack && (up < Quorum.From || (isLarge && Quorum.From > 1));
         }
     }
+
+    public bool HasQuorum => CountUp() >= Quorum.Ack;
 
     public bool SuitsBallot =>
         Quorum == Quorum.Majority(Replication.Settings.ReplicasIn(Ring))
@@ -82,6 +82,14 @@ internal sealed class WritePlan : IWritePlan, IActorProducer<WriteCoordinator>
         _finishByBallot(new UnfinishedWrite(Request, ReplyTo, version, isTraceable ? Ring : null, until));
 
     public ActorBase Produce() => new WriteCoordinator(this);
+
+    private int CountUp()
+    {
+        var up = 0;
+        foreach (var replica in Replicas.AsSpan())
+            up += Replication.Peers[replica].State == HealthState.Closed ? 1 : 0;
+        return up;
+    }
 }
 
 /// <summary>A plain write that a ballot may have built on. Only another ballot can tell, and finish it.</summary>

@@ -15,6 +15,8 @@ internal sealed class Roster
     /// </summary>
     private static readonly TimeSpan LastMoment = TimeSpan.FromMilliseconds(5);
 
+    private const string BegunLate = "the transaction's deadline had passed when it began";
+
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
     private readonly IReadOnlyList<QueuedTransaction> _group;
@@ -132,7 +134,7 @@ internal sealed class Roster
         }
     }
 
-    /// <summary>Waits until ring time is sure, and refuses the writers whose clients have given up.</summary>
+    /// <summary>Waits until ring time is sure, and refuses the transactions that it shows to have begun late.</summary>
     public async Task KeepTimelyAsync()
     {
         var clock = _host.Clock;
@@ -143,8 +145,8 @@ internal sealed class Roster
             await _host.PauseAsync(IWriteClock.Recheck);
         }
 
-        foreach (var late in _present.FindAll(one => one.Writes && clock.IsTooLateFor(one.Request)))
-            Answer(late, new Unavailable(IWriteClock.TooLate, RetryAfter));
+        foreach (var late in _present.FindAll(HasBegunLate))
+            Answer(late, new Unavailable(BegunLate, RetryAfter));
     }
 
     public void StartAllOver() => _present.ToList().ForEach(transaction => StartOver(transaction, changed: []));
@@ -201,6 +203,13 @@ internal sealed class Roster
 
     /// <summary>From now on the transactions without an answer belong to the queue.</summary>
     public void Close() => _isClosed = true;
+
+    private bool HasBegunLate(QueuedTransaction transaction)
+    {
+        var age = transaction.Request.Timeout - (transaction.Until - _host.Now);
+        return transaction.Request.NotAfter is { } notAfter
+            && _host.Clock.LatestTime - (long)age.TotalMilliseconds > notAfter;
+    }
 
     private IEnumerable<TransactionKey> KeysOf(QueuedTransaction transaction) =>
         transaction.Operations.Select(one => _keys[one.Key]);

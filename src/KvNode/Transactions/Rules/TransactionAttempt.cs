@@ -50,13 +50,13 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
 
         roster.Doing = "verifying the keys";
         var views = await ReadViewsAsync();
+        await roster.KeepTimelyAsync();
         var earliest = _host.Clock.ExpiryTime;
-        var latest = _pivot is null ? earliest : await TakePivotAsync(views);
+        var latest = _pivot is null ? _host.Clock.LatestTime : await TakePivotAsync(views);
         await roster.ForEachAsync(key => key != _pivot, async key => key.IsVerified = await VerifyAsync(key));
         foreach (var key in roster.Keys)
             key.TakeEffect(earliest, latest);
         roster.KeepVerified();
-        await roster.KeepTimelyAsync();
 
         var draft = new CommitDraft(roster, _host.Quorum);
         draft.RunTransactions();
@@ -189,7 +189,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
     {
         RarePaths.Note(RarePath.PivotBegun);
         await roster.ForEachAsync(key => key == _pivot, _pivot!.NeedsIntent ? WriteIntentAsync : ReadAsync);
-        var takenAt = _host.Clock.ExpiryTime;
+        var takenAt = _host.Clock.LatestTime;
         _pivot.IsVerified = true;
         var opened = (await ReadViewsAsync()).Open.Where(view => views.Find(view.Id) is null);
         if (opened.Any(view => roster.Keys.Any(key => view.Prefix.Matches(key.Key))))

@@ -49,7 +49,10 @@ internal sealed class RegisterRing : IWriteClock
 
     public long HeldTime => ExpiryTime;
 
-    public long LatestTime => ExpiryTime;
+    /// <summary>How far a peer's ring time is ahead.</summary>
+    public long HeardAhead { get; set; }
+
+    public long LatestTime => ExpiryTime + HeardAhead;
 
     /// <summary>Ring time is in doubt until then.</summary>
     public TimeSpan DoubtUntil { get; set; }

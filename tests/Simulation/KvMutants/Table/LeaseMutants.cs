@@ -27,11 +27,11 @@ internal static class LeaseMutants
             Limit = 10,
         },
         new(
-            "step-checked-by-a-minority",
-            "A resumed node whose connections were closed trusts its ring time as soon as one peer is back",
-            new Edit("src/KvNode/Clock/ClockPoll.cs", "own > Members / 2;", "own > Members / 2 || read * own > 0;"))
+            "step-checked-by-nobody",
+            "A resumed node whose connections were closed trusts its ring time before any peer is back",
+            new Edit("src/KvNode/Clock/ClockPoll.cs", "(read > 0 && read ==", "(read =="))
         {
-            Test = "PausedClockTests.In_a_ring_of_five_the_doubt_lasts_until_two_peers_are_back",
+            Test = "PausedClockTests.The_doubt_lasts_while_no_peer_is_heard",
         },
         new(
             "deadline-without-the-peers-time",
