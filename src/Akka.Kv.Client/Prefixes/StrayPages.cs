@@ -42,7 +42,7 @@ internal sealed class StrayPages(Clock clock)
 
     private static TimeSpan Later(TimeSpan a, TimeSpan b) => a > b ? a : b;
 
-    /// <param name="Intended">By the client's steady clock.</param>
+    /// <param name="Intended">By the client's monotonic clock.</param>
     /// <param name="NotAfter">What the node was told.</param>
     private readonly record struct Expiration(TimeSpan Intended, long NotAfter);
 }

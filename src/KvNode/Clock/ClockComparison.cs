@@ -43,8 +43,8 @@ internal sealed record ClockComparison
     public required RingTime? Confirmed { get; init; }
 
     /// <summary>
-    /// The latest time that the ring may turn out to have when more of it is heard, minus the steady clock; null = no
-    /// peer's clock is known.
+    /// The latest time that the ring may turn out to have when more of it is heard, minus the monotonic clock; null =
+    /// no peer's clock is known.
     /// </summary>
     public long? LatestPossible { get; init; }
 
@@ -64,7 +64,7 @@ internal sealed record ClockComparison
     public bool AwaitsStepCheck { get; init; }
 
     /// <param name="members">The size of the ring, this node included.</param>
-    /// <param name="own">The local wall clock minus the steady clock.</param>
+    /// <param name="own">The local wall clock minus the monotonic clock.</param>
     /// <param name="peers">The peers whose clocks were measured.</param>
     /// <param name="maxDrift">In milliseconds.</param>
     /// <param name="isMade">Whether another node has answered, or there is none.</param>

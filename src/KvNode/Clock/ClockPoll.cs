@@ -2,8 +2,8 @@ namespace KvNode.Clock;
 
 /// <summary>What a node knows of its ring's clocks at one moment, in milliseconds.</summary>
 /// <param name="Members">The size of the ring, this node included.</param>
-/// <param name="Steady">What the steady clock shows.</param>
-/// <param name="Own">The local wall clock minus the steady clock.</param>
+/// <param name="Steady">What the monotonic clock shows.</param>
+/// <param name="Own">The local wall clock minus the monotonic clock.</param>
 /// <param name="Peers">The voters whose clocks were measured.</param>
 internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyList<PeerClock> Peers)
 {

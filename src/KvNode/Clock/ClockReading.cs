@@ -1,13 +1,13 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Bounds on how far a peer's clock is ahead of this node's steady clock, in milliseconds. The peer read its clock
+/// Bounds on how far a peer's clock is ahead of this node's monotonic clock, in milliseconds. The peer read its clock
 /// between a request and its answer, so the uncertainty is one round trip.
 /// </summary>
 internal readonly record struct ClockReading(long Lowest, long Highest)
 {
     /// <param name="shown">The time that the peer reported.</param>
-    /// <param name="asked">When the request was sent, by the steady clock.</param>
+    /// <param name="asked">When the request was sent, by the monotonic clock.</param>
     /// <param name="answered">When the answer came.</param>
     public static ClockReading Of(long shown, long asked, long answered) => new(shown - answered, shown + 1 - asked);
 

@@ -3,7 +3,7 @@ namespace KvNode.Clock;
 /// <summary>
 /// Keeps the ring's time from falling back while no majority of clocks agrees. The time then runs on by the steady
 /// clock, but never passes the latest wall clock that is heard. Nodes share it, so that one that restarts learns it,
-/// but only their wall clocks vote. All times are offsets from this node's steady clock, in milliseconds.
+/// but only their wall clocks vote. All times are offsets from this node's monotonic clock, in milliseconds.
 /// </summary>
 /// <param name="restored">A time that the ring had reached when this node last ran.</param>
 internal sealed class Holdover(long restored)
@@ -12,7 +12,7 @@ internal sealed class Holdover(long restored)
     public bool WasAgreed { get; private set; }
 
     /// <summary>The ring's time when a peer was last heard; null before that.</summary>
-    public long? Reached { get; private set; }
+    public long? ReachedOffset { get; private set; }
 
     /// <param name="members">The size of the ring, this node included.</param>
     /// <param name="own">The local wall clock.</param>
@@ -29,15 +29,15 @@ internal sealed class Holdover(long restored)
         WasAgreed |= isAgreed;
         if (!isAgreed)
         {
-            least = Math.Max(least, Held(own, heard, reading => reading.Lowest));
-            most = Math.Max(least, Held(own, heard, reading => reading.Highest));
+            least = Math.Max(least, CarriedOn(own, heard, reading => reading.Lowest));
+            most = Math.Max(least, CarriedOn(own, heard, reading => reading.Highest));
         }
 
         if (heard.Length > 0)
         {
-            Reached = least;
+            ReachedOffset = least;
         }
-        else if (Reached is { } reached)
+        else if (ReachedOffset is { } reached)
         {
             // The last readings may be of clocks that were ahead; they must not confirm a jump of the local one.
             comparison = comparison with { AtLeast = comparison.AtLeast.NotAfter(reached) };
@@ -50,17 +50,17 @@ internal sealed class Holdover(long restored)
             AtLeast = comparison.AtLeast.NotBefore(least),
             AtMost = comparison.AtMost.NotBefore(most),
             // Until a majority has agreed, the time that is held may be that of a slow clock.
-            LatestPossible = WasAgreed ? Reached : peers.Select(peer => peer.Reading.Lowest).Append(own).Max(),
+            LatestPossible = WasAgreed ? ReachedOffset : peers.Select(peer => peer.Reading.Lowest).Append(own).Max(),
         };
     }
 
-    private long Held(long own, PeerClock[] heard, Func<ClockReading, long> bound)
+    private long CarriedOn(long own, PeerClock[] heard, Func<ClockReading, long> bound)
     {
         var latestPeer = heard.Select(peer => bound(peer.Reading)).DefaultIfEmpty(long.MinValue).Max();
         // The restored time may stem from this node's own wrong clock, so only a peer's clock can confirm it.
         var reached = heard.Where(peer => !(WasAgreed && peer.IsGuessing))
             .Select(peer => peer.RingTime is { } theirs ? bound(theirs) : long.MinValue)
-            .Append(Reached ?? Math.Min(restored, latestPeer)).Max();
+            .Append(ReachedOffset ?? Math.Min(restored, latestPeer)).Max();
         return Math.Min(reached, Math.Max(own, latestPeer));
     }
 }

@@ -6,9 +6,9 @@ namespace KvNode.Clock;
 /// saved in advance. After a restart the clock goes on from the ceiling, so it repeats no version even if the wall
 /// clock was set back meanwhile. Safe to use from many threads; handing out a version takes no lock.
 /// <para>The wall clock may be wrong. Once the peers' clocks are known, it is used only while it is within the allowed
-/// drift of the <see cref="RingTime"/>; otherwise the ring's time is used. That time advances with a steady clock, so a
-/// jump of the wall clock shows in no version. The clock hands out no version that a majority would refuse as too far
-/// ahead; <see cref="Refusal"/> then says why, and for how long.</para>
+/// drift of the <see cref="RingTime"/>; otherwise the ring's time is used. That time advances with a monotonic clock,
+/// so a jump of the wall clock shows in no version. The clock hands out no version that a majority would refuse as too
+/// far ahead; <see cref="Refusal"/> then says why, and for how long.</para>
 /// <para>Until a peer has answered, versions come from <see cref="ProvisionalTime"/> instead of the wall clock.</para>
 /// </summary>
 public sealed class HybridClock : IDisposable

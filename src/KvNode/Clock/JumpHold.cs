@@ -1,9 +1,9 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Keeps a jump of a wall clock ahead of its steady clock out of versions, the floor and the sweep, until the jump has
-/// lasted. None of those can come back. Each node holds its own clock, and votes with the held time, so they follow
-/// once the jump has lasted on a majority. Times are offsets from the steady clock, in milliseconds.
+/// Keeps a jump of a wall clock ahead of its monotonic clock out of versions, the floor and the sweep, until the jump
+/// has lasted. None of those can come back. Each node holds its own clock, and votes with the held time, so they follow
+/// once the jump has lasted on a majority. Times are offsets from the monotonic clock, in milliseconds.
 /// </summary>
 internal sealed class JumpHold(long maxDrift)
 {
@@ -13,7 +13,7 @@ internal sealed class JumpHold(long maxDrift)
     /// </summary>
     public const long Duration = 5 * 60_000;
 
-    /// <summary>Where the wall clock has jumped to, and when the hold ends by the steady clock.</summary>
+    /// <summary>Where the wall clock has jumped to, and when the hold ends by the monotonic clock.</summary>
     private (long To, long Until)? _jump;
 
     /// <summary>

@@ -21,7 +21,7 @@ internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard
     /// <summary>True if no majority has agreed in the node's run, so that its ring time may be wrong.</summary>
     public bool IsGuessing { get; init; }
 
-    /// <summary>When the last reading was asked for, by this node's steady clock.</summary>
+    /// <summary>When the last reading was asked for, by this node's monotonic clock.</summary>
     public long AskedAt { get; init; } = long.MaxValue;
 
     /// <summary>

@@ -55,7 +55,7 @@ internal sealed class ProvisionalTime
     /// <param name="last">Milliseconds of the newest version that is known; 0 = there is none.</param>
     /// <param name="wall">The wall clock. With no known version the span starts at half of it, which is safely in the
     /// past and differs at each first start.</param>
-    /// <param name="steady">What the steady clock shows.</param>
+    /// <param name="steady">What the monotonic clock shows.</param>
     /// <exception cref="IOException">It cannot be saved.</exception>
     public void Begin(long last, long wall, long steady)
     {

@@ -1,7 +1,7 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// The time that a majority of the ring's clocks have reached, as an offset from this node's steady clock. If fewer
+/// The time that a majority of the ring's clocks have reached, as an offset from this node's monotonic clock. If fewer
 /// clocks were measured, the earliest counts, so that a majority accepts versions stamped with this time.
 /// </summary>
 /// <param name="Earliest">The lower bound, however far the local clock is behind.</param>
@@ -16,7 +16,7 @@ internal readonly record struct RingTime(long Earliest, long Latest, long Last)
     public long? Floor { get; init; }
 
     /// <param name="members">The size of the ring, this node included.</param>
-    /// <param name="others">Each measured peer's clock minus this node's steady clock.</param>
+    /// <param name="others">Each measured peer's clock minus this node's monotonic clock.</param>
     public static RingTime Of(int members, IEnumerable<long> others)
     {
         long[] latestFirst = [.. others.OrderDescending()];
@@ -29,7 +29,7 @@ internal readonly record struct RingTime(long Earliest, long Latest, long Last)
             latestFirst[^1]);
     }
 
-    /// <param name="own">The local wall clock minus the steady clock.</param>
+    /// <param name="own">The local wall clock minus the monotonic clock.</param>
     public long With(long own) => Math.Clamp(own, Earliest, Latest);
 
     public RingTime NotBefore(long time) => new(Math.Max(Earliest, time), Math.Max(Latest, time), Last);

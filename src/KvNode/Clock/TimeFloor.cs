@@ -2,15 +2,15 @@ namespace KvNode.Clock;
 
 /// <summary>
 /// Keeps the ring's time going when the wall clocks step back by more than the allowed drift. The floor then runs on
-/// by the steady clock, until a majority of wall clocks has caught up with it. Unlike the <see cref="Holdover"/> it may
-/// be ahead of all clocks, so it starts only from a time that a majority has confirmed. Times are in milliseconds, and
-/// are offsets from this node's steady clock, except for <see cref="Reached"/>.
+/// by the monotonic clock, until a majority of wall clocks has caught up with it. Unlike the <see cref="Holdover"/> it
+/// may be ahead of all clocks, so it starts only from a time that a majority has confirmed. Times are in milliseconds,
+/// and are offsets from this node's monotonic clock, except for <see cref="ReachedUnixMs"/>.
 /// </summary>
 internal sealed class TimeFloor(long maxDrift)
 {
     /// <summary>
     /// The floor loses one millisecond in so many. That outweighs the error of a quartz, and is still too little to
-    /// upset leases and write windows, which clients time by their own steady clocks.
+    /// upset leases and write windows, which clients time by their own monotonic clocks.
     /// </summary>
     public const long SlewPeriod = 1000;
 
@@ -21,13 +21,13 @@ internal sealed class TimeFloor(long maxDrift)
     /// The latest time that a majority has reached, since the Unix epoch. It does not advance by itself, so a steady
     /// clock that runs fast never looks like a step of the wall clocks.
     /// </summary>
-    public long Reached { get; private set; }
+    public long ReachedUnixMs { get; private set; }
 
     /// <summary>Null while the wall clocks tell the time.</summary>
     public long? Offset { get; private set; }
 
-    /// <summary>Raises <see cref="Reached"/>.</summary>
-    public void Reach(long time) => Reached = Math.Max(Reached, time);
+    /// <summary>Raises <see cref="ReachedUnixMs"/>.</summary>
+    public void Reach(long time) => ReachedUnixMs = Math.Max(ReachedUnixMs, time);
 
     /// <param name="comparison">What the wall clocks of <paramref name="poll"/> say.</param>
     public ClockComparison Apply(ClockComparison comparison, ClockPoll poll)
@@ -74,7 +74,7 @@ internal sealed class TimeFloor(long maxDrift)
     /// <summary>The time to go on from; null unless the clocks are certainly far behind what was reached.</summary>
     private long? StartAfterStep(ClockPoll poll)
     {
-        var reached = Reached - poll.Steady;
+        var reached = ReachedUnixMs - poll.Steady;
         var atMost = RingTime.Of(poll.Members, poll.Heard.Select(peer => peer.Reading.Highest)).With(poll.Own);
         if (atMost >= reached - maxDrift)
             return null;

@@ -10,7 +10,7 @@ namespace KvNode.Clock;
 /// <item>The <see cref="StepCheck"/> tells whether a pause may have outdated the readings.</item>
 /// <item>The local wall clock is judged against the others.</item>
 /// </list>
-/// Times are offsets from this node's steady clock, in milliseconds.
+/// Times are offsets from this node's monotonic clock, in milliseconds.
 /// </summary>
 /// <param name="restored">A time that the ring had reached in the previous run, going by the saved ceiling.</param>
 /// <param name="saved">What the previous run has saved of <see cref="Saved"/>.</param>
@@ -28,7 +28,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
     /// <summary>The local wall clock at the last poll.</summary>
     private long? _own;
 
-    /// <summary>When a poll last found that the wall clock had stepped far, by the steady clock.</summary>
+    /// <summary>When a poll last found that the wall clock had stepped far, by the monotonic clock.</summary>
     private long _steppedAt;
 
     /// <summary>What the next run must know; null before the first poll.</summary>
@@ -44,7 +44,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
     public long? UncheckedSince => _step.NoticedAt;
 
     /// <summary>The ring time to tell peers; null = this node knows none yet.</summary>
-    public long? Told => Floor > _holdover.Reached ? Floor : _holdover.Reached;
+    public long? Told => Floor > _holdover.ReachedOffset ? Floor : _holdover.ReachedOffset;
 
     /// <summary>Whether a majority of clocks has agreed in this run.</summary>
     public bool WasAgreed => _agreed is not null;
@@ -65,7 +65,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
             _hold.Arm(counted.Own);
         }
 
-        Saved = new ReachedTime(poll.Ring, _floor.Reached) { Hold = _hold.Saved };
+        Saved = new ReachedTime(poll.Ring, _floor.ReachedUnixMs) { Hold = _hold.Saved };
         var walls = Compare(poll with { Peers = [.. poll.Peers.Select(peer => peer.Unheld())] });
         var lead = time - Math.Max(walls.AtLeast.With(poll.Own), byClocks.AtLeast.With(counted.Own));
         _step.Apply(poll);
@@ -99,10 +99,12 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
             _floor.Reach(lastVersion - maxDrift);
     }
 
-    /// <summary>The latest time that this node or a peer has from a majority, carried on by a steady clock.</summary>
+    /// <summary>
+    /// The latest time that this node or a peer has from a majority, carried on by a monotonic clock.
+    /// </summary>
     private long LatestReached(ClockPoll poll) => poll.Heard
         .Where(peer => !peer.IsGuessing).Select(peer => peer.RingTime?.Lowest)
-        .Append(_agreed).Append(_floor.Reached - poll.Steady).Max()!.Value;
+        .Append(_agreed).Append(_floor.ReachedUnixMs - poll.Steady).Max()!.Value;
 
     /// <summary>Gives the verdict by the wall clocks as they are, so that a lone jump is reported at once.</summary>
     /// <param name="result">Its verdict is that of the clocks as they count.</param>

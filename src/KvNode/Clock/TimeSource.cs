@@ -1,6 +1,6 @@
 namespace KvNode.Clock;
 
-/// <summary>Reads a node's wall clock and its steady clock, and decides which of the two tells the time.</summary>
+/// <summary>Reads a node's wall clock and its monotonic clock, and decides which of the two tells the time.</summary>
 /// <param name="steadyClock">Only its timestamps are used.</param>
 /// <param name="maxDrift">How far the wall clock may be from the ring's time, in milliseconds.</param>
 internal sealed class TimeSource(TimeProvider time, TimeProvider steadyClock, long maxDrift)

@@ -87,7 +87,7 @@ internal sealed class OwnHealth(NodeStatus status, Replication replication, Repa
     }
 
     /// <summary>Notes when each fault of the ring began. Call it once each tick.</summary>
-    /// <param name="now">On a steady clock.</param>
+    /// <param name="now">On a monotonic clock.</param>
     public void Observe(TimeSpan now, IEnumerable<Sighting> symptoms, RingVerdict verdict)
     {
         var peers = replication.Peers;

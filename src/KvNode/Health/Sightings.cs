@@ -3,7 +3,9 @@ using KvMessages.Admin;
 namespace KvNode.Health;
 
 /// <summary>The faults that one node sees in the ring, each with its beginning. Immutable.</summary>
-/// <remarks>Times are on a steady clock, and reports give ages, so that a wrong wall clock does not matter.</remarks>
+/// <remarks>
+/// Times are on a monotonic clock, and reports give ages, so that a wrong wall clock does not matter.
+/// </remarks>
 internal sealed class Sightings(IReadOnlyList<Sighting> all)
 {
     public static Sightings None { get; } = new([]);

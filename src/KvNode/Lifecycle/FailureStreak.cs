@@ -3,7 +3,7 @@ namespace KvNode.Lifecycle;
 /// <summary>The failures of one <see cref="Part"/>: how long it pauses, and whether it keeps failing.</summary>
 /// <param name="Total">Since the node's start.</param>
 /// <param name="Length">The failures in a row, with no quiet time between them.</param>
-/// <param name="LastAt">On a steady clock.</param>
+/// <param name="LastAt">On a monotonic clock.</param>
 internal readonly record struct FailureStreak(OnFailure Response, long Total, int Length, TimeSpan LastAt)
 {
     private const int FailingAt = 5;

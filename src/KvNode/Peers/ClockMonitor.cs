@@ -108,7 +108,7 @@ internal sealed class ClockMonitor
         var now = _clock.Steady;
         if (alive.SentAt is { } stamp)
             EchoOf(peer).Heard(stamp, now);
-        // Skip answers to a former run of this node, whose steady clock had another origin.
+        // Skip answers to a former run of this node, whose monotonic clock had another origin.
         if (alive.AskedAt > now)
             return;
         // A node without a vote, such as one that is joining, leaves the local clock unchecked.

@@ -5,7 +5,7 @@ namespace KvNode.Peers;
 /// sender has heard. To the receiver, that is a late answer: it proves that the peer hears it, and bounds the moment at
 /// which the peer has read its clock.
 /// </summary>
-/// <remarks>Times and stamps are milliseconds of a steady clock; each node stamps by its own.</remarks>
+/// <remarks>Times and stamps are milliseconds of a monotonic clock; each node stamps by its own.</remarks>
 /// <param name="maxAge">An older stamp proves nothing about the present.</param>
 internal sealed class ProbeEcho(long maxAge)
 {

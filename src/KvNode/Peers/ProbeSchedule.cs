@@ -6,7 +6,7 @@ namespace KvNode.Peers;
 /// Decides when one peer is probed, and when its silence means that it is down. Any answer is a sign of life, so a
 /// healthy peer needs few probes, and none while its own probes <see cref="ProbeEcho">count as answers</see>.
 /// </summary>
-/// <remarks>Times are on a steady clock. <c>silence</c> is the time since the peer last answered anything.</remarks>
+/// <remarks>Times are on a monotonic clock. <c>silence</c> is the time since the peer last answered anything.</remarks>
 internal sealed class ProbeSchedule(PeerSettings settings)
 {
     private TimeSpan? _firstUnanswered;

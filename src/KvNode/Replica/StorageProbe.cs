@@ -2,7 +2,7 @@ namespace KvNode.Replica;
 
 /// <summary>A trial commit or read, by which a node finds out whether its storage works.</summary>
 /// <param name="Asker">Gets the <see cref="ProbeResult"/>.</param>
-/// <param name="SentAt">A timestamp of the node's steady clock.</param>
+/// <param name="SentAt">A timestamp of the node's monotonic clock.</param>
 internal sealed record StorageProbe(ProbeKind Kind, IActorRef Asker, long SentAt)
 {
     /// <param name="failure">Null if the probe has succeeded.</param>

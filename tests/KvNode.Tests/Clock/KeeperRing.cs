@@ -78,7 +78,7 @@ public abstract class KeeperRing
 
         public ClockComparison Comparison { get; set; } = ClockComparison.None;
 
-        /// <summary>The true time minus the steady clock.</summary>
+        /// <summary>The true time minus the monotonic clock.</summary>
         public long StartedAt { get; set; }
 
         public long Error { get; set; }

@@ -2,7 +2,7 @@ using KvNode.Clock;
 
 namespace KvNode.Tests.Clock;
 
-/// <summary>All times are milliseconds ahead of the steady clock, which starts at the true time.</summary>
+/// <summary>All times are milliseconds ahead of the monotonic clock, which starts at the true time.</summary>
 public sealed class TimeFloorTests : IDisposable
 {
     private const long Hour = 3_600_000;

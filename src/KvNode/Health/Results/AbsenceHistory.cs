@@ -2,7 +2,7 @@ namespace KvNode.Health;
 
 /// <summary>
 /// Decides whether a node keeps coming and going. Its absences form a series until it has stayed for half a minute.
-/// Times are on a steady clock.
+/// Times are on a monotonic clock.
 /// </summary>
 internal sealed class AbsenceHistory
 {

@@ -2,7 +2,9 @@ using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 
-/// <summary>Decides whether one kind of background work keeps failing at a node. Times are on a steady clock.</summary>
+/// <summary>
+/// Decides whether one kind of background work keeps failing at a node. Times are on a monotonic clock.
+/// </summary>
 /// <remarks>
 /// Such work may be retried only once a minute, and each attempt may begin with requests that succeed. So a
 /// <see cref="FailureHistory"/>, which needs a steady flow of requests, would miss it.

@@ -17,7 +17,7 @@ internal sealed class BackgroundResults(PeerTable peers)
     /// <summary>The code under which a node reports that this work keeps failing.</summary>
     public static string CodeOf(BackgroundWork work) => $"failing-{BackgroundCounter.NameOf(work)}";
 
-    /// <param name="now">On a steady clock.</param>
+    /// <param name="now">On a monotonic clock.</param>
     public List<Sighting> OnTick(TimeSpan now)
     {
         var found = new List<Sighting>();

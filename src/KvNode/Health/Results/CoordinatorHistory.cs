@@ -2,7 +2,7 @@ using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 
-/// <summary>Judges this node by the requests that it coordinates. Times are on a steady clock.</summary>
+/// <summary>Judges this node by the requests that it coordinates. Times are on a monotonic clock.</summary>
 /// <remarks>
 /// A client can make a large write fail by its size, a conditional one by competition, and any request by a flood. It
 /// cannot make peers fail. So where a client may be the cause, a failure counts only if the peers confirm it.

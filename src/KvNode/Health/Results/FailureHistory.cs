@@ -2,7 +2,7 @@ using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 
-/// <summary>Decides whether one class of requests keeps failing. Times are on a steady clock.</summary>
+/// <summary>Decides whether one class of requests keeps failing. Times are on a monotonic clock.</summary>
 /// <remarks>
 /// It counts <i>bad seconds</i>, in which a quarter of the requests fail. A count of requests alone would not do:
 /// clients send thousands in one good moment, and few while they wait for timeouts.
@@ -69,7 +69,7 @@ internal sealed class FailureHistory(string requests, bool needsMost = false)
 }
 
 /// <summary>Something that keeps going wrong, whatever its cause.</summary>
-/// <param name="Since">On a steady clock.</param>
+/// <param name="Since">On a monotonic clock.</param>
 /// <param name="Detail">What was observed.</param>
 /// <param name="Failure">The text of the commonest failure, which may name a key.</param>
 internal sealed record Symptom(TimeSpan Since, string Detail, string? Failure = null);

@@ -3,7 +3,7 @@ using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 
-/// <summary>The outcomes of the last half minute, second by second. Times are on a steady clock.</summary>
+/// <summary>The outcomes of the last half minute, second by second. Times are on a monotonic clock.</summary>
 internal sealed class OutcomeWindow
 {
     /// <summary>Failures of fewer keys may be a matter of those keys, which are busy or damaged.</summary>

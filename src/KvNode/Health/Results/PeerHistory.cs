@@ -2,7 +2,7 @@ using KvNode.Peers.Breaker;
 
 namespace KvNode.Health;
 
-/// <summary>Judges one peer by its absences, and by the requests sent there. Times are on a steady clock.</summary>
+/// <summary>Judges one peer by its absences, and by the requests sent there. Times are on a monotonic clock.</summary>
 internal sealed class PeerHistory
 {
     /// <summary>A broken connection is replaced sooner.</summary>

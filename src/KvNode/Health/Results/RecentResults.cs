@@ -26,7 +26,7 @@ internal sealed class RecentResults(NodeContext node, Replication replication)
     private IEnumerable<Peer> OtherMembers =>
         replication.Ring.Members.Select(member => Peers[member]).Where(peer => peer != Peers.Self);
 
-    /// <param name="now">On a steady clock.</param>
+    /// <param name="now">On a monotonic clock.</param>
     /// <param name="mayFailKeys">As <see cref="RingVerdict.MayFailKeys"/>.</param>
     public List<Sighting> OnTick(TimeSpan now, bool mayFailKeys)
     {

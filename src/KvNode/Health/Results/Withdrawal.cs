@@ -8,7 +8,7 @@ namespace KvNode.Health;
 /// </summary>
 /// <remarks>
 /// Only requests can show that the cause is gone, and a withdrawn node gets none. So it returns on trial: it keeps its
-/// fault, and withdraws again at the first failures. Times are on a steady clock.
+/// fault, and withdraws again at the first failures. Times are on a monotonic clock.
 /// </remarks>
 internal sealed class Withdrawal
 {

@@ -6,7 +6,7 @@ namespace KvNode.Remoting.Sockets;
 /// Tells a congested link from a dead one. Probes and their answers queue behind large frames, but a connection carries
 /// messages in one direction only. So its reader sends receipts in the other, where nothing queues. Thread-safe.
 /// </summary>
-/// <remarks>Times are on a steady clock.</remarks>
+/// <remarks>Times are on a monotonic clock.</remarks>
 internal sealed class PeerTraffic
 {
     /// <summary>In bytes. Smaller frames hold nothing up, and so cost no receipts.</summary>
