@@ -68,7 +68,7 @@ internal static class DrawnSettings
 
     /// <summary>A node's own reads, as for watches, must have the time to abort a transaction.</summary>
     public static IReadOnlyList<string> OfTransactions(Latencies latencies) => latencies.IsSlow
-        ? [$"kv.replication.deadline = {2000 + (Latencies.IntentRounds * (long)latencies.Round.TotalMilliseconds)}ms"]
+        ? [$"kv.replication.deadline = {(long)latencies.DeadlineWithIntents.TotalMilliseconds}ms"]
         : [];
 
     /// <summary>Small logs and a short linger make gaps. A longer interval keeps a run cheap.</summary>

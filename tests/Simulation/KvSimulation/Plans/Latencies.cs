@@ -35,6 +35,10 @@ internal sealed record Latencies(TimeSpan RoundTrip, TimeSpan Sync, int? SlowNod
     /// <summary>About how long a transaction takes that nothing disturbs.</summary>
     public TimeSpan Transaction => QuickRound + (6 * Round) + (3 * RoundTrip);
 
+    /// <summary>The <c>kv.replication.deadline</c> of a run with transactions.</summary>
+    public TimeSpan DeadlineWithIntents =>
+        TimeSpan.FromMilliseconds(2000 + (IntentRounds * (long)Round.TotalMilliseconds));
+
     /// <summary>So long after its fault or its start, a node must be of full use again.</summary>
     public TimeSpan Recovery => TimeSpan.FromSeconds(2) + (PlainRounds * Round);
 

@@ -15,8 +15,12 @@ internal sealed class IdleTraffic(SimulationWorld world, Cluster cluster, RunOpt
 
     private readonly TimeSpan _window = TimeSpan.FromSeconds(1.5) + (2 * options.Latencies.Round);
 
-    /// <summary>For the promises that faults have left open.</summary>
-    private readonly TimeSpan _patience = 4 * options.Latencies.Recovery;
+    /// <summary>
+    /// For the promises that faults have left open. A sweep that meets an abandoned intent also polls its slot for half
+    /// of a transaction's timeout, which is five deadlines, before it aborts the transaction.
+    /// </summary>
+    private readonly TimeSpan _patience = (4 * options.Latencies.Recovery)
+        + (options.HasTransactions ? 2.5 * options.Latencies.DeadlineWithIntents : TimeSpan.Zero);
 
     private readonly Queue<TimeSpan> _others = [];
     private readonly List<string> _objections = [];
