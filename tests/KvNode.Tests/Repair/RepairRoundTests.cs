@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Akka.TestKit;
 using KvMessages;
 using KvMessages.Repair;
@@ -12,6 +13,8 @@ namespace KvNode.Tests.Repair;
 
 public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
 {
+    private readonly ConcurrentQueue<Entry> _copied = new();
+
     /// <summary>A and B have acknowledged version 2, and A's row was damaged before its index was built.</summary>
     [Theory]
     [InlineData("up", 2, false)]
@@ -49,6 +52,22 @@ public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
         Assert.Equal(isHealed, outcome.Fault is null);
     }
 
+    [Theory]
+    [InlineData("overwritten", true)]
+    [InlineData("foreign", false)]
+    public async Task An_entry_that_is_newer_than_the_listed_one_is_copied_only_from_this_ring(string b, bool isCopied)
+    {
+        var stage = new Stage(this);
+        Serve(stage.ProbeOf("a:1"), new IndexedCopy([Put(1)]), "up");
+        Serve(stage.ProbeOf("b:1"), new IndexedCopy([Put(2)]), b);
+        Serve(stage.ProbeOf("c:1"), new IndexedCopy([Put(1)]), "up");
+
+        var outcome = await RepairAsync(stage);
+
+        Assert.Equal(isCopied ? [Put(3), Put(3)] : [], _copied);
+        Assert.Equal(isCopied, outcome.Fault is null);
+    }
+
     private Task<RepairOutcome> RepairAsync(Stage stage)
     {
         var repair = new RepairContext(
@@ -62,13 +81,18 @@ public sealed class RepairRoundTests() : ActorTest(TestConfig.LocalInMemory)
 
     private static Entry Put(int time) => Entry.Put(IndexedCopy.Keys(1)[0], Version.Of(time, 0, 0), new byte[1]);
 
-    private static void Serve(TestProbe replica, IndexedCopy copy, string condition) =>
+    private void Serve(TestProbe replica, IndexedCopy copy, string condition) =>
         replica.SetAutoPilot(new DelegateAutoPilot((sender, request) =>
         {
+            if (request is RepairReplica write)
+                _copied.Enqueue(write.Entry);
             var reply = request switch
             {
                 _ when condition == "down" => new ReplicaFailed("down"),
-                ReadRoots => RootsOf(copy, isWhole: condition == "up"),
+                // Since its listing, the node has taken a write, or has restarted on another ring's folder.
+                ReadReplica { Ring: not 0 } when condition == "foreign" => new OtherRing(1, 1),
+                ReadReplica when condition is "overwritten" or "foreign" => new Held(Put(3)),
+                ReadRoots => RootsOf(copy, isWhole: condition != "refilling"),
                 RaiseMarks => new MarksRaised(),
                 _ => copy.Answer(request),
             };

@@ -61,7 +61,7 @@ internal sealed class Caller(RepairContext repair, HashRing ring)
     private void Send(RepairCall call, TimeSpan deadline)
     {
         // A read that names a ring belongs to a quorum, and a node that is being refilled would refuse it.
-        var version = call.Request is ReadReplica ? 0 : ring.Version;
+        var version = call.Request is ReadReplica { Ring: 0 } ? 0 : ring.Version;
         if (WhyNot(call.Node) is { } reason)
             call.Fail(reason);
         else

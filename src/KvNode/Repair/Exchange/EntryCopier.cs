@@ -38,8 +38,7 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
         var read = new List<(KeyRepair, Entry)>();
         for (var attempt = 0; keys.Count > 0; attempt++)
         {
-            var calls = await caller.CallAsync(
-                keys.Select(key => new RepairCall(Holder(key, attempt), new ReadReplica(key.Newest.Key))));
+            var calls = await CallHoldersAsync(keys, attempt);
             var again = new List<KeyRepair>();
             foreach (var (key, call) in keys.Zip(calls))
             {
@@ -55,6 +54,29 @@ internal sealed class EntryCopier(RepairContext repair, Caller caller)
         }
 
         return read;
+    }
+
+    /// <summary>
+    /// A read that names no ring is answered by whoever has the holder's address now, even on another ring's folder.
+    /// So any newer entry than the listed one is read again, from this ring only.
+    /// </summary>
+    private async Task<RepairCall[]> CallHoldersAsync(List<KeyRepair> keys, int attempt)
+    {
+        var calls = await caller.CallAsync(keys.Select(key => Read(key, ring: 0)));
+        var changed = new List<int>();
+        foreach (var (index, call) in calls.Index())
+        {
+            if (await call.Reply is Held { Entry: { } entry } && EntryStamp.Of(entry).Supersedes(keys[index].Newest))
+                changed.Add(index);
+        }
+
+        var fenced = await caller.CallAsync(changed.Select(index => Read(keys[index], caller.Ring.Version)));
+        foreach (var (index, call) in changed.Zip(fenced))
+            calls[index] = call;
+        return calls;
+
+        RepairCall Read(KeyRepair key, ulong ring) =>
+            new(Holder(key, attempt), new ReadReplica(key.Newest.Key) { Ring = ring });
     }
 
     /// <summary>Names the key, which an operator may have to overwrite.</summary>

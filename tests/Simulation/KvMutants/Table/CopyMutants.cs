@@ -33,6 +33,13 @@ internal static class CopyMutants
             Limit = 30,
         },
         new(
+            "entry-copied-from-another-ring",
+            "An exchange copies whatever newer entry it reads, even from a node that has another ring's folder by now",
+            new Edit("src/KvNode/Repair/Exchange/EntryCopier.cs", "caller.Ring.Version)));", "0)));"))
+        {
+            Test = "RepairRoundTests.An_entry_that_is_newer_than_the_listed_one_is_copied_only_from_this_ring",
+        },
+        new(
             "replaced-row-still-counted",
             "A hash tree keeps counting the bytes of a row that was replaced",
             new Edit("src/KvNode/Storage/Trees/TreeBranch.cs", "this[Bytes] += sign * (", "this[Bytes] += ("))
