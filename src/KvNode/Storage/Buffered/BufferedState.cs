@@ -118,6 +118,9 @@ internal sealed class BufferedState(
                 Publish(entries);
         }
 
+        // A row may be larger than the entry that it has replaced, and a full buffer must be due for a flush.
+        lock (_filling)
+            _gathered = Math.Max(_gathered, Buffers.Bytes);
         _isReplaying = false;
     }
 
