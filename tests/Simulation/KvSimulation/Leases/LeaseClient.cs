@@ -72,7 +72,7 @@ internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, Histor
             Key = call.Key,
             Value = isPut ? call.Value : answer.Value,
             Condition = call.Condition,
-            NotAfter = bounds.MayVersionsDiffer(from, until) ? null : call.NotAfter,
+            NotAfter = bounds.Binds(call, from, until) ? call.NotAfter : null,
             NewExpiry = isPut ? null : expiry,
             Ack = _quorum.Ack,
             From = _quorum.From,

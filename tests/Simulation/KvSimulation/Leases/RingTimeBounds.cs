@@ -32,10 +32,18 @@ internal sealed class RingTimeBounds(LeasePlan plan, DateTimeOffset began)
     }
 
     /// <summary>
+    /// Whether the call's deadline must keep it from replacing later writes. A transaction only has to begin in time,
+    /// so it is judged only if it finds its node stopped until after the deadline.
+    /// </summary>
+    public bool Binds(LeaseCall call, TimeSpan start, TimeSpan end) => !MayVersionsDiffer(start, end)
+        && (!call.IsInTransaction || plan.Interruptions.Any(one => one.Kind != InterruptionKind.HeldLinks
+            && one.Nodes.Contains(call.Node) && one.At < start && At(one.End - Error) > call.NotAfter));
+
+    /// <summary>
     /// Whether one node's versions may run ahead of another's, which voids a deadline. While the nodes hold a jump of
     /// most clocks, a further suspension sets the versions of its nodes back. A pause outlasts any hold.
     /// </summary>
-    public bool MayVersionsDiffer(TimeSpan start, TimeSpan end) => plan.Interruptions
+    private bool MayVersionsDiffer(TimeSpan start, TimeSpan end) => plan.Interruptions
         .Where(one => one.At <= end).Reverse()
         .TakeWhile(one => one.Kind != InterruptionKind.Pause || one.End > start)
         .Where(one => one.StopsClocks).Skip(1)
