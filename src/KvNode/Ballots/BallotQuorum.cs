@@ -47,11 +47,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>The time by which expiry is judged, from before the prepare.</summary>
     public long PreparedAt { get; init; }
 
-    /// <summary>
-    /// Gets <see cref="Live"/> when the ballot could write. If it says no, the ballot lifts, and leaves the write to
-    /// the next one.
-    /// </summary>
-    public Func<Entry?, bool> MayWrite { get; init; } = static _ => true;
+    /// <summary>Asked when the ballot could write. If not, it lifts, and leaves the write to the next ballot.</summary>
+    public Func<bool> MayWrite { get; init; } = static () => true;
 
     /// <inheritdoc cref="AmendEntity.Change"/>
     public Func<Entry, Entry>? Amendment { get; init; }
@@ -155,7 +152,7 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _isImpatient = false;
         if (Amendment is not null || IsBlocked)
             return Lift(basis);
-        if (_isFirm && _fate == Fate.Dead && ConditionHolds() && MayWrite(Live))
+        if (_isFirm && _fate == Fate.Dead && ConditionHolds() && MayWrite())
         {
             _phase = Phase.Writing;
             Attempt = new Attempt(ballot, IsTraceable: true);

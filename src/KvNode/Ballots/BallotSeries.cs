@@ -86,7 +86,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 
     public BallotStep Next()
     {
-        var step = Last!.Quorum.Next(clock.ExpiryTime);
+        // By its own time, a node that was paused could add to a counter that has expired, and keep that expiry.
+        var step = Last!.Quorum.Next(clock.LatestTime);
         if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
         {
             // Any earlier attempt is dead, and a firm entry outranks it. So its increments may be added up again.
@@ -183,12 +184,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         };
     }
 
-    /// <summary>
-    /// The promises bring the peers' time, which a paused node may not have known when it took the version. By that
-    /// time the deadline may have passed, or the basis may have expired, and a sum would keep its expiry.
-    /// </summary>
-    private bool IsTimely(Entry? live) => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request)
-        && (live?.ExpiresAt is null || live.IsLiveAt(clock.LatestTime));
+    /// <summary>The promises bring the peers' time, which a paused node may lack when it takes the version.</summary>
+    private bool IsTimely() => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request);
 }
 
 /// <summary>The request's entry, while a replica may hold it.</summary>

@@ -20,8 +20,8 @@ internal readonly struct ExpiryClock(HybridClock clock)
     public long Held => HeldBy(clock.Comparison);
 
     /// <summary>
-    /// The latest ring time that this node or a peer knows. A time to live counts from it, and a deadline is judged by
-    /// it. It may be wrong while <see cref="IsInDoubt"/>.
+    /// The latest ring time that this node or a peer knows. Writes go by it: for a time to live, a deadline, and the
+    /// value that they build on. It may be wrong while <see cref="IsInDoubt"/>.
     /// </summary>
     public long Latest => LatestBy(clock.Comparison);
 

@@ -73,11 +73,20 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
         {
             Lead = lead,
             Unheld = walls.Unheld,
+            LatestPossible = new[] { result.LatestPossible, SharedByMinority(walls, poll) }.Max(),
             Own = poll.Own,
             AwaitsStepCheck = UncheckedSince is not null,
         };
         return Judge(result, walls, poll);
     }
+
+    /// <summary>
+    /// The time that this wall clock and a peer's both show, while no majority is heard. The two nodes may have been
+    /// paused together, so that neither knows ring time.
+    /// </summary>
+    private static long? SharedByMinority(ClockComparison walls, ClockPoll poll) => walls.Confirmed is null
+        ? poll.Heard.Max(peer => (long?)Math.Min(peer.Wall.Lowest, poll.Own))
+        : null;
 
     private ClockComparison Compare(ClockPoll poll) =>
         ClockComparison.Of(poll.Members, poll.Own, poll.Peers, maxDrift, poll.IsAnswered);

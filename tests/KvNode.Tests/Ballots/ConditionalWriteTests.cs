@@ -135,7 +135,7 @@ public sealed class ConditionalWriteTests
 
     [Theory]
     [InlineData("turn ab:expiring", "prepare 10, write")]
-    [InlineData("turn later ab:expiring", "prepare 10, lift")]
+    [InlineData("turn later ab:expiring ab:ok", "prepare 10, lift, condition failed")]
     public void Nothing_is_built_on_a_value_that_has_expired_by_the_peers_time(string events, string expected) =>
         Assert.Equal(expected, IfPresent().Play(events));
 

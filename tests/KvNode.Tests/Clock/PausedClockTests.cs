@@ -88,6 +88,23 @@ public sealed class PausedClockTests : IDisposable
         Assert.Equal((false, True), (Expiry.IsInDoubt, Expiry.Latest));
     }
 
+    [Theory]
+    [InlineData(Pause)]
+    [InlineData(8 * 3_600_000)]
+    public void Two_of_five_that_were_paused_together_start_a_time_to_live_by_their_wall_clocks(long pause)
+    {
+        var before = _peers[0].Reading;
+        _time.Set(pause);
+        Poll();
+        _time.Milliseconds++;
+        var stale = _peers[1] with { IsHeard = false };
+        var resumed = _peers[0] with { Jump = pause, RingTime = before, SentAt = _clock.Steady };
+
+        _clock.Follow(new ClockPoll(5, _clock.Steady, True - _clock.Steady, [resumed, stale, stale, stale]));
+
+        Assert.Equal((false, True + 5), (Expiry.IsInDoubt, Expiry.After(5)));
+    }
+
     [Fact]
     public void A_monotonic_clock_that_leaps_ahead_is_told_to_nobody()
     {

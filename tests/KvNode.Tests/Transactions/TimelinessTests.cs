@@ -53,12 +53,8 @@ public sealed class TimelinessTests : StoryTest
     {
         Begin(Put("c", "100") with { TimeToLive = 1000 }).Finish();
         Ring.HeardAhead = 1600;
-        var add = Begin(Add("c", 1) with { TimeToLive = 600_000 }).After("read views").Before("read c");
 
-        Ring.HeardAhead = 0;
-        Ring.Now += TimeSpan.FromMilliseconds(1600);
-
-        Assert.Equal("c=1", add.Finish());
+        Assert.Equal("c=1", Begin(Add("c", 1) with { TimeToLive = 600_000 }).Finish());
     }
 
     [Fact]

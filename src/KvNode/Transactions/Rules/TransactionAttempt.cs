@@ -51,8 +51,8 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         roster.Doing = "verifying the keys";
         var views = await ReadViewsAsync();
         await roster.KeepTimelyAsync();
-        var earliest = _host.Clock.ExpiryTime;
-        var latest = _pivot is null ? _host.Clock.LatestTime : await TakePivotAsync(views);
+        var earliest = _host.Clock.LatestTime;
+        var latest = _pivot is null ? earliest : await TakePivotAsync(views);
         await roster.ForEachAsync(key => key != _pivot, async key => key.IsVerified = await VerifyAsync(key));
         foreach (var key in roster.Keys)
             key.TakeEffect(earliest, latest);
