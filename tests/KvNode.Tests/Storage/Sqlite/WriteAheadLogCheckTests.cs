@@ -61,7 +61,7 @@ public sealed class WriteAheadLogCheckTests : IDisposable
         var refusal = Assert.Throws<EntryTableException>(() => WriteAheadLogCheck.Run(database));
 
         Assert.StartsWith($"{database}-wal is damaged at byte 32,", refusal.Message);
-        Assert.Contains("If the keys have replicas on other nodes", refusal.Message);
+        Assert.Contains("only if the other nodes are ready and hold replicas", refusal.Message);
     }
 
     [Fact]
