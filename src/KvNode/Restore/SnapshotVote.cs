@@ -132,7 +132,7 @@ internal sealed class SnapshotVote
 
     private string? WhyTooFew() => 2 * _empty.Length >= _founders.Length
         ? $"{string.Join(", ", _empty)} started without {SnapshotRules.NameOf(_loads[0].Snapshot)}, which most "
-            + "founders must load. If their ring is in use, empty the data folder of "
+            + "founders must load. If their ring is in use, move aside the data folder of "
             + string.Join(", ", _loads.Select(load => load.Node))
         : null;
 
