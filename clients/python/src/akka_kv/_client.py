@@ -1,3 +1,4 @@
+import math
 import os
 from abc import ABC, abstractmethod
 from collections.abc import Iterable
@@ -7,6 +8,9 @@ from ._settings import Settings, resolve_api_key, resolve_tls, resolve_urls
 from ._transport.ring import Ring
 from ._transport.runtime import Runtime
 
+# A shorter failure may be a restart, or a moment of overload.
+_OUTAGE = 1.0
+
 
 class BaseKv(ABC):
     """What the clients of both styles share."""
@@ -14,6 +18,11 @@ class BaseKv(ABC):
     @staticmethod
     @abstractmethod
     def _runtime(settings: Settings) -> Runtime: ...
+
+    @staticmethod
+    def _longest_outage(timeout: float) -> float:
+        """The outage after which calls fail fast even without `fail_fast`."""
+        return math.inf
 
     def __init__(
         self,
@@ -39,14 +48,15 @@ class BaseKv(ABC):
                 twentieth of `attempt_timeout`.
         """
         resolved = resolve_urls(urls)
+        timeout = check_duration("timeout", timeout)
         settings = Settings(
             resolved,
             resolve_api_key(api_key),
             resolve_tls(ca_file, resolved),
-            check_duration("timeout", timeout),
+            timeout,
             check_duration("attempt_timeout", attempt_timeout),
             check_duration("watch_idle_timeout", watch_idle_timeout),
-            check_flag("fail_fast", fail_fast),
+            _OUTAGE if check_flag("fail_fast", fail_fast) else self._longest_outage(timeout),
         )
         self._last_ring = Ring(settings, self._runtime)
 

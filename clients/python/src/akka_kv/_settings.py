@@ -41,7 +41,8 @@ class Settings:
     timeout: float
     attempt_timeout: float
     watch_idle_timeout: float
-    fail_fast: bool
+    # How long all nodes must have been failing before calls fail fast.
+    fail_fast_after: float
 
 
 def resolve_urls(urls: str | Iterable[str] | None) -> list[str]:

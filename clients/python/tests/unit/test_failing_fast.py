@@ -6,7 +6,7 @@ from akka_kv import Delete, UnavailableError
 
 @pytest.fixture(autouse=True)
 def _short_outage(monkeypatch):
-    monkeypatch.setattr("akka_kv._transport.node._OUTAGE", 0.04)
+    monkeypatch.setattr("akka_kv._client._OUTAGE", 0.04)
 
 
 def test_a_call_that_fails_fast_says_why(connect, server):

@@ -36,13 +36,13 @@ def test_a_probe_that_never_ends_is_replaced():
 def test_a_node_is_down_after_a_second_of_failures_until_it_answers_a_call():
     node = Node("a", 5)
     node.failed(DOWN, sent_at=0, now=0.5)
-    assert not node.is_down
+    assert node.outage < 1
     node.restore()
     node.failed(DOWN, sent_at=1, now=1)
-    assert node.is_down
+    assert node.outage >= 1
     node.served(4.5)
     node.failed(DOWN, sent_at=0, now=5)
-    assert not node.is_down
+    assert node.outage < 1
 
 
 def test_a_queue_keeps_its_order_and_lets_a_heavy_call_go_alone():

@@ -7,8 +7,6 @@ from .retry import after_failures
 
 # Each request takes a connection, so a burst of calls must queue.
 _MAX_REQUESTS = 64
-# A shorter failure may be a restart, or a moment of overload.
-_OUTAGE = 1.0
 
 
 class Node:
@@ -33,9 +31,9 @@ class Node:
         self._mutex = threading.RLock()
 
     @property
-    def is_down(self) -> bool:
-        """Whether the node has been seen failing or silent for a while."""
-        return self._failed_at - self._failing_since >= _OUTAGE
+    def outage(self) -> float:
+        """For how long the node has been seen failing or silent."""
+        return self._failed_at - self._failing_since
 
     def heard(self, now: float) -> None:
         """For a successful answer, even one that a slow link has not delivered whole."""

@@ -71,7 +71,7 @@ class Ring:
 
     @property
     def fails_fast(self) -> bool:
-        return self.settings.fail_fast and all(node.is_down for node in self.nodes)
+        return all(node.outage >= self.settings.fail_fast_after for node in self.nodes)
 
     def heir(self) -> "Ring":
         """The ring for a forked process, which shares no socket and no mutex with this one."""

@@ -7,10 +7,19 @@ from django.core.exceptions import ImproperlyConfigured
 
 from akka_kv import Kv
 
-_OPTIONS = ("api_key", "ca_file", "timeout", "attempt_timeout")
+_OPTIONS = ("api_key", "ca_file", "timeout", "attempt_timeout", "fail_fast")
+
+
+class CacheClient(Kv):
+    """A cache's client. It always fails fast in the end, since requests that wait would use up a site's workers."""
+
+    @staticmethod
+    def _longest_outage(timeout: float) -> float:
+        return timeout
+
 
 # It needs no lock, which a fork could leave taken: setdefault and pop are atomic.
-_clients: dict[object, Kv] = {}
+_clients: dict[object, CacheClient] = {}
 
 
 class SharedClient:
@@ -22,13 +31,15 @@ class SharedClient:
                 raise ImproperlyConfigured(f"KvCache has no option {name!r}. Its options are {', '.join(_OPTIONS)}.")
         # Django's own backends split a location at semicolons too.
         self._urls = location.replace(";", ",") if isinstance(location, str) else ",".join(location)
-        self._options = dict(options)
+        self._options: dict[str, Any] = {"fail_fast": True, **options}
+        if not isinstance(flag := self._options["fail_fast"], bool):
+            raise ImproperlyConfigured(f"KvCache's option 'fail_fast' is {flag!r}, but must be True or False.")
         self._identity = (self._urls, frozenset(self._options.items()))
 
-    def get(self) -> Kv:
+    def get(self) -> CacheClient:
         if (known := _clients.get(self._identity)) is not None:
             return known
-        created = Kv(self._urls or None, fail_fast=True, **self._options)
+        created = CacheClient(self._urls or None, **self._options)
         shared = _clients.setdefault(self._identity, created)
         if shared is not created:
             created.close()
