@@ -47,7 +47,7 @@ class Session {
       attemptTimeout: attemptTimeoutMs,
       watchIdleTimeout: watchIdleTimeoutMs,
     });
-    this.#cache = new Keyv({ store: new KeyvAkkaKv(this.#kv) });
+    this.#cache = new Keyv({ store: new KeyvAkkaKv(this.#kv, { failFast: true }) });
   }
 
   close() {

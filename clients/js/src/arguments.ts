@@ -35,7 +35,7 @@ const OPTIONS = {
     attemptTimeout: 'a number',
     watchIdleTimeout: 'a number',
   },
-  KeyvAkkaKv: { prefix: 'a string' },
+  KeyvAkkaKv: { prefix: 'a string', failFast: 'a boolean' },
   get: CALL,
   put: { ...EXPIRY, ...CONDITION, ...CALL },
   delete: { ...CONDITION, ...CALL },

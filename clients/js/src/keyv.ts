@@ -2,14 +2,17 @@ import { EventEmitter } from 'node:events';
 import { checkOptions } from './arguments.js';
 import { KvConflictError, OperationRefusedError } from './errors.js';
 import { Kv } from './kv.js';
-import { type CallOptions, FAILS_FAST, type KvOptions } from './options.js';
+import { type CacheCallOptions, FAILS_FAST_AFTER, type KvOptions } from './options.js';
 
 export interface KeyvAkkaKvOptions {
   /** What all of the store's keys begin with. By default `keyv/`. */
   prefix?: string;
+  /** Makes calls give up at once when the ring has been failing for a second, instead of for the client's `timeout`. */
+  failFast?: boolean;
 }
 
-const FAST = { [FAILS_FAST]: true } as CallOptions;
+/** A shorter failure may be a moment of overload. */
+const BRIEF_OUTAGE = 1000;
 
 /**
  * A store for Keyv. Each Keyv needs its own, since Keyv sets the store's namespace.
@@ -22,6 +25,7 @@ export class KeyvAkkaKv extends EventEmitter {
   readonly #kv: Kv;
   readonly #ownsClient: boolean;
   readonly #prefix: string;
+  readonly #callOptions: CacheCallOptions;
 
   /** @param client A client to share, or the options for one that `disconnect` closes. */
   constructor(client: Kv | KvOptions = {}, options: KeyvAkkaKvOptions = {}) {
@@ -30,6 +34,7 @@ export class KeyvAkkaKv extends EventEmitter {
     this.#kv = client instanceof Kv ? client : new Kv(client);
     this.#ownsClient = this.#kv !== client;
     this.#prefix = options.prefix ?? 'keyv/';
+    this.#callOptions = { [FAILS_FAST_AFTER]: options.failFast ? BRIEF_OUTAGE : Infinity };
   }
 
   /** The namespace is escaped, so that no folder is within another. */
@@ -40,7 +45,7 @@ export class KeyvAkkaKv extends EventEmitter {
   /** Keyv takes a rejection for a miss, unless it has `throwOnErrors`. So the store emits the error as well. */
   async get<T = string>(key: string): Promise<T | undefined> {
     try {
-      const entry = await this.#kv.get(this.#folder + key, FAST);
+      const entry = await this.#kv.get(this.#folder + key, this.#callOptions);
       return entry?.text() as T | undefined;
     } catch (error) {
       this.emit('error', error);
@@ -50,7 +55,7 @@ export class KeyvAkkaKv extends EventEmitter {
 
   /** A key that is itself refused counts as missing, and any other failure rejects. Either is emitted. */
   async getMany<T = string>(keys: string[]): Promise<(T | undefined)[]> {
-    const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), FAST);
+    const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), this.#callOptions);
     const errors = results.flatMap((result) => (result.ok ? [] : [result.error]));
     const outage = errors.find((error) => !(error instanceof OperationRefusedError));
     if (errors.length > 0) this.emit('error', outage ?? errors[0]);
@@ -67,7 +72,7 @@ export class KeyvAkkaKv extends EventEmitter {
   }
 
   async set(key: string, value: string, ttl?: number): Promise<void> {
-    await this.#kv.put(this.#folder + key, value, { ...FAST, ttl: toTtl(ttl) });
+    await this.#kv.put(this.#folder + key, value, { ...this.#callOptions, ttl: toTtl(ttl) });
   }
 
   /** Returns an array that says for each entry whether it was stored. Rejects if none was. */
@@ -75,7 +80,7 @@ export class KeyvAkkaKv extends EventEmitter {
   async setMany(entries: { key: string; value: string; ttl?: number }[]): Promise<any> {
     const results = await this.#kv.batch(
       entries.map(({ key, value, ttl }) => ({ op: 'put', key: this.#folder + key, value, ttl: toTtl(ttl) })),
-      FAST,
+      this.#callOptions,
     );
     const stored = results.map((result) => result.ok);
     const failure = results.find((result) => !result.ok);
@@ -94,7 +99,7 @@ export class KeyvAkkaKv extends EventEmitter {
   async deleteMany(keys: string[]): Promise<boolean> {
     const results = await this.#kv.batch(
       keys.map((key) => ({ op: 'delete', key: this.#folder + key, ifExists: true })),
-      FAST,
+      this.#callOptions,
     );
     for (const result of results) {
       if (!result.ok && !(result.error instanceof KvConflictError)) throw result.error;

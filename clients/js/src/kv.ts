@@ -8,7 +8,7 @@ import { Contender } from './locks/contender.js';
 import type { Lock } from './locks/lock.js';
 import type { LockOptions } from './locks/timing.js';
 import type { BatchOperation, Bounds, Condition, Expiry, Result, TransactionOperation } from './operations.js';
-import { type CallOptions, FAILS_FAST, type KvOptions, resolveOptions } from './options.js';
+import { type CacheCallOptions, type CallOptions, FAILS_FAST_AFTER, type KvOptions, resolveOptions } from './options.js';
 import { PrefixDeletion } from './prefix-deletion.js';
 import { transact } from './transaction.js';
 import type { SendOptions } from './transport/call.js';
@@ -141,6 +141,6 @@ export class Kv implements Disposable {
   }
 }
 
-function sendOptionsOf(options: CallOptions): SendOptions {
-  return { signal: options.signal, failsFast: FAILS_FAST in options };
+function sendOptionsOf(options: CacheCallOptions): SendOptions {
+  return { signal: options.signal, failsFastAfter: options[FAILS_FAST_AFTER] };
 }

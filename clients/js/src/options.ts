@@ -21,8 +21,13 @@ export interface CallOptions {
   signal?: AbortSignal;
 }
 
-/** @internal An option of `get`, `put` and `batch` that only the Keyv store passes. */
-export const FAILS_FAST = Symbol('failsFast');
+/** @internal The key of an option of `get`, `put` and `batch` that only the Keyv store passes. */
+export const FAILS_FAST_AFTER = Symbol('failsFastAfter');
+
+/** @internal */
+export interface CacheCallOptions extends CallOptions {
+  [FAILS_FAST_AFTER]?: number;
+}
 
 export interface Settings {
   urls: string[];

@@ -24,8 +24,8 @@ export interface SendOptions {
   isUrgent?: boolean;
   /** Runs even if the client is closed. */
   outlivesClient?: boolean;
-  /** For a cache: the call has hardly any time while the ring is down. */
-  failsFast?: boolean;
+  /** For a cache: the call has hardly any time once all nodes have failed for this long, or for the whole timeout. */
+  failsFastAfter?: number;
 }
 
 /** What the calls of one client share. */
@@ -85,6 +85,12 @@ export class Call {
     return this.#deadline - performance.now();
   }
 
+  get #failsFast(): boolean {
+    const { failsFastAfter } = this.#options;
+    if (failsFastAfter === undefined) return false;
+    return this.#nodes.every((node) => node.outage >= Math.min(failsFastAfter, this.#settings.timeout));
+  }
+
   /** Returns `undefined` if no node was due and free before the deadline. */
   async attempt<T>(request: Request<T>): Promise<Attempt<T> | undefined> {
     const { survey } = this.#context;
@@ -124,7 +130,7 @@ export class Call {
     for (;;) {
       for (const signal of this.#signals) signal?.throwIfAborted();
       const { node, wait } = this.#schedule.next(performance.now());
-      if (this.#options.failsFast && this.#nodes.every((each) => each.isDown)) {
+      if (this.#failsFast) {
         this.#isCutShort ||= wait > 0 || node.isAvoided;
         if (wait > 0) return undefined;
         const soon = performance.now() + this.#settings.attemptTimeout * WHILE_DOWN;

@@ -8,9 +8,6 @@ import type { Uplink } from './uplink.js';
 /** Each request takes a connection, so a burst of calls must queue. */
 const MAX_REQUESTS = 64;
 
-/** A shorter failure may be a restart, or a moment of overload. */
-const OUTAGE = 1000;
-
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
   readonly queue = new Queue(MAX_REQUESTS);
@@ -34,9 +31,9 @@ export class Node {
     return this.#failures > 0;
   }
 
-  /** Whether the node has been seen failing for a while, without sending any part of a successful answer. */
-  get isDown(): boolean {
-    return this.#failedAt - this.#failingSince >= OUTAGE;
+  /** How long the node has been seen failing, without sending any part of a successful answer. */
+  get outage(): number {
+    return Math.max(this.#failedAt - this.#failingSince, 0);
   }
 
   /** Bytes of a successful answer to a call have arrived. */

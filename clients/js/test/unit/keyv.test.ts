@@ -16,7 +16,7 @@ test('every kind of call gives up on a ring that is ready but keeps failing, unl
   const node = await fakeNode((response, request) => reply(response, request));
   using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
   const errors: unknown[] = [];
-  const keyv = new Keyv(new KeyvAkkaKv(kv));
+  const keyv = new Keyv(new KeyvAkkaKv(kv, { failFast: true }));
   keyv.on('error', (error) => errors.push(error));
   const patient = kv.get('a');
 
@@ -32,7 +32,7 @@ test('every kind of call gives up on a ring that is ready but keeps failing, unl
   expect(await patient).toBeDefined();
 });
 
-test('a node is down once it has failed for a second, but not while its bytes arrive', () => {
+test('the outage of a node lasts from its last bytes to its last failure', () => {
   using clock = vi.spyOn(performance, 'now');
   const node = new Node(new Endpoint('http://localhost', resolveOptions({})), new Uplink(5000));
   const timeout = new KvUnavailableError('no answer');
@@ -40,11 +40,32 @@ test('a node is down once it has failed for a second, but not while its bytes ar
   clock.mockReturnValue(5000);
   node.failed(timeout, 0);
   clock.mockReturnValue(10_000);
-  expect(node.isDown).toBe(false);
+  expect(node.outage).toBe(100);
   node.failed(timeout, 5000);
-  expect(node.isDown).toBe(true);
+  expect(node.outage).toBe(5100);
   node.heard(10_000);
-  expect(node.isDown).toBe(false);
+  expect(node.outage).toBe(0);
+});
+
+test('by default, the store survives an outage that is shorter than the timeout', async () => {
+  let reply = problem(504, 'not-enough-replicas', 'not-applied');
+  const node = await fakeNode((response, request) => reply(response, request));
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
+  const store = new KeyvAkkaKv(kv);
+  const earlier = store.get('a');
+  await expect(new KeyvAkkaKv(kv, { failFast: true }).get('a')).rejects.toThrow('The ring has been failing');
+  const later = store.set('b', 'c');
+  await expect.poll(() => node.requests.filter(({ method }) => method === 'PUT').length).toBeGreaterThan(1);
+
+  reply = answer(200, 'value');
+  expect(await Promise.all([earlier, later])).toEqual(['value', undefined]);
+});
+
+test('by default, the store fails fast once an outage has lasted for the timeout', async () => {
+  const node = await fakeNode(problem(504, 'not-enough-replicas', 'not-applied'));
+  using kv = new Kv({ urls: node.url, timeout: 300 });
+  const store = new KeyvAkkaKv(kv);
+  await expect.poll(() => store.get('a').catch(String)).toContain('The ring has been failing');
 });
 
 test('an answer that keeps arriving may take longer than the attempt timeout', async () => {
@@ -69,7 +90,7 @@ test('a call that fails fast says why', async () => {
   const node = await fakeNode(hang);
   node.probe = hang;
   using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 100 });
-  const store = new KeyvAkkaKv(kv);
+  const store = new KeyvAkkaKv(kv, { failFast: true });
   await expect(store.get('a')).rejects.toThrow('The ring has been failing');
   for (const call of [() => store.get('a'), () => store.set('a', 'b'), () => store.delete('a')]) {
     await expect(call()).rejects.toThrow(/The ring has been failing, so the cache gave up after \d+ ms\.(?!.*within)/);

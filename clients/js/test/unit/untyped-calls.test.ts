@@ -54,7 +54,7 @@ test.each<unknown>(['http://kv', new URL('http://kv'), { url: 'http://kv' }, { u
   (options) => {
     expect(() => new Kv(options as object)).toThrow('urls');
     expect(() => new KeyvAkkaKv(options as object)).toThrow('urls');
-    expect(() => new KeyvAkkaKv({}, options as object)).toThrow('It takes: prefix.');
+    expect(() => new KeyvAkkaKv({}, options as object)).toThrow('It takes: prefix, failFast.');
   },
 );
 
