@@ -51,3 +51,10 @@ def cache(new_cache):
 def proxy(urls):
     with Proxy(urls[0]) as running:
         yield running
+
+
+@pytest.fixture
+def faulty(new_cache, proxy, monkeypatch):
+    """The same entries as `cache`, through the proxy. It repeats a write without waiting."""
+    monkeypatch.setattr("akka_kv.django._writes.sleep", lambda seconds: None)
+    return new_cache(proxy.url)

@@ -14,9 +14,10 @@ class Proxy(ThreadingHTTPServer):
         self.is_down = False
         self.connections = 0
         self.requests = 0
-        # What happens to each of the next writes: "lose answer", "hold" or "refuse".
+        # What happens to each of the next writes: "lose answer", "hold", "refuse", or a function to run first.
         self.faults = []
         self.held = []
+        self.forwarded = []
         # Runs after a write was lost or held, and before its sender finds out.
         self.meanwhile = lambda: None
         self._node = urllib3.connection_from_url(node, retries=False)
@@ -31,6 +32,7 @@ class Proxy(ThreadingHTTPServer):
         self._node.close()
 
     def forward(self, method, path, body, headers):
+        self.forwarded.append((method, path, body))
         return self._node.urlopen(method, path, body, headers)
 
 
@@ -48,6 +50,8 @@ class _Handler(BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
         request = (self.command, self.path, body or None, dict(self.headers))
         fault = proxy.faults.pop(0) if proxy.faults and self._is_write(body) else None
+        if callable(fault):
+            fault()
         if proxy.is_down or fault in ("hold", "lose answer"):
             self.close_connection = True
             if fault == "hold":

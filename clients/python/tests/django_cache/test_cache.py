@@ -4,6 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 from http import HTTPStatus
 
 import pytest
+from asgiref.sync import async_to_sync
 from django.core.cache import CacheKeyWarning
 from django.core.exceptions import ImproperlyConfigured
 
@@ -137,9 +138,31 @@ def test_large_values_exceed_no_limit_of_a_batch(cache):
     cache.clear()
 
 
-def test_a_value_that_is_too_large_is_an_error(cache):
-    with pytest.raises(RefusedError):
-        cache.set_many({"small": 1, "large": bytes(2**20)})
+@pytest.mark.parametrize("size", [pytest.param(2**20, id="for a value"), pytest.param(2**25, id="for a request")])
+def test_a_set_that_is_too_large_removes_the_old_value(cache, size):
+    cache.set("key", "old")
+
+    with pytest.raises(RefusedError, match="too-large"):
+        cache.set("key", bytes(size))
+    assert "key" not in cache
+
+
+@pytest.mark.parametrize("is_async", [False, True])
+def test_set_many_removes_only_the_values_whose_successors_are_too_large(cache, is_async):
+    cache.set_many({"before": "old", "large": "old", "after": "old"})
+    set_many = async_to_sync(cache.aset_many) if is_async else cache.set_many
+
+    with pytest.raises(RefusedError, match="too-large"):
+        set_many({"before": "new", "large": bytes(2**20), "after": "new"})
+    assert cache.get_many(["before", "large", "after"]) == {"before": "new", "after": "new"}
+
+
+def test_an_add_that_is_too_large_keeps_the_value(cache):
+    cache.set("key", "old")
+
+    with pytest.raises(RefusedError, match="too-large"):
+        cache.add("key", bytes(2**20))
+    assert cache.get("key") == "old"
 
 
 def test_cache_objects_share_their_connections_and_close_keeps_them(new_cache, proxy):

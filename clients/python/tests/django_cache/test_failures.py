@@ -31,13 +31,6 @@ def _key_holds_1(cache):
     cache.set("key", 1)
 
 
-@pytest.fixture
-def faulty(new_cache, proxy, monkeypatch):
-    """The same entries as `cache`, through the proxy. It repeats a write without waiting."""
-    monkeypatch.setattr("akka_kv.django._writes.sleep", lambda seconds: None)
-    return new_cache(proxy.url)
-
-
 @pytest.mark.parametrize("fault", ["lose answer", "hold"])
 @pytest.mark.parametrize("name", REPEATED)
 def test_an_unconfirmed_set_or_delete_is_repeated(cache, faulty, proxy, name, fault):
@@ -104,6 +97,14 @@ def test_a_failed_repeat_does_not_hide_that_the_first_attempt_may_have_applied(f
 
     with pytest.raises(OutcomeUnknownError):
         faulty.set("key", 2)
+
+
+def test_a_set_that_is_too_large_says_if_the_old_value_may_remain(cache, faulty, proxy):
+    proxy.faults = [None, "hold", "hold"]
+
+    with pytest.raises(OutcomeUnknownError):
+        faulty.set("key", bytes(2**20))
+    assert cache.get("key") == 1
 
 
 @pytest.mark.parametrize("name", NOT_REPEATED)

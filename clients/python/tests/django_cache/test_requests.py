@@ -2,6 +2,7 @@
 
 import asyncio
 import inspect
+import pickle
 
 import django
 import pytest
@@ -12,7 +13,7 @@ from django.http import HttpResponse
 from django.test import AsyncClient, Client, override_settings
 from django.urls import path
 
-from akka_kv import UnavailableError
+from akka_kv import RefusedError, UnavailableError
 from akka_kv.django import KvCache
 from akka_kv.django.sessions import SessionStore
 
@@ -96,3 +97,56 @@ def test_a_session_key_that_a_visitor_has_made_up_is_replaced():
 
     assert [browser.get("/visit").content for _ in range(2)] == [b"1", b"2"]
     assert browser.cookies["sessionid"].value != "made-up-by-the-visitor"
+
+
+class Unreadable:
+    """Like an object whose class a deployment has removed."""
+
+    def __reduce__(self):
+        return pickle.loads, (b"cremoved_module\nCart\n.",)
+
+
+def session_with(**items):
+    session = SessionStore()
+    session.update(items)
+    session.create()
+    return session
+
+
+def in_style(session, method, is_async):
+    if is_async and django.VERSION < (5, 1):
+        pytest.skip("sessions have async methods since Django 5.1")
+    return async_to_sync(getattr(session, f"a{method}")) if is_async else getattr(session, method)
+
+
+@pytest.mark.usefixtures("site")
+def test_a_visitor_whose_session_cannot_be_unpickled_gets_a_new_one(caplog):
+    old = session_with(visits=7, cart=Unreadable())
+    browser = Client()
+    browser.cookies["sessionid"] = old.session_key
+
+    assert [browser.get("/visit").content for _ in range(2)] == [b"1", b"2"]
+    assert browser.cookies["sessionid"].value != old.session_key
+    assert "removed_module" in caplog.text
+    with pytest.raises(ModuleNotFoundError):
+        caches["default"].get(old.cache_key)
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("is_async", [False, True])
+def test_a_session_that_cannot_be_unpickled_loads_as_empty(is_async):
+    session = SessionStore(session_with(cart=Unreadable()).session_key)
+
+    assert in_style(session, "load", is_async)() == {}
+    assert session.session_key is None
+
+
+@pytest.mark.usefixtures("site")
+@pytest.mark.parametrize("is_async", [False, True])
+def test_a_session_that_grows_too_large_keeps_its_last_state(is_async):
+    session = session_with(user="ada")
+    session["upload"] = bytes(2**20)
+
+    with pytest.raises(RefusedError, match="too-large"):
+        in_style(session, "save", is_async)()
+    assert SessionStore(session.session_key).load() == {"user": "ada"}

@@ -1,15 +1,20 @@
 import math
 from collections.abc import Iterable, Mapping, Sequence
+from contextvars import ContextVar
 from typing import Any
 
 from django.core.cache.backends.base import DEFAULT_TIMEOUT
 
 from akka_kv import Delete, Entry, Get, Kv, Put
+from akka_kv._errors import log
 
+from . import _writes
 from ._asynchronous import AsyncMethods
 from ._clients import SharedClient
 from ._format import decode, encode, folder_of, ring_key
-from ._writes import delete_once, write_once, write_with_repeat
+
+# Set by the session engine, whose base class makes the calls.
+is_for_session = ContextVar("is_for_session", default=False)
 
 
 class KvCache(AsyncMethods):
@@ -40,7 +45,15 @@ class KvCache(AsyncMethods):
 
     def get(self, key: Any, default: Any = None, version: int | None = None) -> Any:
         entry = self.client.get(self._ring_key(key, version))
-        return default if entry is None else decode(entry.value)
+        if entry is None:
+            return default
+        try:
+            return decode(entry.value)
+        except Exception:
+            if not is_for_session.get():
+                raise
+            log.warning("A session cannot be unpickled, so its visitor gets a new one.", exc_info=True)
+            return default
 
     def get_many(self, keys: Iterable[Any], version: int | None = None) -> dict[Any, Any]:
         names = {self._ring_key(key, version): key for key in keys}
@@ -69,15 +82,13 @@ class KvCache(AsyncMethods):
         ttl = self.get_backend_timeout(timeout)
         if ttl == 0:
             return not self.has_key(key, version)
-        return write_once(self.client, Put(self._ring_key(key, version), encode(value), ttl=ttl, if_exists=False))
+        return _writes.add(self.client, self._ring_key(key, version), encode(value), ttl)
 
     def touch(self, key: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         ttl = self.get_backend_timeout(timeout)
         if ttl == 0:
             return self.delete(key, version)
-        # Not `expire`, which could apply late, and change the expiry of a later value.
-        entry = self.client.update(self._ring_key(key, version), lambda old: old.value if old else None, ttl=ttl)
-        return entry is not None
+        return _writes.touch(self.client, self._ring_key(key, version), ttl)
 
     def incr(self, key: Any, delta: Any = 1, version: int | None = None) -> Any:
         total = None
@@ -90,14 +101,14 @@ class KvCache(AsyncMethods):
             return encode(total)
 
         # Not the ring's own increment, which takes no condition, and would bring back a key that has just expired.
-        self.client.update(self._ring_key(key, version), increment)
+        _writes.replace(self.client, self._ring_key(key, version), increment)
         return total
 
     def delete(self, key: Any, version: int | None = None) -> bool:
-        return delete_once(self.client, self._ring_key(key, version))
+        return _writes.delete(self.client, self._ring_key(key, version))
 
     def delete_many(self, keys: Iterable[Any], version: int | None = None) -> None:
-        write_with_repeat(self.client, [Delete(key) for key in {self._ring_key(key, version) for key in keys}])
+        _writes.write_with_repeat(self.client, [Delete(key) for key in {self._ring_key(key, version) for key in keys}])
 
     def clear(self) -> None:
         """Deletes the entries that have this cache's `KEY_PREFIX`, of every version."""
@@ -105,9 +116,11 @@ class KvCache(AsyncMethods):
 
     def _store(self, values: Mapping[str, Any], timeout: Any) -> None:
         ttl = self.get_backend_timeout(timeout)
-        write_with_repeat(
+        _writes.write_with_repeat(
             self.client,
             [Delete(key) if ttl == 0 else Put(key, encode(value), ttl=ttl) for key, value in values.items()],
+            # A session is no copy of other data: its last state stays valid, and its visitor logged in.
+            removes_outdated=not is_for_session.get(),
         )
 
     def _ring_key(self, key: Any, version: int | None) -> str:

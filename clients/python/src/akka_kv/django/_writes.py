@@ -1,48 +1,65 @@
 """Writes that a hung node cannot start late. docs/design/clients.md has the argument."""
 
-from collections.abc import Sequence
+import itertools
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from time import monotonic, sleep
 
-from akka_kv import DELETE, ConflictError, Delete, Entry, Kv, KvError, OutcomeUnknownError, Put, Result
-from akka_kv._calls.update import Deletion
+from akka_kv import (
+    ConflictError,
+    Delete,
+    Entry,
+    Kv,
+    KvError,
+    OutcomeUnknownError,
+    Put,
+    RefusedError,
+    Result,
+    UnavailableError,
+)
+from akka_kv._arguments import encode_ttl
+from akka_kv._operations import Operation
+
+from ._queues import in_turn
 
 
-def write_once(client: Kv, operation: Put) -> bool:
-    """Returns whether the operation's condition was true. It goes in a batch, since only a batch has a deadline."""
-    return _succeeded(client.batch([operation]))
+@dataclass(frozen=True)
+class _Expire(Operation):
+    """`Kv.expire` as an operation of a batch. Its result has no version if the key has no value."""
+
+    _op = "expire"
+    ttl: float | None
+
+    def _fields(self) -> dict[str, str]:
+        return {"ttl": "0ms" if self.ttl is None else encode_ttl(self.ttl)}
 
 
-def write_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> None:
-    """Repeats what has an unknown outcome, once its first attempt can no longer get a version.
+def add(client: Kv, key: str, value: bytes, ttl: float | None) -> bool:
+    """Returns whether the key had no value. The write goes in a batch, since only a batch has a deadline."""
+    [result] = client.batch([Put(key, value, ttl=ttl, if_exists=False)])
+    _raise_failure([result])
+    return result.ok
 
-    The keys must differ. No operation may have a condition, since the repeat could fail on its own first attempt.
+
+def write_with_repeat(client: Kv, operations: Sequence[Put | Delete], removes_outdated: bool = False) -> None:
+    """The keys must differ. No operation may have a condition, since a repeat could fail on its own first attempt.
+
+    Args:
+        removes_outdated: Deletes each key whose new value is too large, before that error is raised.
     """
-    results = client.batch(operations)
-    deadlines = {
-        index: result.error.not_after
-        for index, result in enumerate(results)
-        if isinstance(result.error, OutcomeUnknownError) and result.error.not_after is not None
-    }
-    if deadlines:
-        sleep(max(max(deadlines.values()) - monotonic(), 0))
-        for index, repeat in zip(deadlines, client.batch([operations[index] for index in deadlines]), strict=True):
-            # If the repeat was not applied, the first error stands: that attempt may have applied.
-            if not _has_failed(repeat) or isinstance(repeat.error, OutcomeUnknownError):
-                results[index] = repeat
-    _succeeded(results)
+    results = _send_with_repeat(client, operations)
+    if removes_outdated and (outdated := [Delete(result.key) for result in results if _is_too_large(result)]):
+        # A failure to delete comes first, since the caller must learn that an old value may still be served.
+        results = _send_with_repeat(client, outdated) + results
+    _raise_failure(results)
 
 
-def delete_once(client: Kv, key: str) -> bool:
-    """Returns whether the call is known to have removed a value. It never tries another version after a doubt."""
-    found: Entry | None = None
-
-    def remove(entry: Entry | None) -> Deletion:
-        nonlocal found
-        found = entry
-        return DELETE
-
+def delete(client: Kv, key: str) -> bool:
+    """Returns whether the key had a value, or False if it is gone after an unconfirmed attempt."""
+    if (entry := client.get(key)) is None:
+        return False
     try:
-        client.update(key, remove)
+        return _delete_entry(client, entry)
     except OutcomeUnknownError as doubt:
         try:
             remaining = client.get(key)
@@ -52,15 +69,100 @@ def delete_once(client: Kv, key: str) -> bool:
         if remaining is not None:
             raise
         return False
-    return found is not None
+
+
+def touch(client: Kv, key: str, ttl: float | None) -> bool:
+    """Returns whether the key has a value. It waits for its turn, since each touch makes a concurrent incr fail."""
+
+    def renew(_deadline: float) -> bool:
+        if (entry := client.get(key)) is None:
+            return False
+        try:
+            client.put(key, entry.value, ttl=ttl, if_version=entry.version)
+        except ConflictError:
+            return _expire(client, key, ttl)
+        return True
+
+    return in_turn(client, key, renew)
+
+
+def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> None:
+    """Changes a value by compare-and-set, and keeps its expiry."""
+
+    def update(deadline: float) -> None:
+        conflicts = itertools.count()
+
+        def change(entry: Entry | None) -> bytes:
+            if next(conflicts) and monotonic() >= deadline:
+                raise UnavailableError("Other writers kept the key busy until the time ran out. Nothing was written.")
+            return function(entry)
+
+        client.update(key, change)
+
+    in_turn(client, key, update)
+
+
+def _delete_entry(client: Kv, entry: Entry) -> bool:
+    try:
+        client.delete(entry.key, if_version=entry.version)
+    # No attempt has applied: after an unconfirmed one, the client reports an unknown outcome instead.
+    except ConflictError as conflict:
+        if conflict.version is None:
+            return False
+        # On a busy key, any other version would be outdated too.
+        _send_once(client, Delete(entry.key))
+    return True
+
+
+def _expire(client: Kv, key: str, ttl: float | None) -> bool:
+    try:
+        return _send_once(client, _Expire(key, ttl)).version is not None
+    except RefusedError as error:
+        if error.code != "bad-batch":
+            raise
+    # The node is too old to know that operation.
+    return client.update(key, lambda entry: entry.value if entry else None, ttl=ttl) is not None
+
+
+def _send_with_repeat(client: Kv, operations: Sequence[Put | Delete]) -> list[Result]:
+    """Repeats what has an unknown outcome, once its first attempt can no longer get a version."""
+    results = client.batch(operations)
+    if unconfirmed := [index for index, result in enumerate(results) if _deadline_of(result) is not None]:
+        _outwait(results)
+        for index, repeat in zip(unconfirmed, client.batch([operations[index] for index in unconfirmed]), strict=True):
+            # If the repeat was not applied, the first error stands: that attempt may have applied.
+            if not _has_failed(repeat) or isinstance(repeat.error, OutcomeUnknownError):
+                results[index] = repeat
+    return results
+
+
+def _send_once(client: Kv, operation: Operation) -> Result:
+    """Never repeats an unconfirmed write, and reports it only when it can no longer change the caller's next one."""
+    results = client.batch([operation])
+    _outwait(results)
+    _raise_failure(results)
+    return results[0]
+
+
+def _deadline_of(result: Result) -> float | None:
+    return result.error.not_after if isinstance(result.error, OutcomeUnknownError) else None
+
+
+def _outwait(results: list[Result]) -> None:
+    """Returns once no node can start an unconfirmed write of these."""
+    if deadlines := [deadline for deadline in map(_deadline_of, results) if deadline is not None]:
+        sleep(max(max(deadlines) - monotonic(), 0))
+
+
+def _is_too_large(result: Result) -> bool:
+    return isinstance(result.error, RefusedError) and result.error.status == 413
 
 
 def _has_failed(result: Result) -> bool:
     return not result.ok and not isinstance(result.error, ConflictError)
 
 
-def _succeeded(results: list[Result]) -> bool:
+def _raise_failure(results: list[Result]) -> None:
     errors = [result.error for result in results if result.error and _has_failed(result)]
     if errors:
         raise next((error for error in errors if error.outcome == "unknown"), errors[0])
-    return all(result.ok for result in results)
