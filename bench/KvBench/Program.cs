@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using KvBench;
 using KvBench.Comparison;
+using KvBench.Grid;
 using KvBench.Growth;
 using KvBench.Overload;
 using KvBench.Rates;
@@ -17,7 +18,7 @@ var root = ComparisonCommand.Create();
 Command[] careful =
 [
     RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(),
-    VolumeCommand.Create(), SnapshotCommand.Create(),
+    VolumeCommand.Create(), SnapshotCommand.Create(), GridCommand.Create(),
 ];
 foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);

@@ -1,5 +1,3 @@
-using CliWrap;
-
 namespace KvContract.Tests.Drivers;
 
 /// <summary>How to start the driver of a client.</summary>
@@ -9,7 +7,7 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
     public static Driver DotNet { get; } = new(".NET", _ => ["dotnet", DotNetProgram]);
 
     public static Driver JavaScript { get; } =
-        new("JavaScript", folder => ["node", "clients/contract/driver.mjs", BuildJavaScript(folder)]);
+        new("JavaScript", folder => ["node", "clients/contract/driver.mjs", JavaScriptPackage.BuildIn(folder)]);
 
     public static Driver Python { get; } = new("Python", _ => PythonCommand("blocking"));
 
@@ -36,16 +34,4 @@ public sealed record Driver(string Name, Func<string, string[]> Prepare)
 
     private static string[] PythonCommand(string style) =>
         ["env", "PYTHONPATH=clients/python/src", Programs.Python, "clients/contract/driver.py", style];
-
-    /// <summary>In a copy, since other tests may be building the package at the same time.</summary>
-    private static string BuildJavaScript(string folder)
-    {
-        var source = new DirectoryInfo(Repository.PathOf("clients/js"));
-        var parts = source.GetFileSystemInfos().Where(part => part.Name is not ("node_modules" or "dist" or "test"));
-        Cli.Wrap("cp").WithArguments(["-r", .. parts.Select(part => part.FullName), folder]).Succeed();
-        Directory.CreateSymbolicLink(
-            Path.Combine(folder, "node_modules"), Path.Combine(source.FullName, "node_modules"));
-        Cli.Wrap("npm").WithArguments("run build").WithWorkingDirectory(folder).Succeed();
-        return folder;
-    }
 }

@@ -34,7 +34,7 @@ public sealed class Rings : ICollectionFixture<Rings>, IAsyncLifetime
     }
 
     internal DriverProcess ProcessOf(Driver driver) =>
-        _drivers.GetOrAdd(driver, _ => new(() => new DriverProcess(driver))).Value;
+        _drivers.GetOrAdd(driver, _ => new(() => new DriverProcess(driver.Prepare))).Value;
 
     private sealed class OneNode() : RingFixture(
         new() { Nodes = 1, Copies = null, JoinsCluster = false, Settings = ["kv.watch.heartbeat=1s"] });

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
 
-namespace KvContract.Tests.Proxy;
+namespace KvTesting.Proxy;
 
 /// <summary>The requests at all proxies of one client.</summary>
-internal sealed class Traffic
+public sealed class Traffic
 {
     private readonly ConcurrentQueue<Exchange> _all = new();
     private volatile Func<Exchange, Task> _handler = exchange => exchange.Pass();

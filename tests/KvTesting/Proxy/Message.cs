@@ -1,9 +1,9 @@
 using System.Globalization;
 
-namespace KvContract.Tests.Proxy;
+namespace KvTesting.Proxy;
 
 /// <summary>An HTTP/1.1 request or response. Its text is Latin-1, so that each character is one byte.</summary>
-internal sealed record Message(string StartLine, IReadOnlyList<(string Name, string Value)> Headers, string Body)
+public sealed record Message(string StartLine, IReadOnlyList<(string Name, string Value)> Headers, string Body)
 {
     private static readonly string[] OfOneConnection =
         ["Host", "Connection", "Keep-Alive", "Content-Length", "Transfer-Encoding", "Expect"];

@@ -1,9 +1,10 @@
 using System.Text;
+using System.Text.Json.Nodes;
 
-namespace KvContract.Tests.Proxy;
+namespace KvTesting.Proxy;
 
 /// <summary>The proxy's side towards the nodes.</summary>
-internal static class Upstream
+public static class Upstream
 {
     private static readonly HttpClient Http = new(new SocketsHttpHandler { MaxResponseDrainSize = 0 })
     {

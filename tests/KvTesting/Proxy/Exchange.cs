@@ -1,10 +1,10 @@
 using System.Net.Sockets;
 using System.Text;
 
-namespace KvContract.Tests.Proxy;
+namespace KvTesting.Proxy;
 
 /// <summary>One request at the proxy. Unless it gets a whole answer, its connection is closed afterwards.</summary>
-internal sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller, CancellationToken end)
+public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller, CancellationToken end)
 {
     private volatile string _story = "";
 
@@ -67,11 +67,29 @@ internal sealed class Exchange(FaultProxy proxy, Message request, TcpClient call
         return Send(answer.ToWire());
     }
 
+    /// <param name="carry">Gets the length of each part, and ends when that part is to be sent.</param>
+    public async Task AnswerInParts(Message answer, int partSize, Func<int, Task> carry)
+    {
+        var wire = Encoding.Latin1.GetBytes(answer.ToWire());
+        for (var at = 0; at < wire.Length; at += partSize)
+        {
+            var part = wire.AsMemory(at, Math.Min(partSize, wire.Length - at));
+            await carry(part.Length);
+            await caller.GetStream().WriteAsync(part, end);
+        }
+
+        Note($"the client got {answer.Status}");
+        KeepsConnection = true;
+    }
+
     public Task AnswerHalf(Message answer)
     {
         Note("the client got half of the body");
         return Send(answer.ToWire()[..^((answer.Body.Length + 1) / 2)]);
     }
+
+    /// <summary>Stands for time on a link or at a disk. Stopping the proxy cancels it.</summary>
+    public Task Delay(TimeSpan time) => Task.Delay(time, end);
 
     public void Reset()
     {

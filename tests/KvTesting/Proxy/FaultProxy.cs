@@ -2,10 +2,10 @@ using System.Net.Sockets;
 using System.Text;
 using KvTesting.Network;
 
-namespace KvContract.Tests.Proxy;
+namespace KvTesting.Proxy;
 
 /// <summary>One URL of a client. It reads each request whole, and hands it to its <see cref="Traffic"/>.</summary>
-internal sealed class FaultProxy : IDisposable
+public sealed class FaultProxy : IDisposable
 {
     private readonly Traffic _traffic;
     private Listener _listener;

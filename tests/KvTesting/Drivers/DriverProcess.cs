@@ -1,10 +1,13 @@
 using System.Collections.Concurrent;
 using System.Text;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using KvTesting.Processes;
 
-namespace KvContract.Tests.Drivers;
+namespace KvTesting.Drivers;
 
-/// <summary>A running driver, which serves many rows at once.</summary>
-internal sealed class DriverProcess : IDisposable
+/// <summary>A running driver of a client, as docs/use/client-contract.md describes it.</summary>
+public sealed class DriverProcess : IDisposable
 {
     private readonly TestFolder _folder = new();
     private readonly ChildProcess _process;
@@ -14,15 +17,17 @@ internal sealed class DriverProcess : IDisposable
     private readonly Lock _input = new();
     private long _lastId;
 
-    public DriverProcess(Driver driver)
+    /// <param name="prepare">Gets an empty folder, and returns the program and its arguments.</param>
+    /// <param name="isShortLived">Tunes the runtime for a test. A driver that is measured says false.</param>
+    public DriverProcess(Func<string, string[]> prepare, bool isShortLived = true)
     {
-        var command = driver.Prepare(_folder.Path);
+        var command = prepare(_folder.Path);
         var variables = new Dictionary<string, string> { ["no_proxy"] = "*" };
-        _process = new(command[1..], variables, command[0], folder: Repository.Root, hasInput: true);
+        _process = new(command[1..], variables, command[0], isShortLived, Repository.Root, hasInput: true);
         _process.Printed += Read;
     }
 
-    /// <summary>Shorter than the table's usual timeout, so that a client which just waits for that fails.</summary>
+    /// <summary>Shorter than the contract's usual timeout, so that a client which just waits for that fails.</summary>
     private static TimeSpan Patience => Eventually.Patience * 1.5;
 
     public ConcurrentQueue<JsonNode> EventsOf(string client) => _events.GetOrAdd(client, _ => new());
