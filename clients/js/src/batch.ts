@@ -3,10 +3,12 @@ import {
   type BatchOperation, decodeResult, encodeOperation, postOperations, type Result, type WireResult, withResults,
 } from './operations.js';
 import type { Call, SendOptions } from './transport/call.js';
+import type { Node } from './transport/node.js';
 import { errorOf } from './transport/problem.js';
 import type { Effect } from './transport/request.js';
 import { RetryRule } from './transport/retry-rule.js';
 import type { Ring } from './transport/ring.js';
+import { FLOOR } from './transport/upload-window.js';
 
 export type BatchResult = ({ ok: true } & Result) | { ok: false; key: string; error: KvError };
 
@@ -64,14 +66,26 @@ export async function batch(
 ): Promise<BatchResult[]> {
   const items = Array.from(operations, (operation) => new Item(operation));
   let outage: KvError | undefined;
-  for (const chunk of chunksOf(items, ring)) {
+  let node: Node | undefined;
+  for (const chunk of chunksOf(items, () => chunkSizeFor(node))) {
     if (outage) {
       for (const item of chunk) item.failed(outage);
-    } else if (!(await send(ring.begin(options), chunk))) {
+      continue;
+    }
+    // The chunks stay with one node, since only its window grows with their deliveries.
+    const call = ring.begin({ ...options, preferredNode: node?.url });
+    if (!(await send(call, chunk))) {
       outage = new KvUnavailableError('The operation was not sent, since earlier ones of its batch ran out of time.');
     }
+    node = call.servedBy;
   }
   return items.map((item) => item.result);
+}
+
+/** A batch sends one request at a time, which may therefore have the floor of all nodes. */
+function chunkSizeFor(node: Node | undefined): number {
+  const window = node?.uploadWindow.sizeAt(performance.now()) ?? 0;
+  return Math.min(Math.max(window, FLOOR), MAX_BYTES);
 }
 
 /** Returns false if the time has run out without any operation being settled. */
@@ -107,13 +121,12 @@ function failRequest(sent: Item[], error: KvError): void {
 }
 
 /** A request may name a key only once, so a repeated key begins the next chunk. */
-function* chunksOf(items: Item[], ring: Ring): Generator<Item[]> {
+function* chunksOf(items: Item[], maxBytes: () => number): Generator<Item[]> {
   const chunk = new Map<string, Item>();
   let bytes = 0;
   for (const item of items) {
     const size = Buffer.byteLength(item.json) + 1;
-    const maxBytes = Math.min(ring.uploadWindow, MAX_BYTES);
-    const isFull = chunk.size === MAX_OPERATIONS || (chunk.size > 0 && bytes + size > maxBytes);
+    const isFull = chunk.size === MAX_OPERATIONS || (chunk.size > 0 && bytes + size > maxBytes());
     if (isFull || chunk.has(item.operation.key)) {
       yield [...chunk.values()];
       chunk.clear();

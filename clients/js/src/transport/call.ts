@@ -1,4 +1,4 @@
-import type { KvError } from '../errors.js';
+import { type KvError, KvRefusedError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { afterFailures } from './backoff.js';
@@ -8,7 +8,7 @@ import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import { Schedule } from './schedule.js';
 import type { Survey } from './survey.js';
-import { SMALL_BODY } from './uplink.js';
+import { SMALL_BODY } from './upload-window.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
@@ -50,6 +50,8 @@ const WHILE_DOWN = 0.05;
 
 /** The attempts of one call. Each waits until a node is due, and then for its turn. */
 export class Call {
+  /** The node that has last served the call. */
+  servedBy?: Node;
   readonly #context: CallContext;
   readonly #settings: Settings;
   readonly #nodes: Node[];
@@ -144,23 +146,22 @@ export class Call {
 
   /** Goes to the first node that has room in its window, so that no upload waits for those to a node that hangs. */
   async #upload<T>(best: Node, request: Request<T>, size: number): Promise<Attempt<T> | undefined> {
-    const now = performance.now();
-    const nodes = [best, ...this.#schedule.alternativesTo(best, now)];
-    const links = nodes.map((node) => node.uplink.queueAt(now));
-    const link = links.find((each) => each.tryEnter(size)) ?? (await this.#waitIn(links, size));
-    if (!link) return undefined;
+    const nodes = [best, ...this.#schedule.alternativesTo(best, performance.now())];
+    const queues = nodes.map((node) => node.uploads);
+    const entered = queues.find((queue) => queue.tryEnter(size)) ?? (await this.#waitIn(queues, size));
+    if (!entered) return undefined;
     try {
-      return await this.#sendInTurn(nodes[links.indexOf(link)] ?? best, request, link);
+      return await this.#sendInTurn(nodes[queues.indexOf(entered)] ?? best, request, size);
     } finally {
-      link.leave(size);
+      entered.leave(size);
     }
   }
 
   /** Waits for a place at the node. Returns `undefined` if the request was not sent. */
-  async #sendInTurn<T>(node: Node, request: Request<T>, link?: Queue): Promise<Attempt<T> | undefined> {
+  async #sendInTurn<T>(node: Node, request: Request<T>, upload?: number): Promise<Attempt<T> | undefined> {
     if (!node.queue.tryEnter(1) && !(await this.#waitIn([node.queue], 1))) return undefined;
     try {
-      return this.#isStillBest(node) ? { node, result: await this.#send(node, request, link?.load) } : undefined;
+      return this.#isStillBest(node) ? { node, result: await this.#send(node, request, upload) } : undefined;
     } finally {
       node.queue.leave(1);
     }
@@ -185,11 +186,12 @@ export class Call {
     return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
   }
 
-  /** @param load For an upload, the bytes on their way to the node. */
-  async #send<T>(node: Node, request: Request<T>, load?: number): Promise<T | KvError> {
+  /** @param upload The size of a body that has entered the node's upload window. */
+  async #send<T>(node: Node, request: Request<T>, upload?: number): Promise<T | KvError> {
     const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
     using scope = new AbortScope(...this.#signals).abortAfter(timeout, this.#isCutShort ? 'no answer yet' : undefined);
     const sentAt = performance.now();
+    const delivery = upload ? { bytes: upload, sentAt, inFlight: node.uploads.load } : undefined;
     const result = await this.#context.send(node, request, scope, () => {
       const now = performance.now();
       node.heard(now);
@@ -198,7 +200,6 @@ export class Call {
     });
     const now = performance.now();
     this.#lastDuration = now - sentAt;
-    if (load) node.uplink.measured(load, sentAt, now, !isTransient(result));
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.
       // But the time until an abort is no outage: the node may have been waiting for a lock, as it was asked to.
@@ -206,7 +207,11 @@ export class Call {
       scope.throwIfParentAborted();
       this.backOff(node, result);
     } else {
+      this.servedBy = node;
       node.served();
+      if (delivery) node.uploads.servedAt = now;
+      // A refusal may come before the node has read the body.
+      if (delivery && !(result instanceof KvRefusedError)) node.uploadWindow.delivered(delivery);
     }
     return result;
   }

@@ -3,14 +3,16 @@ import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
 import type { Endpoint } from './endpoint.js';
 import { Queue } from './queue.js';
-import type { Uplink } from './uplink.js';
+import type { UploadWindow } from './upload-window.js';
 
 /** Each request takes a connection, so a burst of calls must queue. */
 const MAX_REQUESTS = 64;
 
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
-  readonly queue = new Queue(MAX_REQUESTS);
+  readonly queue = new Queue(() => MAX_REQUESTS);
+  /** Its weights are bytes. */
+  readonly uploads = new Queue(() => this.uploadWindow.sizeAt(performance.now()));
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
   /** Only the answer to a call ends the failing, since a ready node may lack a quorum. */
@@ -21,7 +23,7 @@ export class Node {
   #probeAt = 0;
   #isProbing = false;
 
-  constructor(readonly endpoint: Endpoint, readonly uplink: Uplink) {}
+  constructor(readonly endpoint: Endpoint, readonly uploadWindow: UploadWindow) {}
 
   get url(): string {
     return this.endpoint.url;

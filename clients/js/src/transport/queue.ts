@@ -5,22 +5,29 @@ interface Waiter {
   admit: (queue: Queue) => void;
 }
 
-/** Admits requests in order of arrival, up to a total weight. A request that is too heavy for that goes alone. */
+/** Admits requests in order of arrival, while their total weight is below a limit. */
 export class Queue {
   /** When an admitted request was last served. */
   servedAt = -Infinity;
   readonly #waiters = new Set<Waiter>();
+  readonly #limit: () => number;
   #load = 0;
 
-  /** @param capacity A change takes effect when the next request leaves. */
-  constructor(public capacity: number) {}
+  /** @param limit Must be positive. A rise takes effect when the next request leaves. */
+  constructor(limit: () => number) {
+    this.#limit = limit;
+  }
 
   get load(): number {
     return this.#load;
   }
 
+  get #hasRoom(): boolean {
+    return this.#load < this.#limit();
+  }
+
   tryEnter(weight: number): boolean {
-    if (this.#waiters.size > 0 || !this.#fits(weight)) return false;
+    if (this.#waiters.size > 0 || !this.#hasRoom) return false;
     this.#load += weight;
     return true;
   }
@@ -49,13 +56,9 @@ export class Queue {
 
   #admit(): void {
     for (const waiter of this.#waiters) {
-      if (!this.#fits(waiter.weight)) return;
+      if (!this.#hasRoom) return;
       this.#load += waiter.weight;
       waiter.admit(this);
     }
-  }
-
-  #fits(weight: number): boolean {
-    return this.#load === 0 || this.#load + weight <= this.capacity;
   }
 }

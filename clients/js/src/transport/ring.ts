@@ -10,7 +10,7 @@ import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
 import { RingPin } from './ring-pin.js';
 import { Survey } from './survey.js';
-import { Uplink } from './uplink.js';
+import { UploadWindow } from './upload-window.js';
 
 /** The probes that give the pin more answers to judge by than the retries of a call would. */
 const SAMPLE_SIZE = 16;
@@ -25,11 +25,12 @@ export class Ring {
   #isSampling = false;
 
   constructor(readonly settings: Settings) {
-    this.#nodes = settings.urls.toSorted()
-      .map((url) => new Node(new Endpoint(url, settings), new Uplink(settings.attemptTimeout)));
-    this.#pin = new RingPin(settings.urls);
+    const { urls, attemptTimeout, timeout } = settings;
+    this.#nodes = urls.toSorted()
+      .map((url) => new Node(new Endpoint(url, settings), new UploadWindow(urls.length, attemptTimeout)));
+    this.#pin = new RingPin(urls);
     this.#turn = randomInt(this.#nodes.length);
-    const patience = Math.min(settings.attemptTimeout, settings.timeout) / 5;
+    const patience = Math.min(attemptTimeout, timeout) / 5;
     this.#context = {
       settings,
       closed: this.closed,
@@ -45,13 +46,6 @@ export class Ring {
 
   get closed(): AbortSignal {
     return this.#closing.signal;
-  }
-
-  /** The bytes that are known to arrive in time, whichever node takes them. */
-  get uploadWindow(): number {
-    const now = performance.now();
-    const healthy = this.#nodes.filter((node) => !node.isAvoided);
-    return Math.min(...(healthy.length > 0 ? healthy : this.#nodes).map((node) => node.uplink.queueAt(now).capacity));
   }
 
   /** Repeats the request, on any node, for as long as that is safe and the deadline allows. */

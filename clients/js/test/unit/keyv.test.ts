@@ -7,7 +7,7 @@ import { KeyvAkkaKv } from '../../src/keyv.js';
 import { resolveOptions } from '../../src/options.js';
 import { Endpoint } from '../../src/transport/endpoint.js';
 import { Node } from '../../src/transport/node.js';
-import { Uplink } from '../../src/transport/uplink.js';
+import { UploadWindow } from '../../src/transport/upload-window.js';
 import { answer, drop, fakeNode, hang, problem, VERSION } from '../support/fake-node.js';
 
 test('every kind of call gives up on a ring that is ready but keeps failing, unlike those of the client', async () => {
@@ -34,7 +34,7 @@ test('every kind of call gives up on a ring that is ready but keeps failing, unl
 
 test('the outage of a node lasts from its last bytes to its last failure', () => {
   using clock = vi.spyOn(performance, 'now');
-  const node = new Node(new Endpoint('http://localhost', resolveOptions({})), new Uplink(5000));
+  const node = new Node(new Endpoint('http://localhost', resolveOptions({})), new UploadWindow(1, 5000));
   const timeout = new KvUnavailableError('no answer');
   node.heard(4900);
   clock.mockReturnValue(5000);

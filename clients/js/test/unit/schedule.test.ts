@@ -4,9 +4,9 @@ import { resolveOptions } from '../../src/options.js';
 import { Endpoint } from '../../src/transport/endpoint.js';
 import { Node } from '../../src/transport/node.js';
 import { Schedule } from '../../src/transport/schedule.js';
-import { Uplink } from '../../src/transport/uplink.js';
+import { UploadWindow } from '../../src/transport/upload-window.js';
 
-const nodeAt = (host: string) => new Node(new Endpoint(`http://${host}`, resolveOptions({})), new Uplink(5000));
+const nodeAt = (host: string) => new Node(new Endpoint(`http://${host}`, resolveOptions({})), new UploadWindow(1, 5000));
 
 test('one refusal sends a call to the next node at once, and a second one makes it pause', () => {
   const [a, b, c] = [nodeAt('a'), nodeAt('b'), nodeAt('c')];
