@@ -1,10 +1,15 @@
 import * as http from 'node:http';
 import * as https from 'node:https';
+import type { Duplex } from 'node:stream';
 import type { Settings } from '../options.js';
+import { requestOnOwnAgent } from './own-agent.js';
 import type { Query, Request } from './request.js';
 
 /** A write on a connection that the server is just closing has no outcome. Common servers wait for 5 s or more. */
 const IDLE_TIMEOUT = 4000;
+
+/** Firewalls for web applications commonly refuse a request without `User-Agent` or `Accept`. */
+const HEADERS = { 'user-agent': 'akka-kv-js', accept: '*/*', 'accept-encoding': 'gzip' };
 
 /** The connections to one URL. Idle connections do not keep the process alive. */
 export class Endpoint {
@@ -15,6 +20,8 @@ export class Endpoint {
   readonly #authorization?: string;
   readonly #forReads: http.Agent;
   readonly #forWrites: http.Agent;
+  /** By the wall clock, since the monotonic one stands still while a machine sleeps. */
+  readonly #idleSince = new WeakMap<Duplex, number>();
 
   constructor(readonly url: string, { apiKey, ca }: Settings) {
     const { protocol, hostname, port, pathname } = new URL(url);
@@ -27,6 +34,7 @@ export class Endpoint {
     const agentWith = (options: http.AgentOptions) =>
       this.isSecure ? new https.Agent({ ...options, ca }) : new http.Agent(options);
     const reusing = agentWith({ keepAlive: true, timeout: IDLE_TIMEOUT });
+    reusing.on('free', (socket: Duplex) => this.#idleSince.set(socket, Date.now()));
     const fresh = agentWith({ keepAlive: false });
     this.#forReads = joinsAnswers() ? fresh : reusing;
     this.#forWrites = repeatsRequests() ? fresh : reusing;
@@ -34,20 +42,33 @@ export class Endpoint {
 
   /** Nothing is written until the caller ends the request. */
   open(request: Request<unknown>, ring: string | undefined): http.ClientRequest {
-    const headers: http.OutgoingHttpHeaders = { 'accept-encoding': 'gzip' };
+    const headers: http.OutgoingHttpHeaders = { ...HEADERS };
     if (this.#authorization) headers.authorization = this.#authorization;
     if (ring) headers['kv-ring'] = ring;
     for (const [name, value] of Object.entries(request.headers ?? {})) {
       if (value !== undefined) headers[name] = value;
     }
-    return (this.isSecure ? https : http).request({
-      agent: request.effect === 'read' ? this.#forReads : this.#forWrites,
+    const agent = request.effect === 'read' ? this.#forReads : this.#forWrites;
+    this.#closeIdle(agent);
+    return requestOnOwnAgent({
+      agent,
+      protocol: this.isSecure ? 'https:' : 'http:',
       host: this.#host,
       port: this.#port,
       method: request.method,
       path: this.#prefix + request.path + encodeQuery(request.query),
       headers,
     });
+  }
+
+  /** The agent's own timers are late after the process was frozen, as a serverless function is between calls. */
+  #closeIdle(agent: http.Agent): void {
+    const now = Date.now();
+    // The agent has one list for its one host. It begins with the oldest, and a destroyed socket is passed over.
+    for (const socket of Object.values(agent.freeSockets)[0] ?? []) {
+      if (now - (this.#idleSince.get(socket) ?? now) < IDLE_TIMEOUT) return;
+      socket.destroy();
+    }
   }
 }
 

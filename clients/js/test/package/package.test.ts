@@ -1,7 +1,9 @@
 // These tests use dist/, so they run with `npm run test:package`.
 import { execFile } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -47,6 +49,43 @@ test('a bundle takes a lock in a context that Node.js has not given Symbol.dispo
     setTimeout, clearTimeout,
   };
   expect(await runInNewContext(`${outputFiles[0]?.text}; result`, context)).toBe('a');
+});
+
+describe.each(['nock', 'msw', 'global-agent'])('with %s loaded', (library) => {
+  async function addBeside(url: string, timeout: string): Promise<string> {
+    let connections = 0;
+    const proxy = createServer((socket) => socket.destroy()).on('connection', () => connections++);
+    await once(proxy.listen(0, '127.0.0.1'), 'listening');
+    onTestFinished(() => void proxy.close());
+    const proxyUrl = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
+    const outcome = await run('node', 'test/package/intercepted.mjs', library, proxyUrl, url, timeout);
+    expect(connections).toBe(0);
+    return outcome;
+  }
+
+  test('calls reach the node directly', async () => {
+    const node = await fakeNode(answer(200, '7'));
+    expect(await addBeside(node.url, '60000')).toBe('7n');
+    expect(node.requests).toHaveLength(1);
+  });
+
+  test('a write whose answer is lost is sent once, and has an unknown outcome', async () => {
+    const node = await fakeNode(drop);
+    expect(await addBeside(node.url, '60000')).toBe('unknown');
+    expect(node.requests).toHaveLength(1);
+  });
+
+  test('a write whose TLS connection is refused is not applied', async () => {
+    const node = await fakeNode();
+    node.stop();
+    expect(await addBeside(node.url.replace('http:', 'https:'), '500')).toBe('not-applied');
+  });
+});
+
+test('a wrapper of http.request that only observes, as tracing does, sees the calls', async () => {
+  const node = await fakeNode(answer(200, '7'));
+  await run('node', 'test/package/intercepted.mjs', 'tracing', '', node.url, '60000');
+  expect(node.requests[0]?.headers.traceparent).toBe('traced');
 });
 
 describe.each(RUNTIMES)('on %s', (runtime) => {

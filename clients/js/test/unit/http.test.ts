@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { brotliCompressSync, deflateSync, gzipSync } from 'node:zlib';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv, KvOutcomeUnknownError, KvUnavailableError } from '../../src/index.js';
 import { resolveOptions } from '../../src/options.js';
 import { Endpoint } from '../../src/transport/endpoint.js';
@@ -66,4 +66,27 @@ test.each([['node', 1], ['bun', 3], ['deno', 3]])('on %s, three writes take %i c
   using kv = new Kv({ urls: node.url });
   for (const index of range(3)) await kv.put('a', `${index}`);
   expect(sockets.size).toBe(count);
+});
+
+test('a request names its client, and accepts any type', async () => {
+  const node = await fakeNode(answer(201));
+  await new Kv({ urls: node.url }).put('a', 'b');
+  expect(node.requests[0]?.headers).toMatchObject({ 'user-agent': 'akka-kv-js', accept: '*/*' });
+});
+
+test('a process that was frozen does not write on its old connections', async () => {
+  const sockets: unknown[] = [];
+  const node = await fakeNode((response, request) => {
+    sockets.push(response.socket);
+    answer(201)(response, request);
+  });
+  using kv = new Kv({ urls: node.url });
+  const putThree = () => Promise.all(range(3).map(() => kv.put('a', 'b')));
+  await putThree();
+
+  // No timer has run when a process thaws.
+  using clock = vi.spyOn(Date, 'now');
+  clock.mockReturnValue(new Date().getTime() + 40_000);
+  await putThree();
+  expect(new Set(sockets).size).toBe(6);
 });
