@@ -23,21 +23,23 @@ export interface Bounds {
   max?: number | bigint;
 }
 
-interface ValueCondition extends Condition {
+export interface ValueCondition extends Condition {
   /** The key has exactly this value. */
   ifValue?: Value;
 }
 
-interface Keyed<Op> {
+export interface Operation<Op extends string = string> {
   op: Op;
   key: string;
 }
 
-type Put = Keyed<'put'> & { value: Value } & Expiry;
-type Add = Keyed<'add'> & { by: number | bigint } & Bounds & Expiry;
+export type PutOperation = Operation<'put'> & { value: Value } & Expiry;
+export type AddOperation = Operation<'add'> & { by: number | bigint } & Bounds & Expiry;
 
-export type BatchOperation = Keyed<'get'> | ((Put | Keyed<'delete'>) & Condition) | Add;
-export type TransactionOperation = ((Put | Keyed<'get' | 'check' | 'delete'>) & ValueCondition) | Add;
+export type BatchOperation = Operation<'get'> | ((PutOperation | Operation<'delete'>) & Condition) | AddOperation;
+export type TransactionOperation =
+  | ((PutOperation | Operation<'get' | 'check' | 'delete'>) & ValueCondition)
+  | AddOperation;
 
 /** What an operation of a batch or transaction has found or written. */
 export interface Result {
@@ -55,7 +57,7 @@ export interface WireResult extends Partial<WireEntry> {
   problem?: Problem;
 }
 
-type AnyOperation = Keyed<string> & Partial<Omit<Put, 'op'> & Omit<Add, 'op'>> & ValueCondition;
+type AnyOperation = Operation & Partial<Omit<PutOperation, 'op'> & Omit<AddOperation, 'op'>> & ValueCondition;
 
 export function encodeCondition(condition: ValueCondition): Partial<Record<'ifMatch' | 'ifNoneMatch', string>> {
   const [name, second] = Object.keys(condition).filter((member) => member.startsWith('if'));
@@ -106,7 +108,7 @@ export function withResults<T>(sent: readonly T[], answer: Answer): [T, WireResu
   });
 }
 
-export function decodeResult({ op, key }: Keyed<string>, result: WireResult): Result {
+export function decodeResult({ op, key }: Operation, result: WireResult): Result {
   const { version, value } = result;
   if (value === undefined) return { key, version };
   if (op === 'add') return { key, version, counter: BigInt(atob(value)) };

@@ -6,9 +6,9 @@ import type { CallOptions } from './options.js';
 import { afterConflicts } from './transport/backoff.js';
 import type { Ring } from './transport/ring.js';
 
-type Change = Value | null | undefined;
+/** The new value, `null` to delete the key, or `undefined` to leave it as it is. */
+export type Change = Value | null | undefined;
 
-/** Returns the new value, `null` to delete the key, or `undefined` to leave it as it is. */
 export type Updater = (current: Entry | undefined) => Change | Promise<Change>;
 
 export async function update(
