@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { checkOptions } from './arguments.js';
-import { KvConflictError, OperationRefusedError } from './errors.js';
+import type { Entry } from './entry.js';
+import { KvConflictError, KvRefusedError, OperationRefusedError } from './errors.js';
 import { Kv } from './kv.js';
 import { type CacheCallOptions, FAILS_FAST_AFTER, type KvOptions } from './options.js';
 
@@ -44,23 +45,22 @@ export class KeyvAkkaKv extends EventEmitter {
 
   /** Keyv takes a rejection for a miss, unless it has `throwOnErrors`. So the store emits the error as well. */
   async get<T = string>(key: string): Promise<T | undefined> {
-    try {
-      const entry = await this.#kv.get(this.#folder + key, this.#callOptions);
-      return entry?.text() as T | undefined;
-    } catch (error) {
+    const entry = await this.#kv.get(this.#folder + key, this.#callOptions).catch((error: unknown) => {
       this.emit('error', error);
       throw error;
-    }
+    });
+    return textOf(entry, (error) => this.emit('error', error)) as T | undefined;
   }
 
-  /** A key that is itself refused counts as missing, and any other failure rejects. Either is emitted. */
+  /** A refused key, or one without text, counts as missing. Any other failure rejects. Either is emitted. */
   async getMany<T = string>(keys: string[]): Promise<(T | undefined)[]> {
     const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), this.#callOptions);
-    const errors = results.flatMap((result) => (result.ok ? [] : [result.error]));
+    const errors: Error[] = results.flatMap((result) => (result.ok ? [] : [result.error]));
     const outage = errors.find((error) => !(error instanceof OperationRefusedError));
+    const values = results.map((result) => textOf(result.ok ? result.entry : undefined, (error) => errors.push(error)));
     if (errors.length > 0) this.emit('error', outage ?? errors[0]);
     if (outage) throw outage;
-    return results.map((result) => (result.ok ? (result.entry?.text() as T | undefined) : undefined));
+    return values as (T | undefined)[];
   }
 
   async has(key: string): Promise<boolean> {
@@ -72,7 +72,12 @@ export class KeyvAkkaKv extends EventEmitter {
   }
 
   async set(key: string, value: string, ttl?: number): Promise<void> {
-    await this.#kv.put(this.#folder + key, value, { ...this.#callOptions, ttl: toTtl(ttl) });
+    try {
+      await this.#kv.put(this.#folder + key, value, { ...this.#callOptions, ttl: toTtl(ttl) });
+    } catch (error) {
+      if (error instanceof KvRefusedError) await this.#evict([this.#folder + key]);
+      throw error;
+    }
   }
 
   /** Returns an array that says for each entry whether it was stored. Rejects if none was. */
@@ -82,6 +87,8 @@ export class KeyvAkkaKv extends EventEmitter {
       entries.map(({ key, value, ttl }) => ({ op: 'put', key: this.#folder + key, value, ttl: toTtl(ttl) })),
       this.#callOptions,
     );
+    const latest = [...new Map(results.map((result) => [result.key, result])).values()];
+    await this.#evict(latest.filter((each) => !each.ok && each.error instanceof KvRefusedError).map(({ key }) => key));
     const stored = results.map((result) => result.ok);
     const failure = results.find((result) => !result.ok);
     // Keyv emits a rejection itself, and reports all entries as failed.
@@ -90,9 +97,22 @@ export class KeyvAkkaKv extends EventEmitter {
     return stored;
   }
 
-  /** Returns whether the key had a value. */
+  /**
+   * Returns whether the key had a value. With `ifExists`, a node would compete with all sets of a busy key until its
+   * deadline, and make some of them fail. A condition on one version ends at the first conflict.
+   */
   async delete(key: string): Promise<boolean> {
-    return this.deleteMany([key]);
+    const entry = await this.#kv.get(this.#folder + key, this.#callOptions);
+    if (!entry) return false;
+    try {
+      await this.#kv.delete(entry.key, { ...this.#callOptions, ifVersion: entry.version });
+    } catch (error) {
+      if (!(error instanceof KvConflictError)) throw error;
+      // Another caller has deleted the value first.
+      if (!error.version) return false;
+      await this.#kv.delete(entry.key, this.#callOptions);
+    }
+    return true;
   }
 
   /** Returns whether all keys had a value. */
@@ -113,12 +133,34 @@ export class KeyvAkkaKv extends EventEmitter {
 
   async *iterator(): AsyncGenerator<[string, string], void> {
     const folder = this.#folder;
-    for await (const entry of this.#kv.list(folder)) yield [entry.key.slice(folder.length), entry.text()];
+    for await (const entry of this.#kv.list(folder)) {
+      const text = textOf(entry, (error) => this.emit('error', error));
+      if (text !== undefined) yield [entry.key.slice(folder.length), text];
+    }
   }
 
   disconnect(): Promise<void> {
     if (this.#ownsClient) this.#kv.close();
     return Promise.resolve();
+  }
+
+  /** Deletes keys whose new values were refused, as for their size, so that the old values are no longer served. */
+  async #evict(keys: string[]): Promise<void> {
+    const results = await this.#kv.batch(keys.map((key) => ({ op: 'delete', key })), this.#callOptions);
+    for (const result of results) {
+      // A delete that is refused too, as for a forbidden key, tells nothing new.
+      if (!result.ok && !(result.error instanceof KvRefusedError)) throw result.error;
+    }
+  }
+}
+
+/** Bytes that are not UTF-8 were not written by Keyv, and count as missing. */
+function textOf(entry: Entry | undefined, report: (error: Error) => void): string | undefined {
+  try {
+    return entry?.text();
+  } catch (cause) {
+    report(new TypeError(`The value of '${entry?.key ?? ''}' is not UTF-8, so it counts as missing.`, { cause }));
+    return undefined;
   }
 }
 

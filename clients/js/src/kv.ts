@@ -8,7 +8,9 @@ import { Contender } from './locks/contender.js';
 import type { Lock } from './locks/lock.js';
 import type { LockOptions } from './locks/timing.js';
 import type { BatchOperation, Bounds, Condition, Expiry, Result, TransactionOperation } from './operations.js';
-import { type CacheCallOptions, type CallOptions, FAILS_FAST_AFTER, type KvOptions, resolveOptions } from './options.js';
+import {
+  type CacheCallOptions, type CallOptions, FAILS_FAST_AFTER, type KvOptions, resolveOptions,
+} from './options.js';
 import { PrefixDeletion } from './prefix-deletion.js';
 import { transact } from './transaction.js';
 import type { SendOptions } from './transport/call.js';
@@ -51,7 +53,7 @@ export class Kv implements Disposable {
   /** Without a condition, it also succeeds if the key has no value. */
   async delete(key: string, options: Condition & CallOptions = {}): Promise<void> {
     checkOptions('delete', options);
-    return this.#ring.send(entity.remove(key, options), { signal: options.signal });
+    return this.#ring.send(entity.remove(key, options), sendOptionsOf(options));
   }
 
   /** Sets the time to live, and returns the new version. A key without a value is a `KvConflictError`. */

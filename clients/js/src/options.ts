@@ -21,7 +21,7 @@ export interface CallOptions {
   signal?: AbortSignal;
 }
 
-/** @internal The key of an option of `get`, `put` and `batch` that only the Keyv store passes. */
+/** @internal The key of an option of `get`, `put`, `delete` and `batch` that only the Keyv store passes. */
 export const FAILS_FAST_AFTER = Symbol('failsFastAfter');
 
 /** @internal */

@@ -39,6 +39,40 @@ test('an over-long key fails alone, and is reported once for each call', async (
   expect(errors).toEqual(range(6).map((): unknown => expect.any(KvRefusedError)));
 });
 
+test('a value that is too large removes the old one', async () => {
+  const errors: unknown[] = [];
+  const keyv = new Keyv(store(), { namespace: 'large' }).on('error', (error) => errors.push(error));
+  const keys = ['set', 'many', 'later'];
+  const large = 'x'.repeat(1 << 20);
+  await keyv.setMany(keys.map((key) => ({ key, value: 'old' })));
+
+  expect(await keyv.set('set', large)).toBe(false);
+  const entries = [{ key: 'many', value: large }, { key: 'later', value: large }, { key: 'later', value: 'new' }];
+  expect(await keyv.setMany(entries)).toEqual([false, false, true]);
+  expect(await keyv.getMany(keys)).toEqual([undefined, undefined, 'new']);
+  expect(errors).toMatchObject([{ status: 413 }, { status: 413 }]);
+});
+
+test('a value that is not text counts as missing, and spoils no other', async () => {
+  const errors: unknown[] = [];
+  const binary = store().on('error', (error) => errors.push(error));
+  binary.namespace = 'binary';
+  await kv.put(`${prefix}binary/a`, Uint8Array.of(0xff));
+  await binary.set('b', 'text');
+
+  expect(await binary.get('a')).toBeUndefined();
+  expect(await binary.getMany(['a', 'b'])).toEqual([undefined, 'text']);
+  expect(await take(binary.iterator())).toEqual([['b', 'text']]);
+  expect(errors.map(String)).toEqual(range(3).map((): unknown => expect.stringContaining("binary/a' is not UTF-8")));
+});
+
+test('of concurrent deletes, one finds the value', async () => {
+  const shared = store();
+  await shared.set('token', 'value');
+  const results = await Promise.all(range(4).map(() => shared.delete('token')));
+  expect(results.filter(Boolean)).toHaveLength(1);
+});
+
 test('a failed read rejects with throwOnErrors, and where nobody would hear of it', async () => {
   const long = 'x'.repeat(2000);
   await expect(new Keyv(store(), { throwOnErrors: true }).get(long)).rejects.toThrow(KvRefusedError);

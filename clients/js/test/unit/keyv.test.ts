@@ -104,3 +104,11 @@ test('getMany and hasMany reject if the whole request is refused', async () => {
   await expect(keyv.getMany(['a', 'b'])).rejects.toThrow(KvRefusedError);
   await expect(keyv.hasMany(['a'])).rejects.toThrow(KvRefusedError);
 });
+
+test('a delete that loses to a set follows with one plain delete', async () => {
+  const node = await fakeNode(answer(200, 'old'), problem(412, 'precondition-failed', 'not-applied'), answer(202));
+  using kv = new Kv({ urls: node.url });
+  expect(await new KeyvAkkaKv(kv).delete('busy')).toBe(true);
+  expect(node.requests.map(({ method, headers }) => [method, headers['if-match']]))
+    .toEqual([['GET', undefined], ['DELETE', `"${VERSION}"`], ['DELETE', undefined]]);
+});
