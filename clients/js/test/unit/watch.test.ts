@@ -1,4 +1,5 @@
 import { Readable } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { Kv, KvRefusedError, KvUnavailableError, type WatchEvent } from '../../src/index.js';
 import { EventParser } from '../../src/watches/event-parser.js';
@@ -59,4 +60,13 @@ test.each<[string, (watch: Watch, controller: AbortController, kv: Kv) => unknow
   await end(watch, controller, kv);
   expect(await pending).toMatchObject({ done: true });
   await expect.poll(() => isOpen).toBe(false);
+});
+
+test('a watch that is read with a short timeout still leaves a node that hangs', async () => {
+  const node = await fakeNode(events(SYNCED));
+  using kv = new Kv({ urls: node.url, watchIdleTimeout: 500 });
+  const watch = kv.watch();
+  await watch.next();
+  const readBriefly = () => Promise.race([watch.next(), setImmediate()]);
+  await expect.poll(() => readBriefly().then(() => node.requests.length)).toBeGreaterThan(1);
 });
