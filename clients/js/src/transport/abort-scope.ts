@@ -52,9 +52,9 @@ export class AbortScope implements Disposable {
     this.#controller?.abort(reason);
   }
 
-  abortAfter(timeout: number, reason?: string): this {
+  abortAfter(timeout: number): this {
     this.clearTimeout();
-    const abort = () => this.abort(new Error(reason ?? `no answer within ${Math.round(timeout)} ms`));
+    const abort = () => this.abort(new Error(`no answer within ${Math.round(timeout)} ms`));
     this.#timer = setTimeout(abort, Math.max(Math.ceil(timeout), 0));
     return this;
   }

@@ -1,14 +1,15 @@
 import { type KvError, KvRefusedError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
+import { AttemptTimer } from './attempt-timer.js';
 import { afterFailures } from './backoff.js';
 import type { Node } from './node.js';
 import { Queue } from './queue.js';
 import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
+import type { RingCheck } from './ring-check.js';
 import { Schedule } from './schedule.js';
-import type { Survey } from './survey.js';
-import { SMALL_BODY } from './upload-window.js';
+import { type Delivery, SMALL_BODY } from './upload-window.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
@@ -20,7 +21,7 @@ export interface SendOptions {
   preferredNode?: string;
   /** Neither waits in a queue, nor makes others wait. */
   skipsQueue?: boolean;
-  /** Shortens the pauses that nodes ask for, since a lock must not run out during one. */
+  /** For a lock, which must not run out: nodes' pauses are shortened, and time behind uploads is not counted. */
   isUrgent?: boolean;
   /** Runs even if the client is closed. */
   outlivesClient?: boolean;
@@ -32,7 +33,9 @@ export interface SendOptions {
 export interface CallContext {
   settings: Settings;
   closed: AbortSignal;
-  survey: Survey;
+  ringCheck: RingCheck;
+  /** The running attempts of urgent calls. */
+  urgentAttempts: Set<AttemptTimer>;
   /** Sends a request once, and never rejects. */
   send: <T>(node: Node, request: Request<T>, scope: AbortScope, onBytes: () => void) => Promise<T | KvError>;
 }
@@ -95,10 +98,10 @@ export class Call {
 
   /** Returns `undefined` if no node was due and free before the deadline. */
   async attempt<T>(request: Request<T>): Promise<Attempt<T> | undefined> {
-    const { survey } = this.#context;
-    const refusal = survey.isPassed ? undefined : await survey.check(this.#left, this.#signals);
+    const { ringCheck } = this.#context;
+    const refusal = ringCheck.isPassed ? undefined : await ringCheck.wait(this.#left, this.#signals);
     if (refusal) return { node: this.#schedule.next(performance.now()).node, result: refusal };
-    if (!survey.isPassed) return undefined;
+    if (!ringCheck.isPassed) return undefined;
 
     for (let node = await this.#nextNode(); node; node = await this.#nextNode()) {
       if (this.#options.skipsQueue) return { node, result: await this.#send(node, request) };
@@ -188,16 +191,20 @@ export class Call {
 
   /** @param upload The size of a body that has entered the node's upload window. */
   async #send<T>(node: Node, request: Request<T>, upload?: number): Promise<T | KvError> {
-    const timeout = Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
-    using scope = new AbortScope(...this.#signals).abortAfter(timeout, this.#isCutShort ? 'no answer yet' : undefined);
-    const sentAt = performance.now();
+    const { attemptTimeout, isUrgent } = this.#options;
+    const timeout = Math.min(attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
+    using scope = new AbortScope(...this.#signals);
+    using timer = new AttemptTimer(scope, timeout, this.#deadline, this.#isCutShort ? 'no answer yet' : undefined);
+    const sentAt = timer.startedAt;
     const delivery = upload ? { bytes: upload, sentAt, inFlight: node.uploads.load } : undefined;
+    if (isUrgent) this.#context.urgentAttempts.add(timer);
     const result = await this.#context.send(node, request, scope, () => {
       const now = performance.now();
       node.heard(now);
-      // A quick answer saves the cost of a new timer.
-      if (now - sentAt > timeout / 2) this.#prolong(scope, timeout, now - sentAt);
+      if (!attemptTimeout) timer.progress(now);
     });
+    if (isUrgent) this.#context.urgentAttempts.delete(timer);
+
     const now = performance.now();
     this.#lastDuration = now - sentAt;
     if (isTransient(result)) {
@@ -211,18 +218,14 @@ export class Call {
       node.served();
       if (delivery) node.uploads.servedAt = now;
       // A refusal may come before the node has read the body.
-      if (delivery && !(result instanceof KvRefusedError)) node.uploadWindow.delivered(delivery);
+      if (delivery && !(result instanceof KvRefusedError)) this.#delivered(node, delivery, now);
     }
     return result;
   }
 
-  /**
-   * An answer that is still arriving is not given up, since its repeat would take as long on a slow link.
-   * But time is kept for one more attempt, in case only this node is slow.
-   */
-  #prolong(scope: AbortScope, timeout: number, elapsed: number): void {
-    const more = Math.min(timeout, this.#left - timeout);
-    if (this.#options.attemptTimeout || elapsed + more <= timeout) return;
-    scope.abortAfter(more, `the answer was incomplete after ${Math.round(elapsed + more)} ms`);
+  #delivered(node: Node, delivery: Delivery, now: number): void {
+    node.uploadWindow.delivered(delivery);
+    // On a full link, a renewal waits behind earlier uploads for longer than its short timeout.
+    for (const timer of this.#context.urgentAttempts) if (delivery.sentAt <= timer.startedAt) timer.progress(now);
   }
 }

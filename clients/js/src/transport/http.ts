@@ -5,7 +5,7 @@ import type { Endpoint } from './endpoint.js';
 import { Exchange } from './exchange.js';
 import { errorOf, isMiss, parseProblem } from './problem.js';
 import { type Answer, headerOf, type Request } from './request.js';
-import type { RingPin } from './ring-pin.js';
+import type { RingIdentity } from './ring-identity.js';
 
 /** The codes with which Node.js refuses a certificate from a CA that it does not trust. */
 const UNTRUSTED = /UNABLE_TO_VERIFY_LEAF_SIGNATURE|UNABLE_TO_GET_ISSUER_CERT|SELF_SIGNED_CERT|CERT_SIGNATURE_FAILURE/;
@@ -22,19 +22,22 @@ export const PROBE: Request<string | undefined> = {
 export async function send<T>(
   endpoint: Endpoint,
   request: Request<T>,
-  pin: RingPin,
+  identity: RingIdentity,
   scope: AbortScope,
   onBytes?: () => void,
 ): Promise<T | KvError> {
   const { url } = endpoint;
-  const exchange = new Exchange(endpoint, request, pin.name, onBytes);
+  const exchange = new Exchange(endpoint, request, identity.name, onBytes);
   scope.onAbort((reason) => exchange.abort(reason));
   try {
     const answer = await exchange.answer;
     const error = errorIn(answer, url, request);
-    const ring = ringOf(answer);
-    if (ring && request !== PROBE && (!error || error instanceof KvConflictError)) pin.offer(ring);
-    const objection = ring && pin.hear(url, ring, performance.now());
+    const isServed = request !== PROBE && (!error || error instanceof KvConflictError);
+    // An older node names no ring.
+    const ring = ringOf(answer) ?? (isServed ? identity.name : undefined);
+    if (!ring && error) identity.miss(url);
+    if (ring && isServed) identity.offer(ring);
+    const objection = ring && identity.hear(url, ring, performance.now());
     if (!objection) return error ?? request.read(answer, url);
 
     answer.events?.destroy();
@@ -42,6 +45,7 @@ export async function send<T>(
     const type = error?.outcome === 'not-applied' ? KvUnavailableError : KvOutcomeUnknownError;
     return new type(objection, { status: answer.status, code: 'other-ring' });
   } catch (error) {
+    identity.miss(url);
     const cause = rootCause(error);
     return failureOf(url, cause, exchange.mayBeSent(cause));
   }

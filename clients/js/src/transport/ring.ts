@@ -8,18 +8,18 @@ import { PROBE, send } from './http.js';
 import { Node } from './node.js';
 import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
-import { RingPin } from './ring-pin.js';
-import { Survey } from './survey.js';
+import { RingCheck } from './ring-check.js';
+import { RingIdentity } from './ring-identity.js';
 import { UploadWindow } from './upload-window.js';
 
-/** The probes that give the pin more answers to judge by than the retries of a call would. */
+/** The probes that give the `RingIdentity` more answers to judge by than the retries of a call would. */
 const SAMPLE_SIZE = 16;
 
 /** The nodes of a client. Only calls start probes, so an idle client sends nothing. */
 export class Ring {
   readonly #closing = new AbortController();
   readonly #nodes: Node[];
-  readonly #pin: RingPin;
+  readonly #identity: RingIdentity;
   readonly #context: CallContext;
   #turn: number;
   #isSampling = false;
@@ -28,20 +28,21 @@ export class Ring {
     const { urls, attemptTimeout, timeout } = settings;
     this.#nodes = urls.toSorted()
       .map((url) => new Node(new Endpoint(url, settings), new UploadWindow(urls.length, attemptTimeout)));
-    this.#pin = new RingPin(urls);
+    this.#identity = new RingIdentity(urls);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(attemptTimeout, timeout) / 5;
     this.#context = {
       settings,
       closed: this.closed,
-      survey: new Survey(this.#nodes, this.#pin, (node, signal) => this.#ringOf(node, signal), patience),
+      ringCheck: new RingCheck(this.#nodes, this.#identity, (node, signal) => this.#ringOf(node, signal), patience),
+      urgentAttempts: new Set(),
       send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
     };
   }
 
   /** Aborted when the client moves from its present ring to another, as after a restore. */
   get leaving(): AbortSignal {
-    return this.#pin.leaving;
+    return this.#identity.leaving;
   }
 
   get closed(): AbortSignal {
@@ -92,8 +93,8 @@ export class Ring {
   }
 
   async #sendOnce<T>(node: Node, request: Request<T>, scope: AbortScope, onBytes?: () => void): Promise<T | KvError> {
-    const result = await send(node.endpoint, request, this.#pin, scope, onBytes);
-    if (this.#pin.hasSuccessor && !this.#isSampling) void this.#sample(node);
+    const result = await send(node.endpoint, request, this.#identity, scope, onBytes);
+    if (this.#identity.hasSuccessor && !this.#isSampling) void this.#sample(node);
     return result;
   }
 

@@ -1,6 +1,8 @@
-import { expect, test } from 'vitest';
+import type { ServerResponse } from 'node:http';
+import { setImmediate } from 'node:timers/promises';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv } from '../../src/index.js';
-import { answer, fakeNode, hang, problem, type Reply } from '../support/fake-node.js';
+import { answer, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
 const SIZE = 100_000;
@@ -55,4 +57,26 @@ test('bodies of 2 KiB take no turn in the window', async () => {
   using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
   void Promise.allSettled([200_000, 2049, 2048].map((size) => kv.put('a', 'x'.repeat(size))));
   await expect.poll(() => node.requests.map(({ body }) => body.length).sort()).toEqual([200_000, 2048]);
+});
+
+test('a renewal that waits behind uploads is not given up while they are confirmed', async () => {
+  const held: ServerResponse[] = [];
+  const node = await fakeNode(problem(404, 'not-found'), answer(201), (response) => held.push(response));
+  const confirm = (index: number) => held[index]?.writeHead(201, { etag: `"${VERSION}"` }).end();
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  using kv = new Kv({ urls: node.url });
+  // Each attempt of a renewal has 3 s. The upload leaves at once, and the renewal after a real pause.
+  await kv.lock('lock', { ttl: 9010, safetyMargin: 0, renewInterval: 10 });
+  const upload = kv.put('large', 'x'.repeat(SIZE));
+  while (held.length < 2) await setImmediate();
+  const renewal = node.requests.findLastIndex(({ url }) => url?.includes('id=lock')) - 2;
+
+  vi.advanceTimersByTime(2000);
+  confirm(1 - renewal);
+  await upload;
+  vi.advanceTimersByTime(2000);
+  confirm(renewal);
+  while (held.length < 3) await setImmediate();
+  expect(node.requests.at(-1)?.method).toBe('PUT');
 });

@@ -11,11 +11,14 @@ const BEFORE_RETURNING = 60_000;
 
 /**
  * Keeps a client on one ring, by the name that nodes give in `Kv-Ring`. Requests carry that name, and nodes of other
- * rings refuse them. The client moves only when all its URLs have led to one other ring for a while.
+ * rings refuse them. The client moves only when its URLs have led to one other ring for a while.
  */
-export class RingPin {
+export class RingIdentity {
   readonly #urls: readonly string[];
+  /** The ring that each URL has last named, if it has ever named one. */
   readonly #heard = new Map<string, string>();
+  /** The URLs whose last request no node has answered. */
+  readonly #dead = new Set<string>();
   readonly #left = new Set<string>();
   #name?: string;
   #successor?: { name: string; since: number; answers: number };
@@ -34,7 +37,7 @@ export class RingPin {
     return this.#stay.signal;
   }
 
-  /** Whether all URLs have last led to one other ring. */
+  /** Whether the URLs have last led to one other ring. */
   get hasSuccessor(): boolean {
     return this.#successor !== undefined;
   }
@@ -48,7 +51,8 @@ export class RingPin {
   hear(url: string, name: string, now: number): string | undefined {
     const own = this.#name ?? name;
     this.#heard.set(url, name);
-    if (name !== own && this.#urls.every((other) => this.#heard.get(other) === name)) {
+    this.#dead.delete(url);
+    if (name !== own && this.#leadsTo(name)) {
       if (this.#successor?.name !== name) this.#successor = { name, since: now, answers: 0 };
       const wait = this.#left.has(name) ? BEFORE_RETURNING : BEFORE_MOVING;
       const isProved = ++this.#successor.answers >= ANSWERS_BEFORE_MOVING && now - this.#successor.since >= wait;
@@ -58,11 +62,23 @@ export class RingPin {
     }
     if (name === own) return undefined;
     return `${url} belongs to the ring ${name}, but this client uses the ring ${own}. `
-      + 'The client changes rings only once all its URLs lead to the new one.';
+      + 'The client changes rings only once most of its URLs lead to the new one, and the others are dead.';
+  }
+
+  /** For a request that has failed without an answer from any ring. */
+  miss(url: string): void {
+    this.#dead.add(url);
+  }
+
+  /** It takes a majority, or one emptied node that has founded a ring would win the client while its own is down. */
+  #leadsTo(name: string): boolean {
+    const agreeing = this.#urls.filter((url) => this.#heard.get(url) === name);
+    const isUnopposed = this.#urls.every((url) => agreeing.includes(url) || this.#dead.has(url));
+    return isUnopposed && agreeing.length > this.#heard.size / 2;
   }
 
   #move(from: string, to: string): void {
-    const message = `The client has moved from the ring ${from} to the ring ${to}, to which all its URLs lead.`;
+    const message = `The client has moved from the ring ${from} to the ring ${to}, to which its URLs now lead.`;
     const stay = this.#stay;
     this.#left.add(from);
     this.#name = to === UNNAMED ? undefined : to;

@@ -1,7 +1,7 @@
 import { KvRefusedError } from '../errors.js';
 import { AbortScope } from './abort-scope.js';
 import type { Node } from './node.js';
-import { type RingPin, UNNAMED } from './ring-pin.js';
+import { type RingIdentity, UNNAMED } from './ring-identity.js';
 
 /** Returns the ring of a node that is ready, and never rejects. An emptied node may have founded a ring by mistake. */
 type Ask = (node: Node, signal: AbortSignal) => Promise<string | undefined>;
@@ -10,18 +10,18 @@ type Ask = (node: Node, signal: AbortSignal) => Promise<string | undefined>;
  * Asks all URLs for their ring before a client's first request. If a client simply kept to the first that answers,
  * two processes with the same mixed URLs could choose different rings, and both hold one lock.
  */
-export class Survey {
+export class RingCheck {
   readonly #nodes: Node[];
-  readonly #pin: RingPin;
+  readonly #identity: RingIdentity;
   readonly #ask: Ask;
   readonly #patience: number;
   #isPassed: boolean;
   #running?: Promise<KvRefusedError | undefined>;
 
   /** @param patience The wait for the other answers after the first. A slower node is avoided, and probed later. */
-  constructor(nodes: Node[], pin: RingPin, ask: Ask, patience: number) {
+  constructor(nodes: Node[], identity: RingIdentity, ask: Ask, patience: number) {
     this.#nodes = nodes;
-    this.#pin = pin;
+    this.#identity = identity;
     this.#ask = ask;
     this.#patience = patience;
     this.#isPassed = nodes.length === 1;
@@ -32,7 +32,7 @@ export class Survey {
   }
 
   /** Waits for at most `timeout`. Returns why calls are refused, in which case the next call asks again. */
-  async check(timeout: number, signals: (AbortSignal | undefined)[]): Promise<KvRefusedError | undefined> {
+  async wait(timeout: number, signals: (AbortSignal | undefined)[]): Promise<KvRefusedError | undefined> {
     using scope = new AbortScope(...signals).abortAfter(timeout);
     scope.throwIfParentAborted();
     this.#running ??= this.#run().finally(() => (this.#running = undefined));
@@ -53,7 +53,7 @@ export class Survey {
     await Promise.all(asks);
 
     if (rings.size > 1) return refusalOf(rings);
-    for (const name of rings.keys()) this.#pin.offer(name);
+    for (const name of rings.keys()) this.#identity.offer(name);
     this.#isPassed = true;
     return undefined;
   }
