@@ -54,7 +54,8 @@ export class KeyvAkkaKv extends EventEmitter {
 
   /** A refused key, or one without text, counts as missing. Any other failure rejects. Either is emitted. */
   async getMany<T = string>(keys: string[]): Promise<(T | undefined)[]> {
-    const results = await this.#kv.batch(keys.map((key) => ({ op: 'get', key: this.#folder + key })), this.#callOptions);
+    const gets = keys.map((key) => ({ op: 'get', key: this.#folder + key }) as const);
+    const results = await this.#kv.batch(gets, this.#callOptions);
     const errors: Error[] = results.flatMap((result) => (result.ok ? [] : [result.error]));
     const outage = errors.find((error) => !(error instanceof OperationRefusedError));
     const values = results.map((result) => textOf(result.ok ? result.entry : undefined, (error) => errors.push(error)));
