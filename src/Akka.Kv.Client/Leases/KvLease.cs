@@ -144,7 +144,7 @@ public sealed class KvLease : IKvLease
     private async Task RenewAsync(Grant grant)
     {
         using var closing = _ring.Closed.Register(_ended.Cancel);
-        var leaving = _ring.Pin.Leaving;
+        var leaving = _ring.Identity.Leaving;
         using var moving = leaving.Register(_ended.Cancel);
         string reason;
         try

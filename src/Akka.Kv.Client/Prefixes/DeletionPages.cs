@@ -46,7 +46,7 @@ internal sealed class DeletionPages(Ring ring, PrefixDeletion deletion, Cancella
             }
 
             deletion.Count(page.Deleted);
-            if ((leaving ??= ring.Pin.Leaving).IsCancellationRequested)
+            if ((leaving ??= ring.Identity.Leaving).IsCancellationRequested)
                 throw new KvUnavailableException("The ring was replaced during the deletion.");
             after = page.Next;
         }

@@ -30,7 +30,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         do
         {
             (var entries, after) = await TracedPageAsync(after, cancellationToken).ConfigureAwait(false);
-            RequireSameRing(leaving ??= ring.Pin.Leaving);
+            RequireSameRing(leaving ??= ring.Identity.Leaving);
             foreach (var entry in entries)
                 yield return entry;
         }
@@ -48,7 +48,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
             do
             {
                 (var entries, after) = await page.ConfigureAwait(false);
-                RequireSameRing(leaving ??= ring.Pin.Leaving);
+                RequireSameRing(leaving ??= ring.Identity.Leaving);
                 if (after is not null)
                     page = TracedPageAsync(after, stop.Token);
                 foreach (var entry in entries)

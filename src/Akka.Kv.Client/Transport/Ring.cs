@@ -32,13 +32,13 @@ internal sealed class Ring : IDisposable
         if (clients is null)
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
         Node[] nodes = [.. options.Nodes.Distinct().Select(url => new Node(url, options.MaxRequestsPerNode))];
-        Pin = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
-        Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Pin, Clock) { KnowsProxy = clients is null };
+        Identity = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
+        Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Identity, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
         {
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,
         };
-        Survey = new(this);
+        RingCheck = new(this);
         RollCall = new(this);
     }
 
@@ -57,9 +57,9 @@ internal sealed class Ring : IDisposable
 
     public NodePool Pool { get; }
 
-    public RingPin Pin { get; }
+    public RingIdentity Identity { get; }
 
-    public RingSurvey Survey { get; }
+    public RingCheck RingCheck { get; }
 
     public RollCall RollCall { get; }
 

@@ -15,7 +15,7 @@ internal static class PrefixWatch
             IsStream = true,
         };
         var isSynced = false;
-        var leaving = ring.Pin.Leaving;
+        var leaving = ring.Identity.Leaving;
         while (true)
         {
             var answer = await reconnection.SendAsync(request, EventStream.Check, ended.Token).ConfigureAwait(false);
@@ -38,7 +38,7 @@ internal static class PrefixWatch
 
             // A position in one ring means nothing in another, and a stream without one begins with a reset.
             if (leaving.IsCancellationRequested)
-                (request, leaving) = (request with { LastEventId = null }, ring.Pin.Leaving);
+                (request, leaving) = (request with { LastEventId = null }, ring.Identity.Leaving);
             else
                 await reconnection.InterruptedAsync(answer.Node, events.End, ended.Token).ConfigureAwait(false);
         }

@@ -74,10 +74,10 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
                 ? JsonSerializer.Deserialize<Report>(
                     await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
                 : null;
-            var named = answer.Headers.TryGetValues(RingPin.Header, out var names) ? names.First() : null;
+            var named = answer.Headers.TryGetValues(RingIdentity.Header, out var names) ? names.First() : null;
             return new(node, answer.StatusCode, identity, answer.Headers.Date)
             {
-                Ring = identity ?? (named == RingPin.Unnamed ? null : named),
+                Ring = identity ?? (named == RingIdentity.Unnamed ? null : named),
             };
         }
         catch (Exception e) when (IsNoAnswer(e) || e is JsonException)

@@ -61,5 +61,5 @@ internal sealed class StatusInquiry(KvClient client)
 
     private static UrlAnswer Read(Answer answer) => new(
         $"{answer.Node}", RingView.Parse(answer.Body),
-        answer.Header(RingPin.Header) is { } name and not RingPin.Unnamed ? name : null);
+        answer.Header(RingIdentity.Header) is { } name and not RingIdentity.Unnamed ? name : null);
 }

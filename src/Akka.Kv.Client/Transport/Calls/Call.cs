@@ -69,10 +69,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     public async Task<(Node Node, Attempt<T> Attempt)?> AttemptAsync<T>(
         Func<Node, Request> requestFor, Func<Answer, T> read, int bodySize = 0)
     {
-        var survey = ring.Survey.CheckAsync();
-        if (!await EndsInTimeAsync(survey).ConfigureAwait(false))
+        var check = ring.RingCheck.CheckAsync();
+        if (!await EndsInTimeAsync(check).ConfigureAwait(false))
             return null;
-        if (await survey.ConfigureAwait(false) is { } refusal)
+        if (await check.ConfigureAwait(false) is { } refusal)
             return (ring.Pool.Nodes[0], new(default!, refusal));
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
@@ -233,8 +233,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         var quick = deadline.PerAttempt / 5;
         if (failure is { Status: null } && ring.Clock.Now - sentAt - request.Wait > quick)
             ring.RollCall.Begin(sentAt, timeout: quick);
-        if (failure?.ProblemType == "other-ring" && ring.Pin.HasSuccessor)
-            ring.Survey.Sample(node);
+        if (failure?.ProblemType == "other-ring" && ring.Identity.HasSuccessor)
+            ring.RingCheck.Sample(node);
     }
 
     private readonly record struct Places(Lane? Lane, int Size) : IDisposable

@@ -4,14 +4,14 @@ namespace Akka.Kv.Client.Transport.Http;
 internal static class AnswerCheck
 {
     /// <returns>Null if it is, and no error.</returns>
-    public static Failure? FailureOf(Request request, Answer answer, RingPin pin, TimeSpan now)
+    public static Failure? FailureOf(Request request, Answer answer, RingIdentity identity, TimeSpan now)
     {
         var failure = ErrorIn(answer.Node, answer.Response, answer.Body);
-        if (answer.Header(RingPin.Header) is { } ring)
+        if (answer.Header(RingIdentity.Header) is { } ring)
         {
             if (failure is null && request != Request.Probe && request != Request.Lookup && request != Request.Report)
-                pin.Offer(ring);
-            if (pin.Hear(answer.Node, ring, now) is { } objection)
+                identity.Offer(ring);
+            if (identity.Hear(answer.Node, ring, now) is { } objection)
             {
                 var kind = failure?.Kind is null or FailureKind.Unknown ? FailureKind.Unknown : FailureKind.NotApplied;
                 failure = new(kind, objection) { Status = answer.Status, ProblemType = "other-ring" };

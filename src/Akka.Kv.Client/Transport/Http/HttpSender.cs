@@ -5,7 +5,7 @@ using Akka.Kv.Client.Transport.SendOnce;
 namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>Sends one request to one node, once, and says what became of it.</summary>
-internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingPin pin, Clock clock)
+internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingIdentity identity, Clock clock)
 {
     private readonly OpenConnections _connections = new();
 
@@ -35,7 +35,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
             var streams = request.IsStream && response.IsSuccessStatusCode;
             var body = streams ? [] : await response.Content.ReadAsByteArrayAsync(timer.Token).ConfigureAwait(false);
             var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
-            if (AnswerCheck.FailureOf(request, answer, pin, clock.Now) is { } failure)
+            if (AnswerCheck.FailureOf(request, answer, identity, clock.Now) is { } failure)
                 return new(default!, NameProxy(node, Settle(failure, write, response)));
             var value = read(answer);
             isHandedOver = streams;
@@ -102,10 +102,10 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingP
     {
         var message = new HttpRequestMessage(request.Method, node.Resolve(request.Target));
         message.Headers.Authorization = _authorization;
-        if (pin.Name is { } ring)
-            message.Headers.TryAddWithoutValidation(RingPin.Header, ring);
+        if (identity.Name is { } ring)
+            message.Headers.TryAddWithoutValidation(RingIdentity.Header, ring);
         // So that a balancer chooses anew.
-        if (pin.HasSuccessor)
+        if (identity.HasSuccessor)
             message.Headers.ConnectionClose = true;
         if (request.Body is { } body)
         {

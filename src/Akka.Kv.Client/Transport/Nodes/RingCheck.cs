@@ -4,7 +4,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// Asks all URLs for their ring before a client's first request. If it simply kept to the first that answers, two
 /// processes with the same mixed URLs could choose different rings, and both hold one lease.
 /// </summary>
-internal sealed class RingSurvey(Ring ring)
+internal sealed class RingCheck(Ring ring)
 {
     private const int SampleSize = 16;
 
@@ -23,7 +23,7 @@ internal sealed class RingSurvey(Ring ring)
         }
     }
 
-    /// <summary>Gets the <see cref="RingPin"/> more answers to judge by than the retries of a call would.</summary>
+    /// <summary>Gets the <see cref="RingIdentity"/> more answers to judge by than a call's retries would.</summary>
     public void Sample(Node node)
     {
         lock (_gate)
@@ -45,16 +45,17 @@ internal sealed class RingSurvey(Ring ring)
             node.Avoid(ring.Clock.Now, retryAfter: null);
 
         var rings = asks
-            .Where(ask => ask.Answer is { IsCompletedSuccessfully: true, Result.Value: not (null or RingPin.Unnamed) })
+            .Where(ask => ask.Answer.IsCompletedSuccessfully)
+            .Where(ask => ask.Answer.Result.Value is not (null or RingIdentity.Unnamed))
             .GroupBy(ask => ask.Answer.Result.Value!, ask => ask.Node).ToList();
         if (rings is [var only])
-            ring.Pin.Offer(only.Key);
+            ring.Identity.Offer(only.Key);
         return rings.Count > 1 ? Refusal(rings) : null;
     }
 
     /// <summary>Only a ready node counts: an emptied one may have founded a ring by mistake.</summary>
     private Task<Attempt<string?>> NameOfAsync(Node node) => ring.Sender.SendAsync(
-        node, Request.Probe, answer => answer.Header(RingPin.Header), ring.Timeouts.Attempt, ring.Closed);
+        node, Request.Probe, answer => answer.Header(RingIdentity.Header), ring.Timeouts.Attempt, ring.Closed);
 
     private static Failure Refusal(List<IGrouping<string, Node>> rings)
     {

@@ -8,7 +8,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// </summary>
 /// <param name="moved">Gets the old name and the new one.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
-internal sealed class RingPin(int urls, bool mayMove, Action<string, string> moved)
+internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string> moved)
 {
     public const string Header = "Kv-Ring";
 
