@@ -39,7 +39,7 @@ public sealed class KvClientOptions
     /// </remarks>
     public int MaxRequestsPerNode { get; set; } = 64;
 
-    /// <summary>Whether to go on when all URLs lead to a new ring, as after a restore. The default is true.</summary>
+    /// <summary>Whether to go on when the URLs lead to a new ring, as after a restore. The default is true.</summary>
     /// <remarks>Turn it off for a job whose writes must all reach one ring.</remarks>
     public bool FollowNewRing { get; set; } = true;
 

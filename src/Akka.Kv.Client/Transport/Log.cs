@@ -10,7 +10,7 @@ internal static partial class Log
     [LoggerMessage(4002, LogLevel.Information, "{Node} is in use again.")]
     public static partial void NodeRestored(this ILogger log, Uri node);
 
-    [LoggerMessage(4020, LogLevel.Warning, "All URLs now lead to the ring {New} instead of {Old}. The client follows.")]
+    [LoggerMessage(4020, LogLevel.Warning, "The URLs now lead to the ring {New} instead of {Old}. The client follows.")]
     public static partial void RingChanged(this ILogger log, string old, string @new);
 
     [LoggerMessage(4021, LogLevel.Debug, "The partitions of {Node} are unknown, so it gets any key. {Failure}")]

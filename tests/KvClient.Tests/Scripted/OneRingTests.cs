@@ -52,6 +52,30 @@ public sealed class OneRingTests
         Assert.Equal("a", (await kv.ListKeysAsync().FirstAsync()).Key);
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public async Task The_client_follows_to_a_new_ring_although_a_URL_is_dead(int live, bool hasDeadOneAnswered)
+    {
+        var nodes = Enumerable.Range(0, live + 1).Select(_ => NodeOf("aa", Reply.NotFound)).ToArray();
+        using var kv = Clients.Of(nodes);
+        try
+        {
+            if (!hasDeadOneAnswered)
+                nodes[0].Dispose();
+            await kv.GetAsync("k");
+
+            nodes[0].Dispose();
+            Array.ForEach(nodes, node => node.Ring = "bb");
+
+            Assert.Null(await kv.GetAsync("k"));
+        }
+        finally
+        {
+            Array.ForEach(nodes, node => node.Dispose());
+        }
+    }
+
     [Fact]
     public async Task A_prefix_watch_starts_over_in_a_new_ring()
     {

@@ -17,6 +17,11 @@ internal static class AnswerCheck
                 failure = new(kind, objection) { Status = answer.Status, ProblemType = "other-ring" };
             }
         }
+        else if (failure is { ProblemType: null })
+        {
+            // A proxy answers for a node that is gone.
+            identity.Missed(answer.Node);
+        }
 
         return answer.MayBeOfRepeat && !answer.Response.IsSuccessStatusCode
             ? Failure.OfPossibleRepeat(answer.Node, answer.Status)

@@ -51,6 +51,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
         catch (Exception e)
         {
             cancellationToken.ThrowIfCancellationRequested();
+            if (response is null)
+                identity.Missed(node);
             if (timer.IsCancellationRequested)
                 _connections.CloseIdle(node, since: sentAt + request.Wait);
             var wroteNothing = write?.TryWithdraw() != false;

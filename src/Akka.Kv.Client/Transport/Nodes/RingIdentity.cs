@@ -4,7 +4,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>
 /// Keeps a client on one ring, by the name that nodes give in <c>Kv-Ring</c>. Requests carry that name, and nodes of
-/// other rings refuse them. The client moves only when all its URLs have led to one other ring for a while.
+/// other rings refuse them. The client moves only when all its live URLs have led to one other ring for a while.
 /// </summary>
 /// <param name="moved">Gets the old name and the new one.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
@@ -25,6 +25,7 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
 
     private readonly Lock _gate = new();
     private readonly Dictionary<Node, string> _heard = [];
+    private readonly HashSet<Node> _dead = [];
     private readonly HashSet<string> _left = [];
     private volatile Successor? _successor;
     private volatile CancellationTokenSource _stay = new();
@@ -36,7 +37,7 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
     /// <summary>Cancelled when the client moves from its present ring to another.</summary>
     public CancellationToken Leaving => _stay.Token;
 
-    /// <summary>Whether all URLs have last led to one other ring.</summary>
+    /// <summary>Whether all live URLs have last led to one other ring.</summary>
     public bool HasSuccessor => _successor is not null;
 
     /// <summary>Chooses the ring, unless one is chosen.</summary>
@@ -44,6 +45,13 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
     {
         if (_name is null && name != Unnamed)
             Interlocked.CompareExchange(ref _name, name, null);
+    }
+
+    /// <summary>A request to this URL has got no node's answer.</summary>
+    public void Missed(Node node)
+    {
+        lock (_gate)
+            _dead.Add(node);
     }
 
     /// <returns>Null, or why an answer with this name must not be used.</returns>
@@ -54,8 +62,9 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
         lock (_gate)
         {
             _heard[node] = name;
+            _dead.Remove(node);
             own = _name ?? name;
-            var isSuccessor = own != name && mayMove && _heard.Count(heard => heard.Value == name) == urls;
+            var isSuccessor = own != name && mayMove && IsOnlyRing(name);
             _successor = !isSuccessor ? null
                 : _successor?.Name == name ? _successor with { Answers = _successor.Answers + 1 }
                 : new(name, now, Answers: 1);
@@ -79,7 +88,17 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
         return own == name
             ? null
             : $"{node} belongs to another ring ({name}); this client uses the ring {own}. "
-                + (mayMove ? "The client changes rings only once all its URLs lead to the new one." : "Check the URL.");
+                + (mayMove
+                    ? "The client changes rings only once most of its URLs lead to the new one, and no other answers."
+                    : "Check the URL.");
+    }
+
+    private bool IsOnlyRing(string name)
+    {
+        var leading = _heard.Count(heard => heard.Value == name);
+        var dead = _dead.Count(node => _heard.GetValueOrDefault(node) != name);
+        // A stray URL must not draw the client away just because its own ring is down.
+        return leading + dead == urls && leading * 2 > _heard.Count;
     }
 
     private sealed record Successor(string Name, TimeSpan Since, int Answers);
