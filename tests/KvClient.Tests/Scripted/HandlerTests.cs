@@ -18,6 +18,22 @@ public sealed class HandlerTests
     }
 
     [Theory]
+    [InlineData(null, "akka-kv-dotnet")]
+    [InlineData("shop/1.0", "shop/1.0")]
+    public async Task A_request_has_a_User_Agent_and_the_application_s_own_comes_first(string? own, string sent)
+    {
+        using var node = new ScriptedNode(Reply.NotFound);
+        using var http = new HttpClient();
+        if (own is not null)
+            http.DefaultRequestHeaders.UserAgent.ParseAdd(own);
+        using var kv = new KvClient(Clients.OptionsFor(node), http);
+
+        await kv.GetAsync("k");
+
+        Assert.Equal(sent, Assert.Single(node.Requests).Headers["User-Agent"]);
+    }
+
+    [Theory]
     [InlineData(Body.Untouched, true)]
     [InlineData(Body.Logged, true)]
     [InlineData(Body.Cloned, true)]

@@ -24,8 +24,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
         var sentAt = clock.Now;
         var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
         var exchange = Exchange.Current = new(node, write, _connections);
-        using var message = MessageFor(node, request, write);
         var http = clients();
+        using var message = MessageFor(http, node, request, write);
         HttpResponseMessage? response = null;
         var isHandedOver = false;
         try
@@ -100,10 +100,13 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
         return failure with { Text = $"{failure.Text} {advice}" };
     }
 
-    private HttpRequestMessage MessageFor(Node node, Request request, WriteTicket? write)
+    private HttpRequestMessage MessageFor(HttpClient http, Node node, Request request, WriteTicket? write)
     {
         var message = new HttpRequestMessage(request.Method, node.Resolve(request.Target));
         message.Headers.Authorization = _authorization;
+        // Some firewalls refuse a request without this header. The application's own comes first.
+        if (!http.DefaultRequestHeaders.NonValidated.Contains("User-Agent"))
+            message.Headers.TryAddWithoutValidation("User-Agent", "akka-kv-dotnet");
         if (identity.Name is { } ring)
             message.Headers.TryAddWithoutValidation(RingIdentity.Header, ring);
         // So that a balancer chooses anew.
