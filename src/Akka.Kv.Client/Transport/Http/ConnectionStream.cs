@@ -77,7 +77,7 @@ internal sealed class ConnectionStream : Stream
         {
             exchange?.Write?.NoteConnection(isOpen: !_isClosed);
             if (_isClosed)
-                throw new IOException("The connection was closed after a timeout on another one");
+                throw new IOException("The client had closed the idle connection");
             _last = exchange;
             return _inner;
         }

@@ -14,8 +14,7 @@ internal static class Connections
         Proxy = OutgoingProxy.For(options.Nodes),
         // A name may come to stand for other addresses.
         PooledConnectionLifetime = TimeSpan.FromMinutes(5),
-        // Below the nodes' kv.http.keep-alive-timeout: a write on a connection that is closing has no known outcome.
-        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(30),
+        PooledConnectionIdleTimeout = OpenConnections.IdleLimit,
         ConnectTimeout = options.AttemptTimeout,
         // A response is abandoned only when it is a stream, which has no end to wait for.
         MaxResponseDrainSize = 0,

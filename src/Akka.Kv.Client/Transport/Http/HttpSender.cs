@@ -22,6 +22,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
         using var timer = new CancellationTokenSource(timeout, clock.Provider);
         using var link = cancellationToken.UnsafeRegister(source => ((CancellationTokenSource)source!).Cancel(), timer);
         var sentAt = clock.Now;
+        _connections.CloseExpired(sentAt);
         var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
         var exchange = Exchange.Current = new(node, write, _connections);
         var http = clients();
