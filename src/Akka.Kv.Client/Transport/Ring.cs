@@ -31,7 +31,9 @@ internal sealed class Ring : IDisposable
         Closed = _closed.Token;
         if (clients is null)
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
-        Node[] nodes = [.. options.Nodes.Distinct().Select(url => new Node(url, options.MaxRequestsPerNode))];
+        Uri[] urls = [.. options.Nodes.Distinct()];
+        var nodes = Array.ConvertAll(urls, url =>
+            new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
         Identity = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
         Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Identity, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)

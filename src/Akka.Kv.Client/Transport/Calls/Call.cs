@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using Akka.Kv.Client.Transport.Http;
 
 namespace Akka.Kv.Client.Transport.Calls;
 
@@ -77,11 +78,11 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
 
-        var upload = bodySize > Uplink.SmallBody && !deadline.IsUrgent ? bodySize : 0;
+        var upload = bodySize > UploadWindow.SmallBody && !deadline.IsUrgent ? bodySize : 0;
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
             // The link comes first, so that large writes which wait for it keep no read from its place.
-            var link = upload > 0 ? node.Uplink.Lane : null;
+            var link = upload > 0 ? node.Uploads.Lane : null;
             using var onLink = await EnterAsync(node, link, upload).ConfigureAwait(false);
             if (onLink is null)
                 return null;
@@ -90,9 +91,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
                 return null;
             if (!IsStillBest(node))
                 continue;
+            var sentAt = ring.Clock.Now;
             var attempt = await SendAsync(node, requestFor(node), read).ConfigureAwait(false);
-            if (upload > 0)
-                node.Uplink.Adapt(upload, attempt.Failure is null, _lastAttemptTook / ring.Timeouts.Attempt);
+            if (upload > 0 && attempt.Failure is null)
+                node.Uploads.Delivered(onLink.Value, sentAt);
             if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
                 return (node, attempt);
         }
@@ -161,8 +163,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <returns>Null if the deadline has passed.</returns>
     private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size)
     {
-        if (lane is null || lane.TryEnter(size))
-            return new Places(lane, size);
+        if (lane is null)
+            return default(Places);
+        if (lane.TryEnter(size) is { } places)
+            return places;
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         // Only the key tells a health check's read from a cache's. Other calls keep their order.
         var group = deadline.IsFastRead ? key?.Text : null;
@@ -177,10 +181,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         while (!entering.IsCompleted && Left > TimeSpan.Zero);
 
         leaving.Cancel();
-        await entering.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)entering).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (entering.IsCanceled)
             cancellationToken.ThrowIfCancellationRequested();
-        return entering.IsCompletedSuccessfully ? new Places(lane, size) : null;
+        return entering.IsCompletedSuccessfully ? await entering.ConfigureAwait(false) : null;
     }
 
     private async ValueTask<bool> EndsInTimeAsync(Task task)
@@ -204,7 +208,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         var time = share > deadline.MinAttempt ? share : deadline.MinAttempt;
         try
         {
-            var attempt = await ring.Sender.SendAsync(node, request, read, time + request.Wait, cancellationToken)
+            var limit = LimitOf(time + request.Wait, sentAt);
+            var attempt = await ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
                 .ConfigureAwait(false);
             _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
             if (_lastAttemptTook > share)
@@ -218,6 +223,19 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             ring.Pool.ProbeIfDue(node);
             throw;
         }
+    }
+
+    /// <summary>
+    /// An attempt that makes progress is not given up, since its repeat would take as long on a full link. But time is
+    /// kept for one more attempt, in case only this node is slow.
+    /// </summary>
+    private AttemptLimit LimitOf(TimeSpan time, TimeSpan sentAt)
+    {
+        var spare = Left - deadline.PerAttempt;
+        // A renewal has less time than the uploads ahead of it on the link may need.
+        return new(time, spare > time ? spare : time) { ProgressAhead = deadline.IsUrgent ? UploadsAhead : null };
+
+        TimeSpan UploadsAhead() => ring.Pool.Nodes.Max(node => node.Uploads.ConfirmedAheadOf(sentAt));
     }
 
     private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt)
@@ -235,10 +253,5 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             ring.RollCall.Begin(sentAt, timeout: quick);
         if (failure?.ProblemType == "other-ring" && ring.Identity.HasSuccessor)
             ring.RingCheck.Sample(node);
-    }
-
-    private readonly record struct Places(Lane? Lane, int Size) : IDisposable
-    {
-        public void Dispose() => Lane?.Leave(Size);
     }
 }

@@ -17,12 +17,10 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
 
     /// <param name="read">Throws <see cref="InvalidDataException"/> or <see cref="JsonException"/> on nonsense.</param>
     public async Task<Attempt<T>> SendAsync<T>(
-        Node node, Request request, Func<Answer, T> read, TimeSpan timeout, CancellationToken cancellationToken)
+        Node node, Request request, Func<Answer, T> read, AttemptLimit limit, CancellationToken cancellationToken)
     {
-        using var timer = new CancellationTokenSource(timeout, clock.Provider);
-        using var link = cancellationToken.UnsafeRegister(source => ((CancellationTokenSource)source!).Cancel(), timer);
-        var sentAt = clock.Now;
-        _connections.CloseExpired(sentAt);
+        using var timer = new AttemptTimer(limit, clock, cancellationToken);
+        _connections.CloseExpired(timer.StartedAt);
         var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
         var exchange = Exchange.Current = new(node, write, _connections);
         var http = clients();
@@ -34,7 +32,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
             response = await http.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timer.Token)
                 .ConfigureAwait(false);
             var streams = request.IsStream && response.IsSuccessStatusCode;
-            var body = streams ? [] : await response.Content.ReadAsByteArrayAsync(timer.Token).ConfigureAwait(false);
+            var body = streams ? [] : await AnswerBuffer.ReadAsync(response.Content, timer).ConfigureAwait(false);
             var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
             if (AnswerCheck.FailureOf(request, answer, identity, clock.Now) is { } failure)
                 return new(default!, NameProxy(node, Settle(failure, write, response)));
@@ -54,10 +52,10 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
             cancellationToken.ThrowIfCancellationRequested();
             if (response is null)
                 identity.Missed(node);
-            if (timer.IsCancellationRequested)
-                _connections.CloseIdle(node, since: sentAt + request.Wait);
+            if (timer.Token.IsCancellationRequested)
+                _connections.CloseIdle(node, since: timer.StartedAt + request.Wait);
             var wroteNothing = write?.TryWithdraw() != false;
-            var failure = FailureOf(node, e, wroteNothing, timer.IsCancellationRequested ? timeout : null);
+            var failure = FailureOf(node, e, wroteNothing, timer.Token.IsCancellationRequested ? timer.Allowed : null);
             return new(default!, NameProxy(node, failure));
         }
         finally

@@ -4,39 +4,32 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// The places for one kind of call at one node, and the calls that wait for one. A call may take several places. It
 /// enters while any is free, so that no call is too large for the lane.
 /// </summary>
-internal sealed class Lane(long places)
+/// <param name="places">How many there are now; at least one. It is asked whenever a call comes or leaves.</param>
+internal sealed class Lane(Func<long> places)
 {
     private readonly Lock _gate = new();
-    private readonly FairQueue<(TaskCompletionSource Turn, int Size)> _waiting = new();
-    private long _places = places;
+    private readonly FairQueue<(TaskCompletionSource<Places> Turn, int Size)> _waiting = new();
     private long _taken;
 
-    /// <summary>Takes places, which the caller must <see cref="Leave"/> unless the task is cancelled.</summary>
     /// <param name="key">See <see cref="FairQueue{T}"/>. Calls that give the same one enter in their order.</param>
-    public async Task EnterAsync(string key, int size, CancellationToken cancellationToken)
+    public async Task<Places> EnterAsync(string key, int size, CancellationToken cancellationToken)
     {
-        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var turn = new TaskCompletionSource<Places>(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_gate)
         {
-            if (TryEnter(size))
-                return;
             _waiting.Enqueue(key, (turn, size));
+            Admit();
         }
 
         using var link = cancellationToken.UnsafeRegister(_ => turn.TrySetCanceled(cancellationToken), null);
-        await turn.Task.ConfigureAwait(false);
+        return await turn.Task.ConfigureAwait(false);
     }
 
-    /// <summary>Overtakes nobody, since a place is free only while no call waits.</summary>
-    public bool TryEnter(int size)
+    /// <returns>Null if the call would have to wait.</returns>
+    public Places? TryEnter(int size)
     {
         lock (_gate)
-        {
-            if (_taken >= _places)
-                return false;
-            _taken += size;
-            return true;
-        }
+            return _waiting.IsEmpty && _taken < places() ? new(this, size, _taken += size) : null;
     }
 
     public void Leave(int size)
@@ -48,24 +41,22 @@ internal sealed class Lane(long places)
         }
     }
 
-    /// <param name="resize">Gets the number of places and how many are taken, and returns the new number.</param>
-    public void Resize(Func<long, long, long> resize)
-    {
-        lock (_gate)
-        {
-            _places = resize(_places, _taken);
-            Admit();
-        }
-    }
-
     /// <summary>Cancelled calls stay in the queue until their turn.</summary>
     private void Admit()
     {
-        while (_taken < _places && !_waiting.IsEmpty)
+        while (!_waiting.IsEmpty && _taken < places())
         {
             var (turn, size) = _waiting.Dequeue();
-            if (turn.TrySetResult())
+            if (turn.TrySetResult(new(this, size, _taken + size)))
                 _taken += size;
         }
     }
+}
+
+/// <summary>What one call holds in a <see cref="Nodes.Lane"/>, until it disposes of this.</summary>
+/// <param name="Lane">Null if the call needs no place.</param>
+/// <param name="TakenAtEntry">The places that were taken once the call had entered, its own included.</param>
+internal readonly record struct Places(Lane? Lane, int Size, long TakenAtEntry) : IDisposable
+{
+    public void Dispose() => Lane?.Leave(Size);
 }

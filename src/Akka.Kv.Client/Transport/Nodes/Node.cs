@@ -1,7 +1,7 @@
 namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>A node's address, its queues, and whether calls avoid it.</summary>
-internal sealed class Node(Uri url, int maxRequests)
+internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(1);
 
@@ -17,15 +17,15 @@ internal sealed class Node(Uri url, int maxRequests)
     public Uri Url { get; } = url;
 
     /// <summary>For ordinary calls. A burst in one lane delays no call in another.</summary>
-    public Lane MainLane { get; } = new(maxRequests);
+    public Lane MainLane { get; } = new(() => maxRequests);
 
     /// <summary>See <see cref="Deadline.IsUrgent"/>.</summary>
-    public Lane UrgentLane { get; } = new(maxRequests);
+    public Lane UrgentLane { get; } = new(() => maxRequests);
 
     /// <summary>See <see cref="Deadline.FailsFast"/>.</summary>
-    public Lane FastLane { get; } = new(maxRequests);
+    public Lane FastLane { get; } = new(() => maxRequests);
 
-    public Uplink Uplink { get; } = new();
+    public UploadQueue Uploads => uploads;
 
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
