@@ -111,7 +111,7 @@ def test_an_interruption_inside_the_worker_leaves_no_lock(server, monkeypatch, m
             pass
 
     monkeypatch.setattr(TaskRuntime, "exchange", interrupted_exchange)
-    monkeypatch.setattr("akka_kv._locks.tenure.WITHDRAWAL_TIMEOUT", PATIENCE)
+    monkeypatch.setattr("akka_kv._locks.acquisition.WITHDRAWAL_TIMEOUT", PATIENCE)
     with pytest.raises(interruption):
         asyncio.run(main())
     assert isinstance(struck[0].exception(), interruption)

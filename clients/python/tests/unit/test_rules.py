@@ -2,8 +2,8 @@ import pytest
 
 from akka_kv import UnavailableError
 from akka_kv._calls.events import EventParser
+from akka_kv._transport.identity import RingIdentity
 from akka_kv._transport.node import Node
-from akka_kv._transport.pin import RingPin
 from akka_kv._transport.queue import Queue, Uplink
 from akka_kv._transport.schedule import Schedule
 
@@ -78,12 +78,12 @@ def test_the_upload_window_follows_the_link_and_is_forgotten(duration, is_served
     [("ab", 60, 2, True), ("a", 60, 2, False), ("ab", 10, 2, False), ("ab", 60, 0.5, False)],
 )
 def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, answers, seconds, moves):
-    pin = RingPin(["a", "b"])
-    pin.offer("old")
-    leaving = pin.leaving
+    identity = RingIdentity(["a", "b"])
+    identity.offer("old")
+    leaving = identity.leaving
     for count in range(answers):
-        pin.hear(urls[count % len(urls)], "new", count / answers * seconds)
-    assert (pin.name, leaving.is_set) == ("new" if moves else "old", moves)
+        identity.hear(urls[count % len(urls)], "new", count / answers * seconds)
+    assert (identity.name, leaving.is_set) == ("new" if moves else "old", moves)
 
 
 @pytest.mark.parametrize("size", [1, 7, 1000])

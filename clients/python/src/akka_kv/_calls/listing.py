@@ -43,7 +43,7 @@ class Pages(Generic[T]):
         # To delete a page, a node first lists it.
         timeout = None if request.effect == "read" else 2 * ring.settings.attempt_timeout
         page, after = await send(ring, request, Options(attempt_timeout=timeout, preferred_url=self._preferred_url))
-        self._leaving = self._leaving or ring.pin.leaving
+        self._leaving = self._leaving or ring.identity.leaving
         if self._leaving.is_set:
             message = "The client has moved to another ring between two pages. Start again."
             raise (UnavailableError if request.effect == "read" else OutcomeUnknownError)(message, code="other-ring")

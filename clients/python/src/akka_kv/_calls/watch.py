@@ -133,7 +133,7 @@ class Follower:
         return connection
 
     def _open(self, answer: Answer) -> _Connection:
-        return _Connection(answer, self._ring.pin.leaving)
+        return _Connection(answer, self._ring.identity.leaving)
 
     def _headers(self) -> dict[str, str]:
         """Each attempt asks anew, since the client may move to another ring between two of them."""

@@ -7,8 +7,8 @@ from .._arguments import Duration, check_duration, check_flag, encode_key, encod
 from .._errors import ConflictError, KvError, log
 from .._operations import Check
 from .._transport.ring import Ring
+from .acquisition import Acquisition, Terms
 from .record import Timing
-from .tenure import Tenure, Terms
 
 
 class BaseLock:
@@ -34,14 +34,14 @@ class BaseLock:
         self._blocking_timeout = _seconds("blocking_timeout", blocking_timeout)
         self._owner = owner
         self._on_lost = on_lost
-        self._tenure: Tenure | None = None
+        self._acquisition: Acquisition | None = None
         # From `acquire` to `release`, by process id, so that a forked process finds this object unused.
-        self._users: dict[int, Tenure] = {}
+        self._users: dict[int, Acquisition] = {}
 
     @property
     def is_held(self) -> bool:
         """False once the lock is released or lost, and at the latest `safety_margin` before it could expire."""
-        return self._tenure is not None and self._tenure.is_held
+        return self._acquisition is not None and self._acquisition.is_held
 
     @property
     def fencing_token(self) -> int:
@@ -53,22 +53,22 @@ class BaseLock:
         """An operation that lets a transaction apply only while the key belongs to this holder."""
         return Check(self.key, if_value=self._acquired().record.value)
 
-    def _acquired(self) -> Tenure:
-        if not self._tenure or self._tenure.token is None:
+    def _acquired(self) -> Acquisition:
+        if not self._acquisition or self._acquisition.token is None:
             raise RuntimeError(f"The lock {self.key!r} was not acquired. Use it in a with statement, or call acquire.")
-        return self._tenure
+        return self._acquisition
 
     async def _acquire(self, blocking: bool, timeout: Duration | None) -> bool:
         if not check_flag("blocking", blocking) and timeout is not None:
             raise ValueError("A timeout makes no sense with blocking=False.")
         seconds = self._blocking_timeout if timeout is None else _seconds("timeout", timeout)
         owner = f"{socket.gethostname()}:{os.getpid()}" if self._owner is None else self._owner
-        tenure = Tenure(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
-        if self._users.setdefault(os.getpid(), tenure) is not tenure:
+        acquisition = Acquisition(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
+        if self._users.setdefault(os.getpid(), acquisition) is not acquisition:
             raise RuntimeError(f"This lock of {self.key!r} is not yet released. Call kv.lock for each holder.")
         try:
-            self._tenure = tenure
-            if await tenure.acquire(seconds if blocking else 0):
+            self._acquisition = acquisition
+            if await acquisition.acquire(seconds if blocking else 0):
                 return True
         except GeneratorExit:
             raise
@@ -82,10 +82,10 @@ class BaseLock:
         return await self._acquired().wait_lost(_seconds("timeout", timeout))
 
     async def _release(self) -> None:
-        if not self._tenure:
+        if not self._acquisition:
             raise RuntimeError(f"This lock of {self.key!r} was never acquired. Release the object that holds it.")
         try:
-            await self._tenure.release()
+            await self._acquisition.release()
         finally:
             self._users.clear()
 

@@ -40,8 +40,8 @@ def call_in(loop: asyncio.AbstractEventLoop, callback: Callable[[], object]) -> 
         loop.call_soon_threadsafe(callback)
 
 
-class Ticket:
-    """The right of one request to use one connection, once. As a context, it ends a wait at `deadline` or a stop."""
+class ExchangeScope:
+    """The limits of one request: it uses one connection, once. As a context, it ends a wait at `deadline` or a stop."""
 
     def __init__(self, loop: asyncio.AbstractEventLoop, deadline: float, stops: Signals) -> None:
         self.loop = loop
@@ -102,20 +102,20 @@ class Ticket:
                 self._task.cancel()
 
 
-current_ticket: ContextVar[Ticket] = ContextVar("akka_kv.ticket")
+current_scope: ContextVar[ExchangeScope] = ContextVar("akka_kv.scope")
 
 
 class _Connector(aiohttp.TCPConnector):
-    """Connects only for a ticket that is unused, so no version of aiohttp can send a request twice."""
+    """Connects only for a scope that is unused, so no version of aiohttp can send a request twice."""
 
     async def connect(self, *args: Any, **kwargs: Any) -> Connection:
-        ticket = current_ticket.get()
-        if ticket.connection:
+        scope = current_scope.get()
+        if scope.connection:
             raise aiohttp.ClientConnectionError("the connection broke")
-        ticket.is_unsent = True
-        ticket.connection = await super().connect(*args, **kwargs)
-        ticket.is_unsent = False
-        return ticket.connection
+        scope.is_unsent = True
+        scope.connection = await super().connect(*args, **kwargs)
+        scope.is_unsent = False
+        return scope.connection
 
 
 class Session:

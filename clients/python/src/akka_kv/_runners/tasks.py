@@ -10,27 +10,27 @@ from yarl import URL
 
 from .._settings import Settings
 from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals
-from .session import Session, Ticket, Worker, call_in, current_ticket
+from .session import ExchangeScope, Session, Worker, call_in, current_scope
 
 # aiohttp warns of more bytes in one piece.
 _LARGE_BODY = 1 << 20
 
 
 class _Stream:
-    def __init__(self, response: aiohttp.ClientResponse, ticket: Ticket) -> None:
+    def __init__(self, response: aiohttp.ClientResponse, scope: ExchangeScope) -> None:
         self._response = response
-        self._ticket = ticket
+        self._scope = scope
 
     async def read(self, deadline: float) -> bytes:
-        if asyncio.get_running_loop() is not self._ticket.loop:
+        if asyncio.get_running_loop() is not self._scope.loop:
             raise BrokenExchangeError("its connection belongs to another event loop")
-        self._ticket.deadline = deadline
-        with self._ticket:
+        self._scope.deadline = deadline
+        with self._scope:
             return await self._response.content.readany()
 
     def close(self) -> None:
-        self._ticket.finish()
-        call_in(self._ticket.loop, self._response.close)
+        self._scope.finish()
+        call_in(self._scope.loop, self._response.close)
 
 
 class TaskRuntime:
@@ -48,25 +48,25 @@ class TaskRuntime:
         session = self._sessions.get(loop) or await self._open(loop)
         url = URL(message.url + message.target, encoded=True)
         body = io.BytesIO(message.body) if message.body and len(message.body) > _LARGE_BODY else message.body
-        ticket = Ticket(loop, deadline, stops)
-        current_ticket.set(ticket)
+        scope = ExchangeScope(loop, deadline, stops)
+        current_scope.set(scope)
         response = stream = None
         session.users += 1
         try:
-            with ticket:
+            with scope:
                 response = await session.http.request(
                     message.method, url, data=body, headers=message.headers, allow_redirects=False
                 )
                 is_stream = message.is_stream(response.status, response.headers)
                 content = b"" if is_stream else await response.read()
-            stream = _Stream(response, ticket) if is_stream else None
+            stream = _Stream(response, scope) if is_stream else None
             return Answer(message.url, response.status, response.headers, content, stream)
         except BrokenExchangeError as broken:
             broken.was_succeeding = response is not None and response.status < 300
             raise
         finally:
             if not stream:
-                ticket.finish()
+                scope.finish()
             session.users -= 1
             if self._is_closed and not session.users:
                 await session.close()

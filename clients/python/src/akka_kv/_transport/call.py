@@ -89,7 +89,7 @@ class Call:
             if isinstance(told, KvError):
                 return node, told
             ring.clock_offset = told
-        refusal = None if ring.survey.is_passed else await ring.survey.check(self._deadline, self._stops)
+        refusal = None if ring.check.is_passed else await ring.check.run(self._deadline, self._stops)
         while True:
             now = monotonic()
             node, wait = self._schedule.next(now)

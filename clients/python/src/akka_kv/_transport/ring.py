@@ -9,18 +9,18 @@ from typing import TypeVar
 
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
+from .identity import RingIdentity
 from .node import Node
-from .pin import RingPin
 from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
+from .ring_check import RingCheck
 from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
-from .survey import Survey
 
 T = TypeVar("T")
 
 # Only a ready node answers with the name of its ring.
 _PROBE = Request("GET", "/health/ready", "read", lambda answer: answer.headers.get("Kv-Ring"))
-# The probes that give the pin more answers to judge by than the retries of a call would.
+# The probes that give the identity more answers to judge by than the retries of a call would.
 _SAMPLE_SIZE = 16
 
 
@@ -50,8 +50,8 @@ class Ring:
         self.runtime = make_runtime(settings)
         self.closed = Signal()
         self.nodes = [Node(url, settings.attempt_timeout) for url in settings.urls]
-        self.pin = RingPin(settings.urls)
-        self.survey = Survey(self.nodes, self.pin, self.runtime, self._probe, settings)
+        self.identity = RingIdentity(settings.urls)
+        self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
         self._make_runtime = make_runtime
         self._pid = os.getpid()
         self._heirs: dict[int, Ring] = {}
@@ -116,7 +116,7 @@ class Ring:
         if self.is_inherited:
             return RefusedError("The call began before a fork, and stays with the parent.", code="closed")
         headers = self._headers.copy()
-        if name := self.pin.name:
+        if name := self.identity.name:
             headers["Kv-Ring"] = name
         if request.expires:
             assert self.clock_offset is not None
@@ -155,9 +155,14 @@ class Ring:
             raise ValueError(f"it has the encoding {answer.headers['Content-Encoding']}")
         error = error_in(answer, request.method)
         name = answer.headers.get("Kv-Ring")
-        if name and not self.pin.name and request.target != _PROBE.target and isinstance(error, ConflictError | None):
-            self.pin.offer(name)
-        objection = name and self.pin.hear(node.url, name, monotonic())
+        if (
+            name
+            and not self.identity.name
+            and request.target != _PROBE.target
+            and isinstance(error, ConflictError | None)
+        ):
+            self.identity.offer(name)
+        objection = name and self.identity.hear(node.url, name, monotonic())
         if not objection:
             if request.expires and "Kv-Time" in answer.headers:
                 self.clock_offset = _clock_offset_in(answer)
@@ -165,7 +170,7 @@ class Ring:
 
         if answer.events:
             answer.events.close()
-        if self.pin.successor and monotonic() >= self._sample_at and request.target != _PROBE.target:
+        if self.identity.successor and monotonic() >= self._sample_at and request.target != _PROBE.target:
             self._sample_at = monotonic() + 0.1
             self.runtime.spawn(self._probe_times(node, _SAMPLE_SIZE))
         # A request that was sent before the client had chosen its ring may have been applied in the other.
@@ -176,7 +181,7 @@ class Ring:
         """Goes on only while all URLs lead to another ring."""
         for _ in range(count):
             await self._probe(node)
-            if not self.pin.successor or self.closed.is_set:
+            if not self.identity.successor or self.closed.is_set:
                 return
 
     async def _probe(self, node: Node) -> str | None:

@@ -13,7 +13,7 @@ _BEFORE_MOVING = 1.0
 _BEFORE_RETURNING = 60.0
 
 
-class RingPin:
+class RingIdentity:
     """Keeps a client on one ring, by the name that nodes give in Kv-Ring.
 
     Requests carry that name, and nodes of other rings refuse them. The client moves only when all its URLs have led

@@ -20,7 +20,7 @@ class Terms:
     on_lost: Callable[[], object] | None
 
 
-class Tenure:
+class Acquisition:
     """One acquisition of a lock, up to its release.
 
     A worker sends all its requests, and the caller only waits for that. So neither Ctrl+C nor a cancellation can cut
@@ -144,7 +144,7 @@ class Tenure:
 
     async def _hold(self, first: Grant) -> None:
         timing = self._terms.timing
-        leaving = self.ring.pin.leaving
+        leaving = self.ring.identity.leaving
         stops = (self._ended, self.ring.closed, leaving)
         self._valid_until = first.started_at + timing.validity
         self.token = int(first.version, 16)

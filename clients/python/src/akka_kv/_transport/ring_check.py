@@ -5,8 +5,8 @@ from time import monotonic
 
 from .._errors import RefusedError, UnavailableError
 from .._settings import Settings
+from .identity import UNNAMED, RingIdentity
 from .node import Node
-from .pin import UNNAMED, RingPin
 from .runtime import Runtime, Signal, Signals
 
 
@@ -20,7 +20,7 @@ class _Round:
         self.is_cancelled = False
 
 
-class Survey:
+class RingCheck:
     """Asks all URLs for their ring before a client's first request.
 
     If a client simply kept to the first that answers, two processes with the same mixed URLs could choose different
@@ -30,14 +30,14 @@ class Survey:
     def __init__(
         self,
         nodes: list[Node],
-        pin: RingPin,
+        identity: RingIdentity,
         runtime: Runtime,
         ask: Callable[[Node], Awaitable[str | None]],
         settings: Settings,
     ) -> None:
         self.is_passed = len(nodes) == 1
         self._nodes = nodes
-        self._pin = pin
+        self._identity = identity
         self._runtime = runtime
         self._ask = ask
         # The wait for the other answers after the first. A slower node is checked when it answers.
@@ -46,7 +46,7 @@ class Survey:
         self._round = _Round(-math.inf)
         self._mutex = threading.RLock()
 
-    async def check(self, deadline: float, stops: Signals) -> RefusedError | None:
+    async def run(self, deadline: float, stops: Signals) -> RefusedError | None:
         """Returns why calls are refused, in which case the next call asks again."""
         while not self.is_passed and monotonic() < deadline and not any(stop.is_set for stop in stops):
             current = self._join()
@@ -94,6 +94,6 @@ class Survey:
             message = f"The client's URLs lead to {len(urls)} different rings: {lists}. Give it the nodes of one ring."
             return RefusedError(message, code="other-ring")
         for name in urls:
-            self._pin.offer(name)
+            self._identity.offer(name)
         self.is_passed = True
         return None
