@@ -15,7 +15,8 @@ static class Tiers
         ["f1ccff8", "7476095", "378cccb", "1a02457", "ffebee5", "9cb0725", "b0f8ac7"];
 
     private const string PythonTools =
-        "python3-aiohttp python3-django python3-django-redis python3-mypy python3-pytest python3-urllib3 ruff";
+        "python3-aiohttp python3-django python3-django-redis python3-eventlet python3-freezegun python3-gevent "
+        + "python3-mypy python3-pytest python3-urllib3 python3-vcr ruff";
 
     private static readonly Filter InGate = Filter.Trait("Tier", "Gate");
     private static readonly Filter Web = Filter.Name("KvWeb.Tests.");

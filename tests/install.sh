@@ -104,7 +104,7 @@ if [ "$EUID" -eq 0 ] && { runs_on debian || runs_on ubuntu; }; then
   has mkfs.ext4 || missing+=(e2fsprogs)
   has nft || missing+=(nftables)
   has openssl || missing+=(openssl)
-  for module in aiohttp build django django_redis mypy pytest setuptools urllib3 wheel; do
+  for module in aiohttp build django django_redis eventlet freezegun gevent mypy pytest setuptools urllib3 vcr wheel; do
     package=python3-${module/_/-}
     ! is_wanted "$package" || has_module "$module" || missing+=("$package")
   done

@@ -85,7 +85,8 @@ internal static class Requirements
         [Need.Postgres] = new("PostgreSQL (apt install postgresql)", () => Programs.PostgresFolder is not null, Linux),
         [Need.PowerShell] = CondaForge("pwsh", "powershell"),
         [Need.Promtool] = new("promtool (tests/install.sh, or a release of Prometheus)", Has("promtool")),
-        [Need.Python] = PythonWith("aiohttp, django, django_redis, mypy, pytest, urllib3"),
+        [Need.Python] = PythonWith(
+            "aiohttp, django, django_redis, eventlet, freezegun, gevent, mypy, pytest, urllib3, vcr"),
         [Need.PythonPackaging] = PythonWith("build, ensurepip, setuptools, wheel"),
         [Need.Redis] = new("Redis (apt install redis-server)", () => Programs.Redis is not null),
         [Need.Ruff] = CondaForge("ruff", "ruff"),

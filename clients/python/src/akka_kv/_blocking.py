@@ -31,7 +31,7 @@ class Watch:
         return self
 
     def __next__(self) -> WatchEvent:
-        if event := run(self._follower.next()):
+        if event := run(self._follower.next):
             return event
         raise StopIteration
 
@@ -58,22 +58,36 @@ class Lock(BaseLock):
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Returns False if the lock stays taken. Once the first try has reached the ring, it survives any outage."""
-        return run(self._acquire(blocking, timeout))
+        earlier = self._acquisition
+        try:
+            return run(lambda: self._acquire(blocking, timeout))
+        except BaseException:
+            self._abandon(earlier)
+            raise
 
     def release(self) -> None:
         """Frees the key, unless another holder has it. If that fails, call it again, or let the key expire."""
-        run(self._release())
+        try:
+            run(self._release)
+        except BaseException:
+            self._abandon()
+            raise
 
     def wait_lost(self, timeout: Duration | None = None) -> bool:
         """Waits until the lock is lost or released. Returns False if it is still held after `timeout`."""
-        return run(self._wait_lost(timeout))
+        return run(lambda: self._wait_lost(timeout))
 
     def __enter__(self) -> "Lock":
-        run(self._enter())
+        if not self.acquire():
+            raise self._still_taken()
         return self
 
     def __exit__(self, kind: object, *exception: object) -> None:
-        run(self._exit(has_failed=kind is not None))
+        try:
+            run(lambda: self._exit(has_failed=kind is not None))
+        except BaseException:
+            self._abandon()
+            raise
 
 
 class Kv(BaseKv):
@@ -88,7 +102,7 @@ class Kv(BaseKv):
 
     def get(self, key: str) -> Entry | None:
         """Returns None if the key has no value."""
-        return run(send(self._ring(), entity.get(key)))
+        return run(lambda: send(self._ring(), entity.get(key)))
 
     def put(
         self,
@@ -100,7 +114,7 @@ class Kv(BaseKv):
         if_exists: bool | None = None,
     ) -> str:
         """Replaces the value and its expiry, and returns the new version. It takes at most one condition."""
-        return run(send(self._ring(), entity.put(key, value, ttl, if_version, if_exists)))
+        return run(lambda: send(self._ring(), entity.put(key, value, ttl, if_version, if_exists)))
 
     def put_json(
         self,
@@ -116,11 +130,11 @@ class Kv(BaseKv):
 
     def delete(self, key: str, *, if_version: str | Unset = UNSET, if_exists: bool | None = None) -> None:
         """Deletes the key. Without a condition, it also succeeds if the key has no value."""
-        run(send(self._ring(), entity.delete(key, if_version, if_exists)))
+        run(lambda: send(self._ring(), entity.delete(key, if_version, if_exists)))
 
     def expire(self, key: str, ttl: Duration | None, *, if_version: str | Unset = UNSET) -> str:
         """Sets or removes the expiry, and returns the new version. A key without a value is a `ConflictError`."""
-        return run(send(self._ring(), entity.expire(key, ttl, if_version)))
+        return run(lambda: send(self._ring(), entity.expire(key, ttl, if_version)))
 
     def update(
         self, key: str, function: Callable[[Entry | None], Change], *, ttl: Duration | Unset | None = UNSET
@@ -136,7 +150,7 @@ class Kv(BaseKv):
         async def change(current: Entry | None) -> Change:
             return function(current)
 
-        return run(update(self._ring(), key, change, ttl))
+        return run(lambda: update(self._ring(), key, change, ttl))
 
     def add(
         self, key: str, by: int = 1, *, min: int | None = None, max: int | None = None, ttl: Duration | None = None
@@ -145,15 +159,15 @@ class Kv(BaseKv):
 
         A subtraction that would end below `min`, or an addition that would end above `max`, is a `ConflictError`.
         """
-        return run(send(self._ring(), entity.add(key, by, min, max, ttl)))
+        return run(lambda: send(self._ring(), entity.add(key, by, min, max, ttl)))
 
     def batch(self, operations: Iterable[Operation]) -> builtins.list[Result]:
         """Runs any number of operations, each of which succeeds or fails alone: check every result's `error`."""
-        return run(batch(self._ring(), operations))
+        return run(lambda: batch(self._ring(), operations))
 
     def transact(self, operations: Iterable[Operation]) -> builtins.list[Result]:
         """Applies operations on up to 128 different keys, all at one moment or not at all."""
-        return run(transact(self._ring(), operations))
+        return run(lambda: transact(self._ring(), operations))
 
     def list(self, prefix: str = "", *, after: str = "", page_size: int = 100) -> Iterator[Entry]:
         """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes."""
@@ -165,7 +179,7 @@ class Kv(BaseKv):
 
     def delete_prefix(self, prefix: str) -> int:
         """Deletes the keys under a prefix that is not empty, and returns their number. It is not atomic."""
-        return run(listing.PrefixDeletion(self._ring(), prefix).run())
+        return run(listing.PrefixDeletion(self._ring(), prefix).run)
 
     def watch(self, prefix: str = "") -> Watch:
         """The entries under a prefix, and then their changes. Once it has connected, it survives every outage."""
@@ -190,13 +204,14 @@ class Kv(BaseKv):
             safety_margin: How long before the lock could expire it counts as lost. By default a fifth of `ttl`.
             blocking_timeout: How long to wait for the lock. By default for ever.
             owner: Names the holder in the key's value. By default the machine and the process.
-            on_lost: Called by the thread that renews the lock, if the lock is lost before its release.
+            on_lost: Called by the thread that renews the lock, if the lock is lost before its release. A coroutine
+                function runs there in an event loop of its own.
         """
         return Lock(self._ring, key, Timing(ttl, renew_interval, safety_margin), blocking_timeout, owner, on_lost)
 
     def close(self) -> None:
         """Ends all calls and watches. Locks are lost, but their keys stay taken until they are released or expire."""
-        run(self._ring().close())
+        run(self._ring().close)
 
     def __enter__(self) -> "Kv":
         return self
@@ -207,4 +222,4 @@ class Kv(BaseKv):
 
 def _items(pages: listing.Pages[list[T]]) -> Iterator[T]:
     while pages.has_more:
-        yield from run(pages.next())
+        yield from run(pages.next)

@@ -42,7 +42,8 @@ class BaseKv(ABC):
             api_key: By default KV_API_KEY.
             ca_file: A PEM file with the only CAs to trust. By default KV_CA, or else those of the system.
             timeout: The time for a call with all its retries, or for a page of a listing.
-            attempt_timeout: The time that one node has to answer. A transaction gets up to 2.5 times as much.
+            attempt_timeout: The time that one node has to answer. A transaction gets up to 2.5 times as much. An
+                answer that is still arriving gets more, as long as `timeout` leaves time for another attempt.
             watch_idle_timeout: The silence after which a watch moves to another node.
             fail_fast: For a cache. While all nodes have been failing or silent for a second, a call gives up after a
                 twentieth of `attempt_timeout`.

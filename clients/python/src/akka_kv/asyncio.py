@@ -82,7 +82,8 @@ class Lock(BaseLock):
         return await self._wait_lost(timeout)
 
     async def __aenter__(self) -> "Lock":
-        await self._enter()
+        if not await self.acquire():
+            raise self._still_taken()
         return self
 
     async def __aexit__(self, kind: object, *exception: object) -> None:
@@ -208,7 +209,8 @@ class Kv(BaseKv):
             safety_margin: How long before the lock could expire it counts as lost. By default a fifth of `ttl`.
             blocking_timeout: How long to wait for the lock. By default for ever.
             owner: Names the holder in the key's value. By default the machine and the process.
-            on_lost: Called by the task that renews the lock, if the lock is lost before its release.
+            on_lost: Called by the task that renews the lock, if the lock is lost before its release. A coroutine
+                function runs in a task of its own.
         """
         return Lock(self._ring, key, Timing(ttl, renew_interval, safety_margin), blocking_timeout, owner, on_lost)
 

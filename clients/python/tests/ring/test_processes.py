@@ -36,13 +36,13 @@ def test_a_reader_that_goes_on_in_a_forked_process_takes_no_event_from_the_paren
     source = """
         import os, sys, warnings
         from akka_kv import Kv, Synced
-        from akka_kv._runners import wire
+        from akka_kv._runners import endpoint
         warnings.simplefilter("ignore", DeprecationWarning)  # Of a fork beside threads.
         key = sys.argv[1]
         with Kv(timeout=60, attempt_timeout=60) as kv, kv.watch(key) as watch:
             assert Synced() in watch
             kv.put(key, "news")
-            descriptors = [each.fileno() for each in wire._wires if each.fileno() >= 0]
+            descriptors = [each().fileno() for each in endpoint._sockets if each().fileno() >= 0]
             if not os.fork():
                 # As a greenlet would, which is past every check of the process.
                 print({os.read(descriptor, 1000) for descriptor in descriptors})
@@ -89,3 +89,17 @@ def test_a_process_ends_with_an_open_client_lock_and_watch(key):
         atexit.register(lambda: print(akka_kv.Kv(**patient).add(key)))
     """
     assert output_of(source, key) == ["True Reset()", "True Reset()", "1"]
+
+
+def test_the_django_cache_works_while_a_test_freezes_the_clock(key):
+    source = """
+        import sys, freezegun
+        from akka_kv.django import KvCache
+        cache = KvCache("", {"KEY_PREFIX": sys.argv[1], "OPTIONS": {"timeout": 60, "attempt_timeout": 60}})
+        cache.set("k", 0)
+        for year in (1970, 2101):
+            with freezegun.freeze_time(f"{year}-01-01"):
+                cache.set("k", year)
+                print(cache.incr("k"))
+    """
+    assert output_of(source, key) == ["1971", "2102"]

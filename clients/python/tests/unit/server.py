@@ -4,6 +4,7 @@ import contextlib
 import json
 import queue
 import socket
+import sys
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -85,6 +86,31 @@ class Server(ThreadingHTTPServer):
         connection, address = super().get_request()
         connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return connection, address
+
+    def keep_entries(self):
+        """Serves single keys without regard to conditions, and returns the entries by their paths."""
+        entries = {}
+
+        def script(exchange):
+            path = exchange.path.partition("&")[0]
+            if exchange.command == "PUT":
+                entries[path] = exchange.body
+                exchange.answer(201)
+            elif exchange.command == "DELETE":
+                entries.pop(path, None)
+                exchange.answer(202)
+            elif path in entries:
+                exchange.answer(200, entries[path])
+            else:
+                exchange.refuse(404, "not-found")
+
+        self.script = script
+        return entries
+
+    def handle_error(self, request, address):
+        """A client may go away at any time."""
+        if not isinstance(sys.exc_info()[1], ConnectionError):
+            super().handle_error(request, address)
 
     def next(self, method="GET"):
         exchange = self.waiting.get(timeout=PATIENCE)

@@ -1,12 +1,13 @@
 import asyncio
 import contextlib
+import itertools
 
 import aiohttp
 import pytest
 from support.programs import output_of
-from support.styles import PATIENT
+from support.styles import PATIENCE, PATIENT
 
-from akka_kv import OutcomeUnknownError, Synced
+from akka_kv import Disconnected, OutcomeUnknownError, Synced
 from akka_kv.asyncio import Kv
 
 from .server import Server
@@ -73,6 +74,66 @@ def test_a_watch_goes_on_after_a_cancelled_wait(server):
             assert await anext(watch) == Synced()
 
     asyncio.run(main())
+
+
+async def poll(watch):
+    """As a service that looks at its stop flag between two waits."""
+    for _ in range(PATIENCE * 100):
+        with contextlib.suppress(asyncio.TimeoutError):
+            return await asyncio.wait_for(anext(watch), 0.01)
+    raise AssertionError("no event has come")
+
+
+def test_a_watch_that_is_read_with_a_short_timeout_leaves_a_silent_node(server):
+    def script(exchange):
+        exchange.begin_stream()
+        exchange.emit("synced")
+        exchange.is_abandoned()
+        exchange.hang_up()
+
+    async def main():
+        async with Kv(server.url, **PATIENT | {"watch_idle_timeout": 0.5}) as kv, kv.watch() as watch:
+            # The pause before the second connection is longer than a wait, too.
+            return [type(await poll(watch)) for _ in range(3)]
+
+    server.script = script
+    assert asyncio.run(main()) == [Synced, Disconnected, Synced]
+
+
+def test_a_watch_keeps_connecting_while_its_reader_does_not_wait(server):
+    async def main():
+        async with Kv(server.url, **PATIENT) as kv, kv.watch() as watch:
+            with pytest.raises(asyncio.TimeoutError):
+                await asyncio.wait_for(anext(watch), 0.01)
+            stream = await asyncio.to_thread(server.next)
+            stream.begin_stream()
+            stream.emit("synced")
+            assert await poll(watch) == Synced()
+
+    asyncio.run(main())
+
+
+def test_a_call_in_the_cleanup_of_a_cancelled_task_survives_a_connect_that_hangs(server, monkeypatch):
+    connect, attempts, sums = aiohttp.TCPConnector.connect, itertools.count(), []
+
+    async def hang_once(*args, **options):
+        if not next(attempts):
+            await asyncio.Event().wait()
+        return await connect(*args, **options)
+
+    async def main():
+        async with Kv(server.url, timeout=PATIENCE, attempt_timeout=1) as kv:
+            try:
+                asyncio.current_task().cancel()
+                await asyncio.Event().wait()
+            finally:
+                sums.append(await kv.add("k"))
+
+    monkeypatch.setattr(aiohttp.TCPConnector, "connect", hang_once)
+    server.script = lambda exchange: exchange.answer(200, b"1")
+    with pytest.raises(asyncio.CancelledError):
+        asyncio.run(main())
+    assert sums == [1]
 
 
 def test_a_watch_has_one_reader_at_a_time(server):

@@ -10,18 +10,18 @@ def test_a_fork_during_a_connect_leaves_the_request_to_the_parent(server):
     source = """
         import os, sys, warnings
         from akka_kv import Kv, RefusedError
-        from akka_kv._runners.threads import _Endpoint
+        from akka_kv._runners import threads
         warnings.simplefilter("ignore", DeprecationWarning)  # Of a fork beside threads.
-        connect = _Endpoint.connect
+        connect = threads._connect
 
         # Under gevent, the greenlet that waits here goes on in both processes.
-        def connect_and_fork(endpoint, ticket):
-            sock = connect(endpoint, ticket)
+        def connect_and_fork(*arguments):
+            sock = connect(*arguments)
             if os.fork():
                 os.wait()
             return sock
 
-        _Endpoint.connect = connect_and_fork
+        threads._connect = connect_and_fork
         try:
             print(Kv(sys.argv[1], timeout=60, attempt_timeout=60).add("k"))
         except RefusedError as error:
@@ -39,11 +39,11 @@ def test_a_second_fork_spares_a_file_that_has_the_descriptor_of_an_inherited_con
     source = """
         import os, sys, tempfile, warnings
         from akka_kv import Kv
-        from akka_kv._runners import wire
+        from akka_kv._runners import endpoint
         warnings.simplefilter("ignore", DeprecationWarning)  # Of a fork beside threads.
         with Kv(sys.argv[1], timeout=60, attempt_timeout=60) as kv, tempfile.TemporaryFile() as file:
             kv.get("k")
-            [descriptor] = [each.fileno() for each in wire._wires]
+            [descriptor] = [each().fileno() for each in endpoint._sockets]
             if not os.fork():
                 os.dup2(file.fileno(), descriptor)
                 if not os.fork():

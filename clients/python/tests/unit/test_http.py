@@ -1,4 +1,4 @@
-"""What the client adds to its HTTP library."""
+"""How the client speaks HTTP."""
 
 import contextlib
 import gzip
@@ -6,29 +6,18 @@ import socket
 import ssl
 import struct
 import threading
+import zlib
+from time import monotonic
 
 import pytest
-import urllib3
+import vcr
 from support.styles import PATIENCE, PATIENT, eventually
 
 from akka_kv import Kv, OutcomeUnknownError, RefusedError, UnavailableError
+from akka_kv._runners import endpoint
+from akka_kv._transport.runtime import IDLE_TIMEOUT
 
 from .server import VERSION, Server
-
-
-def test_a_urllib3_that_repeats_requests_cannot_repeat_a_write(server, monkeypatch):
-    urlopen = urllib3.HTTPConnectionPool.urlopen
-
-    def insist(*args, **options):
-        with contextlib.suppress(urllib3.exceptions.HTTPError):
-            return urlopen(*args, **options)
-        return urlopen(*args, **options)
-
-    monkeypatch.setattr(urllib3.HTTPConnectionPool, "urlopen", insist)
-    server.script = lambda exchange: exchange.hang_up()
-    with Kv(server.url, **PATIENT) as kv, pytest.raises(OutcomeUnknownError):
-        kv.put("k", "v")
-    assert server.seen == ["PUT"]
 
 
 @pytest.mark.parametrize(
@@ -44,7 +33,7 @@ def test_an_answer_that_trickles_ends_at_the_deadline(connect, server, head):
 
     server.script = trickle
     with pytest.raises(OutcomeUnknownError, match="no answer in time"):
-        connect(server.url, attempt_timeout=0.3).add("k")
+        connect(server.url, attempt_timeout=0.3, timeout=1).add("k")
 
 
 def test_a_lookup_that_hangs_ends_at_the_deadline(connect, monkeypatch):
@@ -94,10 +83,12 @@ def test_half_a_head_is_not_an_empty_value(connect, server, begin):
     assert call.result(PATIENCE).value == b"whole"
 
 
-def test_a_value_is_decompressed_or_not_believed(connect, server, begin):
+@pytest.mark.parametrize(("encoding", "compress"), [("gzip", gzip.compress), ("deflate", zlib.compress)])
+def test_a_value_is_decompressed_or_not_believed(connect, server, begin, encoding, compress):
     call = begin(connect(server.url).get, "k")
     server.next().answer(200, b"noise", {"Content-Encoding": "unheard-of"})
-    server.next().answer(200, gzip.compress(b"v"), {"Content-Encoding": "gzip", "Connection": "close"})
+    server.next().answer(200, b"noise", {"Content-Encoding": encoding})
+    server.next().answer(200, compress(b"v"), {"Content-Encoding": encoding, "Connection": "close"})
     assert call.result(PATIENCE).value == b"v"
 
 
@@ -110,6 +101,7 @@ def test_the_environment_names_the_node_but_no_proxy(connect, server, begin, mon
         call = begin(connect().delete, "a b+c")
         exchange = server.next("DELETE")
         assert (exchange.path, exchange.headers["Authorization"]) == ("/kv/v0/entity?id=a%20b%2Bc", "Bearer secret")
+        assert exchange.headers["User-Agent"] == "akka-kv-python"
         exchange.answer(202)
         assert call.result(PATIENCE) is None
 
@@ -136,7 +128,8 @@ def test_a_node_is_avoided_until_a_probe_finds_it_ready(connect, server):
         eventually(lambda: kv.put("k", "v") and "PUT" in sick.seen)
 
 
-def test_a_client_follows_its_only_url_to_a_new_ring(connect, server):
+@pytest.mark.parametrize("has_dead_url", [False, True])
+def test_a_client_follows_its_url_to_a_new_ring(connect, server, has_dead_url):
     def serve(ring):
         def script(exchange):
             is_stray = exchange.headers.get("Kv-Ring", ring) != ring
@@ -145,21 +138,48 @@ def test_a_client_follows_its_only_url_to_a_new_ring(connect, server):
 
         return script
 
-    kv = connect(server.url)
-    server.script = serve("old")
-    assert kv.get("k").text() == "old"
-    server.script = serve("new")
-    assert kv.get("k").text() == "new"
+    with Server() as dead:
+        dead.script = lambda exchange: exchange.hang_up()
+        kv = connect([server.url, dead.url] if has_dead_url else server.url)
+        server.script = serve("old")
+        assert kv.get("k").text() == "old"
+        server.script = serve("new")
+        assert kv.get("k").text() == "new"
 
 
-def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, begin):
-    with Server() as hung:
-        server.script = lambda exchange: exchange.answer(201)
-        kv = connect([server.url, hung.url])
-        # Two of these do not fit in a first window.
-        calls = [begin(kv.put, "k", bytes(100_000)) for _ in range(8)]
-        stuck = hung.next("PUT")
-        eventually(lambda: sum(call.done() for call in calls) == 7)
-        assert server.seen.count("PUT") == 7
-        stuck.answer(201)
-        assert all(call.result(PATIENCE) for call in calls)
+def test_a_connection_is_reused_unless_it_has_ended_or_was_long_idle(server, monkeypatch):
+    exchanges = []
+
+    def script(exchange):
+        exchanges.append(exchange)
+        exchange.answer(201)
+
+    server.script = script
+    with Kv(server.url, **PATIENT) as kv:
+        kv.put("k", "first")
+        kv.put("k", "reused")
+        exchanges[-1].connection.shutdown(socket.SHUT_RDWR)
+        [(sock, _)] = kv._ring().runtime._endpoints[server.url]._idle
+        eventually(lambda: endpoint._has_ended(sock))
+        kv.put("k", "after the end")
+        # As in a serverless function that was frozen, where no timer has run.
+        monkeypatch.setattr(endpoint, "monotonic", lambda: monotonic() + IDLE_TIMEOUT)
+        kv.put("k", "after a long time")
+    assert [exchanges.index(exchange) for exchange in exchanges] == [0, 0, 2, 3]
+
+
+def test_a_refusal_is_read_even_if_the_server_does_not_take_the_body(begin):
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        listener.settimeout(PATIENCE)
+        with Kv(f"http://127.0.0.1:{listener.getsockname()[1]}", **PATIENT) as kv:
+            call = begin(kv.put, "k", bytes(30_000_000))
+            with listener.accept()[0] as connection:
+                connection.recv(1)
+                connection.sendall(b"HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n")
+            assert call.exception(PATIENCE).status == 413
+
+
+def test_calls_work_while_a_mocking_library_is_active(connect, server, tmp_path):
+    server.script = lambda exchange: exchange.answer(200, b"v")
+    with vcr.use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
+        assert connect(server.url).get("k").value == b"v"

@@ -65,31 +65,10 @@ def test_ctrl_c_during_the_acquiring_write_leaves_no_lock(server, style):
         assert process.communicate(timeout=PATIENCE)[1].endswith("KeyboardInterrupt\n")
 
 
-def keep_entries(server):
-    """Serves the requests of a lock that has no rival, and returns the entries by their paths."""
-    entries = {}
-
-    def script(exchange):
-        path = exchange.path.partition("&")[0]
-        if exchange.command == "PUT":
-            entries[path] = exchange.body
-            exchange.answer(201)
-        elif exchange.command == "DELETE":
-            del entries[path]
-            exchange.answer(202)
-        elif path in entries:
-            exchange.answer(200, entries[path])
-        else:
-            exchange.refuse(404, "not-found")
-
-    server.script = script
-    return entries
-
-
 @pytest.mark.parametrize("interruption", [KeyboardInterrupt, SystemExit])
 @pytest.mark.parametrize("moment", ["after PUT", "before DELETE"])
 def test_an_interruption_inside_the_worker_leaves_no_lock(server, monkeypatch, moment, interruption):
-    entries = keep_entries(server)
+    entries = server.keep_entries()
     struck = []
     exchange = TaskRuntime.exchange
 
@@ -171,6 +150,36 @@ def test_a_holder_is_told_while_its_renewals_hang(connect, server):
     assert eventually(lambda: losses) == [1]
 
 
+def test_on_lost_may_be_a_coroutine_function(connect, server):
+    losses = []
+
+    async def on_lost():
+        await asyncio.sleep(0)
+        losses.append("lost")
+
+    server.keep_entries()
+    kv = connect(server.url)
+    assert kv.lock("l", ttl=3600, on_lost=on_lost).acquire()
+    kv.close()
+    assert eventually(lambda: losses) == ["lost"]
+
+
+def test_an_asynchronous_on_lost_may_close_the_client(server):
+    async def main():
+        kv, is_closed = Kv(server.url, **PATIENT), asyncio.Event()
+
+        async def on_lost():
+            await kv.close()
+            is_closed.set()
+
+        assert await kv.lock("l", ttl=3600, renew_interval=0.01, on_lost=on_lost).acquire()
+        server.script = lambda exchange: exchange.refuse(403, "forbidden")
+        await asyncio.wait_for(is_closed.wait(), PATIENCE)
+
+    server.keep_entries()
+    asyncio.run(main())
+
+
 def test_a_renewer_that_survives_a_fork_ends_in_silence(server, monkeypatch):
     server.script = lambda exchange: (
         exchange.refuse(404, "not-found") if exchange.command == "GET" else exchange.answer()
@@ -192,5 +201,5 @@ def test_a_ring_that_survives_a_fork_sends_nothing(server, monkeypatch):
         ring = kv._ring()
         monkeypatch.setattr(Ring, "is_inherited", property(lambda each: each is ring))
         with pytest.raises(RefusedError, match="before a fork"):
-            run(send(ring, entity.get("k")))
+            run(lambda: send(ring, entity.get("k")))
     assert server.seen == []

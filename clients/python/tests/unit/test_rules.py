@@ -4,20 +4,25 @@ from akka_kv import UnavailableError
 from akka_kv._calls.events import EventParser
 from akka_kv._transport.identity import RingIdentity
 from akka_kv._transport.node import Node
-from akka_kv._transport.queue import Queue, Uplink
+from akka_kv._transport.queue import Queue
 from akka_kv._transport.schedule import Schedule
+from akka_kv._transport.upload_window import UploadWindow
 
 DOWN = UnavailableError("down")
 
 
+def node_at(url):
+    return Node(url, UploadWindow(1, 5))
+
+
 def test_a_call_prefers_a_node_that_is_not_avoided():
-    first, second = Node("a", 5), Node("b", 5)
+    first, second = node_at("a"), node_at("b")
     first.failed(DOWN, sent_at=0, now=0)
     assert Schedule([first, second]).next(0) == (second, 0)
 
 
 def test_one_busy_node_delays_no_call_but_two_do():
-    nodes = [Node("a", 5), Node("b", 5), Node("c", 5)]
+    nodes = [node_at("a"), node_at("b"), node_at("c")]
     schedule = Schedule(nodes)
     schedule.refused(nodes[0], retry_after=1, now=0)
     assert schedule.next(0) == (nodes[1], 0)
@@ -28,13 +33,13 @@ def test_one_busy_node_delays_no_call_but_two_do():
 
 
 def test_a_probe_that_never_ends_is_replaced():
-    node = Node("a", 5)
+    node = node_at("a")
     node.failed(DOWN, sent_at=0, now=0)
     assert [node.begin_probe(now, timeout=5) for now in (0, 1, 2, 6)] == [False, True, False, True]
 
 
 def test_a_node_is_down_after_a_second_of_failures_until_it_answers_a_call():
-    node = Node("a", 5)
+    node = node_at("a")
     node.failed(DOWN, sent_at=0, now=0.5)
     assert node.outage < 1
     node.restore()
@@ -45,32 +50,23 @@ def test_a_node_is_down_after_a_second_of_failures_until_it_answers_a_call():
     assert node.outage < 1
 
 
-def test_a_queue_keeps_its_order_and_lets_a_heavy_call_go_alone():
-    queue = Queue(10)
-    assert queue.enter("first", 5) is None
-    heavy, light = queue.enter("heavy", 20), queue.enter("light", 1)
+def test_a_queue_admits_in_order_while_its_load_is_below_its_capacity():
+    queue = Queue(lambda: 10)
+    assert [queue.enter("first", 5), queue.enter("heavy", 20)] == [None, None]
+    second, third = queue.enter("second", 5), queue.enter("third", 1)
+    queue.leave("heavy")
+    assert (second.is_set, third.is_set) == (True, False)
     queue.leave("first")
-    assert (heavy.is_set, light.is_set) == (True, False)
-    queue.leave("heavy")
-    assert (light.is_set, queue.load) == (True, 1)
+    assert (third.is_set, queue.load) == (True, 6)
 
 
-def test_a_waiter_that_gives_up_makes_room():
-    queue = Queue(10)
-    queue.enter("first", 5)
-    queue.enter("heavy", 20)
-    light = queue.enter("light", 1)
-    queue.leave("heavy")
-    assert (light.is_set, queue.load) == (True, 6)
-
-
-@pytest.mark.parametrize(("duration", "is_served", "factor"), [(0, True, 2), (0, False, 1), (5, False, 0.5)])
-def test_the_upload_window_follows_the_link_and_is_forgotten(duration, is_served, factor):
-    uplink = Uplink(attempt_timeout=5)
-    first = uplink.queue_at(0).capacity
-    uplink.measured(first, 0, duration, is_served)
-    assert uplink.queue_at(duration).capacity == first * factor
-    assert uplink.queue_at(60).capacity == first
+def test_a_waiter_that_gives_up_is_not_admitted():
+    queue = Queue(lambda: 1)
+    queue.enter("first", 1)
+    impatient, patient = queue.enter("impatient", 1), queue.enter("patient", 1)
+    queue.leave("impatient")
+    queue.leave("first")
+    assert (impatient.is_set, patient.is_set, queue.load) == (False, True, 1)
 
 
 @pytest.mark.parametrize(
@@ -84,6 +80,28 @@ def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, a
     for count in range(answers):
         identity.hear(urls[count % len(urls)], "new", count / answers * seconds)
     assert (identity.name, leaving.is_set) == ("new" if moves else "old", moves)
+
+
+@pytest.mark.parametrize(
+    ("old", "dead", "new", "moves"),
+    [
+        ("a", "bc", "a", True),
+        ("abc", "c", "ab", True),
+        ("abc", "", "ab", False),
+        # An emptied node that has founded a ring of its own, while the client's ring is down.
+        ("abc", "bc", "a", False),
+    ],
+)
+def test_a_client_moves_without_dead_urls_if_most_that_it_has_heard_lead_to_another_ring(old, dead, new, moves):
+    identity = RingIdentity(list("abc"))
+    identity.offer("old")
+    for url in old:
+        identity.hear(url, "old", 0)
+    for url in dead:
+        identity.miss(url)
+    for count in range(60):
+        identity.hear(new[count % len(new)], "new", count)
+    assert identity.name == ("new" if moves else "old")
 
 
 @pytest.mark.parametrize("size", [1, 7, 1000])

@@ -1,13 +1,16 @@
-from collections.abc import Iterable, Iterator
+from collections import deque
+from collections.abc import Iterable
 from typing import Any
 
 from .._arguments import UNSET
 from .._errors import KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._operations import Check, Conditional, Get, Operation, Result
-from .._transport.call import Call
+from .._transport.call import Call, Options
+from .._transport.node import Node
 from .._transport.request import error_of
 from .._transport.retry import Effect, RetryRule
 from .._transport.ring import Ring
+from .._transport.upload_window import FLOOR
 from .transaction import check_operations, decode_result, post
 
 _MAX_OPERATIONS = 256
@@ -41,19 +44,25 @@ class _Item:
 
 async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
     items = [_Item(operation) for operation in check_operations(operations)]
-    outage = None
-    for chunk in _chunks_of(items, ring):
-        if outage:
-            _fail_request(chunk, outage)
-        elif not await _send(Call(ring), chunk):
+    rest = deque(items)
+    node: Node | None = None
+    while rest:
+        # A batch stays with one node, whose window then says how large a request arrives in time.
+        room = max(node.uploads.room if node else 0, FLOOR)
+        call = Call(ring, Options(preferred_url=node.url if node else None))
+        node = await _send(call, _take_chunk(rest, min(room, _MAX_BYTES)))
+        if not node:
             outage = UnavailableError("The operation was not sent, since earlier ones of its batch ran out of time.")
+            _fail_request(list(rest), outage)
+            break
     fails_fast = ring.fails_fast
     return [item.result(fails_fast) for item in items]
 
 
-async def _send(call: Call, chunk: list[_Item]) -> bool:
-    """Returns False if the time has run out without any operation being settled."""
+async def _send(call: Call, chunk: list[_Item]) -> Node | None:
+    """Returns the last node that was asked, or None if the time has run out without any operation being settled."""
     pending = chunk
+    node = None
     while pending:
         request = post("/v0/batch", [item.operation for item in pending], _decode)
         request.expires = request.effect != "read"
@@ -71,7 +80,7 @@ async def _send(call: Call, chunk: list[_Item]) -> bool:
             if not all(item.is_pending for item in pending):
                 call.renew_deadline()
         pending = [item for item in pending if item.is_pending]
-    return len(pending) < len(chunk)
+    return node if len(pending) < len(chunk) else None
 
 
 def _decode(url: str, operation: Operation, wire: dict[str, Any]) -> Result | KvError:
@@ -105,21 +114,16 @@ def _fail_request(sent: list[_Item], error: KvError) -> None:
         item.rule.failed(error)
 
 
-def _chunks_of(items: list[_Item], ring: Ring) -> Iterator[list[_Item]]:
+def _take_chunk(rest: deque[_Item], room: float) -> list[_Item]:
     """A request may name a key only once, so a repeated key begins the next chunk."""
     chunk: dict[str, _Item] = {}
-    room = 0.0
-    for item in items:
-        size = len(item.operation._json) + 1
-        if chunk and (len(chunk) == _MAX_OPERATIONS or size > room or item.operation.key in chunk):
-            yield list(chunk.values())
-            chunk = {}
-        if not chunk:
-            room = min(ring.upload_window(), _MAX_BYTES)
-        chunk[item.operation.key] = item
-        room -= size
-    if chunk:
-        yield list(chunk.values())
+    while rest and len(chunk) < _MAX_OPERATIONS:
+        operation = rest[0].operation
+        room -= len(operation._json) + 1
+        if chunk and (room < 0 or operation.key in chunk):
+            break
+        chunk[operation.key] = rest.popleft()
+    return list(chunk.values())
 
 
 def _effect_of(operation: Operation) -> Effect:

@@ -1,10 +1,10 @@
 import enum
 import itertools
 from collections.abc import Awaitable, Callable
-from time import monotonic
 from typing import Final, TypeAlias
 
 from .._arguments import UNSET, Duration, Unset, Value, encode_ttl
+from .._clock import monotonic
 from .._entry import Entry
 from .._errors import ConflictError, UnavailableError
 from .._transport.call import send

@@ -1,11 +1,12 @@
 import threading
 from collections import deque
-from time import monotonic
 from urllib.parse import quote_from_bytes
 
 from .._arguments import encode_key
+from .._clock import monotonic
 from .._errors import KvError, UnavailableError
 from .._transport.call import Options, send
+from .._transport.job import Job
 from .._transport.request import MALFORMED, Request, error_of, parse_problem
 from .._transport.retry import TRANSIENT, after_failures
 from .._transport.ring import Ring, stop_error
@@ -20,14 +21,22 @@ class _Connection:
         if not answer.events:
             raise ValueError("it is not an event stream")
         self.url = answer.url
-        self.stream: Stream = answer.events
+        self._stream: Stream = answer.events
         self.leaving = leaving
+        # Set once an interruption may have lost a part of the stream.
+        self.is_torn = False
         self._parser = EventParser()
         self._unread: deque[Fields] = deque()
+        # Outlasts a cancelled wait, or a reader with a short timeout would never notice a silent node.
+        self._silent_since: float | None = None
 
     async def next(self, idle_timeout: float) -> Fields:
+        if self.is_torn:
+            raise BrokenExchangeError("its reader was interrupted")
         while not self._unread:
-            chunk = await self.stream.read(monotonic() + idle_timeout)
+            self._silent_since = self._silent_since or monotonic()
+            chunk = await self._stream.read(self._silent_since + idle_timeout)
+            self._silent_since = None
             if not chunk:
                 raise BrokenExchangeError("the connection was closed")
             self._unread += self._parser.push(chunk)
@@ -40,6 +49,9 @@ class _Connection:
             raise BrokenExchangeError(str(error)) if isinstance(error, TRANSIENT) else error
         return fields
 
+    def close(self) -> None:
+        self._stream.close()
+
 
 class Follower:
     """One stream after another. The first connection fails as any call does, so that a wrong URL is noticed."""
@@ -51,6 +63,8 @@ class Follower:
         self._stops = (ring.closed, self._stop)
         self._reading = threading.Lock()
         self._connection: _Connection | None = None
+        # The job that opens the next connection, and the moment after which it counts as lost with its event loop.
+        self._opening: tuple[Job[_Connection], float] | None = None
         self._position: tuple[str, Signal] | None = None
         self._previous: type[WatchEvent] | None = None
         self._has_connected = False
@@ -63,17 +77,16 @@ class Follower:
             if self._stop.is_set:
                 return None
             raise RuntimeError("The watch is already being read. Give each thread or task a watch of its own.")
+        delivered = self._position, self._previous
         try:
-            with self._reading:
-                return await self._next_news()
-        except KvError:
-            if stop_error(self._stops):
-                return None
-            self._stop.set()
+            return await self._read()
+        except BaseException as error:
+            # A cancellation comes only while the reader waits, but a signal handler may raise anywhere.
+            if not self._ring.runtime.is_cancellation(error):
+                self._position, self._previous = delivered
+                if self._connection:
+                    self._connection.is_torn = True
             raise
-        finally:
-            if stop_error(self._stops):
-                self.close()
 
     def close(self) -> None:
         """For any thread. A reader wakes up, and then closes the connection itself."""
@@ -85,6 +98,19 @@ class Follower:
                 self._disconnect()
             finally:
                 self._reading.release()
+
+    async def _read(self) -> WatchEvent | None:
+        try:
+            with self._reading:
+                return await self._next_news()
+        except KvError:
+            if stop_error(self._stops):
+                return None
+            self._stop.set()
+            raise
+        finally:
+            if stop_error(self._stops):
+                self.close()
 
     async def _next_news(self) -> WatchEvent | None:
         while not stop_error(self._stops):
@@ -104,6 +130,8 @@ class Follower:
 
     async def _next_event(self) -> WatchEvent | None:
         connection = self._connection or await self._connect()
+        if not connection:
+            return None
         try:
             fields = await connection.next(self._ring.settings.watch_idle_timeout)
             event = decode_event(fields)
@@ -123,17 +151,35 @@ class Follower:
             self._failures = 0
         return event
 
-    async def _connect(self) -> _Connection:
+    async def _connect(self) -> _Connection | None:
+        """In the background, or a reader with a short timeout would never get through a pause or a slow link."""
         ring = self._ring
-        if self._failures:
-            await ring.pause(after_failures(self._failures), self._stop)
+        if not self._opening:
+            pause = after_failures(self._failures) if self._failures else 0
+            job = Job(lambda: self._request(pause), _Connection.close)
+            ring.runtime.spawn(job.run)
+            self._opening = job, monotonic() + pause + ring.settings.timeout + ring.settings.attempt_timeout
+        job, lost_at = self._opening
+        await ring.runtime.wait(lost_at, job.done, *self._stops)
+        self._opening = None
+        try:
+            self._connection = job.take()
+        finally:
+            job.abandon()
+        return self._connection
+
+    async def _request(self, pause: float) -> _Connection:
+        if pause:
+            await self._ring.pause(pause, self._stop)
         request = Request("GET", self._target, "read", self._open, headers=self._headers, expects_events=True)
-        connection = self._connection = await send(ring, request, Options(stops=self._stops, skips_queue=True))
-        self._has_connected = True
-        return connection
+        # With a timeout of its own, a request gets no extension, which would also delay the idle timeout.
+        options = Options(attempt_timeout=self._ring.settings.attempt_timeout, stops=self._stops, skips_queue=True)
+        return await send(self._ring, request, options)
 
     def _open(self, answer: Answer) -> _Connection:
-        return _Connection(answer, self._ring.identity.leaving)
+        connection = _Connection(answer, self._ring.identity.leaving)
+        self._has_connected = True
+        return connection
 
     def _headers(self) -> dict[str, str]:
         """Each attempt asks anew, since the client may move to another ring between two of them."""
@@ -145,5 +191,8 @@ class Follower:
 
     def _disconnect(self) -> None:
         if self._connection:
-            self._connection.stream.close()
+            self._connection.close()
             self._connection = None
+        if self._opening:
+            self._opening[0].abandon()
+            self._opening = None

@@ -1,9 +1,10 @@
 import math
-from collections.abc import Callable
+import sys
+from collections.abc import Callable, Coroutine
 from dataclasses import dataclass
-from time import monotonic
 
-from .._errors import KvError, LockLostError, log
+from .._clock import monotonic
+from .._errors import KvError, LockLostError, UnavailableError, log
 from .._transport.ring import Ring
 from .._transport.runtime import Signal
 from .contender import WITHDRAWAL_TIMEOUT, Contender
@@ -37,6 +38,8 @@ class Acquisition:
         self._done = Signal()
         self._contender = Contender(ring, self.record, terms.owner, self._ended)
         self._valid_until = -math.inf
+        # More than the worker needs for its first try, or to stop: two calls, and two withdrawals.
+        self._patience = 2 * (ring.settings.timeout + WITHDRAWAL_TIMEOUT) + ring.settings.attempt_timeout
         self._has_begun = False
         self._is_released = False
         self._is_cut_off = False
@@ -65,8 +68,11 @@ class Acquisition:
         """The timeout does not cut the first try short. Unless this returns True, the caller must `release`."""
         deadline = monotonic() + timeout
         runtime = self.ring.runtime
-        runtime.spawn(self._work(waits=timeout > 0), self._ended)
-        await runtime.wait(math.inf, self._granted, self._done, self._contender.has_tried)
+        runtime.spawn(lambda: self._work(waits=timeout > 0), self._ended)
+        outcomes = (self._granted, self._done, self._contender.has_tried)
+        await runtime.wait(max(deadline, monotonic() + self._patience), *outcomes)
+        if not any(outcome.is_set for outcome in outcomes):
+            raise UnavailableError(f"The first try for the lock {self._terms.key!r} has not ended in time.")
         await runtime.wait(deadline, self._granted, self._done)
         if self._failure:
             raise self._failure
@@ -96,14 +102,22 @@ class Acquisition:
         if self.token is not None:
             await self._remove()
 
+    def abandon(self) -> None:
+        """Tells the worker to release the lock, and does not wait for that."""
+        if not self.ring.is_inherited:
+            self._is_released = True
+            self._ended.set()
+
     async def _end(self) -> None:
-        self._is_released = True
-        self._ended.set()
+        self.abandon()
         # A worker that has not begun will find the end, and send nothing.
-        if self._has_begun:
-            await self.ring.runtime.wait(math.inf, self._done)
+        if not self._has_begun:
+            return
+        # In an interpreter that is ending, the worker's thread no longer runs.
+        if not sys.is_finalizing():
+            await self.ring.runtime.wait(monotonic() + self._patience, self._done)
         # Under asyncio, Ctrl+C can strike inside the worker, which then has no time to take its write back.
-        if self._is_cut_off:
+        if self._is_cut_off or not self._done.is_set:
             try:
                 await self._remove()
             except KvError as error:
@@ -128,8 +142,8 @@ class Acquisition:
             self._done.set()
         if self._loss and self._granted.is_set and not self.ring.is_inherited:
             log.warning("The lock %r is lost: %s.", self._terms.key, self._loss)
-            if self._terms.on_lost:
-                self._terms.on_lost()
+            if self._terms.on_lost and isinstance(result := self._terms.on_lost(), Coroutine):
+                self.ring.runtime.run_callback(result)
 
     async def _acquire(self, waits: bool) -> Grant | None:
         grant = None

@@ -1,7 +1,7 @@
 from collections.abc import Awaitable
-from time import monotonic
 
 from .._calls import entity
+from .._clock import monotonic
 from .._entry import Entry
 from .._errors import KvError, UnavailableError, log
 from .._transport.call import Options, send

@@ -64,16 +64,18 @@ class BaseLock:
         seconds = self._blocking_timeout if timeout is None else _seconds("timeout", timeout)
         owner = f"{socket.gethostname()}:{os.getpid()}" if self._owner is None else self._owner
         acquisition = Acquisition(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
-        if self._users.setdefault(os.getpid(), acquisition) is not acquisition:
-            raise RuntimeError(f"This lock of {self.key!r} is not yet released. Call kv.lock for each holder.")
         try:
+            if self._users.setdefault(os.getpid(), acquisition) is not acquisition:
+                raise RuntimeError(f"This lock of {self.key!r} is not yet released. Call kv.lock for each holder.")
             self._acquisition = acquisition
             if await acquisition.acquire(seconds if blocking else 0):
                 return True
         except GeneratorExit:
             raise
         except BaseException:
-            await self._release_or_let_expire()
+            if self._users.get(os.getpid()) is acquisition:
+                self._acquisition = acquisition
+                await self._release_or_let_expire()
             raise
         await self._release_or_let_expire()
         return False
@@ -89,11 +91,14 @@ class BaseLock:
         finally:
             self._users.clear()
 
-    async def _enter(self) -> None:
-        if not await self._acquire(True, None):
-            raise ConflictError(
-                f"The lock {self.key!r} is still taken after {self._blocking_timeout} s.", code="locked"
-            )
+    def _abandon(self, earlier: Acquisition | None = None) -> None:
+        """For a call that was interrupted outside its own cleanup. A lock from before that call, `earlier`, stays."""
+        if self._acquisition and self._acquisition is not earlier:
+            self._acquisition.abandon()
+            self._users.clear()
+
+    def _still_taken(self) -> ConflictError:
+        return ConflictError(f"The lock {self.key!r} is still taken after {self._blocking_timeout} s.", code="locked")
 
     async def _exit(self, has_failed: bool) -> None:
         loss = self._acquired().loss

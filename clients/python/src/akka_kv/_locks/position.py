@@ -1,9 +1,9 @@
 import re
 import secrets
-from time import monotonic
 
 from .._arguments import MAX_KEY_BYTES
 from .._calls import entity
+from .._clock import monotonic
 from .._entry import Entry
 from .._transport.call import Options, send
 from .._transport.ring import Ring

@@ -1,10 +1,10 @@
 import secrets
 from dataclasses import dataclass, replace
-from time import monotonic
 from typing import TypeVar
 
 from .._arguments import Duration, check_duration
 from .._calls import entity
+from .._clock import monotonic
 from .._entry import Entry
 from .._errors import ConflictError, OutcomeUnknownError
 from .._transport.call import Options, send

@@ -2,21 +2,27 @@
 
 import asyncio
 import contextlib
+import math
 import ssl
 import sys
+import threading
+import time
 from collections.abc import AsyncGenerator, Callable, Coroutine
 from contextvars import ContextVar
-from time import monotonic
-from types import TracebackType
+from types import BuiltinFunctionType, TracebackType
 from typing import Any
 
 import aiohttp
 from aiohttp.connector import Connection
 from aiohttp.http import HttpProcessingError
 
-from .._transport.runtime import IDLE_TIMEOUT, BrokenExchangeError, Signal, Signals
+from .._clock import monotonic
+from .._interpreter import is_from_signal_handler
+from .._transport.runtime import IDLE_TIMEOUT, BrokenExchangeError, Extension, Signal, Signals
 
 _FAILURES = (aiohttp.ClientError, HttpProcessingError, OSError, asyncio.TimeoutError)
+# A body that stalls is given up at most a tenth of its allowed silence too late.
+_LOOKS = 10
 
 
 class Worker(asyncio.Task[None]):
@@ -40,25 +46,47 @@ def call_in(loop: asyncio.AbstractEventLoop, callback: Callable[[], object]) -> 
         loop.call_soon_threadsafe(callback)
 
 
+def call_at(
+    loop: asyncio.AbstractEventLoop, moment: float, callback: Callable[[], object]
+) -> asyncio.TimerHandle | threading.Timer:
+    """The callback may still come just after the timer is cancelled."""
+    if isinstance(time.monotonic, BuiltinFunctionType):
+        return loop.call_later(moment - monotonic(), callback)
+    # The loop's own timers stand still under freezegun.
+    timer = threading.Timer(moment - monotonic(), call_in, (loop, callback))
+    timer.daemon = True
+    timer.start()
+    return timer
+
+
 class ExchangeScope:
     """The limits of one request: it uses one connection, once. As a context, it ends a wait at `deadline` or a stop."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop, deadline: float, stops: Signals) -> None:
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop, deadline: float, stops: Signals, extension: Extension | None
+    ) -> None:
         self.loop = loop
         self.deadline = deadline
         self.connection: Connection | None = None
         # True only from the moment that aiohttp asks for a connection until it gets one.
         self.is_unsent = False
         self._stops = stops
+        self._extension = extension
+        self._body: aiohttp.StreamReader | None = None
+        self._received = 0
         self._task: asyncio.Task[Any] | None = None
         self._reason: str | None = None
         self._has_cancelled = False
+        self._earlier_cancellations = 0
         for stop in stops:
             stop.listen(self._on_stop)
 
     def __enter__(self) -> None:
         self._task = asyncio.current_task(self.loop)
-        self._timer = self.loop.call_later(self.deadline - monotonic(), self._abort, "no answer in time")
+        # A task that was cancelled may still make calls, as in a `finally` clause.
+        if sys.version_info >= (3, 11) and self._task:
+            self._earlier_cancellations = self._task.cancelling()
+        self._timer = call_at(self.loop, self.deadline, self._on_timer)
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
         self._timer.cancel()
@@ -67,8 +95,10 @@ class ExchangeScope:
             return
         is_own_cancellation = self._has_cancelled
         if sys.version_info >= (3, 11) and task and self._has_cancelled:
-            is_own_cancellation = task.uncancel() == 0
+            is_own_cancellation = task.uncancel() <= self._earlier_cancellations
         if isinstance(error, asyncio.CancelledError) and not is_own_cancellation:
+            return
+        if error and is_from_signal_handler(error):
             return
         # An abort must not pass for the end of a body.
         if isinstance(error, _FAILURES) or (self._reason and isinstance(error, asyncio.CancelledError | None)):
@@ -79,9 +109,31 @@ class ExchangeScope:
                 reason = "the answer was cut off or damaged"
             raise BrokenExchangeError(reason, not self.is_unsent, is_untrusted) from error
 
+    def follow(self, body: aiohttp.StreamReader) -> None:
+        """Looks at a successful answer's body from time to time, since aiohttp reports no progress."""
+        self._body = body
+        self._received = body.total_bytes
+        self._timer.cancel()
+        self._on_timer()
+
     def finish(self) -> None:
         for stop in self._stops:
             stop.forget(self._on_stop)
+
+    def _on_timer(self) -> None:
+        if not self._task:
+            return
+        now, next_look = monotonic(), math.inf
+        if extension := self._extension:
+            if self._body:
+                next_look = now + extension.silence / _LOOKS
+                if self._body.total_bytes > self._received:
+                    self._received, extension.progress_at = self._body.total_bytes, now
+            self.deadline = extension.prolong(self.deadline)
+        if now < self.deadline:
+            self._timer = call_at(self.loop, min(next_look, self.deadline), self._on_timer)
+        else:
+            self._abort("no answer in time")
 
     def _on_stop(self) -> None:
         call_in(self.loop, lambda: self._abort("the call was stopped"))

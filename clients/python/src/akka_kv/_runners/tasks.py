@@ -2,15 +2,14 @@ import asyncio
 import io
 import math
 from collections.abc import Coroutine
-from time import monotonic
 from typing import Any
 
 import aiohttp
 from yarl import URL
 
 from .._settings import Settings
-from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals
-from .session import ExchangeScope, Session, Worker, call_in, current_scope
+from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals, Work
+from .session import ExchangeScope, Session, Worker, call_at, call_in, current_scope
 
 # aiohttp warns of more bytes in one piece.
 _LARGE_BODY = 1 << 20
@@ -41,6 +40,7 @@ class TaskRuntime:
         self._sessions: dict[asyncio.AbstractEventLoop, Session] = {}
         # A loop keeps only weak references to its tasks.
         self._tasks: set[asyncio.Task[None]] = set()
+        self._callbacks: set[asyncio.Task[object]] = set()
         self._is_closed = False
 
     async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
@@ -48,7 +48,7 @@ class TaskRuntime:
         session = self._sessions.get(loop) or await self._open(loop)
         url = URL(message.url + message.target, encoded=True)
         body = io.BytesIO(message.body) if message.body and len(message.body) > _LARGE_BODY else message.body
-        scope = ExchangeScope(loop, deadline, stops)
+        scope = ExchangeScope(loop, deadline, stops, message.extension)
         current_scope.set(scope)
         response = stream = None
         session.users += 1
@@ -58,6 +58,8 @@ class TaskRuntime:
                     message.method, url, data=body, headers=message.headers, allow_redirects=False
                 )
                 is_stream = message.is_stream(response.status, response.headers)
+                if response.status < 300 and not is_stream and not response.closed:
+                    scope.follow(response.content)
                 content = b"" if is_stream else await response.read()
             stream = _Stream(response, scope) if is_stream else None
             return Answer(message.url, response.status, response.headers, content, stream)
@@ -74,7 +76,7 @@ class TaskRuntime:
     async def wait(self, deadline: float, *signals: Signal) -> None:
         loop = asyncio.get_running_loop()
         woken = asyncio.Event()
-        timer = loop.call_later(deadline - monotonic(), woken.set) if deadline < math.inf else None
+        timer = call_at(loop, deadline, woken.set) if deadline < math.inf else None
 
         def wake() -> None:
             call_in(loop, woken.set)
@@ -89,10 +91,18 @@ class TaskRuntime:
             for signal in signals:
                 signal.forget(wake)
 
-    def spawn(self, work: Coroutine[Any, Any, None], stop: Signal | None = None) -> None:
-        task = Worker(work, stop) if stop else asyncio.create_task(work, name="akka-kv")
+    def spawn(self, work: Work, stop: Signal | None = None) -> None:
+        task = Worker(work(), stop) if stop else asyncio.create_task(work(), name="akka-kv")
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
+
+    def is_cancellation(self, error: BaseException) -> bool:
+        return isinstance(error, asyncio.CancelledError)
+
+    def run_callback(self, callback: Coroutine[Any, Any, object]) -> None:
+        task = asyncio.create_task(callback)
+        self._callbacks.add(task)
+        task.add_done_callback(self._callbacks.discard)
 
     async def close(self) -> None:
         """The connections of other loops close when they have been idle for a while, or with their loop."""

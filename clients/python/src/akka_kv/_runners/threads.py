@@ -1,199 +1,176 @@
-# urllib3 1.26 has no type annotations.
-# mypy: allow-subclassing-any, disable-error-code="import"
-
+import _thread
 import contextlib
 import functools
-import http.client
-import queue
 import socket
 import ssl
+import sys
 import threading
-from collections.abc import Coroutine, Iterator
-from concurrent.futures import Future
-from time import monotonic
+import zlib
+from collections.abc import Callable, Coroutine, Mapping
+from http.client import HTTPException, HTTPResponse, IncompleteRead
 from typing import Any, TypeVar, cast
-from urllib.parse import urlsplit
 
-import urllib3
-
-from .._settings import Settings, Tls
-from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals
-from .wire import Connection, Ticket, current_ticket
+from .._clock import monotonic
+from .._interpreter import is_from_signal_handler
+from .._settings import Settings
+from .._transport.job import Job
+from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals, Work
+from .endpoint import Endpoint
+from .exchange import Exchange, decompress
 
 T = TypeVar("T")
 
-_FAILURES = (urllib3.exceptions.HTTPError, http.client.HTTPException, OSError)
-# Room for a node's queue, and for the long polls of locks beside it.
-_POOL_SIZE = 256
+_FAILURES = (OSError, HTTPException, ValueError, EOFError, zlib.error)
 # On Windows, Ctrl+C does not end a wait.
 _LONGEST_WAIT = 1.0
 
 
-def run(work: Coroutine[Any, Any, T]) -> T:
-    """Runs rules on a `ThreadRuntime`, which blocks instead of suspending them."""
+def run(work: Callable[[], Coroutine[Any, Any, T]]) -> T:
+    """Runs rules on a `ThreadRuntime`, which blocks instead of suspending them.
+
+    It makes the coroutine itself, so that an interruption leaves none of which Python would warn as never awaited.
+    """
     try:
-        work.send(None)
+        work().send(None)
     except StopIteration as end:
-        return cast(T, end.value)
+        # A signal handler could raise inside `cast`, and so lose an event or a lock.
+        result: T = end.value
+        return result
     raise RuntimeError("The blocking client has awaited something other than its runtime.")
 
 
-class _Pool(urllib3.HTTPConnectionPool):
-    """Also serves HTTPS, since a ticket brings its own socket. A pool knows nothing of the environment's proxies."""
-
-    ConnectionCls: Any = Connection
-
-
-class _Endpoint:
-    def __init__(self, url: str, tls: Tls | None) -> None:
-        parts = urlsplit(url)
-        self.prefix = parts.path
-        self.authority = parts.netloc
-        self._tls = tls if parts.scheme == "https" else None
-        self._address = (parts.hostname or "", parts.port or (443 if self._tls else 80))
-        self.pool = self.new_pool(_POOL_SIZE)
-
-    def new_pool(self, size: int = 1) -> _Pool:
-        return _Pool(*self._address, maxsize=size, retries=False)
-
-    def connect(self, ticket: Ticket) -> socket.socket:
-        """In another thread, since nothing can interrupt the lookup of a name."""
-        opened: Future[socket.socket] = Future()
-        is_done = Signal()
-        opened.add_done_callback(lambda _: is_done.set())
-        try:
-            _start(self._open(opened, ticket.time_left()), may_block=True)
-            while not is_done.is_set:
-                _wait(monotonic() + ticket.time_left(), (is_done, *ticket.stops))
-        except BaseException:
-            opened.add_done_callback(_close_unused)
-            raise
-        return opened.result()
-
-    async def _open(self, opened: Future[socket.socket], timeout: float) -> None:
-        try:
-            sock = socket.create_connection(self._address, timeout)
-            sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            if self._tls:
-                sock = self._tls.context().wrap_socket(sock, server_hostname=self._address[0])
-            opened.set_result(sock)
-        except Exception as error:
-            opened.set_exception(error)
-
-
 class _Stream:
-    def __init__(self, response: Any, ticket: Ticket) -> None:
+    def __init__(self, response: HTTPResponse, exchange: Exchange) -> None:
         self._response = response
-        self._ticket = ticket
-        # `read` would wait until it has the whole amount, and `read1` came with urllib3 2.2.
-        read = getattr(response, "read1", None) or functools.partial(response.read, 1)
-        self._chunks: Iterator[bytes] = response.read_chunked() if response.chunked else iter(read, b"")
+        self._exchange = exchange
 
     async def read(self, deadline: float) -> bytes:
-        self._ticket.deadline = deadline
+        self._exchange.deadline = deadline
         try:
-            return next(self._chunks, b"")
+            return self._response.read1(1 << 16)
         except _FAILURES as error:
-            raise _broken(error, self._ticket) from error
+            if is_from_signal_handler(error):
+                raise
+            raise _explain(error, self._exchange) from error
 
     def close(self) -> None:
-        _forget(self._ticket)
-        self._response.close()
+        if sock := self._exchange.finish():
+            sock.close()
 
 
 class ThreadRuntime:
     def __init__(self, settings: Settings) -> None:
-        self._endpoints = {url: _Endpoint(url, settings.tls) for url in settings.urls}
+        self._endpoints = {url: Endpoint(url, settings.tls) for url in settings.urls}
         self._is_closed = False
 
     async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
         endpoint = self._endpoints[message.url]
-        is_pooled = not self._is_closed and not message.expects_events
-        pool = endpoint.pool if is_pooled else endpoint.new_pool()
-        ticket = Ticket(endpoint.connect, deadline, stops)
-        token = current_ticket.set(ticket)
-        response = stream = None
+        exchange = Exchange(deadline, stops, message.extension)
+        stream, is_reusable = None, False
         try:
-            for stop in stops:
-                stop.listen(ticket.abort)
-            message.headers["Host"] = endpoint.authority
-            response = pool.urlopen(
-                message.method,
-                endpoint.prefix + message.target,
-                message.body,
-                message.headers,
-                retries=False,
-                redirect=False,
-                assert_same_host=False,
-                preload_content=False,
-                enforce_content_length=True,
-            )
-            ticket.has_head = True
-            if message.is_stream(response.status, response.headers):
-                stream = _Stream(response, ticket)
-            return Answer(message.url, response.status, response.headers, b"" if stream else response.read(), stream)
+            limit = message.extension.limit if message.extension else deadline
+            response = exchange.send(endpoint.take() or _connect(endpoint, exchange, limit), endpoint.encode(message))
+            headers = cast(Mapping[str, str], response.headers)
+            if message.is_stream(response.status, headers):
+                stream = _Stream(response, exchange)
+                return Answer(message.url, response.status, headers, b"", stream)
+            body = decompress(response.read(), headers)
+            is_reusable = not response.will_close
+            return Answer(message.url, response.status, headers, body)
         except _FAILURES as error:
-            broken = _broken(error, ticket)
-            broken.was_succeeding = response is not None and response.status < 300
-            raise broken from error
+            if is_from_signal_handler(error):
+                raise
+            raise _explain(error, exchange) from error
         finally:
-            current_ticket.reset(token)
-            if not stream:
-                _forget(ticket)
-            if not is_pooled:
-                pool.close()
+            if not stream and (sock := exchange.finish()):
+                (endpoint.keep if is_reusable else _close)(sock)
+            if self._is_closed:
+                endpoint.close_idle()
 
     async def wait(self, deadline: float, *signals: Signal) -> None:
         _wait(deadline, signals)
 
-    def spawn(self, work: Coroutine[Any, Any, None], stop: Signal | None = None) -> None:
-        _start(work, may_block=stop is None)
+    def spawn(self, work: Work, stop: Signal | None = None) -> None:
+        _start(_run_in_daemon, work, may_block=stop is None)
+
+    def is_cancellation(self, error: BaseException) -> bool:
+        return False
+
+    def run_callback(self, callback: Coroutine[Any, Any, object]) -> None:
+        import asyncio
+
+        asyncio.run(callback)
 
     async def close(self) -> None:
         self._is_closed = True
         for endpoint in self._endpoints.values():
-            endpoint.pool.close()
+            endpoint.close_idle()
 
 
-def _start(work: Coroutine[Any, Any, None], may_block: bool) -> None:
+def _connect(endpoint: Endpoint, exchange: Exchange, limit: float) -> socket.socket:
+    """In another thread, since nothing can interrupt the lookup of a name."""
+    job = Job(functools.partial(endpoint.connect, max(exchange.time_left(), limit - monotonic())), _close)
     try:
-        threading.Thread(target=run, args=(work,), name="akka-kv", daemon=True).start()
-    except RuntimeError:
-        # Python 3.12 starts no thread for an `atexit` function.
+        _start(run, job.run, may_block=True)
+        while not (sock := job.take()):
+            _wait(monotonic() + exchange.time_left(), (job.done, *exchange.stops))
+        return sock
+    finally:
+        job.abandon()
+
+
+def _close(sock: socket.socket) -> None:
+    sock.close()
+
+
+def _start(runner: Callable[[Work], None], work: Work, may_block: bool) -> None:
+    """Starts a bare thread, since `Thread.start` waits for an Event, and so must not be interrupted."""
+    try:
+        # Before Python 3.12, the thread would seem to start, and never run.
+        if sys.is_finalizing():
+            raise RuntimeError("The interpreter is ending, and starts no more threads.")
+        _thread.start_new_thread(runner, (work,))
+    except RuntimeError as error:
+        if is_from_signal_handler(error):
+            raise
+        # Python 3.12 starts no thread for an `atexit` function either.
         if not may_block:
-            work.close()
             raise
         run(work)
 
 
+def _run_in_daemon(work: Work) -> None:
+    """For work that logs or calls the user's code, both of which expect a `Thread`."""
+    try:
+        threading.Thread(target=run, args=(work,), name="akka-kv", daemon=True).start()
+    except RuntimeError:
+        run(work)
+
+
 def _wait(deadline: float, signals: Signals) -> None:
-    # Unlike an Event, this queue can be used from a signal handler.
-    wakeups: queue.SimpleQueue[None] = queue.SimpleQueue()
-    wake = functools.partial(wakeups.put, None)
+    asleep = threading.Lock()
+    asleep.acquire()
+
+    def wake() -> None:
+        # Another signal came first.
+        with contextlib.suppress(RuntimeError):
+            asleep.release()
+
     try:
         for signal in signals:
             signal.listen(wake)
-        while (left := deadline - monotonic()) > 0:
-            with contextlib.suppress(queue.Empty):
-                return wakeups.get(timeout=min(left, _LONGEST_WAIT))
+        # A signal has called no listener if the thread that set it was interrupted.
+        while (left := deadline - monotonic()) > 0 and not any(signal.is_set for signal in signals):
+            asleep.acquire(timeout=min(left, _LONGEST_WAIT))
     finally:
         for signal in signals:
             signal.forget(wake)
 
 
-def _close_unused(opened: Future[socket.socket]) -> None:
-    if not opened.exception():
-        opened.result().close()
-
-
-def _forget(ticket: Ticket) -> None:
-    for stop in ticket.stops:
-        stop.forget(ticket.abort)
-
-
-def _broken(error: BaseException, ticket: Ticket) -> BrokenExchangeError:
-    # urllib3 wraps the socket's error, which says more.
-    while isinstance(error, urllib3.exceptions.HTTPError) and isinstance(error.__context__, _FAILURES):
-        error = error.__context__
+def _explain(error: Exception, exchange: Exchange) -> BrokenExchangeError:
     reason = "no answer in time" if isinstance(error, TimeoutError) else str(error) or repr(error)
-    return BrokenExchangeError(reason, not ticket.is_unsent, isinstance(error, ssl.SSLCertVerificationError))
+    if isinstance(error, IncompleteRead):
+        reason = "the answer was cut off or damaged"
+    broken = BrokenExchangeError(reason, exchange.may_be_sent, isinstance(error, ssl.SSLCertVerificationError))
+    broken.was_succeeding = exchange.is_succeeding
+    return broken

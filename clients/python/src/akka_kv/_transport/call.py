@@ -1,16 +1,17 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
-from time import monotonic
 from typing import TypeVar
 
+from .._clock import monotonic
 from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
 from .node import Node
-from .queue import SMALL_BODY, Queue
+from .queue import Queue
 from .request import Request
 from .retry import TRANSIENT, RetryRule, after_failures
 from .ring import TIME_INQUIRY, Ring, stop_error
-from .runtime import Signal, Signals
+from .runtime import Extension, Signal, Signals
 from .schedule import Schedule
+from .upload_window import SMALL_BODY, Delivery
 
 T = TypeVar("T")
 
@@ -28,7 +29,8 @@ class Options:
         finishes_attempt: A stop prevents further attempts, but lets the present one get its answer.
         preferred_url: The node to ask first, unless that node is avoided.
         skips_queue: Neither waits in a queue, nor makes others wait.
-        is_urgent: Shortens the pauses that nodes ask for, since a lock must not run out during one.
+        is_urgent: For a lock, which must not run out. Shortens the pauses that nodes ask for, and gives an attempt
+            more time while the uploads ahead of it on the link arrive.
     """
 
     deadline: float | None = None
@@ -70,6 +72,8 @@ class Call:
         self._last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
+        self._is_extended = options.is_urgent or not options.attempt_timeout
+        self._entered: list[Queue] = []
         ring.probe_avoided(now)
 
     @property
@@ -106,10 +110,7 @@ class Call:
                 await ring.runtime.wait(now + wait, *self._stops)
             elif self._options.skips_queue:
                 return node, await self._send(node, request, 0)
-            elif len(request.body or b"") > SMALL_BODY:
-                if attempt := await self._upload(node, request):
-                    return attempt
-            elif attempt := await self._send_in_turn(node, request, None):
+            elif attempt := await self._send_in_turn(node, request):
                 return attempt
 
     def back_off(self, node: Node, error: KvError) -> None:
@@ -127,39 +128,47 @@ class Call:
         """For a call of which a part was served."""
         self._deadline = monotonic() + self._ring.settings.timeout
 
-    async def _upload(self, best: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
-        """Goes to the first node that has room in its window, so that no upload waits for those to a hung node."""
-        now = monotonic()
-        nodes = {node.uplink.queue_at(now): node for node in (best, *self._schedule.alternatives_to(best, now))}
+    async def _send_in_turn(self, best: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
         try:
-            link = await self._enter_any(nodes, len(request.body or b""))
-            for other in nodes.keys() - {link}:
-                other.leave(self)
-            return await self._send_in_turn(nodes[link], request, link) if link else None
-        finally:
-            for each in nodes:
-                each.leave(self)
+            size = len(request.body or b"")
+            node = await self._enter_window(best, size) if size > SMALL_BODY else best
+            attempt = None
+            if node and await self._enter_any((node.queue,), 1) and self._is_still_best(node):
+                attempt = node, await self._send(node, request, node.uploads.load if size > SMALL_BODY else 0)
+            # Not in a `finally`, where the exception of a signal handler would leave a place taken for ever.
+            self._leave_queues()
+            return attempt
+        except BaseException:
+            self._leave_queues()
+            raise
 
-    async def _send_in_turn(
-        self, node: Node, request: Request[T], link: Queue | None
-    ) -> tuple[Node, T | KvError] | None:
-        try:
-            if not await self._enter_any((node.queue,), 1):
-                return None
-            # The node may have failed while the call waited.
-            if node.is_avoided and not self._schedule.next(monotonic())[0].is_avoided:
-                return None
-            return node, await self._send(node, request, link.load if link else 0)
-        finally:
-            node.queue.leave(self)
+    async def _enter_window(self, best: Node, size: int) -> Node | None:
+        """Goes to the first node that has room, so that no upload waits for those to a hung node."""
+        candidates = (best, *self._schedule.alternatives_to(best, monotonic()))
+        nodes: dict[Queue, Node] = {node.uploads: node for node in candidates}
+        admitting = await self._enter_any(nodes, size)
+        for queue in self._entered:
+            if queue is not admitting:
+                queue.leave(self)
+        return nodes[admitting] if admitting else None
+
+    def _is_still_best(self, node: Node) -> bool:
+        """The node may have failed while the call waited."""
+        return not node.is_avoided or self._schedule.next(monotonic())[0].is_avoided
+
+    def _leave_queues(self) -> None:
+        for queue in reversed(self._entered):
+            queue.leave(self)
+        self._entered.clear()
 
     async def _enter_any(self, queues: Iterable[Queue], weight: int) -> Queue | None:
-        """Returns the first queue that admits the call, which must then leave them all.
+        """Returns the first queue that admits the call, which must later leave them all.
 
         Time in a queue that moves is not counted: a burst is slow, but no call fails for it.
         """
         turns: dict[Queue, Signal] = {}
         for queue in queues:
+            self._entered.append(queue)
             if not (turn := queue.enter(self, weight)):
                 return queue
             turns[queue] = turn
@@ -173,23 +182,32 @@ class Call:
                 if turn.is_set:
                     return queue
 
-    async def _send(self, node: Node, request: Request[T], upload: int) -> T | KvError:
+    async def _send(self, node: Node, request: Request[T], in_flight: int) -> T | KvError:
         ring, options = self._ring, self._options
         sent_at = monotonic()
-        deadline = min(sent_at + (options.attempt_timeout or ring.settings.attempt_timeout), self._deadline)
+        timeout = options.attempt_timeout or ring.settings.attempt_timeout
+        deadline = min(sent_at + timeout, self._deadline)
         if request.expires:
             self.not_after = max(self.not_after, deadline)
+        stops = () if options.finishes_attempt else self._stops
+        # On a slow link, a repeat would take as long. But time is kept for one, in case only this node is slow.
+        extension = Extension(timeout, self._deadline - timeout if self._is_extended else deadline)
         try:
-            result = await ring.send_once(node, request, deadline, () if options.finishes_attempt else self._stops)
+            if options.is_urgent:
+                ring.behind_uploads[extension] = sent_at
+            result = await ring.send_once(node, request, deadline, stops, extension)
         except BaseException:
-            # Otherwise, callers who cancel early would never find out that the node hangs.
-            node.is_avoided = True
+            # Otherwise, callers who cancel early would never leave a node that hangs.
+            if len(ring.nodes) > 1:
+                node.is_avoided = True
             raise
+        finally:
+            ring.behind_uploads.pop(extension, None)
         now = monotonic()
         self._last_duration = now - sent_at
-        if upload:
-            node.uplink.measured(upload, sent_at, now, not isinstance(result, TRANSIENT))
         if not isinstance(result, TRANSIENT):
+            if in_flight:
+                ring.delivered(node, Delivery(sent_at, len(request.body or b""), in_flight), now)
             node.served(now)
         elif not stop_error(self._stops):
             node.failed(result, sent_at, now)

@@ -1,6 +1,7 @@
 import threading
 
 from .._errors import log
+from .._interpreter import holding
 from .runtime import Signal
 
 # The name of a ring whose founders have not all started.
@@ -16,15 +17,17 @@ _BEFORE_RETURNING = 60.0
 class RingIdentity:
     """Keeps a client on one ring, by the name that nodes give in Kv-Ring.
 
-    Requests carry that name, and nodes of other rings refuse them. The client moves only when all its URLs have led
-    to one other ring, the `successor`, for a while. `leaving` is set then, and replaced.
+    Requests carry that name, and nodes of other rings refuse them. The client moves only when all its live URLs have
+    led to one other ring, the `successor`, for a while. `leaving` is set then, and replaced.
     """
 
     def __init__(self, urls: list[str]) -> None:
         self.name: str | None = None
         self.successor: str | None = None
         self.leaving = Signal()
-        self._heard: dict[str, str | None] = dict.fromkeys(urls)
+        self._urls = urls
+        self._heard: dict[str, str] = {}
+        self._dead: set[str] = set()
         self._left: set[str] = set()
         self._successor_since = 0.0
         self._successor_answers = 0
@@ -32,16 +35,17 @@ class RingIdentity:
 
     def offer(self, name: str) -> None:
         """Chooses the ring, unless one is chosen."""
-        with self._mutex:
+        with holding(self._mutex):
             if self.name is None and name != UNNAMED:
                 self.name = name
 
     def hear(self, url: str, name: str, now: float) -> str | None:
         """Returns why an answer with this name must not be used, if it is from another ring."""
-        with self._mutex:
+        with holding(self._mutex):
             own = self.name or name
             self._heard[url] = name
-            if name != own and all(heard == name for heard in self._heard.values()):
+            self._dead.discard(url)
+            if name != own and self._is_only_ring(name):
                 self._hear_successor(own, name, now)
             else:
                 self.successor = None
@@ -49,8 +53,17 @@ class RingIdentity:
             return None
         return (
             f"{url} belongs to the ring {name}, but this client uses the ring {own}. "
-            "The client changes rings only once all its URLs lead to the new one."
+            "The client changes rings only once most of its URLs lead to the new one, and no other answers."
         )
+
+    def miss(self, url: str) -> None:
+        """For a request that has got no node's answer."""
+        self._dead.add(url)
+
+    def _is_only_ring(self, name: str) -> bool:
+        leading = {url for url, heard in self._heard.items() if heard == name}
+        # A stray URL must not draw the client away just because its own ring is down.
+        return len(leading | self._dead) == len(self._urls) and len(leading) * 2 > len(self._heard)
 
     def _hear_successor(self, own: str, name: str, now: float) -> None:
         if self.successor != name:
@@ -61,7 +74,7 @@ class RingIdentity:
         wait = _BEFORE_RETURNING if name in self._left else _BEFORE_MOVING
         if self._successor_answers < _ANSWERS_BEFORE_MOVING or now - self._successor_since < wait:
             return
-        log.warning("The client has moved from the ring %s to the ring %s, to which all its URLs lead.", own, name)
+        log.warning("The client has moved from the ring %s to the ring %s, to which its URLs now lead.", own, name)
         leaving = self.leaving
         self.leaving = Signal()
         self._left.add(own)

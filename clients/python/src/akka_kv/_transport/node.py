@@ -2,8 +2,10 @@ import math
 import threading
 
 from .._errors import KvError, log
-from .queue import Queue, Uplink
+from .._interpreter import holding
+from .queue import Queue, UploadQueue
 from .retry import after_failures
+from .upload_window import UploadWindow
 
 # Each request takes a connection, so a burst of calls must queue.
 _MAX_REQUESTS = 64
@@ -15,10 +17,10 @@ class Node:
     Threads race for these fields, which only steer the choice of a node.
     """
 
-    def __init__(self, url: str, attempt_timeout: float) -> None:
+    def __init__(self, url: str, window: UploadWindow) -> None:
         self.url = url
-        self.queue = Queue(_MAX_REQUESTS)
-        self.uplink = Uplink(attempt_timeout)
+        self.queue = Queue(lambda: _MAX_REQUESTS)
+        self.uploads = UploadQueue(window)
         self.is_avoided = False
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf
@@ -62,7 +64,7 @@ class Node:
 
     def begin_probe(self, now: float, timeout: float) -> bool:
         """Whether a probe is due. One that never ends, as when its event loop stops, delays the next by `timeout`."""
-        with self._mutex:
+        with holding(self._mutex):
             if now < self._probe_at:
                 return False
             self._probe_at = now + timeout

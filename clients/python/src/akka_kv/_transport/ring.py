@@ -3,10 +3,11 @@ import json
 import math
 import os
 from collections.abc import Callable
+from functools import partial
 from hashlib import sha256
-from time import monotonic, time
 from typing import TypeVar
 
+from .._clock import monotonic, time
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
 from .identity import RingIdentity
@@ -14,7 +15,8 @@ from .node import Node
 from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
 from .ring_check import RingCheck
-from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
+from .runtime import Answer, BrokenExchangeError, Extension, Message, Runtime, Signal, Signals
+from .upload_window import Delivery, UploadWindow
 
 T = TypeVar("T")
 
@@ -49,9 +51,11 @@ class Ring:
         self.settings = settings
         self.runtime = make_runtime(settings)
         self.closed = Signal()
-        self.nodes = [Node(url, settings.attempt_timeout) for url in settings.urls]
+        self.nodes = [Node(url, UploadWindow(len(settings.urls), settings.attempt_timeout)) for url in settings.urls]
         self.identity = RingIdentity(settings.urls)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
+        # The requests of locks that are under way, with the moments of their sending.
+        self.behind_uploads: dict[Extension, float] = {}
         self._make_runtime = make_runtime
         self._pid = os.getpid()
         self._heirs: dict[int, Ring] = {}
@@ -60,7 +64,8 @@ class Ring:
         self._sample_at = -math.inf
         # Ring time minus monotonic time. The answer's delay makes it too low, and so no deadline too late.
         self.clock_offset: float | None = None
-        self._headers = {"Accept-Encoding": "gzip"}
+        # Firewalls for web applications commonly refuse a request without Accept or User-Agent.
+        self._headers = {"Accept": "*/*", "Accept-Encoding": "gzip", "User-Agent": "akka-kv-python"}
         if settings.api_key:
             self._headers["Authorization"] = f"Bearer {settings.api_key}"
 
@@ -100,17 +105,21 @@ class Ring:
         first = turn % len(self.nodes)
         return self.nodes[first:] + self.nodes[:first]
 
-    def upload_window(self) -> float:
-        """The bytes that are known to arrive in time, whichever node takes them."""
-        healthy = [node for node in self.nodes if not node.is_avoided]
-        return min(node.uplink.queue_at(monotonic()).capacity for node in healthy or self.nodes)
+    def delivered(self, node: Node, upload: Delivery, now: float) -> None:
+        """An upload that arrives is progress for the requests that were sent after it, to any node."""
+        node.uploads.delivered(upload, now)
+        for extension, sent_at in self.behind_uploads.copy().items():
+            if upload.sent_at < sent_at:
+                extension.progress_at = now
 
     def probe_avoided(self, now: float) -> None:
         for node in self.nodes:
             if node.is_avoided and not self.closed.is_set and node.begin_probe(now, self.settings.attempt_timeout):
-                self.runtime.spawn(self._probe_times(node, 1))
+                self.runtime.spawn(partial(self._probe_times, node, 1))
 
-    async def send_once(self, node: Node, request: Request[T], deadline: float, stops: Signals) -> T | KvError:
+    async def send_once(
+        self, node: Node, request: Request[T], deadline: float, stops: Signals, extension: Extension | None = None
+    ) -> T | KvError:
         """An error has the outcome that it would have for a write."""
         # Unlike threads, gevent's greenlets go on in a forked process, where they would use the parent's sockets.
         if self.is_inherited:
@@ -123,12 +132,16 @@ class Ring:
             headers["Kv-Not-After"] = str(int((deadline + self.clock_offset) * 1000))
         if request.headers:
             headers.update(request.headers())
-        message = Message(node.url, request.method, request.target, headers, request.body, request.expects_events)
+        message = Message(
+            node.url, request.method, request.target, headers, request.body, request.expects_events, extension
+        )
         try:
             answer = await self.runtime.exchange(message, deadline, stops)
         except BrokenExchangeError as broken:
             if broken.was_succeeding:
                 node.heard(monotonic())
+            elif not stop_error(stops):
+                self.identity.miss(node.url)
             return failure_of(node.url, broken)
         try:
             return self._judge(node, request, answer)
@@ -146,7 +159,7 @@ class Ring:
         await self.runtime.close()
 
     def _judge(self, node: Node, request: Request[T], answer: Answer) -> T | KvError:
-        # The libraries pass on what they cannot decode.
+        # The runtimes pass on what they cannot decode.
         if answer.body and answer.headers.get("Content-Encoding", "gzip").lower() not in (
             "gzip",
             "deflate",
@@ -155,12 +168,10 @@ class Ring:
             raise ValueError(f"it has the encoding {answer.headers['Content-Encoding']}")
         error = error_in(answer, request.method)
         name = answer.headers.get("Kv-Ring")
-        if (
-            name
-            and not self.identity.name
-            and request.target != _PROBE.target
-            and isinstance(error, ConflictError | None)
-        ):
+        if not name and error and not error.code:
+            self.identity.miss(node.url)
+        is_probe = request.target == _PROBE.target
+        if name and not self.identity.name and not is_probe and isinstance(error, ConflictError | None):
             self.identity.offer(name)
         objection = name and self.identity.hear(node.url, name, monotonic())
         if not objection:
@@ -170,15 +181,15 @@ class Ring:
 
         if answer.events:
             answer.events.close()
-        if self.identity.successor and monotonic() >= self._sample_at and request.target != _PROBE.target:
+        if self.identity.successor and monotonic() >= self._sample_at and not is_probe:
             self._sample_at = monotonic() + 0.1
-            self.runtime.spawn(self._probe_times(node, _SAMPLE_SIZE))
+            self.runtime.spawn(partial(self._probe_times, node, _SAMPLE_SIZE))
         # A request that was sent before the client had chosen its ring may have been applied in the other.
         kind = UnavailableError if error and error.outcome == "not-applied" else OutcomeUnknownError
         return kind(objection, status=answer.status, code="other-ring")
 
     async def _probe_times(self, node: Node, count: int) -> None:
-        """Goes on only while all URLs lead to another ring."""
+        """Goes on only while the URLs lead to another ring."""
         for _ in range(count):
             await self._probe(node)
             if not self.identity.successor or self.closed.is_set:

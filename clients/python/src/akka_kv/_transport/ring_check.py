@@ -1,9 +1,11 @@
 import math
 import threading
 from collections.abc import Awaitable, Callable
-from time import monotonic
+from functools import partial
 
+from .._clock import monotonic
 from .._errors import RefusedError, UnavailableError
+from .._interpreter import holding
 from .._settings import Settings
 from .identity import UNNAMED, RingIdentity
 from .node import Node
@@ -18,6 +20,11 @@ class _Round:
         self.has_first = Signal()
         self.is_over = Signal()
         self.is_cancelled = False
+
+    def cancel(self) -> None:
+        """For a round in which some nodes will never be heard. Calls then begin a new one."""
+        self.is_cancelled = True
+        self.is_over.set()
 
 
 class RingCheck:
@@ -59,21 +66,25 @@ class RingCheck:
         return None
 
     def _join(self) -> _Round:
-        with self._mutex:
-            if not self._round.is_over.is_set and monotonic() < self._round.ends_at:
-                return self._round
-            current = self._round = _Round(monotonic() + self._duration)
-        for node in self._nodes:
-            self._runtime.spawn(self._hear(current, node))
-        return current
+        fresh = _Round(monotonic() + self._duration)
+        try:
+            with holding(self._mutex):
+                if not self._round.is_over.is_set and monotonic() < self._round.ends_at:
+                    return self._round
+                self._round = fresh
+            for node in self._nodes:
+                self._runtime.spawn(partial(self._hear, fresh, node))
+            return fresh
+        except BaseException:
+            fresh.cancel()
+            raise
 
     async def _hear(self, current: _Round, node: Node) -> None:
         try:
             current.rings[node] = await self._ask(node)
         except BaseException:
-            # Its event loop has ended. Calls in other loops begin a new round.
-            current.is_cancelled = True
-            current.is_over.set()
+            # Its event loop has ended.
+            current.cancel()
             raise
         current.first_at = min(current.first_at, monotonic())
         current.has_first.set()

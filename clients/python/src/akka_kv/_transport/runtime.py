@@ -1,8 +1,9 @@
 """What the rules need of the world. They are coroutines, but await nothing except a `Runtime`.
 
-The blocking runtime never suspends them, so they need no event loop there. All moments are by `time.monotonic`.
+The blocking runtime never suspends them, so they need no event loop there. All moments are by `_clock.monotonic`.
 """
 
+import math
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeAlias
@@ -34,6 +35,7 @@ class Signal:
 
 
 Signals: TypeAlias = tuple[Signal, ...]
+Work: TypeAlias = Callable[[], Coroutine[Any, Any, None]]
 
 
 class BrokenExchangeError(Exception):
@@ -61,6 +63,21 @@ class Stream(Protocol):
         """For any thread, but not during a `read`."""
 
 
+@dataclass(slots=True, eq=False)
+class Extension:
+    """More time for a request on a slow link: `silence` after its last progress, up to the moment `limit`.
+
+    The runtime sets `progress_at` when a part of a successful answer's body arrives.
+    """
+
+    silence: float
+    limit: float
+    progress_at: float = -math.inf
+
+    def prolong(self, deadline: float) -> float:
+        return max(deadline, min(self.progress_at + self.silence, self.limit))
+
+
 @dataclass(slots=True)
 class Message:
     """A request as it is sent. `target` is the encoded path and query."""
@@ -71,6 +88,7 @@ class Message:
     headers: dict[str, str]
     body: bytes | None
     expects_events: bool
+    extension: Extension | None
 
     def is_stream(self, status: int, headers: Mapping[str, str]) -> bool:
         return self.expects_events and status == 200 and headers.get("Content-Type", "").startswith("text/event-stream")
@@ -89,13 +107,19 @@ class Answer:
 
 class Runtime(Protocol):
     async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
-        """Sends the message at most once. Raises `BrokenExchangeError`, at the latest at the deadline or a stop."""
+        """Sends the message at most once. Raises `BrokenExchangeError`, at a stop or the extended deadline."""
 
     async def wait(self, deadline: float, *signals: Signal) -> None:
         """Returns at the deadline, or once one of the signals is set."""
 
-    def spawn(self, work: Coroutine[Any, Any, None], stop: Signal | None = None) -> None:
+    def spawn(self, work: Work, stop: Signal | None = None) -> None:
         """Runs work that keeps no process alive. Work with a `stop` is never cancelled: that is set instead."""
+
+    def is_cancellation(self, error: BaseException) -> bool:
+        """Whether the error has ended a wait in good order, so that a `Stream` can be read further."""
+
+    def run_callback(self, callback: Coroutine[Any, Any, object]) -> None:
+        """Runs a user's coroutine, for work that `spawn` has started. `close` does not wait for it."""
 
     async def close(self) -> None:
         """Closes the idle connections. Later exchanges still work, but keep none."""

@@ -8,10 +8,10 @@ import contextlib
 import itertools
 import threading
 from collections.abc import Callable
-from time import monotonic
 from typing import TypeVar
 
 from akka_kv import Kv, KvError, RefusedError, UnavailableError
+from akka_kv._clock import monotonic
 from akka_kv._runners.threads import run
 from akka_kv._transport.ring import Ring
 from akka_kv._transport.runtime import Signal
@@ -61,7 +61,7 @@ def _wait(ring: Ring, queue: list[_Turn], turn: _Turn, deadline: float) -> None:
     # A signal handler must not wait for the call that it has interrupted.
     if not ahead or any(other.thread == turn.thread for other in ahead):
         return
-    run(ring.runtime.wait(deadline, turn))
+    run(lambda: ring.runtime.wait(deadline, turn))
     # Unlike threads, gevent's greenlets go on in a forked process, where the call would apply a second time.
     if ring.is_inherited:
         raise RefusedError("The call began before a fork, and stays with the parent.", code="closed")

@@ -3,7 +3,7 @@
 import itertools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from time import monotonic, sleep
+from time import sleep
 
 from akka_kv import (
     ConflictError,
@@ -18,6 +18,7 @@ from akka_kv import (
     UnavailableError,
 )
 from akka_kv._arguments import encode_ttl
+from akka_kv._clock import monotonic
 from akka_kv._operations import Operation
 
 from ._queues import in_turn

@@ -1,0 +1,128 @@
+import json
+import random
+
+import pytest
+from support.styles import PATIENCE, eventually
+
+from akka_kv import Put, UnavailableError
+from akka_kv._transport.upload_window import FLOOR, Delivery, UploadWindow
+
+from .server import VERSION, Server
+
+
+@pytest.mark.parametrize(
+    ("deliveries", "credit"),
+    [
+        pytest.param([], 0, id="none"),
+        pytest.param([(9, 100, 900), (9.5, 200, 700)], 300, id="the sum of the bytes"),
+        pytest.param([(9, 100, 100), (9.1, 200, 250), (9.2, 100, 100)], 250, id="at most what was in flight at once"),
+        pytest.param([(8, 100, 100)], 100, id="sent 0.4 attempt timeouts ago"),
+        pytest.param([(9, 100, 100), (7.9, 900, 900)], 100, id="none for a slow upload"),
+    ],
+)
+def test_a_window_is_a_share_of_the_floor_plus_one_and_a_half_credits(deliveries, credit):
+    window = UploadWindow(urls=4, attempt_timeout=5)
+    for delivery in deliveries:
+        window.delivered(Delivery(*delivery))
+    assert window.size_at(10) == FLOOR / 4 + 1.5 * credit
+
+
+def test_deliveries_in_any_order_give_the_credit_of_the_rule():
+    chance, window, deliveries = random.Random(1), UploadWindow(urls=1, attempt_timeout=50), []
+    for now in range(1000):
+        size = chance.randrange(1, 1000)
+        deliveries.append(Delivery(now - chance.randrange(25), size, size + chance.randrange(6000)))
+        window.delivered(deliveries[-1])
+        recent = [each for each in deliveries if each.sent_at >= now - 20]
+        credit = min(sum(each.size for each in recent), max((each.in_flight for each in recent), default=0))
+        assert window.size_at(now) == FLOOR + 1.5 * credit
+
+
+def test_uploads_wait_until_the_window_has_room_and_small_writes_pass_them(connect, server, begin):
+    kv = connect(server.url)
+    calls = [begin(kv.put, "k", bytes(100_000)) for _ in range(5)]
+    first = [server.next("PUT") for _ in range(2)]
+    calls.append(begin(kv.put, "k", bytes(2048)))
+    small = server.next("PUT")
+    assert len(small.body) == 2048
+    for exchange in (small, *first):
+        exchange.answer(201)
+    # These three would not fit in a first window.
+    for exchange in [server.next("PUT") for _ in range(3)]:
+        exchange.answer(201)
+    assert all(call.result(PATIENCE) for call in calls)
+
+
+def test_an_upload_that_never_gets_its_turn_is_not_applied(connect, server):
+    kv = connect(server.url, timeout=0.5)
+    queue = kv._ring().nodes[0].uploads
+    queue.enter("an upload that hangs", FLOOR)
+    with pytest.raises(UnavailableError):
+        kv.put("k", bytes(10_000))
+    assert server.seen == []
+
+
+def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, begin):
+    with Server() as hung:
+        server.script = lambda exchange: exchange.answer(201)
+        kv = connect([server.url, hung.url])
+        # One of these fills a first window.
+        calls = [begin(kv.put, "k", bytes(100_000)) for _ in range(8)]
+        stuck = hung.next("PUT")
+        eventually(lambda: sum(call.done() for call in calls) == 7)
+        assert server.seen.count("PUT") == 7
+        stuck.answer(201)
+        assert all(call.result(PATIENCE) for call in calls)
+
+
+def test_the_requests_of_a_batch_grow_with_the_window_of_their_node(connect, server):
+    counts = []
+
+    def script(exchange):
+        count = len(json.loads(exchange.body or b'{"operations":[]}')["operations"])
+        counts.append(count)
+        exchange.answer(200, {"results": [{"status": 201}] * count})
+
+    with Server() as second:
+        server.script = second.script = script
+        results = connect([server.url, second.url]).batch([Put(str(key), bytes(30_000)) for key in range(28)])
+    assert all(result.ok for result in results)
+    assert list(filter(None, counts)) == [3, 6, 10, 9]
+
+
+def test_an_answer_that_keeps_arriving_may_outlast_the_attempt_timeout(connect, server, begin):
+    call = begin(connect(server.url, attempt_timeout=1).get, "k")
+    exchange = server.next()
+    exchange.wfile.write(f'HTTP/1.1 200 OK\r\nETag: "{VERSION}"\r\nContent-Length: 75\r\n\r\n'.encode())
+    for _ in range(75):
+        exchange.wfile.write(b"v")
+        exchange.is_over.wait(0.02)
+    assert call.result(PATIENCE).value == b"v" * 75
+
+
+def test_an_answer_that_stalls_is_given_up(connect, server, begin):
+    call = begin(connect(server.url, attempt_timeout=1).get, "k")
+    server.next().wfile.write(b"HTTP/1.1 200 OK\r\nContent-Length: 8\r\n\r\nhalf")
+    server.next().answer(200, b"whole")
+    assert call.result(PATIENCE).value == b"whole"
+
+
+def test_a_renewal_waits_beyond_its_share_while_earlier_uploads_arrive(connect, server, begin):
+    kv = connect(server.url)
+    for _ in range(4):
+        begin(kv.put, "k", bytes(10_000))
+    uploads = [server.next("PUT") for _ in range(4)]
+    # An attempt's share is a third of what is left after the first interval, so 1.5 s.
+    lock = kv.lock("l", ttl=4.6, renew_interval=0.1, safety_margin=0)
+    acquiring = begin(lock.acquire)
+    server.next().refuse(404, "not-found")
+    server.next("PUT").answer(201)
+    renewal = server.next("PUT")
+    for upload in uploads:
+        renewal.is_over.wait(0.45)
+        upload.answer(201)
+    assert server.waiting.empty()
+    renewal.answer(201)
+    server.keep_entries()
+    assert acquiring.result(PATIENCE)
+    assert lock.is_held
