@@ -25,6 +25,21 @@ def test_delete_needs_two_writes_however_often_the_key_is_set(cache, faulty, pro
     assert "key" not in cache
 
 
+def test_delete_tries_no_condition_on_a_key_that_it_sees_changing(cache, faulty, proxy, overwrite, monkeypatch):
+    get = faulty.client.get
+
+    def get_and_overwrite(key):
+        entry = get(key)
+        overwrite()
+        return entry
+
+    monkeypatch.setattr(faulty.client, "get", get_and_overwrite)
+
+    assert faulty.delete("key") is True
+    assert "DELETE" not in [method for method, _, _ in proxy.forwarded]
+    assert "key" not in cache
+
+
 @pytest.mark.parametrize("timeout", [1000, None])
 def test_touch_needs_two_writes_however_often_the_key_is_set(cache, faulty, proxy, overwrite, timeout):
     proxy.faults = [overwrite] * 3

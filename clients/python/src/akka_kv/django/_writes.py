@@ -104,14 +104,20 @@ def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> 
 
 
 def _delete_entry(client: Kv, entry: Entry) -> bool:
-    try:
-        client.delete(entry.key, if_version=entry.version)
-    # No attempt has applied: after an unconfirmed one, the client reports an unknown outcome instead.
-    except ConflictError as conflict:
-        if conflict.version is None:
-            return False
-        # On a busy key, any other version would be outdated too.
-        _send_once(client, Delete(entry.key))
+    # A node can take seconds to refuse a condition while plain writes flood the key. A read finds that out at once.
+    latest = client.get(entry.key)
+    version = latest.version if latest else None
+    if version == entry.version:
+        try:
+            client.delete(entry.key, if_version=entry.version)
+            return True
+        # No attempt has applied: after an unconfirmed one, the client reports an unknown outcome instead.
+        except ConflictError as conflict:
+            version = conflict.version
+    if version is None:
+        return False
+    # The key is busy, so that version would be outdated too.
+    _send_once(client, Delete(entry.key))
     return True
 
 
