@@ -1,9 +1,11 @@
 import json
 
+import freezegun
 import pytest
 
 from akka_kv import KvError, OutcomeUnknownError, UnavailableError
 
+from .conftest import PATIENT
 from .waiting import eventually
 
 # Each call, and what the key holds afterwards if it held 1.
@@ -52,6 +54,20 @@ def test_the_first_attempt_of_a_repeated_write_cannot_replace_a_later_write(new_
 
     assert late["status"] == 503
     assert cache.get("key") == "later"
+
+
+@pytest.mark.parametrize("year", [1970, 2100])
+def test_a_set_waits_for_its_first_attempt_by_the_real_clock(cache, faulty, proxy, monkeypatch, year):
+    pauses = []
+    monkeypatch.setattr("akka_kv.django._writes.sleep", pauses.append)
+    proxy.faults = ["hold"]
+
+    with freezegun.freeze_time(f"{year}-01-01"):
+        faulty.set("key", 2)
+
+    [pause] = pauses
+    assert 0 < pause <= PATIENT["attempt_timeout"]
+    assert cache.get("key") == 2
 
 
 def test_the_first_attempt_of_a_repeated_delete_cannot_remove_a_later_write(cache, faulty, proxy):

@@ -104,7 +104,6 @@ def test_async_requests_that_count_on_one_key_have_no_conflict(cache, faulty, pr
 
 
 def test_greenlets_that_count_on_one_key_have_no_conflict(proxy, prefix):
-    pytest.importorskip("gevent")
     source = """
 print(sorted(call.get() for call in [gevent.spawn(cache.incr, "key") for _ in range(16)]))
 """
@@ -128,7 +127,6 @@ go_on.set()
 
 @needs_fork
 def test_a_greenlet_that_waits_during_a_fork_counts_only_in_the_parent(urls, prefix):
-    pytest.importorskip("gevent")
     source = """
 def count(delta):
     try:

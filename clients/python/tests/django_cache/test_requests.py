@@ -3,6 +3,7 @@
 import asyncio
 import inspect
 import pickle
+import signal
 
 import django
 import pytest
@@ -106,6 +107,11 @@ class Unreadable:
         return pickle.loads, (b"cremoved_module\nCart\n.",)
 
 
+class Interrupting:
+    def __reduce__(self):
+        return signal.raise_signal, (signal.SIGTERM,)
+
+
 def session_with(**items):
     session = SessionStore()
     session.update(items)
@@ -150,3 +156,18 @@ def test_a_session_that_grows_too_large_keeps_its_last_state(is_async):
     with pytest.raises(RefusedError, match="too-large"):
         in_style(session, "save", is_async)()
     assert SessionStore(session.session_key).load() == {"user": "ada"}
+
+
+@pytest.mark.usefixtures("site")
+def test_a_time_limit_that_strikes_while_a_session_is_unpickled_logs_nobody_out():
+    def time_out(number, frame):
+        raise TimeoutError
+
+    session = SessionStore(session_with(cart=Interrupting()).session_key)
+    before = signal.signal(signal.SIGTERM, time_out)
+    try:
+        with pytest.raises(TimeoutError):
+            session.load()
+    finally:
+        signal.signal(signal.SIGTERM, before)
+    assert session.session_key

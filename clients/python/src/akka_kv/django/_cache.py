@@ -7,6 +7,7 @@ from django.core.cache.backends.base import DEFAULT_TIMEOUT
 
 from akka_kv import Delete, Entry, Get, Kv, Put
 from akka_kv._errors import log
+from akka_kv._interpreter import is_from_signal_handler
 
 from . import _writes
 from ._asynchronous import AsyncMethods
@@ -49,8 +50,8 @@ class KvCache(AsyncMethods):
             return default
         try:
             return decode(entry.value)
-        except Exception:
-            if not is_for_session.get():
+        except Exception as error:
+            if not is_for_session.get() or is_from_signal_handler(error):
                 raise
             log.warning("A session cannot be unpickled, so its visitor gets a new one.", exc_info=True)
             return default
