@@ -57,6 +57,23 @@ public sealed class WatchResumeTests
     }
 
     [Fact]
+    public async Task A_watch_that_is_read_with_short_timeouts_still_leaves_a_silent_stream()
+    {
+        using var node = new ScriptedNode(Reply.Events(Synced("1")), Reply.Events(Reset));
+        var time = new FakeTimeProvider();
+        var options = Clients.OptionsFor(node);
+        options.TimeProvider = time;
+        using var kv = new KvClient(options);
+        await using var changes = kv.WatchPrefixAsync("").GetAsyncEnumerator();
+        await changes.Next();
+
+        var next = changes.Next();
+        await AdvanceUntil(time, () => next.WaitAsync(TimeSpan.FromSeconds(1), time).IsCompletedSuccessfully);
+
+        Assert.IsType<KvChange.Reset>(await next);
+    }
+
+    [Fact]
     public async Task Disposing_of_the_client_ends_its_watches()
     {
         using var node = new ScriptedNode(Reply.Events(Reset));
