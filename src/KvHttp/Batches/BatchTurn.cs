@@ -18,10 +18,12 @@ internal sealed class BatchTurn(FairWindows windows, Turn turn, IReadOnlyList<Ba
         new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce)
         {
             IsDivisible = true,
-            Target = operations.MinBy(one => one.Options.Target.Spare) is { } strictest
-                ? new(strictest.Options.Quorum, Keys: operations.Select(one => one.Options.Key))
-                : default,
+            Target = new(QuorumOf(operations), Keys: operations.Select(one => one.Options.Key)),
         };
+
+    /// <summary>The quorum that can do without the fewest replicas.</summary>
+    public static Quorum QuorumOf(IReadOnlyList<BatchOperation> operations) =>
+        operations.MinBy(one => one.Options.Target.Spare)?.Options.Quorum ?? default;
 
     /// <summary>One operation may always run. On true, the caller must <see cref="End"/> it.</summary>
     public bool TryBegin(BatchOperation operation)
@@ -57,7 +59,7 @@ internal sealed class BatchTurn(FairWindows windows, Turn turn, IReadOnlyList<Ba
         var hasRival = request.NeedsBallot && windows.Ballots.Enter(request.Key, isCharged: true);
         if (hasRival || operation.Options.IsWrite != (_window.Group == windows.Writes))
             return null;
-        var work = operation.Work;
+        var work = operation.Work with { Target = operation.Options.Target };
         var departure = new Departure(work, windows.Queue.Now, Math.Max(_window.Load, work.Cost), _isAlone);
         _isAlone = false;
         return departure;

@@ -24,6 +24,9 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <summary>Up to here the window grows quickly: half of the load at which answers last turned late.</summary>
     private long _safeSize = limits.MaxSize;
 
+    /// <summary>Null if the window has not shrunk since it last started over.</summary>
+    private Shrinking? _shrinking;
+
     private TimeSpan? _lateSince;
     private TimeSpan _calmAt;
     private TimeSpan _overloadedUntil;
@@ -66,6 +69,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
             Size = Math.Max(limits.StartSizeFor(work), work.IsLarge ? Math.Min(Size, limits.RoomOfDisks()) : Size);
             _safeSize = limits.MaxSize;
             _lateSince = null;
+            _shrinking = null;
         }
 
         PostponeCalm(now);
@@ -119,6 +123,7 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
         var recent = _recent?.Toward(seen, Math.Min(isOver ? 1 : 0.5, 2.0 * work.Cost / request.Load)) ?? seen;
         _recent = recent;
         _baseline.LimitTo(recent.Latency / recent.Trips);
+        UndoMistakenShrinking();
         if (!IsLate(recent.Latency, recent.Trips))
             Grow(recent);
         else if (!isServed || (!isLight && IsLate(latency, work.Trips)))
@@ -139,11 +144,23 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     /// <summary>A stall makes all that is in flight late, so at first the window is at most halved.</summary>
     private void Shrink(in Averages recent, long load, TimeSpan departed, TimeSpan now)
     {
+        if (_shrinking is null || recent.Latency > _shrinking.Value.Worst.Latency)
+            _shrinking = new(_shrinking?.From ?? Size, recent);
         if (_lateSince is null)
             (_lateSince, _safeSize) = (now, Math.Min(Size, Math.Max(load, (long)recent.Load)) / 2);
         var least = departed < _lateSince ? Math.Max(limits.MinSize, _safeSize) : limits.MinSize;
         Size = Math.Min(Size, Math.Max(least, (long)FittingFor(recent)));
         PostponeCalm(now);
+    }
+
+    /// <summary>If no answer was late by the present baseline, the hardware had slowed down: no queue.</summary>
+    private void UndoMistakenShrinking()
+    {
+        if (_shrinking is not var (from, worst) || IsLate(worst.Latency, worst.Trips))
+            return;
+        Size = Math.Max(Size, from);
+        _safeSize = limits.MaxSize;
+        _shrinking = null;
     }
 
     private void Grow(in Averages recent)
@@ -177,6 +194,10 @@ internal sealed class WindowSize(WindowLimits limits, TimeSpan overloadWait)
     }
 
     private void PostponeCalm(TimeSpan now) => _calmAt = now + 4 * overloadWait;
+
+    /// <param name="From">The size before it.</param>
+    /// <param name="Worst">The averages when the answers were slowest.</param>
+    private readonly record struct Shrinking(long From, Averages Worst);
 
     /// <summary>The averages of the latest answers, weighted by their cost. The latency is in seconds.</summary>
     private readonly record struct Averages(double Load, double Cost, double Latency, double Trips)
