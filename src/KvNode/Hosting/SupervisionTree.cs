@@ -75,6 +75,7 @@ internal static class SupervisionTree
             }),
         Part.Of<RowLoader>("row-loader", RestartsSoon),
         Part.Of<PageServer>("ranges", RestartsSoon, Part.Of<RangeReader>("range-reader", RestartsSoon)),
+        Part.Of<Rechecker>("rechecker", RestartsSoon),
         Part.Of<PromiseCloser>("promise-closer", RestartsSoon),
         Part.Of<Finisher>("finisher", Restarts),
         Part.Of<Sweeper>("sweeper", Restarts),

@@ -76,6 +76,8 @@ internal sealed class PageRounds
                 Ask(source);
         }
 
+        foreach (var source in _wait.Behind)
+            Recheck(source, isNew: round == 1);
         _deadline = Schedule(timeout, isDeadline: true);
         ScheduleReview(_began);
     }
@@ -197,8 +199,17 @@ internal sealed class PageRounds
         // The wait for admission may have left the round so little time that missing it says nothing of the node.
         var overdue = _wait.Overdue(source, Now);
         if (overdue > _plan.Own.Settings.PageTimeout / 2)
-            _plan.Own.Slow.TimedOut(MemberOf(source).Ordinal, overdue, _plan.Sources.Length, Now);
+            _plan.Own.Slow.TimedOut(MemberOf(source).Ordinal, overdue, Now);
+        Recheck(source, isNew: false);
         Fail(source, Deadline.Explain(_plan.Request.Timeout));
+    }
+
+    private void Recheck(int source, bool isNew)
+    {
+        if (!_plan.Own.Slow.IsUnresponsive(MemberOf(source).Ordinal))
+            return;
+        var page = _orders.NextOf(source, _after);
+        _plan.Own.Rechecker.Tell(new Rechecker.Recheck(_plan.Replication.Peers, _plan.Sources[source], page, isNew));
     }
 
     private void Recall(int source)

@@ -45,16 +45,9 @@ internal sealed class RangePlan(
         ? new[] { replication.Settings.SlowAfter / GraceDivisor, replication.Settings.Reads.HedgeAfterMax }.Max()
         : null;
 
-    /// <summary>
-    /// The allowance in which an unresponsive node can show that it has recovered. Every coordinator checks that for
-    /// itself, so they share one <c>slow-after</c>.
-    /// </summary>
-    private TimeSpan RecheckAllowance => replication.Settings.SlowAfter / Sources.Length;
-
     /// <summary>Whether the range begins without this source, provided that the others are enough.</summary>
     public bool Skips(int source, TimeSpan now) =>
-        own.Slow.IsSick(OrdinalOf(source), now)
-        && (!request.WaitsForAll || own.Slow.IsUnresponsive(OrdinalOf(source), now));
+        own.Slow.IsUnresponsive(OrdinalOf(source)) || (!request.WaitsForAll && own.Slow.IsSick(OrdinalOf(source), now));
 
     /// <summary>How long the source's page may be overdue before the range goes on without it.</summary>
     public TimeSpan AllowanceOf(int source, int round, TimeSpan now)
@@ -63,7 +56,7 @@ internal sealed class RangePlan(
         if (request.Listing is null && round > 1)
             return request.Timeout;
         if (request.WaitsForAll)
-            return own.Slow.IsUnresponsive(OrdinalOf(source), now) ? RecheckAllowance : request.Timeout;
+            return own.Slow.IsUnresponsive(OrdinalOf(source)) ? TimeSpan.Zero : request.Timeout;
         var left = replication.Settings.SlowAfter - own.Slow.DelayOf(OrdinalOf(source), now);
         return left > TimeSpan.Zero ? left : TimeSpan.Zero;
     }

@@ -14,5 +14,8 @@ internal sealed record RangeSource
 
     public required RangeSettings Settings { get; init; }
 
-    public SlowSources Slow { get; } = new();
+    public required SlowSources Slow { get; init; }
+
+    /// <summary>The <see cref="Ranges.Rechecker"/> of <see cref="Slow"/>.</summary>
+    public required IActorRef Rechecker { get; init; }
 }

@@ -12,11 +12,14 @@ internal static class RangeStartup
     {
         var readers = new ReaderPool(entries.State.Table, capacity: 2 * settings.Threads);
         node.System.RegisterOnTermination(readers.Dispose);
+        var slow = new SlowSources();
         var source = new RangeSource
         {
             Readers = readers,
             Late = entries.Late,
             Settings = settings,
+            Slow = slow,
+            Rechecker = node.System.ActorOf(Rechecker.Props(slow, settings.PageTimeout), Rechecker.Name),
         };
         return (source, node.System.ActorOf(PageServer.Props(source), PageServer.Name));
     }

@@ -7,9 +7,6 @@ namespace KvNode.Ranges;
 /// </summary>
 internal sealed class SlowSources
 {
-    /// <summary>Timeouts at one member take about a tenth of a long listing's time, at most.</summary>
-    private const int TimeoutSpacing = 10;
-
     /// <summary>A member that has recovered is left out for at most this long.</summary>
     private static readonly TimeSpan LongestSkip = TimeSpan.FromSeconds(10);
 
@@ -18,7 +15,7 @@ internal sealed class SlowSources
 
     private readonly Lock _lock = new();
     private readonly Dictionary<int, Delays> _delays = [];
-    private readonly Dictionary<int, TimeSpan> _unresponsiveUntil = [];
+    private readonly HashSet<int> _unresponsive = [];
 
     /// <summary>The total time by which the member's pages have been overdue.</summary>
     public TimeSpan DelayOf(int member, TimeSpan now) => Find(member, now)?.Total ?? TimeSpan.Zero;
@@ -26,11 +23,23 @@ internal sealed class SlowSources
     /// <summary>Whether a range has recently given up on the member.</summary>
     public bool IsSick(int member, TimeSpan now) => now < Find(member, now)?.SickUntil;
 
-    /// <summary>Whether the member has recently <see cref="TimedOut"/>, and has sent no page since.</summary>
-    public bool IsUnresponsive(int member, TimeSpan now)
+    /// <summary>Whether the member has <see cref="TimedOut"/>, and has not answered since.</summary>
+    public bool IsUnresponsive(int member)
     {
         lock (_lock)
-            return _unresponsiveUntil.TryGetValue(member, out var until) && now < until;
+            return _unresponsive.Contains(member);
+    }
+
+    public void ForgetUnresponsive(int member)
+    {
+        lock (_lock)
+            _unresponsive.Remove(member);
+    }
+
+    public void ForgetUnresponsive()
+    {
+        lock (_lock)
+            _unresponsive.Clear();
     }
 
     /// <param name="overdue">Zero if the page was in time.</param>
@@ -38,7 +47,7 @@ internal sealed class SlowSources
     {
         lock (_lock)
         {
-            _unresponsiveUntil.Remove(member);
+            _unresponsive.Remove(member);
             if (overdue > TimeSpan.Zero)
                 _delays[member] = With(member, overdue, now);
             else
@@ -57,17 +66,13 @@ internal sealed class SlowSources
         }
     }
 
-    /// <summary>
-    /// The member has sent no page within a whole timeout. A listing that takes the nodes in turn waits as long at each
-    /// of the others before it returns to this one, so a larger ring remembers the timeout for longer.
-    /// </summary>
-    /// <param name="nodes">The size of the ring.</param>
-    public void TimedOut(int member, TimeSpan overdue, int nodes, TimeSpan now)
+    /// <summary>The member has sent no page within a whole timeout. The caller must have it rechecked.</summary>
+    public void TimedOut(int member, TimeSpan overdue, TimeSpan now)
     {
         lock (_lock)
         {
             GivenUp(member, overdue, now);
-            _unresponsiveUntil[member] = now + overdue * nodes * TimeoutSpacing;
+            _unresponsive.Add(member);
         }
     }
 

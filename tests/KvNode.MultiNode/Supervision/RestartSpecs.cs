@@ -30,6 +30,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["reporter"] = spec => Serves(spec.Node, "/v0/cluster"),
         ["ranges"] = spec => spec.Lists(),
         ["range-reader"] = spec => spec.Lists(),
+        ["rechecker"] = spec => spec.Lists(),
         ["connections"] = spec => spec.Ask<string>(RemoteConnections.Name, new RemoteConnections.Show()),
         ["peers"] = spec => spec.DeliversHints(),
         ["hints"] = spec => spec.DeliversHints(),

@@ -1,91 +1,100 @@
+using Akka.TestKit;
 using KvMessages;
-using KvNode.Peers;
 using KvNode.Ranges;
-using KvNode.Requests;
 
 namespace KvNode.Tests.Ranges;
 
-/// <summary>How long the pages of a listing with <c>waitForAll</c> wait for a node whose reads hang.</summary>
+/// <summary>Pages with <c>waitForAll</c>, after the reads of one node have hung for a whole timeout.</summary>
 public sealed class HungSourceTests : RangeCoordinatorTest
 {
-    private const int Hung = 1;
+    private const string Hung = "b:1";
 
-    private static readonly TimeSpan PageTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan PageTime = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PageTimeout = 20 * Long;
 
-    private TimeSpan _now;
+    private readonly RangeSource _source;
 
-    [Theory]
-    [InlineData(3, 1)]
-    [InlineData(3, 3)]
-    [InlineData(9, 9)]
-    [InlineData(60, 60)]
-    public void A_listing_that_takes_the_nodes_in_turn_spends_little_of_its_time_waiting(int nodes, int coordinators)
+    public HungSourceTests()
+        : base(SteppedScheduler.Config)
     {
-        const int Pages = 50_000;
-        var plans = Enumerable.Range(0, coordinators).Select(_ => PlanIn(nodes)).ToList();
-
-        for (var page = 0; page < Pages; page++)
-            ListPage(plans[page % coordinators], late: TimeSpan.MaxValue);
-
-        Assert.InRange(_now / (Pages * PageTime), 1, 1.3);
-    }
-
-    [Theory]
-    [InlineData(0, 11)]
-    [InlineData(300, 11)]
-    [InlineData(4000, 150)]
-    public void A_node_that_answers_again_is_taken_back_and_then_gets_the_whole_timeout(int lateMs, int withinSeconds)
-    {
-        var plan = PlanIn(nodes: 3);
-        while (_now < TimeSpan.FromSeconds(60))
-            ListPage(plan, late: TimeSpan.MaxValue);
-        var recoveredAt = _now;
-
-        while (!ListPage(plan, TimeSpan.FromMilliseconds(lateMs)))
-            Assert.InRange((_now - recoveredAt).TotalSeconds, 0, withinSeconds);
-
-        Assert.True(ListPage(plan, late: 0.9 * PageTimeout));
+        var store = StoreOf(1000 * Long, new MemoryTable());
+        _source = store with { Rechecker = Sys.ActorOf(Rechecker.Props(store.Slow, PageTimeout)) };
+        BeginPage("first");
+        AskedFor();
+        Advance(PageTimeout);
+        Assert.Equal([Hung], LeftOut());
     }
 
     [Fact]
-    public void A_node_that_only_ordinary_listings_have_given_up_gets_the_whole_timeout()
+    public void No_later_page_waits_for_the_node_however_long_it_hangs()
     {
-        var plan = PlanIn(nodes: 3);
-        plan.Own.Slow.GivenUp(plan.Sources[Hung].Member.Ordinal, TimeSpan.FromSeconds(1), _now);
-
-        Assert.True(ListPage(plan, late: 0.9 * PageTimeout));
+        for (var timeouts = 0; timeouts < 100; timeouts++)
+        {
+            BeginPage($"page {timeouts}");
+            Assert.Equal([Hung], LeftOut());
+            Advance(PageTimeout);
+        }
     }
 
-    /// <returns>Whether the page has the node's keys.</returns>
-    private bool ListPage(RangePlan plan, TimeSpan late)
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(3, true)]
+    [InlineData(0, false)]
+    public void The_node_gets_the_whole_timeout_again_as_soon_as_it_answers(int furtherTimeouts, bool hasPage)
     {
-        _now += PageTime;
-        if (plan.Skips(Hung, _now))
-            return false;
-        var member = plan.Sources[Hung].Member.Ordinal;
-        var allowance = plan.AllowanceOf(Hung, round: 1, _now);
-        var answers = late < allowance;
-        _now += answers ? late : allowance;
-        if (answers)
-            plan.Own.Slow.Answered(member, late, _now);
-        else if (allowance < PageTimeout)
-            plan.Own.Slow.GivenUp(member, allowance, _now);
-        else
-            plan.Own.Slow.TimedOut(member, allowance, plan.Sources.Length, _now);
-        return answers;
+        Assert.Equal("first", AskedFor());
+        for (var i = 0; i < furtherTimeouts; i++)
+        {
+            Advance(PageTimeout);
+            Assert.Equal("first", AskedFor());
+        }
+
+        Servers[Hung].Reply(hasPage ? new ScannedPage([], null) : new ReplicaFailed("restarted"));
+
+        BeginPage("second");
+        Advance(0.9 * PageTimeout);
+        Answer(Hung, Values("second"), next: null);
+        Assert.Empty(LeftOut());
     }
 
-    private RangePlan PlanIn(int nodes)
+    [Fact]
+    public void The_node_is_rechecked_with_pages_that_it_cannot_have_cached_and_with_one_at_a_time()
     {
-        var ring = HashRing.Of(RingState.Of([.. Enumerable.Range(0, nodes).Select(node => $"n{node}:1")]));
-        var peers = new PeerTable(
-            ring, ring.Find("n0:1")!, member => new Peer(member, Stage.Health, TimeProvider.System, _ => Client.Ref));
-        var settings = Stage.Replication.Settings with { SlowAfter = TimeSpan.FromSeconds(1) };
-        var request = ListingRequest.Of(KeyPrefix.Of("k"), after: null, 1000, Quorum.Majority(3), PageTimeout);
-        return new RangePlan(
-            request with { WaitsForAll = true }, Client.Ref,
-            new Replication(peers, Stage.Replication.Clock, settings, TimeProvider.System),
-            StoreOf(Long, new MemoryTable()), ring);
+        Assert.Equal("first", AskedFor());
+        foreach (var start in new[] { "second", "third", "fourth" })
+        {
+            BeginPage(start);
+            Assert.Equal([Hung], LeftOut());
+        }
+
+        Assert.Equal("second", AskedFor());
+        Advance(PageTimeout);
+        Assert.Equal("fourth", AskedFor());
     }
+
+    [Fact]
+    public void A_node_that_has_left_the_ring_is_asked_no_more()
+    {
+        AskedFor();
+        Stage.Peers.Follow(HashRing.Of(RingState.Of("a:1")));
+
+        Advance(PageTimeout);
+
+        Assert.False(Servers[Hung].HasMessages);
+        Assert.False(_source.Slow.IsUnresponsive(1));
+    }
+
+    private void BeginPage(string start)
+    {
+        var request = new RangeEntities(Key.Of(start), null, 10, IsCluster: true, Quorum.Majority(3), PageTimeout);
+        var range = RangeCoordinator.Props(request with { WaitsForAll = true }, Client.Ref, Stage.Replication, _source);
+        Sys.ActorOf(range);
+        Answer("a:1", [], next: null);
+        Answer("c:1", [], next: null);
+    }
+
+    private string AskedFor() => Servers[Hung].ExpectMsg<ScanPage>().Start.ToString();
+
+    private IEnumerable<string> LeftOut() => Client.ExpectMsg<RangeChunk>().LeftOut;
+
+    private void Advance(TimeSpan time) => ((TestScheduler)Sys.Scheduler).Advance(time);
 }

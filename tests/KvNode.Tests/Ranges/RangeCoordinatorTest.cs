@@ -1,3 +1,4 @@
+using Akka.Configuration;
 using Akka.TestKit;
 using KvMessages;
 using KvNode.Ranges;
@@ -11,7 +12,12 @@ public abstract class RangeCoordinatorTest : ActorTest
     private protected static readonly TimeSpan Long = TimeSpan.FromMinutes(1);
 
     protected RangeCoordinatorTest()
-        : base(TestConfig.Local)
+        : this(TestConfig.Local)
+    {
+    }
+
+    protected RangeCoordinatorTest(Config config)
+        : base(config)
     {
         Stage = new Stage(this);
         Client = CreateTestProbe();
@@ -35,6 +41,8 @@ public abstract class RangeCoordinatorTest : ActorTest
         Readers = new ReaderPool(table, 1),
         Late = new LateRequests(new HandClock()),
         Settings = new RangeSettings(1, 256 * 1024, 1000, Long, Long, idle, Threads: 1),
+        Slow = new SlowSources(),
+        Rechecker = ActorRefs.Nobody,
     };
 
     private protected IActorRef Start(

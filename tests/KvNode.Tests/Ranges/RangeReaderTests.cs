@@ -157,6 +157,8 @@ public sealed class RangeReaderTests : ActorTest
                 Late = new LateRequests(Sys.Scheduler),
                 Readers = _readers,
                 Settings = new RangeSettings(1, 1 << 20, 1000, snapshotAge ?? Long, Long, Long, Threads: 1),
+                Slow = new SlowSources(),
+                Rechecker = ActorRefs.Nobody,
             },
             keepsSnapshot));
 }

@@ -32,18 +32,18 @@ public sealed class SlowSourcesTests
         _slow.GivenUp(Member, At(0), At(again));
 
         Assert.Equal((true, false), (_slow.IsSick(Member, At(until - 1)), _slow.IsSick(Member, At(until))));
-        Assert.False(_slow.IsUnresponsive(Member, At(again)));
+        Assert.False(_slow.IsUnresponsive(Member));
     }
 
     [Fact]
     public void A_member_that_has_timed_out_is_unresponsive_until_any_answer()
     {
-        _slow.TimedOut(Member, At(5000), nodes: 3, At(5000));
-        Assert.True(_slow.IsUnresponsive(Member, At(6000)));
+        _slow.TimedOut(Member, At(5000), At(5000));
+        Assert.True(_slow.IsUnresponsive(Member));
 
         _slow.Answered(Member, At(300), At(6000));
 
-        Assert.Equal((true, false), (_slow.IsSick(Member, At(6000)), _slow.IsUnresponsive(Member, At(6000))));
+        Assert.Equal((true, false), (_slow.IsSick(Member, At(6000)), _slow.IsUnresponsive(Member)));
     }
 
     private static TimeSpan At(int milliseconds) => TimeSpan.FromMilliseconds(milliseconds);

@@ -90,6 +90,8 @@ public sealed class FinisherTests : BallotTest
             Readers = new ReaderPool(new MemoryTable(), 1),
             Late = new LateRequests(new HandClock()),
             Settings = new RangeSettings(1, 1024, 1000, Never, Never, Never, Threads: 1),
+            Slow = new SlowSources(),
+            Rechecker = ActorRefs.Nobody,
         };
         var transactions = new TransactionContext(TestNode.In(Sys), Ballots, ranges, new RingGrace(own: null));
         return Sys.ActorOf(Props.Create(() => new Finisher(transactions, sweepInterval)));
