@@ -12,6 +12,9 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     private int _conflicts;
     private TimeSpan? _began;
 
+    /// <summary>The time by which the basis was last judged may have been wrong.</summary>
+    private bool _wasInDoubt;
+
     /// <summary>The increments whose sum is the attempt, or which the last ballot has all refused.</summary>
     private IncrementGroup? _group;
 
@@ -86,6 +89,8 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
 
     public BallotStep Next()
     {
+        // First, since the doubt may end just after a wrong time was read.
+        _wasInDoubt = clock.MustWait(plan.Request);
         // By its own time, a node that was paused could add to a counter that has expired, and keep that expiry.
         var step = Last!.Quorum.Next(clock.LatestTime);
         if (step is BallotStep.Write or BallotStep.Continue or BallotStep.Blocked)
@@ -185,7 +190,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
     }
 
     /// <summary>The promises bring the peers' time, which a paused node may lack when it takes the version.</summary>
-    private bool IsTimely() => !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request);
+    private bool IsTimely() => !_wasInDoubt && !clock.MustWait(plan.Request) && !clock.IsTooLateFor(plan.Request);
 }
 
 /// <summary>The request's entry, while a replica may hold it.</summary>

@@ -117,6 +117,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["apart"] = () => _clock.IsCompared = false,
         ["step"] = () => _clock.IsInDoubt = true,
         ["checked"] = () => _clock.IsInDoubt = false,
+        ["checked-meanwhile"] = () => _clock.AfterLatestTime = () => _clock.IsInDoubt = false,
         ["later"] = () => _clock.HeardAhead = 1000,
         ["expiry"] = () => _clock.Observe(V(15)),
         ["bad-clock"] = () => _clock.IsHindered = true,

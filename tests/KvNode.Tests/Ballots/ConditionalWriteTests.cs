@@ -124,6 +124,7 @@ public sealed class ConditionalWriteTests
     [InlineData("step turn checked ab:empty", "prepare 10, write")]
     [InlineData("step turn ab:empty alarm alarm deadline", "prepare 10, lift, not applied")]
     [InlineData("turn step ab:empty alarm checked alarm ab:deleted", "prepare 10, lift, prepare 11, write")]
+    [InlineData("step turn a:empty checked-meanwhile b:empty", "prepare 10, lift")]
     [InlineData("turn later ab:empty alarm", "prepare 10, lift, unavailable")]
     public void A_ballot_with_a_deadline_writes_only_by_a_time_that_is_sure(string events, string expected)
     {

@@ -23,7 +23,18 @@ internal sealed class CountingClock : IWriteClock
     /// <summary>How far a peer's ring time is ahead.</summary>
     public long HeardAhead { get; set; }
 
-    public long LatestTime => _last + HeardAhead;
+    /// <summary>Runs just after each reading of <see cref="LatestTime"/>, as another thread might.</summary>
+    public Action? AfterLatestTime { get; set; }
+
+    public long LatestTime
+    {
+        get
+        {
+            var time = _last + HeardAhead;
+            AfterLatestTime?.Invoke();
+            return time;
+        }
+    }
 
     public bool IsInDoubt { get; set; }
 
