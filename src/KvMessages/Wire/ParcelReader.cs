@@ -8,6 +8,9 @@ public ref struct ParcelReader
     private const uint ItemTag = (Proto.Parcel.ItemsFieldNumber << 3) | 2;
     private const uint TimeTag = (Proto.Parcel.RingTimeFieldNumber << 3) | 1;
 
+    /// <summary>The size of the time and the ring's name, with their tags.</summary>
+    private const int TimeSize = 2 * (1 + sizeof(long));
+
     private static readonly Proto.ParcelItem NoItem = new();
 
     private readonly TimeSpan _now;
@@ -20,7 +23,7 @@ public ref struct ParcelReader
     {
         var bytes = parcel.Bytes.Span;
         var hasTime = bytes.Length > ParcelWriter.HeadSize && bytes[ParcelWriter.HeadSize] == TimeTag;
-        var headSize = Math.Min(ParcelWriter.HeadSize + (hasTime ? 1 + sizeof(long) : 0), bytes.Length);
+        var headSize = Math.Min(ParcelWriter.HeadSize + (hasTime ? TimeSize : 0), bytes.Length);
         var head = ProtoParser.Parse<Proto.Parcel>(parcel.Bytes[..headSize]);
         if (head is not { HasRun: true, HasAskedBy: true, HasSent: true, HasTaken: true })
             throw new SerializationException("invalid parcel: fields 1 to 4 must come first");
@@ -28,7 +31,7 @@ public ref struct ParcelReader
         AskedBy = head.AskedBy;
         Sent = head.Sent;
         Taken = head.Taken;
-        RingTime = head.HasRingTime ? head.RingTime : null;
+        RingTime = head.HasRingName ? new ToldTime(head.RingName, head.RingTime) : null;
         _now = now;
         _fields = new ProtoReader(parcel.Bytes[headSize..]);
     }
@@ -45,8 +48,8 @@ public ref struct ParcelReader
     /// <summary><see cref="Sent"/> of the last parcel that the sender got from the run <see cref="AskedBy"/>.</summary>
     public ulong Taken { get; }
 
-    /// <summary>The sender's ring time, in Unix milliseconds; null if it is unsure, or of an older release.</summary>
-    internal long? RingTime { get; }
+    /// <summary>The sender's ring time; null if it is unsure, or of an older release.</summary>
+    internal ToldTime? RingTime { get; }
 
     /// <summary>The number of the current request, or of the request that the current reply answers.</summary>
     public readonly uint Number => _item.Number;

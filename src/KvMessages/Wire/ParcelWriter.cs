@@ -47,11 +47,15 @@ public sealed class ParcelWriter(uint run)
     public Parcel Take(uint askedBy, ulong sent = 0, ulong taken = 0) => Take(askedBy, sent, taken, ringTime: null);
 
     /// <param name="ringTime">See <see cref="ParcelReader.RingTime"/>. <see cref="Size"/> does not count it.</param>
-    internal Parcel Take(uint askedBy, ulong sent, ulong taken, long? ringTime)
+    internal Parcel Take(uint askedBy, ulong sent, ulong taken, ToldTime? ringTime)
     {
         var head = new Proto.Parcel { Run = run, AskedBy = askedBy, Sent = sent, Taken = taken };
-        if (ringTime is { } time)
-            head.RingTime = time;
+        if (ringTime is { } told)
+        {
+            head.RingTime = told.Time;
+            head.RingName = told.Ring;
+        }
+
         // Two messages in a row read as one. A single one would have its items before the time.
         var headSize = head.CalculateSize();
         var bytes = GC.AllocateUninitializedArray<byte>(headSize + Size - HeadSize);

@@ -27,7 +27,7 @@ internal sealed class PeerStartup
         _links = new PeerLinks(
             node, settings.MaxBytesInFlight,
             () => Table!.Ring.Allows(RingLevel.Identified) ? node.Remoting.MaxFrame : legacyFrame,
-            new ParcelClock(clock));
+            new ParcelClock(clock, () => Table!.Ring.Name));
         var answers = Durations.Histogram(
             node.Meter, "kv.replica.request.duration", "Duration of a request to a replica, by peer.");
         Table = new PeerTable(ring, self, member => new Peer(

@@ -33,10 +33,11 @@ public sealed class ParcelTests
     {
         var writer = new ParcelWriter(run: 7);
         Assert.True(messages == 0 || writer.TryAdd(1, new ReplicaFailed("first"), TimeSpan.Zero, limit: 100));
+        ToldTime? told = time is null ? null : new(Ring: 5, time.Value);
 
-        var reader = new ParcelReader(writer.Take(askedBy: 9, sent: 0, taken: 0, time), now: TimeSpan.Zero);
+        var reader = new ParcelReader(writer.Take(askedBy: 9, sent: 0, taken: 0, told), now: TimeSpan.Zero);
 
-        Assert.Equal(time, reader.RingTime);
+        Assert.Equal(told, reader.RingTime);
         Assert.Equal((messages == 1, false), (reader.Next(), reader.Next()));
     }
 

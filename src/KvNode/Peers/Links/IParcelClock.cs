@@ -1,19 +1,26 @@
+using KvMessages.Wire;
 using KvNode.Clock;
 
 namespace KvNode.Peers.Links;
 
-/// <summary>Ring time as parcels carry it, in Unix milliseconds.</summary>
+/// <summary>Ring time as parcels carry it.</summary>
 internal interface IParcelClock
 {
     /// <inheritdoc cref="ExpiryClock.Told"/>
-    long? Told { get; }
+    ToldTime? Told { get; }
 
-    void Hear(long time);
+    void Hear(ToldTime told);
 }
 
-internal sealed class ParcelClock(HybridClock clock) : IParcelClock
+/// <param name="ringName">The present <see cref="HashRing.Name"/>.</param>
+internal sealed class ParcelClock(HybridClock clock, Func<ulong> ringName) : IParcelClock
 {
-    public long? Told => clock.Expiry.Told;
+    public ToldTime? Told => clock.Expiry.Told is { } time ? new ToldTime(ringName(), time) : null;
 
-    public void Hear(long time) => clock.Heard.Hear(time, clock.Steady);
+    /// <summary>Another ring's time could make live values look expired to writes.</summary>
+    public void Hear(ToldTime told)
+    {
+        if (told.Ring == ringName())
+            clock.Heard.Hear(told.Time, clock.Steady);
+    }
 }

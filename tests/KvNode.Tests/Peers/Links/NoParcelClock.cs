@@ -1,3 +1,4 @@
+using KvMessages.Wire;
 using KvNode.Peers.Links;
 
 namespace KvNode.Tests.Peers.Links;
@@ -5,7 +6,7 @@ namespace KvNode.Tests.Peers.Links;
 /// <summary>For a link between nodes that tell each other no time.</summary>
 internal sealed class NoParcelClock : IParcelClock
 {
-    public long? Told => null;
+    public ToldTime? Told => null;
 
-    public void Hear(long time) => Assert.Fail("no parcel has told a time");
+    public void Hear(ToldTime told) => Assert.Fail("no parcel has told a time");
 }

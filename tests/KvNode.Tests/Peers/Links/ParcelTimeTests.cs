@@ -19,18 +19,31 @@ public sealed class ParcelTimeTests : ActorTest
         var writer = new ParcelWriter(run: 9);
         Assert.True(writer.TryAdd(1, new ReadReplica(Key.Of("key")), TimeSpan.Zero, int.MaxValue));
 
-        link.Tell(writer.Take(askedBy: 0, sent: 0, taken: 0, ringTime: 2000));
+        link.Tell(writer.Take(askedBy: 0, sent: 0, taken: 0, new ToldTime(1, 2000)));
 
         ExpectMsg(2000L);
         ExpectMsg<ReadReplica>();
         LastSender.Tell(new Held(null));
-        Assert.Equal(1000, new ParcelReader(other.ExpectMsg<Parcel>(), TimeSpan.Zero).RingTime);
+        Assert.Equal(1000, new ParcelReader(other.ExpectMsg<Parcel>(), TimeSpan.Zero).RingTime?.Time);
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void Only_the_time_of_the_node_s_own_ring_counts(ulong ring, bool counts)
+    {
+        var clock = new Stage(this).Replication.Clock;
+        var nextYear = clock.Expiry.Now + (long)TimeSpan.FromDays(365).TotalMilliseconds;
+
+        new ParcelClock(clock, ringName: () => 1).Hear(new ToldTime(ring, nextYear + 1000));
+
+        Assert.Equal(counts, clock.Expiry.Latest >= nextYear);
     }
 
     private sealed class ReportingClock(IActorRef listener) : IParcelClock
     {
-        public long? Told => 1000;
+        public ToldTime? Told => new(1, 1000);
 
-        public void Hear(long time) => listener.Tell(time);
+        public void Hear(ToldTime told) => listener.Tell(told.Time);
     }
 }

@@ -13,7 +13,7 @@ internal static class LeaseMutants
         new(
             "parcels-without-time",
             "Parcels carry no ring time, so a node whose clocks have both stood still grants leases that have expired",
-            new Edit("src/KvNode/Peers/Links/IParcelClock.cs", "Told => clock.Expiry.Told;", "Told => null;"))
+            new Edit("src/KvNode/Peers/Links/IParcelClock.cs", "ToldTime(ringName(), time)", "ToldTime(0, time)"))
         {
             Options = Leases,
             Limit = 10,
