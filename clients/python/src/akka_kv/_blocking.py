@@ -58,19 +58,20 @@ class Lock(BaseLock):
 
     def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Returns False if the lock stays taken. Once the first try has reached the ring, it survives any outage."""
-        earlier = self._acquisition
+        acquisition = self._new_acquisition()
         try:
-            return run(lambda: self._acquire(blocking, timeout))
+            return run(lambda: self._acquire(acquisition, blocking, timeout))
         except BaseException:
-            self._abandon(earlier)
+            self._abandon(acquisition)
             raise
 
     def release(self) -> None:
         """Frees the key, unless another holder has it. If that fails, call it again, or let the key expire."""
+        acquisition = self._acquisition
         try:
             run(self._release)
         except BaseException:
-            self._abandon()
+            self._abandon(acquisition)
             raise
 
     def wait_lost(self, timeout: Duration | None = None) -> bool:
@@ -83,10 +84,11 @@ class Lock(BaseLock):
         return self
 
     def __exit__(self, kind: object, *exception: object) -> None:
+        acquisition = self._acquisition
         try:
             run(lambda: self._exit(has_failed=kind is not None))
         except BaseException:
-            self._abandon()
+            self._abandon(acquisition)
             raise
 
 

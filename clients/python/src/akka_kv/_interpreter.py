@@ -1,18 +1,41 @@
 """What the interpreter may do to a call: raise from a signal handler at any point, and end while threads work.
 
-A handler can raise inside any method that is written in Python, even `__enter__`. So the blocking client uses no
+A handler can raise as any function that is written in Python begins, even `__exit__`. So the blocking client uses no
 `Condition`, nor what is built on one, such as `Event`, `Queue` and `Future`: their mutex would stay taken.
 """
 
+import contextlib
 import signal
 import sys
+import threading
 import traceback
-from contextlib import AbstractContextManager, nullcontext
+from collections.abc import Callable
+from typing import Any
 
 
-def holding(mutex: AbstractContextManager[object]) -> AbstractContextManager[object]:
-    """The mutex, for a `with` statement. In an interpreter that is ending, no other thread runs or releases it."""
-    return nullcontext() if sys.is_finalizing() else mutex
+class Mutex:
+    """A reentrant lock for `with` statements, which neither a signal handler nor a stopped thread leaves taken."""
+
+    def __init__(self) -> None:
+        self._lock = threading.RLock()
+
+    def __enter__(self) -> None:
+        # Python 3.14 runs signal handlers between a built-in `__enter__` and the block.
+        try:
+            self._lock.acquire()
+        except BaseException:
+            # The thread was still waiting.
+            with contextlib.suppress(RuntimeError):
+                self._lock.release()
+            raise
+
+    @property
+    def __exit__(self) -> Callable[[Any, Any, Any], None]:
+        """The built-in method, before which no handler runs. A `with` statement looks it up before it enters."""
+        # In an interpreter that is ending, no other thread runs, and so none would release the lock.
+        if sys.is_finalizing():
+            self._lock = threading.RLock()
+        return self._lock.__exit__
 
 
 def is_from_signal_handler(error: BaseException) -> bool:

@@ -71,7 +71,7 @@ class Lock(BaseLock):
 
     async def acquire(self, blocking: bool = True, timeout: Duration | None = None) -> bool:
         """Returns False if the lock stays taken. Once the first try has reached the ring, it survives any outage."""
-        return await self._acquire(blocking, timeout)
+        return await self._acquire(self._new_acquisition(), blocking, timeout)
 
     async def release(self) -> None:
         """Frees the key, unless another holder has it. If that fails, call it again, or let the key expire."""

@@ -31,7 +31,7 @@ finalizer = Finalizer(lambda: kv.delete("k"))
 """,
     "a call whose mutex a stopped thread holds": """
 kv.put("k", "v")
-thread = threading.Thread(target=kv._ring().nodes[0].queue._mutex.acquire)
+thread = threading.Thread(target=kv._ring().nodes[0].queue._mutex.__enter__)
 thread.start()
 thread.join()
 finalizer = Finalizer(lambda: kv.delete("k"))

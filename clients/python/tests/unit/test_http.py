@@ -10,7 +10,6 @@ import zlib
 from time import monotonic
 
 import pytest
-import vcr
 from support.styles import PATIENCE, PATIENT, eventually
 
 from akka_kv import Kv, OutcomeUnknownError, RefusedError, UnavailableError
@@ -181,5 +180,5 @@ def test_a_refusal_is_read_even_if_the_server_does_not_take_the_body(begin):
 
 def test_calls_work_while_a_mocking_library_is_active(connect, server, tmp_path):
     server.script = lambda exchange: exchange.answer(200, b"v")
-    with vcr.use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
+    with pytest.importorskip("vcr").use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
         assert connect(server.url).get("k").value == b"v"

@@ -8,6 +8,7 @@ import itertools
 import random
 import signal
 import sys
+import threading
 
 import pytest
 from support.programs import output_of
@@ -23,6 +24,7 @@ ROUNDS = 400
 LARGE = bytes(150_000)
 
 pytestmark = [
+    # Unlike a signal handler, the profiler also raises between the creation of a coroutine and its start.
     pytest.mark.filterwarnings("ignore:coroutine .* was never awaited"),
     pytest.mark.filterwarnings("error::pytest.PytestUnhandledThreadExceptionWarning"),
 ]
@@ -82,7 +84,13 @@ def interrupt_at_random(make_call, check):
 
 
 def assert_no_place_is_taken(kv):
-    assert [(node.queue.load, node.uploads.load) for node in kv._ring().nodes] == [(0, 0)] * len(kv._ring().nodes)
+    """Asks from another thread, which a reentrant mutex that is still taken would stop."""
+    nodes, loads = kv._ring().nodes, []
+    asker = threading.Thread(target=lambda: loads.extend(node.queue.load + node.uploads.load for node in nodes))
+    asker.daemon = True
+    asker.start()
+    asker.join(PATIENCE)
+    assert loads == [0] * len(nodes)
 
 
 @pytest.mark.parametrize("is_first_call", [False, True])
@@ -163,6 +171,31 @@ def test_an_interrupted_watch_resumes_after_the_last_event_that_it_has_returned(
             if not is_raised:
                 break
     assert point > 10
+
+
+@pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="this system has no alarm")
+def test_real_signals_leave_no_mutex_taken():
+    source = """
+        import contextlib, random, signal, threading
+        from akka_kv._interpreter import Mutex
+        mutex, chance = Mutex(), random.Random(1)
+        def work():
+            with mutex:
+                pass
+        def work_for_ever():
+            while True:
+                work()
+        signal.signal(signal.SIGALRM, signal.default_int_handler)
+        for _ in range(500):
+            with contextlib.suppress(KeyboardInterrupt):
+                signal.setitimer(signal.ITIMER_REAL, chance.uniform(1e-5, 2e-4))
+                work_for_ever()
+        other = threading.Thread(target=work, daemon=True)
+        other.start()
+        other.join(30)
+        print(other.is_alive())
+    """
+    assert output_of(source) == ["False"]
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="this system has no alarm")

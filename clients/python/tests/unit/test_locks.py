@@ -150,6 +150,22 @@ def test_a_holder_is_told_while_its_renewals_hang(connect, server):
     assert eventually(lambda: losses) == [1]
 
 
+def test_a_refused_acquire_leaves_alone_the_thread_that_came_first(server, monkeypatch):
+    server.keep_entries()
+    with akka_kv.Kv(server.url, **PATIENT) as kv:
+        lock = kv.lock("l", ttl=3600)
+
+        def let_another_come_first():
+            monkeypatch.undo()
+            assert lock.acquire()
+            return "host"
+
+        monkeypatch.setattr("socket.gethostname", let_another_come_first)
+        with pytest.raises(RuntimeError, match="not yet released"):
+            lock.acquire()
+        assert lock.is_held
+
+
 def test_on_lost_may_be_a_coroutine_function(connect, server):
     losses = []
 

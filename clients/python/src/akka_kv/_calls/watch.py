@@ -74,9 +74,7 @@ class Follower:
         """Returns None once the watch or its client is closed."""
         self._ring.check_process()
         if self._reading.locked():
-            if self._stop.is_set:
-                return None
-            raise RuntimeError("The watch is already being read. Give each thread or task a watch of its own.")
+            return self._refuse_reader()
         delivered = self._position, self._previous
         try:
             return await self._read()
@@ -99,16 +97,25 @@ class Follower:
             finally:
                 self._reading.release()
 
+    def _refuse_reader(self) -> WatchEvent | None:
+        if self._stop.is_set:
+            return None
+        raise RuntimeError("The watch is already being read. Give each thread or task a watch of its own.")
+
     async def _read(self) -> WatchEvent | None:
+        # Set first, since a signal handler may raise between the acquisition and its assignment.
+        is_reader = True
         try:
-            with self._reading:
-                return await self._next_news()
+            is_reader = self._reading.acquire(blocking=False)
+            return await self._next_news() if is_reader else self._refuse_reader()
         except KvError:
             if stop_error(self._stops):
                 return None
             self._stop.set()
             raise
         finally:
+            if is_reader:
+                self._reading.release()
             if stop_error(self._stops):
                 self.close()
 

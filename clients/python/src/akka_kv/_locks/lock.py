@@ -58,12 +58,14 @@ class BaseLock:
             raise RuntimeError(f"The lock {self.key!r} was not acquired. Use it in a with statement, or call acquire.")
         return self._acquisition
 
-    async def _acquire(self, blocking: bool, timeout: Duration | None) -> bool:
+    def _new_acquisition(self) -> Acquisition:
+        owner = f"{socket.gethostname()}:{os.getpid()}" if self._owner is None else self._owner
+        return Acquisition(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
+
+    async def _acquire(self, acquisition: Acquisition, blocking: bool, timeout: Duration | None) -> bool:
         if not check_flag("blocking", blocking) and timeout is not None:
             raise ValueError("A timeout makes no sense with blocking=False.")
         seconds = self._blocking_timeout if timeout is None else _seconds("timeout", timeout)
-        owner = f"{socket.gethostname()}:{os.getpid()}" if self._owner is None else self._owner
-        acquisition = Acquisition(self._ring(), Terms(self.key, owner, self._timing, self._on_lost))
         try:
             if self._users.setdefault(os.getpid(), acquisition) is not acquisition:
                 raise RuntimeError(f"This lock of {self.key!r} is not yet released. Call kv.lock for each holder.")
@@ -91,11 +93,12 @@ class BaseLock:
         finally:
             self._users.clear()
 
-    def _abandon(self, earlier: Acquisition | None = None) -> None:
-        """For a call that was interrupted outside its own cleanup. A lock from before that call, `earlier`, stays."""
-        if self._acquisition and self._acquisition is not earlier:
-            self._acquisition.abandon()
-            self._users.clear()
+    def _abandon(self, acquisition: Acquisition | None) -> None:
+        """For a blocking call that a signal handler may have interrupted outside its own cleanup."""
+        if acquisition:
+            acquisition.abandon()
+            if self._users.get(os.getpid()) is acquisition:
+                self._users.clear()
 
     def _still_taken(self) -> ConflictError:
         return ConflictError(f"The lock {self.key!r} is still taken after {self._blocking_timeout} s.", code="locked")

@@ -6,15 +6,19 @@ import gzip
 import io
 import os
 import socket
-import threading
 import zlib
 from collections.abc import Callable, Mapping
 from http.client import HTTPResponse
 from typing import Any, cast
 
 from .._clock import monotonic
-from .._interpreter import holding, is_from_signal_handler
+from .._interpreter import Mutex, is_from_signal_handler
 from .._transport.runtime import Extension, Signals
+
+
+class _Response(HTTPResponse):
+    # The finalizer reads this, even if a signal handler has interrupted the constructor.
+    fp: Any = None
 
 
 class Exchange(io.RawIOBase):
@@ -27,7 +31,7 @@ class Exchange(io.RawIOBase):
         self.response: HTTPResponse | None = None
         self._extension = extension
         self._sock: socket.socket | None = None
-        self._mutex = threading.RLock()
+        self._mutex = Mutex()
         self._pid = os.getpid()
 
     @property
@@ -60,7 +64,7 @@ class Exchange(io.RawIOBase):
                 self.time_left()
                 self.may_be_sent = True
                 rest = rest[self._in_time(sock.send, rest) :]
-        response = HTTPResponse(cast(socket.socket, self))
+        response = _Response(cast(socket.socket, self))
         response.begin()
         self.response = response
         return response
@@ -72,7 +76,7 @@ class Exchange(io.RawIOBase):
         # A finalizer would do this too, but swallow the exception of a signal handler.
         if self.response:
             self.response.close()
-        with holding(self._mutex):
+        with self._mutex:
             sock, self._sock = self._sock, None
         return sock
 
@@ -112,7 +116,7 @@ class Exchange(io.RawIOBase):
         SSLSocket would turn off the encryption under a thread that is sending.
         """
         # The error says that the connection has ended already.
-        with holding(self._mutex), contextlib.suppress(OSError):
+        with self._mutex, contextlib.suppress(OSError):
             if self._sock:
                 with contextlib.closing(_socket.socket(fileno=_socket.dup(self._sock.fileno()))) as twin:
                     twin.shutdown(socket.SHUT_RDWR)

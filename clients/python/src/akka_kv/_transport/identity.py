@@ -1,7 +1,5 @@
-import threading
-
 from .._errors import log
-from .._interpreter import holding
+from .._interpreter import Mutex
 from .runtime import Signal
 
 # The name of a ring whose founders have not all started.
@@ -31,17 +29,17 @@ class RingIdentity:
         self._left: set[str] = set()
         self._successor_since = 0.0
         self._successor_answers = 0
-        self._mutex = threading.RLock()
+        self._mutex = Mutex()
 
     def offer(self, name: str) -> None:
         """Chooses the ring, unless one is chosen."""
-        with holding(self._mutex):
+        with self._mutex:
             if self.name is None and name != UNNAMED:
                 self.name = name
 
     def hear(self, url: str, name: str, now: float) -> str | None:
         """Returns why an answer with this name must not be used, if it is from another ring."""
-        with holding(self._mutex):
+        with self._mutex:
             own = self.name or name
             self._heard[url] = name
             self._dead.discard(url)

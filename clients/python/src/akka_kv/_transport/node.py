@@ -1,8 +1,7 @@
 import math
-import threading
 
 from .._errors import KvError, log
-from .._interpreter import holding
+from .._interpreter import Mutex
 from .queue import Queue, UploadQueue
 from .retry import after_failures
 from .upload_window import UploadWindow
@@ -30,7 +29,7 @@ class Node:
         self._heard_at = -math.inf
         self._failures = 0
         self._probe_at = -math.inf
-        self._mutex = threading.RLock()
+        self._mutex = Mutex()
 
     @property
     def outage(self) -> float:
@@ -64,7 +63,7 @@ class Node:
 
     def begin_probe(self, now: float, timeout: float) -> bool:
         """Whether a probe is due. One that never ends, as when its event loop stops, delays the next by `timeout`."""
-        with holding(self._mutex):
+        with self._mutex:
             if now < self._probe_at:
                 return False
             self._probe_at = now + timeout

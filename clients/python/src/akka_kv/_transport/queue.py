@@ -1,10 +1,9 @@
 import math
-import threading
 from collections import OrderedDict
 from collections.abc import Callable
 
 from .._clock import monotonic
-from .._interpreter import holding
+from .._interpreter import Mutex
 from .runtime import Signal
 from .upload_window import Delivery, UploadWindow
 
@@ -21,21 +20,21 @@ class Queue:
         self._capacity = capacity
         self._admitted: dict[object, int] = {}
         self._waiters: OrderedDict[object, tuple[int, Signal]] = OrderedDict()
-        self._mutex = threading.RLock()
+        self._mutex = Mutex()
 
     @property
     def load(self) -> int:
-        with holding(self._mutex):
+        with self._mutex:
             return sum(self._admitted.values())
 
     @property
     def room(self) -> float:
-        with holding(self._mutex):
+        with self._mutex:
             return self._capacity() - self.load
 
     def enter(self, call: object, weight: int) -> Signal | None:
         """Returns None if the call is admitted, or else the signal of its admission."""
-        with holding(self._mutex):
+        with self._mutex:
             if not self._waiters and self.room > 0:
                 self._admitted[call] = weight
                 return None
@@ -45,7 +44,7 @@ class Queue:
 
     def leave(self, call: object) -> None:
         """For any call, even one that has not entered or has left already."""
-        with holding(self._mutex):
+        with self._mutex:
             self._admitted.pop(call, None)
             self._waiters.pop(call, None)
             while self._waiters:
@@ -67,5 +66,5 @@ class UploadQueue(Queue):
     def delivered(self, delivery: Delivery, now: float) -> None:
         """A larger window takes effect when the call leaves."""
         self.served_at = now
-        with holding(self._mutex):
+        with self._mutex:
             self._window.delivered(delivery)

@@ -1,11 +1,10 @@
 import math
-import threading
 from collections.abc import Awaitable, Callable
 from functools import partial
 
 from .._clock import monotonic
 from .._errors import RefusedError, UnavailableError
-from .._interpreter import holding
+from .._interpreter import Mutex
 from .._settings import Settings
 from .identity import UNNAMED, RingIdentity
 from .node import Node
@@ -51,7 +50,7 @@ class RingCheck:
         self._patience = min(settings.attempt_timeout, settings.timeout) / 5
         self._duration = settings.attempt_timeout + self._patience
         self._round = _Round(-math.inf)
-        self._mutex = threading.RLock()
+        self._mutex = Mutex()
 
     async def run(self, deadline: float, stops: Signals) -> RefusedError | None:
         """Returns why calls are refused, in which case the next call asks again."""
@@ -68,7 +67,7 @@ class RingCheck:
     def _join(self) -> _Round:
         fresh = _Round(monotonic() + self._duration)
         try:
-            with holding(self._mutex):
+            with self._mutex:
                 if not self._round.is_over.is_set and monotonic() < self._round.ends_at:
                     return self._round
                 self._round = fresh
