@@ -17,8 +17,12 @@ from .._transport.runtime import Extension, Signals
 
 
 class _Response(HTTPResponse):
-    # The finalizer reads this, even if a signal handler has interrupted the constructor.
+    """Its finalizer is quiet, even if the constructor was interrupted, or the collector has closed the file first."""
+
     fp: Any = None
+
+    def flush(self) -> None:
+        """An answer is only read."""
 
 
 class Exchange(io.RawIOBase):
@@ -28,7 +32,9 @@ class Exchange(io.RawIOBase):
         self.deadline = deadline
         self.stops = stops
         self.may_be_sent = False
-        self.response: HTTPResponse | None = None
+        self._response: HTTPResponse | None = None
+        # Zero until the head of the answer has arrived.
+        self._status = 0
         self._extension = extension
         self._sock: socket.socket | None = None
         self._mutex = Mutex()
@@ -36,7 +42,7 @@ class Exchange(io.RawIOBase):
 
     @property
     def is_succeeding(self) -> bool:
-        return self.response is not None and self.response.status < 300
+        return 0 < self._status < 300
 
     def time_left(self) -> float:
         # Under gevent, a greenlet that was connecting goes on in a forked process, with the parent's socket.
@@ -64,9 +70,9 @@ class Exchange(io.RawIOBase):
                 self.time_left()
                 self.may_be_sent = True
                 rest = rest[self._in_time(sock.send, rest) :]
-        response = _Response(cast(socket.socket, self))
+        response = self._response = _Response(cast(socket.socket, self))
         response.begin()
-        self.response = response
+        self._status = response.status
         return response
 
     def finish(self) -> socket.socket | None:
@@ -74,8 +80,8 @@ class Exchange(io.RawIOBase):
         for stop in self.stops:
             stop.forget(self._abort)
         # A finalizer would do this too, but swallow the exception of a signal handler.
-        if self.response:
-            self.response.close()
+        if self._response:
+            self._response.close()
         with self._mutex:
             sock, self._sock = self._sock, None
         return sock
@@ -92,7 +98,7 @@ class Exchange(io.RawIOBase):
         if not count:
             # An abort must not pass for the end of a body, and http.client would take half a head for a whole one.
             self.time_left()
-            if not self.response:
+            if not self._status:
                 raise ConnectionResetError("the connection was closed")
         elif self._extension and self.is_succeeding:
             self._extension.progress_at = monotonic()
