@@ -1,29 +1,5 @@
 namespace KvBench.Grid;
 
-internal enum Call
-{
-    Put,
-    Get,
-}
-
-internal enum Pace
-{
-    Steady,
-    Burst,
-}
-
-internal enum Link
-{
-    Idle,
-    Narrow,
-}
-
-internal enum Answers
-{
-    Prompt,
-    Slowing,
-}
-
 /// <summary>The conditions under which a client makes its calls.</summary>
 /// <param name="Bytes">Of each value.</param>
 internal sealed record Cell(Call Call, int Bytes, Pace Pace, int RoundTripMs, Link Link, Answers Answers)
@@ -77,4 +53,28 @@ internal sealed record Cell(Call Call, int Bytes, Pace Pace, int RoundTripMs, Li
     public bool IsCpuBound => this is { Pace: Pace.Burst, RoundTripMs: 0, Link: Link.Idle, Answers: Answers.Prompt };
 
     private static string Word(Enum value) => value.ToString().ToLowerInvariant();
+}
+
+internal enum Call
+{
+    Put,
+    Get,
+}
+
+internal enum Pace
+{
+    Steady,
+    Burst,
+}
+
+internal enum Link
+{
+    Idle,
+    Narrow,
+}
+
+internal enum Answers
+{
+    Prompt,
+    Slowing,
 }

@@ -10,7 +10,9 @@ namespace KvCluster.Tests.Python;
 public sealed class ClientSuiteTests(SharedRing ring)
 {
     private static readonly string[] AllPython =
-        ["--config", "pyproject.toml", ".", "../contract", "../../bench/KvCaller", "../../tests/KvCluster.Tests/Python"];
+    [
+        "--config", "pyproject.toml", ".", "../contract", "../../bench/KvCaller", "../../tests/KvCluster.Tests/Python",
+    ];
 
     [Fact]
     [Needs(Need.Ruff)]
