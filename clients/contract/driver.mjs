@@ -40,14 +40,14 @@ class Session {
     this.#name = name;
   }
 
-  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs }) {
+  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, failFast = true }) {
     this.#kv = new Kv({
       urls,
       timeout: timeoutMs,
       attemptTimeout: attemptTimeoutMs,
       watchIdleTimeout: watchIdleTimeoutMs,
     });
-    this.#cache = new Keyv({ store: new KeyvAkkaKv(this.#kv, { failFast: true }) });
+    this.#cache = new Keyv({ store: new KeyvAkkaKv(this.#kv, { failFast }) });
   }
 
   close() {
@@ -124,6 +124,10 @@ class Session {
 
   async cacheSet({ key, value }) {
     await this.#cached(() => this.#cache.set(key, value));
+  }
+
+  async cacheDelete({ key }) {
+    await this.#cached(() => this.#cache.delete(key));
   }
 
   async #follow() {

@@ -72,6 +72,7 @@ class Session:
     async def op_open(self, request):
         self.urls = request["urls"]
         self.times = {"timeout": request["timeoutMs"] / 1000, "attempt_timeout": request["attemptTimeoutMs"] / 1000}
+        self.fails_fast = request.get("failFast", True)
         self.kv = self.style.client(self.urls, watch_idle_timeout=request["watchIdleTimeoutMs"] / 1000, **self.times)
 
     async def op_close(self, request):
@@ -135,11 +136,14 @@ class Session:
     async def op_cacheset(self, request):
         await self.call_cache("set", request["key"], request["value"])
 
+    async def op_cachedelete(self, request):
+        await self.call_cache("delete", request["key"])
+
     async def call_cache(self, method, *args):
         if not self.cache:
             from akka_kv.django import KvCache
 
-            self.cache = KvCache(self.urls, {"OPTIONS": self.times})
+            self.cache = KvCache(self.urls, {"OPTIONS": {**self.times, "fail_fast": self.fails_fast}})
         return await self.style.call_cache(self.cache, method, *args)
 
     async def hold(self, lock):

@@ -8,14 +8,16 @@ var sessions = new ConcurrentDictionary<string, Session>();
 
 while (Console.ReadLine() is { } line)
 {
-    var request = JsonSerializer.Deserialize<Request>(line, JsonSerializerOptions.Web)!;
-    _ = Task.Run(async () =>
-    {
-        var answer = await ServeAsync(request);
-        if (isCareless && answer.Outcome == "unknown")
-            await ServeAsync(request);
-        Print(answer with { Id = request.Id });
-    });
+    // A call begins on this thread. After a freeze, the pool would first run the timers that are overdue.
+    _ = AnswerAsync(JsonSerializer.Deserialize<Request>(line, JsonSerializerOptions.Web)!);
+}
+
+async Task AnswerAsync(Request request)
+{
+    var answer = await ServeAsync(request);
+    if (isCareless && answer.Outcome == "unknown")
+        await ServeAsync(request);
+    Print(answer with { Id = request.Id });
 }
 
 async Task<Answer> ServeAsync(Request request)

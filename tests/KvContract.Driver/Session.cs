@@ -34,6 +34,7 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
         { Op: "unwatch" } => await Done(Task.WhenAll(_stopWatch.CancelAsync(), _watching)),
         { Op: "cacheGet" } => Answer.Ok(await Cache.GetStringAsync(request.Key)),
         { Op: "cacheSet" } => await Done(Cache.SetStringAsync(request.Key, request.Value)),
+        { Op: "cacheDelete" } => await Done(Cache.RemoveAsync(request.Key)),
         { Op: "close" } => await Done(DisposeAsync().AsTask()),
         _ => throw new NotSupportedException($"The driver does not know the op '{request.Op}'."),
     };

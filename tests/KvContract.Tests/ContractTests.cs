@@ -7,25 +7,27 @@ public abstract class ContractTests(Rings rings, Driver driver)
 {
     private const int FullReports = 20;
 
+    /// <summary>The rules come after the faults, whose load could make their short timeouts expire.</summary>
     [Fact]
-    public Task Each_call_meets_each_fault_as_the_table_says() => Check(FaultRow.All);
-
-    [Fact]
-    public Task The_client_keeps_the_rules() => Check(RuleRows.For(driver));
-
-    private async Task Check(IEnumerable<Row> rows)
+    public async Task The_client_keeps_the_contract()
     {
-        Assert.True(
-            FaultRow.All.Concat(RuleRows.For(driver)).Any(row => row.IsSelected), "KV_CONTRACT_ROWS matches no row.");
-        var selected = rows.Where(row => row.IsSelected).ToList();
+        var faults = Selected(FaultRow.All);
+        var rules = Selected(RuleRows.For(driver, isLong: false));
+        var longRules = Selected(RuleRows.For(driver, isLong: true));
+        var count = faults.Count + rules.Count + longRules.Count;
+        Assert.True(count > 0, "KV_CONTRACT_ROWS matches no row.");
 
-        var failures = await Row.Run(rings, driver, selected);
+        var meanwhile = Row.Run(rings, driver, longRules);
+        List<KeyValuePair<string, string>> failures =
+            [.. await Row.Run(rings, driver, faults), .. await Row.Run(rings, driver, rules), .. await meanwhile];
 
-        var reports = failures.Values.Take(FullReports).Concat(failures.Keys.Skip(FullReports));
+        var reports = failures.Select((failure, index) => index < FullReports ? failure.Value : failure.Key);
         Assert.True(
             failures.Count == 0,
-            $"{driver.Name} fails {failures.Count} of {selected.Count} rows:\n\n{string.Join('\n', reports)}");
+            $"{driver.Name} fails {failures.Count} of {count} rows:\n\n{string.Join('\n', reports)}");
     }
+
+    private static List<Row> Selected(IEnumerable<Row> rows) => [.. rows.Where(row => row.IsSelected)];
 }
 
 /// <summary>The .NET client, unless <c>KV_CONTRACT_DRIVER</c> names another.</summary>

@@ -9,6 +9,7 @@ internal sealed class Scene(Rings rings, Driver driver, JsonObject? options)
     private static int _count;
 
     private readonly List<Client> _clients = [];
+    private readonly List<DriverProcess> _ownDrivers = [];
 
     /// <summary>Only letters and digits, so that it looks the same in a URL and in JSON.</summary>
     public string Prefix { get; } = $"row{Interlocked.Increment(ref _count)}x";
@@ -17,6 +18,24 @@ internal sealed class Scene(Rings rings, Driver driver, JsonObject? options)
 
     /// <summary>Reaches the ring without a proxy.</summary>
     public KvClient Store => rings.Own.Client;
+
+    /// <summary>For a fault that consists of time, such as an outage.</summary>
+    public static Task LetPass(TimeSpan time)
+    {
+        var clock = Stopwatch.StartNew();
+        return Eventually.Holds(
+            () => Task.FromResult(clock.Elapsed), elapsed => elapsed >= time, "the end of a pause",
+            time + Eventually.Patience, everyMs: 100);
+    }
+
+    /// <summary>A process of the driver that no other row uses.</summary>
+    public DriverProcess StartOwnDriver()
+    {
+        _ownDrivers.Add(rings.ProcessOf(driver).StartAnother());
+        return _ownDrivers[^1];
+    }
+
+    public Task<Client> OpenIn(DriverProcess process) => Open(process, traffic => [ProxyTo(rings.Own, traffic)]);
 
     /// <param name="urls">How many proxies lead to the ring.</param>
     /// <param name="other">Null for the driver that is being tested.</param>
@@ -50,16 +69,21 @@ internal sealed class Scene(Rings rings, Driver driver, JsonObject? options)
         {
             foreach (var proxy in _clients.SelectMany(client => client.Proxies))
                 proxy.Dispose();
+            foreach (var process in _ownDrivers)
+                process.Dispose();
         }
     }
 
     private static FaultProxy ProxyTo(RingFixture ring, Traffic traffic, int port = 0) =>
         new(traffic, ring.Urls[0], port);
 
-    private async Task<Client> Open(Driver of, Func<Traffic, FaultProxy[]> proxies, params string[] firstUrls)
+    private Task<Client> Open(Driver of, Func<Traffic, FaultProxy[]> proxies, params string[] firstUrls) =>
+        Open(rings.ProcessOf(of), proxies, firstUrls);
+
+    private async Task<Client> Open(DriverProcess of, Func<Traffic, FaultProxy[]> proxies, params string[] firstUrls)
     {
         var traffic = new Traffic();
-        var client = new Client(rings.ProcessOf(of), $"{Prefix}-{_clients.Count}", traffic, proxies(traffic));
+        var client = new Client(of, $"{Prefix}-{_clients.Count}", traffic, proxies(traffic));
         _clients.Add(client);
         var urls = firstUrls.Concat(client.Proxies.Select(proxy => proxy.Url));
         await client.Do(new { op = "open", urls }, Contract.Current.Client, options);

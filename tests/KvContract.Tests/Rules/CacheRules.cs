@@ -2,6 +2,9 @@ namespace KvContract.Tests.Rules;
 
 internal static class CacheRules
 {
+    /// <summary>A byte more than the default of <c>kv.http.max-value-size</c>.</summary>
+    private const int TooManyBytes = (1 << 20) + 1;
+
     public static async Task Miss(Scene scene)
     {
         var client = await scene.Open();
@@ -21,6 +24,38 @@ internal static class CacheRules
         MustFail("write", await client.Try(Set(scene.Prefix)));
     }
 
+    public static async Task TooLarge(Scene scene)
+    {
+        var writer = await scene.Open();
+        var reader = await scene.Open();
+        await writer.Do(Set(scene.Prefix));
+
+        var answer = await writer.Try(Set(scene.Prefix, new string('v', TooManyBytes)));
+
+        Assert.True((string?)answer["outcome"] == "refused", $"the write must be refused: {answer.ToJsonString()}");
+        Assert.True(await reader.Do(Get(scene.Prefix)) is null, "another client still gets the old value");
+    }
+
+    /// <summary>The later calls begin when a cache that fails fast has long given up.</summary>
+    public static async Task Restart(Scene scene, Rule rule)
+    {
+        var client = await scene.OpenAtFixedPort();
+        await client.Insist(Set(scene.Prefix));
+        var downtime = TimeSpan.FromMilliseconds(rule.DownMs);
+
+        client.Proxies[0].Stop();
+        var first = client.Do(Get(scene.Prefix));
+        await Scene.LetPass(downtime * 2 / 3);
+        var later = client.Do(Get(scene.Prefix));
+        var write = client.Do(Set($"{scene.Prefix}other"));
+        await Scene.LetPass(downtime / 3);
+        client.Proxies[0].Restart();
+
+        await Task.WhenAll(first, later, write);
+        Assert.Equal(("cached", "cached"), (await first, await later));
+        Assert.Equal("cached", await client.Do(Get($"{scene.Prefix}other")));
+    }
+
     public static async Task RefusingRing(Scene scene, Rule rule)
     {
         var client = await scene.OpenAtFixedPort();
@@ -33,9 +68,9 @@ internal static class CacheRules
         await Outage(scene, rule, client, () => client.Traffic.Intercept(each => each.Hang()), client.Traffic.Heal);
     }
 
-    private static object Get(string key) => new { op = "cacheGet", key };
+    public static object Get(string key) => new { op = "cacheGet", key };
 
-    private static object Set(string key) => new { op = "cacheSet", key, value = "cached" };
+    public static object Set(string key, string value = "cached") => new { op = "cacheSet", key, value };
 
     private static void MustFail(string what, JsonNode answer) => Assert.True(
         (string?)answer["outcome"] is "unavailable" or "unknown",

@@ -2,6 +2,8 @@ namespace KvContract.Tests.Rules;
 
 internal static class CallRules
 {
+    private const int FrozenClients = 6;
+
     public static async Task TwoRings(Scene scene)
     {
         var client = await scene.OpenOnBothRings();
@@ -12,27 +14,56 @@ internal static class CallRules
         Assert.False(client.Traffic.All.Any(exchange => exchange.HasWritten), "the put was applied");
     }
 
-    public static async Task SlowLink(Scene scene, Rule rule)
+    public static async Task ReplacedRing(Scene scene)
     {
-        var (bytesPerSecond, puts, bytesPerPut) = rule.Link!;
-        var link = new NarrowLink(bytesPerSecond);
-        var client = await scene.Open();
-        client.Traffic.Intercept(link.Pass);
-        var value = new string('v', bytesPerPut);
-        var keys = Enumerable.Range(0, puts).Select(index => scene.Prefix + index);
+        var client = await scene.OpenWithDeadUrl(hasLiveUrl: true);
+        await client.Insist(new { op = "put", key = scene.Prefix, value = "old" });
 
-        var answers = await Task.WhenAll(keys.Select(key => client.Try(new { op = "put", key, value })));
+        client.Traffic.Intercept(async exchange =>
+            await exchange.Answer(await exchange.Forward(scene.Rings.Other.Urls[0])));
 
-        // A write that the link has delivered in time can have timed out only because this machine has stalled.
-        var wasInTime = link.LongestWait.TotalMilliseconds < 0.8 * (int)rule.Client!["attemptTimeoutMs"]!;
-        var failed = answers
-            .Where(answer => !Client.IsOk(answer) && !(wasInTime && (string?)answer["outcome"] == "unknown")).ToList();
-        Assert.True(
-            failed.Count == 0,
-            $"{failed.Count} of {puts} puts have failed, and the link had up to {link.LongestWait.TotalSeconds:0.0} s "
-            + $"of data queued. The first: {failed.FirstOrDefault()?.ToJsonString()}");
-        var stored = await scene.Store.ListKeysAsync(scene.Prefix).CountAsync();
-        Assert.True(stored >= answers.Count(Client.IsOk), $"only {stored} of {puts} keys are stored");
+        await client.Insist(new { op = "put", key = scene.Prefix, value = "new" });
+        Assert.Equal("new", await scene.Rings.Other.Client.GetTextAsync(scene.Prefix));
+    }
+
+    /// <summary>It has several clients, since a timer that fires at the thaw may come before the write.</summary>
+    public static async Task Freeze(Scene scene, Rule rule)
+    {
+        var process = scene.StartOwnDriver();
+        var clients = new List<Client>();
+        while (clients.Count < FrozenClients)
+            clients.Add(await scene.OpenIn(process));
+        await Task.WhenAll(clients.Select(client => client.Do(Add(client))));
+        process.Pause();
+        foreach (var client in clients)
+            client.Traffic.ForgetConnections();
+        await Scene.LetPass(TimeSpan.FromMilliseconds(rule.FrozenMs));
+
+        var writes = clients.Select(client => client.Do(Add(client))).ToList();
+        process.Resume();
+
+        Assert.All(await Task.WhenAll(writes), sum => Assert.Equal("2", sum));
+
+        static object Add(Client client) => new { op = "add", key = client.Name, by = 1 };
+    }
+
+    /// <summary>With two URLs, the client also asks for their rings. After a failure, it may probe the node.</summary>
+    public static async Task UserAgent(Scene scene, Rule rule)
+    {
+        var client = await scene.Open(urls: 2);
+        var get = new { op = "get", key = scene.Prefix };
+        client.Traffic.InterceptOnce(
+            exchange => exchange.Mentions(scene.Prefix), exchange => exchange.Answer(Message.Response(502, [], "")));
+
+        await client.Do(get);
+        await client.Try(new { op = "batch", operations = new[] { get } });
+        await client.Do(new { op = "lock", key = scene.Prefix, wait = false }, rule.Lock);
+        await client.Do(new { op = "unlock" });
+        await client.Do(new { op = "watch", prefix = scene.Prefix });
+        await Eventually.Holds(() => client.Traffic.All.Any(exchange => exchange.IsStream), "the watch's request");
+
+        var nameless = client.Traffic.All.FirstOrDefault(each => each.Request.Header("User-Agent") is null or "");
+        Assert.True(nameless is null, $"this request has no User-Agent: {nameless}");
     }
 
     public static async Task Conflict(Scene scene)

@@ -52,6 +52,17 @@ internal static class LockRules
         Assert.False(holder.HasLostLock, "the lock was lost");
     }
 
+    public static async Task FullLink(Scene scene, Rule rule)
+    {
+        var holder = await scene.Open(rule.Burst!.Urls);
+        await holder.Insist(Lock(scene, wait: true), rule.Lock);
+        holder.Traffic.Intercept(new NarrowLink(rule.Burst.BytesPerSecond).Pass);
+
+        await BurstRules.Put(holder, rule.Burst, $"{scene.Prefix}upload");
+
+        Assert.False(holder.HasLostLock, "the lock was lost");
+    }
+
     public static async Task CutOff(Scene scene, Rule rule)
     {
         var holder = await scene.Open();

@@ -8,10 +8,19 @@ internal static class RuleRows
     private static readonly Dictionary<string, Func<Scene, Rule, Task>> Steps = new()
     {
         ["call: URLs of two rings are refused"] = (scene, _) => CallRules.TwoRings(scene),
-        ["call: a slow link fails no write"] = CallRules.SlowLink,
+        ["call: a slow link fails no write"] = BurstRules.SlowLink,
+        ["call: a slow link to three URLs fails no write"] = BurstRules.SlowLink,
+        ["call: a link that has slowed tenfold since the last burst fails no write"] = BurstRules.SlowedLink,
+        ["call: a slow link fails no read"] = BurstRules.Reads,
+        ["call: uploads stay parallel when answers turn slow"] = BurstRules.SlowAnswers,
+        ["call: more uploads are sent at once on a distant link"] = BurstRules.DistantLink,
+        ["call: a write after a freeze uses no old connection"] = CallRules.Freeze,
+        ["call: it follows a replaced ring while one URL is dead"] = (scene, _) => CallRules.ReplacedRing(scene),
+        ["call: every request has a User-Agent"] = CallRules.UserAgent,
         ["call: a false condition is a conflict"] = (scene, _) => CallRules.Conflict(scene),
         ["call: a prefix that was partly deleted is deleted whole"] = (scene, _) => CallRules.PartlyDeleted(scene),
         ["lock: it is renewed beside a node that hangs"] = LockRules.HungNode,
+        ["lock: it survives a burst of uploads on a slow link"] = LockRules.FullLink,
         ["lock: a holder that is cut off is told before another begins"] = LockRules.CutOff,
         ["lock: a holder whose key was taken is told, and leaves the key alone"] = LockRules.Taken,
         ["lock: a lost answer does not lock its own writer out"] = LockRules.LostAnswer,
@@ -20,12 +29,17 @@ internal static class RuleRows
         ["watch: it ends at once when stopped"] = (scene, _) => WatchRules.Stopped(scene),
         ["cache: a miss is not an error"] = (scene, _) => CacheRules.Miss(scene),
         ["cache: an error is not a miss"] = (scene, _) => CacheRules.Error(scene),
+        ["cache: a value that is too large removes the old one"] = (scene, _) => CacheRules.TooLarge(scene),
         ["cache: it fails fast while the ring refuses connections, and comes back"] = CacheRules.RefusingRing,
         ["cache: it fails fast while the ring hangs, and comes back"] = CacheRules.HangingRing,
+        ["cache without failFast: it survives a restart"] = CacheRules.Restart,
+        ["cacheDelete: it does not starve on a busy key"] = (scene, _) => CacheDeleteRules.BusyKey(scene),
+        ["cacheDelete: it never applies twice"] = (scene, _) => CacheDeleteRules.LostAnswer(scene),
     };
 
-    public static IEnumerable<Row> For(Driver driver) =>
-        Contract.Current.Rules.SelectMany(rule => RowsOf(driver, rule.Key, rule.Value));
+    public static IEnumerable<Row> For(Driver driver, bool isLong) => Contract.Current.Rules
+        .Where(rule => rule.Value.IsLong == isLong && rule.Value.Exempt?.Contains(driver.Name) != true)
+        .SelectMany(rule => RowsOf(driver, rule.Key, rule.Value));
 
     private static IEnumerable<Row> RowsOf(Driver driver, string name, Rule rule) => name == Exclusion
         ? driver.Rivals.Select(rival =>

@@ -42,7 +42,18 @@ internal sealed record Verdict(string Why, Expectation Read, Expectation Write, 
 
 internal sealed record Expectation(string[] Outcomes, int Applied = 0);
 
+/// <param name="Exempt">The names of the drivers whose clients do not promise it.</param>
+/// <param name="IsLong">It waits for half a minute at little cost, and so runs beside all other rows.</param>
 internal sealed record Rule(
-    string Why, JsonObject? Client = null, JsonObject? Lock = null, SlowLink? Link = null, int FastMs = 0);
+    string Why, JsonObject? Client = null, JsonObject? Lock = null, Burst? Burst = null, int FastMs = 0,
+    int DownMs = 0, int FrozenMs = 0, string[]? Exempt = null, bool IsLong = false);
 
-internal sealed record SlowLink(int BytesPerSecond, int Puts, int BytesPerPut);
+/// <summary>Calls that begin at once, and the link that they meet.</summary>
+/// <param name="Bytes">Of each value.</param>
+/// <param name="AnswerMs">How late each answer comes.</param>
+/// <param name="InFlight">How many calls the proxy must see at once.</param>
+internal sealed record Burst(
+    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0)
+{
+    public string Value => new('v', Bytes);
+}

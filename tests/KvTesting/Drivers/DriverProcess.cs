@@ -10,6 +10,7 @@ namespace KvTesting.Drivers;
 public sealed class DriverProcess : IDisposable
 {
     private readonly TestFolder _folder = new();
+    private readonly string[] _command;
     private readonly ChildProcess _process;
     private readonly ConcurrentDictionary<long, TaskCompletionSource<JsonNode>> _asked = new();
     private readonly ConcurrentDictionary<string, ConcurrentQueue<JsonNode>> _events = new();
@@ -21,14 +22,21 @@ public sealed class DriverProcess : IDisposable
     /// <param name="isShortLived">Tunes the runtime for a test. A driver that is measured says false.</param>
     public DriverProcess(Func<string, string[]> prepare, bool isShortLived = true)
     {
-        var command = prepare(_folder.Path);
+        _command = prepare(_folder.Path);
         var variables = new Dictionary<string, string> { ["no_proxy"] = "*" };
-        _process = new(command[1..], variables, command[0], isShortLived, Repository.Root, hasInput: true);
+        _process = new(_command[1..], variables, _command[0], isShortLived, Repository.Root, hasInput: true);
         _process.Printed += Read;
     }
 
     /// <summary>Shorter than the contract's usual timeout, so that a client which just waits for that fails.</summary>
     private static TimeSpan Patience => Eventually.Patience * 1.5;
+
+    /// <summary>It uses what was prepared for this one, and so must end first.</summary>
+    public DriverProcess StartAnother() => new(_ => _command);
+
+    public void Pause() => _process.Pause();
+
+    public void Resume() => _process.Resume();
 
     public ConcurrentQueue<JsonNode> EventsOf(string client) => _events.GetOrAdd(client, _ => new());
 

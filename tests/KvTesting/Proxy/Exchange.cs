@@ -12,6 +12,8 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
 
     public Message Request => request;
 
+    public TcpClient Connection => caller;
+
     public long ArrivedAt { get; } = Stopwatch.GetTimestamp();
 
     public bool IsGet => request.StartLine.StartsWith("GET ", StringComparison.Ordinal);

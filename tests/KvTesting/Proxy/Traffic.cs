@@ -37,6 +37,19 @@ public sealed class Traffic
         });
     }
 
+    /// <summary>As a NAT does after a silence: a request on a connection that is open now gets a reset.</summary>
+    public void ForgetConnections()
+    {
+        var forgotten = All.Select(exchange => exchange.Connection).ToHashSet();
+        Intercept(async exchange =>
+        {
+            if (forgotten.Contains(exchange.Connection))
+                exchange.Reset();
+            else
+                await exchange.Pass();
+        });
+    }
+
     public async Task Handle(Exchange exchange)
     {
         _all.Enqueue(exchange);
