@@ -40,6 +40,20 @@ def test_delete_tries_no_condition_on_a_key_that_it_sees_changing(cache, faulty,
     assert "key" not in cache
 
 
+@pytest.mark.usefixtures("overwrite")
+def test_delete_tries_no_condition_only_while_its_process_is_setting_the_key(faulty, proxy):
+    def conditional_deletes():
+        return [method for method, _, _ in proxy.forwarded].count("DELETE")
+
+    results = []
+    proxy.faults = [lambda: results.append(faulty.delete("key"))]
+    faulty.set("key", 2)
+    assert (results, conditional_deletes()) == ([True], 0)
+
+    assert faulty.delete("key") is True
+    assert conditional_deletes() == 1
+
+
 @pytest.mark.parametrize("timeout", [1000, None])
 def test_touch_needs_two_writes_however_often_the_key_is_set(cache, faulty, proxy, overwrite, timeout):
     proxy.faults = [overwrite] * 3

@@ -20,8 +20,12 @@ from akka_kv import (
 from akka_kv._arguments import encode_ttl
 from akka_kv._clock import monotonic
 from akka_kv._operations import Operation
+from akka_kv._transport.ring import Ring
 
 from ._queues import in_turn
+
+# The keys that each call of this process is writing without a condition. A forked process has another `Ring`.
+_under_way: dict[object, tuple[Ring, set[str]]] = {}
 
 
 @dataclass(frozen=True)
@@ -48,7 +52,12 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete], removes_ou
     Args:
         removes_outdated: Deletes each key whose new value is too large, before that error is raised.
     """
-    results = _send_with_repeat(client, operations)
+    call = object()
+    try:
+        _under_way[call] = (client._ring(), {operation.key for operation in operations})
+        results = _send_with_repeat(client, operations)
+    finally:
+        _under_way.pop(call, None)
     if removes_outdated and (outdated := [Delete(result.key) for result in results if _is_too_large(result)]):
         # A failure to delete comes first, since the caller must learn that an old value may still be served.
         results = _send_with_repeat(client, outdated) + results
@@ -104,21 +113,25 @@ def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> 
 
 
 def _delete_entry(client: Kv, entry: Entry) -> bool:
-    # A node can take seconds to refuse a condition while plain writes flood the key. A read finds that out at once.
-    latest = client.get(entry.key)
-    version = latest.version if latest else None
-    if version == entry.version:
-        try:
-            client.delete(entry.key, if_version=entry.version)
-            return True
-        # No attempt has applied: after an unconfirmed one, the client reports an unknown outcome instead.
-        except ConflictError as conflict:
-            version = conflict.version
-    if version is None:
-        return False
-    # The key is busy, so that version would be outdated too.
+    # On a key that plain writes flood, one conditional write can hold up all writes for seconds. So none is sent if
+    # this process is writing the key, or if a second read finds it changed.
+    if not _is_under_way(client, entry.key):
+        if (latest := client.get(entry.key)) is None:
+            return False
+        if latest.version == entry.version:
+            try:
+                client.delete(entry.key, if_version=entry.version)
+                return True
+            # No attempt has applied: after an unconfirmed one, the client reports an unknown outcome instead.
+            except ConflictError as conflict:
+                if conflict.version is None:
+                    return False
     _send_once(client, Delete(entry.key))
     return True
+
+
+def _is_under_way(client: Kv, key: str) -> bool:
+    return any(key in keys and ring is client._ring() for ring, keys in _under_way.copy().values())
 
 
 def _expire(client: Kv, key: str, ttl: float | None) -> bool:
