@@ -10,9 +10,9 @@ permissions:
   contents: read
 
 jobs:
-  verdict:
+  seeds:
     runs-on: ubuntu-24.04
-    timeout-minutes: 40
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
         with:
@@ -23,10 +23,16 @@ jobs:
         with:
           global-json-file: global.json
 
-      - name: Compare the ring's verdict with what clients get, on fresh seeds
+      - name: Simulate fresh seeds of the default mix
         run: >-
           dotnet run -c Release --project tests/Simulation/KvSimulation --
-          --health --seed "${GITHUB_RUN_NUMBER}000" --seeds 300 --parallel 2
+          --seed "${GITHUB_RUN_NUMBER}000" --seeds 1000 --parallel 4
+
+      - name: Compare the ring's verdict with what clients get, on fresh seeds
+        if: ${{ !cancelled() }}
+        run: >-
+          dotnet run -c Release --project tests/Simulation/KvSimulation --
+          --health --seed "${GITHUB_RUN_NUMBER}000" --seeds 300 --parallel 4
 
   all:
     runs-on: ubuntu-24.04
