@@ -13,15 +13,24 @@ public sealed class MutantTableTests
         Mutants.All, mutant => Assert.All(mutant.Edits, edit => Assert.StartsWith(mutant.Project + "/", edit.File)));
 
     [Fact]
-    public void A_mutant_has_a_limit_of_seeds_or_names_a_test_that_exists() => Assert.All(Mutants.All, mutant =>
+    public void A_mutant_with_a_test_has_no_limit_of_seeds_and_its_test_exists() => Assert.All(Mutants.All, mutant =>
     {
-        Assert.NotEqual(mutant.Limit > 0, mutant.Test is not null);
         if (mutant.Test?.Split('.') is not [var type, var method])
             return;
+        Assert.Equal(0, mutant.Limit);
         var project = Repository.PathOf(Mutant.TestProject);
         var files = Directory.GetFiles(project, $"{type}.cs", SearchOption.AllDirectories);
         Assert.Contains($" {method}(", File.ReadAllText(Assert.Single(files)));
     });
+
+    [Fact]
+    public void A_mutant_without_a_limit_or_a_test_has_no_options_that_would_be_ignored() => Assert.All(
+        Mutants.All.Where(mutant => mutant.IsUnaided),
+        mutant => Assert.Equal(new Mutant(mutant.Name, mutant.Wrong, mutant.Edits), mutant));
+
+    [Fact]
+    public void The_bugs_that_the_default_mix_need_not_find_exist() =>
+        Assert.Empty(UnaidedSample.Exempt.Except(Mutants.All.Select(mutant => mutant.Name)));
 
     [Fact]
     public void Names_are_unique() =>

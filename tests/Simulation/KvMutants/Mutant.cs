@@ -8,6 +8,9 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
 {
     public const string TestProject = "tests/KvNode.Tests";
 
+    /// <summary>The seeds in which the default mix should find a bug.</summary>
+    public const int UnaidedLimit = 100;
+
     /// <summary>
     /// The test of <see cref="TestProject"/> that must fail, as <c>Class.Method</c>; null = the simulation must object.
     /// </summary>
@@ -57,8 +60,11 @@ internal sealed record Mutant(string Name, string Wrong, params IReadOnlyList<Ed
     /// <summary>Whether nodes join with old backups.</summary>
     public bool HasOldBackups { get; init; }
 
-    /// <summary>A checker has to object within so many seeds.</summary>
+    /// <summary>A checker has to object within so many seeds, with these options.</summary>
     public int Limit { get; init; }
+
+    /// <summary>Whether it has neither a test nor a limit. The default mix must then find it.</summary>
+    public bool IsUnaided => Test is null && Limit == 0;
 
     /// <summary>The folder of the project that it is in, relative to the repository.</summary>
     public string Project => string.Join('/', Edits[0].File.Split('/')[..2]);

@@ -8,14 +8,13 @@ internal static class SearchCommand
 {
     private const int MostText = 100;
 
-    /// <param name="names">Whose; none = all.</param>
     /// <returns>The exit status.</returns>
-    public static async Task<int> Run(string[] names, ulong firstSeed, int? seeds)
+    public static async Task<int> Run(IReadOnlyList<Mutant> mutants, ulong firstSeed, int? seeds)
     {
         var search = new Search();
         var missed = 0;
         Write("bug", "seeds", "seconds", "first objection");
-        foreach (var mutant in names.Length == 0 ? Mutants.All : names.Select(Mutants.Named))
+        foreach (var mutant in mutants)
         {
             var finding = await search.Find(mutant, firstSeed, seeds);
             missed += finding.Seeds is null ? 1 : 0;
@@ -26,6 +25,7 @@ internal static class SearchCommand
                 finding.Said.Length > MostText ? finding.Said[..MostText] : finding.Said);
         }
 
+        Console.WriteLine($"{mutants.Count - missed} of {mutants.Count} found");
         return missed == 0 ? 0 : 1;
     }
 

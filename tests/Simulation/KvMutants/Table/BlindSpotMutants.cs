@@ -1,0 +1,31 @@
+namespace KvMutants.Table;
+
+/// <summary>Bugs that were chosen without a look at the checkers. They have no options of their own.</summary>
+internal static class BlindSpotMutants
+{
+    public static IReadOnlyList<Mutant> All { get; } =
+    [
+        new(
+            "former-answer-counts",
+            "After a move, a former replica's late answer counts in a read's new quorum",
+            new Edit("src/KvNode/Requests/Reads/PlainRead.cs", "        _round++;\n", "")),
+        new(
+            "range-without-former-owners",
+            "During a catch-up, a range needs no quorum of the former owners",
+            new Edit("src/KvNode/Ranges/RangeFaults.cs", "Former is { } former", "Former is { Members: [] } former")),
+        new(
+            "one-refill-for-two-losses",
+            "An earlier refill counts for a second loss of the data",
+            new Edit(
+                "src/KvNode/Repair/Watermarks/WatermarkSheet.cs",
+                "Refilled[partition] == loss",
+                "Refilled[partition] != 0")),
+        new(
+            "only-first-report-kept",
+            "A node keeps only a peer's first report of each run, and so misses a rollback within that run",
+            new Edit(
+                "src/KvNode/History/RollbackDetector.cs",
+                "&& !PositionOf(known).IsBefore(PositionOf(progress));",
+                ";")),
+    ];
+}
