@@ -1,4 +1,5 @@
 import builtins
+import sys
 from collections.abc import Callable, Iterable, Iterator
 from typing import TypeVar
 
@@ -46,7 +47,9 @@ class Watch:
         self.close()
 
     def __del__(self) -> None:
-        self.close()
+        # The locks of eventlet no longer work then, and the connection ends with the process.
+        if not sys.is_finalizing():
+            self.close()
 
 
 class Lock(BaseLock):

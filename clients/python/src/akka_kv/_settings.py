@@ -25,10 +25,14 @@ class Tls:
 
     def _load(self) -> ssl.SSLContext:
         try:
-            return ssl.create_default_context(cafile=self._path)
+            context = ssl.create_default_context(cafile=self._path)
         except OSError as error:
             message = f"No certificate can be read from {self._path}: {error}. Name the ring's ca.pem."
             raise ValueError(message) from error
+        # OpenSSL 3 would answer an aborted connection with an alert, and the error of that write would strike the
+        # thread's next request. HTTP notices by itself that an answer is cut off.
+        context.options |= getattr(ssl, "OP_IGNORE_UNEXPECTED_EOF", 0)
+        return context
 
 
 @dataclass(frozen=True)

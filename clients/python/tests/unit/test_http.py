@@ -63,6 +63,8 @@ def test_a_write_is_unsent_if_its_handshake_is_reset(connect, begin):
 
 def test_a_client_made_before_gevent_patches_ssl_uses_the_patched_class(server, monkeypatch):
     class Patched:
+        options = 0
+
         def wrap_socket(self, sock, server_hostname):
             return sock
 
@@ -180,5 +182,9 @@ def test_a_refusal_is_read_even_if_the_server_does_not_take_the_body(begin):
 
 def test_calls_work_while_a_mocking_library_is_active(connect, server, tmp_path):
     server.script = lambda exchange: exchange.answer(200, b"v")
-    with pytest.importorskip("vcr").use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
+    try:
+        import vcr.stubs.aiohttp_stubs
+    except (ImportError, AttributeError):
+        pytest.skip("vcrpy is missing, or too old for this aiohttp")
+    with vcr.use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
         assert connect(server.url).get("k").value == b"v"
