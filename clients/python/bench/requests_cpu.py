@@ -1,4 +1,4 @@
-"""Compares the CPU time that a request costs with the client, and with its HTTP library alone.
+"""Compares the CPU time that a request costs with the client, and with a common HTTP library alone.
 
 Usage: KV_URL=http://127.0.0.1:8080 PYTHONPATH=src python3 bench/requests_cpu.py
 """
