@@ -87,6 +87,7 @@ internal sealed class Search
         "--snapshot", mutant.HasSnapshot.ToString(),
         "--old-backups", mutant.HasOldBackups.ToString(),
         "--slow", "false",
+        .. mutant.Options.Contains("--faults ", StringComparison.Ordinal) ? [] : new[] { "--faults", "all" },
         .. mutant.Options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
     ];
 

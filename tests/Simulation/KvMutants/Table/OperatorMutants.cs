@@ -6,7 +6,7 @@ internal static class OperatorMutants
     private const string SlowRefills =
         "--nodes 3 --faults newdisks --set kv.repair.move-rate=1KiB --set kv.hints.catch-up-timeout=0s";
 
-    private const string Folders = "--nodes 3 --faults folder";
+    private const string Folders = "--nodes 3 --faults folder,rollback";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [

@@ -47,7 +47,8 @@ public sealed class PlanTests
 
     [Theory]
     [InlineData(nameof(FaultKinds.NewDisks), 1)]
-    [InlineData(nameof(FaultKinds.Folder), 4)]
+    [InlineData(nameof(FaultKinds.Folder), 3)]
+    [InlineData(nameof(FaultKinds.Rollback), 1)]
     [InlineData(nameof(FaultKinds.Copies), 3)]
     [InlineData(nameof(FaultKinds.Disaster), 2)]
     public void Each_routine_is_drawn_with_its_kind_where_members_change(string name, int steps)

@@ -55,7 +55,7 @@ internal sealed class RunCommand(bool untilObjection, string replay, Action<ulon
     {
         Console.WriteLine($"seed {report.Seed}: {(report.Objections.Count == 0 ? "well" : "OBJECTIONS")}, "
             + $"{report.Operations} operations, {report.Faults.Values.Sum()} faults, {report.Steps} steps, "
-            + $"history {report.History[..16]}, trace {report.Trace:x16}");
+            + $"history {report.History[..16]}, trace {report.Trace:x16}, drawn: {report.Drawn}");
         foreach (var objection in report.Objections.Take(MostObjections))
             Console.WriteLine(objection);
         if (report.Objections.Count > MostObjections)

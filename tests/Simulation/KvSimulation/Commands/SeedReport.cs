@@ -5,6 +5,9 @@ internal sealed record SeedReport
 {
     public required ulong Seed { get; init; }
 
+    /// <summary>What the seed has drawn; empty for an overload run, whose notes say it.</summary>
+    public string Drawn { get; init; } = "";
+
     public required IReadOnlyList<string> Objections { get; init; }
 
     public required int Operations { get; init; }

@@ -19,10 +19,12 @@ internal sealed class SeedRunner(string? folder)
     }
 
     public SeedReport Run(Plan plan) => Run(
-        plan.Options.Seed, log => SimulationRun.Of(plan, log), plan.Faults.Select(one => one.Fault.Kind.ToString()));
+        plan.Options.Seed, log => SimulationRun.Of(plan, log), plan.Faults.Select(one => one.Fault.Kind.ToString()))
+        with { Drawn = plan.Options.Summarize() };
 
     public SeedReport Run(LeasePlan plan) =>
-        Run(plan.Seed, log => LeaseRun.Of(plan, log), plan.Interruptions.Select(one => one.Kind.ToString()));
+        Run(plan.Seed, log => LeaseRun.Of(plan, log), plan.Interruptions.Select(one => one.Kind.ToString()))
+        with { Drawn = "leases" };
 
     private SeedReport Run(ulong seed, Func<TextWriter?, RunResult> run, IEnumerable<string> faults)
     {

@@ -73,8 +73,8 @@ internal sealed class Fleet(SimulationWorld world, Cluster cluster, History hist
     public void Empty(Machine machine)
     {
         LastLoss = world.Ticks;
-        if (cluster.Rings.Of(machine)?.Find(machine.Address) is { } node)
-            Emptied.Add(node.Ordinal);
+        if (cluster.Rings.Of(machine)?.Find(machine.Address) is { } node && !Emptied.Add(node.Ordinal))
+            cluster.Reached.Add("node lost its data again");
         machine.Erase();
     }
 

@@ -19,8 +19,11 @@ internal sealed class Refusals(SimulationWorld world, Cluster cluster, RunOption
     /// <summary>A request to a replica passes about so many of the links' limits.</summary>
     private const int LimitsOfLinks = 3;
 
+    /// <summary>The probability of each refusal, of which a run draws one.</summary>
+    private static readonly double[] Shares = [0.005, 0.02, 0.1];
+
     private readonly SimulationRandom _chance = world.Random("refusals");
-    private readonly double _share = RefusalProfile.ShareOf(options.Seed);
+    private readonly double _share = Shares[world.Random("share of refusals").Next(Shares.Length)];
     private TimeSpan _until;
 
     /// <summary>Whether the run has random refusals or small limits.</summary>

@@ -94,8 +94,6 @@ internal sealed class RingOperator
     {
         Fleet.Note($"{change.Name} n{machine.Number}");
         _cluster.Reached.Add($"step: {change.Name}");
-        if (change.Target is not null)
-            _cluster.Reached.Add($"move: {change.Name} after a missed switch");
         if (change.Kind == FaultKinds.Loss)
             Destroy(machine, change, downFor);
         if (change.Step == MemberStep.JoinRestored && Fleet.Pick(_losses.BackedUp, change.Through) is { } owner)
@@ -107,7 +105,7 @@ internal sealed class RingOperator
     }
 
     private IEnumerable<Machine> CandidatesFor(MemberChange change) =>
-        CandidatesFor(change.Step).Where(machine => change.Target is null || change.Target == machine.Number);
+        CandidatesFor(change.Step).Where(machine => change.MayHit(machine.Number));
 
     private IEnumerable<Machine> CandidatesFor(MemberStep step) => step switch
     {

@@ -58,6 +58,7 @@ internal sealed class SaveAmbushes(SimulationWorld world, Cluster cluster)
 
     private void Lose(MemberChange loss, Action<Fault, TimeSpan> inject)
     {
+        cluster.Reached.Add($"move: {loss.Name} after a missed switch");
         inject(loss, Absence(shortShare: 0.9));
         foreach (var machine in cluster.InUse.Where(machine => !machine.Hardware.Process.IsDead))
             inject(new Crash(machine.Number), Absence(shortShare: 0.05));

@@ -68,9 +68,6 @@ internal sealed class LeasePlan
     /// <summary>When each of the <see cref="LeaseStories"/> begins, and at which node.</summary>
     public IReadOnlyList<(TimeSpan At, int Node)> Stories => _stories;
 
-    /// <summary>Whether the seed is such a run, if no option shapes it.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of leases").Chance(0.12);
-
     private Interruption DrawInterruption()
     {
         var kind = Draw(Kinds);

@@ -11,9 +11,6 @@ internal sealed class AmbushPlanner(RunOptions options)
     private readonly SimulationRandom _chance = new(options.Seed, "ambushes");
     private int _number = FirstNumber;
 
-    /// <summary>Whether the seed has ambushes, if nobody says and it is not calm.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of ambushes").Chance(0.7);
-
     public IEnumerable<PlannedFault> Plan() =>
     [
         .. options.HasCrowds ? Plan(left => new FaultAtForward(DrawKindAtForward(), left)) : [],

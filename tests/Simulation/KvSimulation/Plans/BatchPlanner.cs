@@ -13,12 +13,9 @@ internal sealed class BatchPlanner(RunOptions options) : OperationPlanner(option
 
     private int _number = FirstNumber;
 
-    /// <summary>Whether the seed has batches, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of batches").Chance(0.5);
-
     public IEnumerable<PlanElement> Extend(IEnumerable<PlanElement> elements) => elements.SelectMany(
         IEnumerable<PlanElement> (element) =>
-            element is PlannedOperation operation && Chance.Chance(Share) ? BatchAround(operation) : [element]);
+            element is PlannedOperation one && Chance.Chance(Share * Options.Emphasis) ? BatchAround(one) : [element]);
 
     protected override string DrawKey() => Chance.Next(10) switch
     {

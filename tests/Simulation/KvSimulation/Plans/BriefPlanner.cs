@@ -7,14 +7,11 @@ namespace KvSimulation.Plans;
 /// deleted.
 /// </summary>
 internal sealed class BriefPlanner(RunOptions options)
-    : OperationPlanner(options, "operations on brief values", firstNumber: 1_000_000, options.Rate / Rarer)
+    : OperationPlanner(options, "operations on brief values", firstNumber: 1_000_000, RateOf(options))
 {
     public const string KeyPrefix = "brief";
 
     public const int Keys = 3;
-
-    /// <summary>So many times fewer than of the other operations.</summary>
-    private const int Rarer = 8;
 
     private static readonly TimeSpan Shortest = TimeSpan.FromMilliseconds(100);
 
@@ -27,6 +24,8 @@ internal sealed class BriefPlanner(RunOptions options)
     }
 
     protected override string DrawKey() => $"{KeyPrefix}{Chance.Next(Keys)}";
+
+    private static double RateOf(RunOptions run) => run.Rate * (run.IsConcentrated ? run.Emphasis / 3 : 1 / 8.0);
 
     /// <summary>Up to the length of the run, and as often between 0.1 s and 1 s as between 1 s and 10 s.</summary>
     private TimeSpan DrawTimeToLive() => Shortest * Math.Pow(Options.Length / Shortest, Chance.NextDouble());

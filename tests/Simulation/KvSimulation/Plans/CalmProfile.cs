@@ -8,9 +8,6 @@ internal static class CalmProfile
 {
     private static readonly int[] Nodes = [3, 3, 3, 5, 5, 5, 7];
 
-    /// <summary>Whether a seed with fixed members is calm, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "calm").Chance(0.4);
-
     public static RunOptions Of(ulong seed)
     {
         var (chance, plain) = (new SimulationRandom(seed, "calm profile"), Profile.Of(seed));

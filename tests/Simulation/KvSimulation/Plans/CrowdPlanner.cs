@@ -52,9 +52,6 @@ internal sealed class CrowdPlanner(RunOptions options)
         _ => TransactionKeys.Counters,
     };
 
-    /// <summary>Whether the seed has crowds, if nobody says and it has transactions.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of crowds").Chance(0.75);
-
     public List<PlannedRequest> Requests()
     {
         // The ring's first intent needs every node, so most runs write it before the faults begin.

@@ -56,7 +56,7 @@ internal enum FaultKinds
     /// <summary>All members get new disks, one after the other.</summary>
     NewDisks = 16384,
 
-    /// <summary>A member starts on another folder, on an old copy of its own, or empty and alone.</summary>
+    /// <summary>A member starts on another folder, or empty and alone.</summary>
     Folder = 32768,
 
     /// <summary>The number of copies changes, or one member is configured with another.</summary>
@@ -83,8 +83,11 @@ internal enum FaultKinds
     /// <summary>Commits are reported as failed although they land, and lookups outlast the replay.</summary>
     Doubt = 8388608,
 
+    /// <summary>A member starts on an old copy of its own disk, or its database fails over and loses events.</summary>
+    Rollback = 16777216,
+
     /// <summary>What takes an operator more than one action. Only with <see cref="RunOptions.Members"/>.</summary>
-    Routines = NewDisks | Folder | Copies | Disaster | Relocation,
+    Routines = NewDisks | Folder | Rollback | Copies | Disaster | Relocation,
 
     /// <summary>What comes without a warning. These draw from a stream of their own.</summary>
     Sudden = Crash | Power | Pause | Partition | Network | Clock | Disk,
@@ -95,5 +98,8 @@ internal enum FaultKinds
     /// <summary>What befalls one node at a time in a calm run.</summary>
     OfOneNode = Crash | Power | Pause | Partition | Disk | Stop | Exception,
 
-    All = Sudden | Gradual | Ring | FarClock | Move | Loss | Routines | Outage | Zones | Exception | Lag | Doubt,
+    /// <summary>All that needs no operator.</summary>
+    OfMachines = Sudden | Gradual | Ring | FarClock | Outage | Exception | Lag | Doubt,
+
+    All = OfMachines | Move | Loss | Routines | Zones,
 }

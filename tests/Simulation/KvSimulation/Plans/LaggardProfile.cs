@@ -17,9 +17,6 @@ internal static class LaggardProfile
 
     private static readonly string[] Settings = ["kv.cluster.enabled = off", "kv.storage.flush-after-events = 10000"];
 
-    /// <summary>Whether the seed is such a run, if no option shapes it.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of laggards").Chance(0.04);
-
     /// <param name="disks">Two slow disks doom some keys, and one delays the writes to all; null = drawn.</param>
     /// <param name="set">Keys of the nodes' configuration.</param>
     public static Plan Of(ulong seed, int? disks = null, string[]? set = null)

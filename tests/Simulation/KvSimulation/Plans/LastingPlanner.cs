@@ -19,9 +19,6 @@ internal sealed class LastingPlanner(RunOptions options)
 
     private readonly SimulationRandom _chance = new(options.Seed, "lasting faults");
 
-    /// <summary>Whether a seed with fixed members has them, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of lasting faults").Chance(0.6);
-
     public static bool IsLasting(PlannedFault planned) => planned.For >= AfterTheLoad;
 
     public IEnumerable<PlannedFault> Plan()

@@ -8,18 +8,21 @@ internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fa
     /// <summary>A multiple of every number of nodes to pick from.</summary>
     public const int Picks = 420;
 
-    /// <summary>The machine that a <see cref="LossAtSwitch"/> aims at; null = any that fits.</summary>
+    /// <summary>The machine that it aims at; null = any that fits.</summary>
     public int? Target { get; init; }
 
     public string Name => Step.ToString().ToLowerInvariant();
 
-    public override string ToString() => $"{Name} if possible";
+    public override string ToString() => Target is null ? $"{Name} if possible" : $"{Name} n{Target} if possible";
+
+    public bool MayHit(int machine) => Target is null || Target == machine;
 
     public static FaultKinds KindOf(MemberStep step) => step switch
     {
         < MemberStep.Remove => FaultKinds.Move,
         < MemberStep.ReplaceDisks => FaultKinds.Loss,
         MemberStep.ReplaceDisks => FaultKinds.NewDisks,
+        MemberStep.RollBack => FaultKinds.Rollback,
         < MemberStep.Misconfigure => FaultKinds.Folder,
         < MemberStep.LoseMajority => FaultKinds.Copies,
         < MemberStep.Relocate => FaultKinds.Disaster,

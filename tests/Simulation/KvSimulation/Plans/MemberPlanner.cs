@@ -28,7 +28,9 @@ internal sealed class MemberPlanner(RunOptions options)
         var interval = TimeSpan.FromSeconds(_chance.Chance(0.6) ? 2 : 7);
         for (var at = Within(interval); at < options.Length; at += NextPause(interval))
             yield return (at, (at < options.Length / 2) == (options.Nodes < 5) ? Growing : Shrinking);
-        for (var at = Within(options.Length); at < options.Length; at += NextPause(TimeSpan.FromSeconds(4)))
+        var ofLosses = TimeSpan.FromSeconds(options.IsConcentrated ? 2 : 4);
+        var first = Within(options.IsConcentrated ? 2 * ofLosses : options.Length);
+        for (var at = first; at < options.Length; at += NextPause(ofLosses))
             yield return (at, Losses);
     }
 
@@ -36,6 +38,8 @@ internal sealed class MemberPlanner(RunOptions options)
     {
         var choice = step.Choices[_chance.Next(step.Choices.Length)];
         var change = new MemberChange(choice, _chance.Next(MemberChange.Picks), _chance.Next(MemberChange.Picks));
+        if (choice is Empty or Restore)
+            change = change with { Target = options.Unlucky };
         var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(1)) * _chance.NextDouble() : default;
         return new PlannedFault(FirstNumber, step.At, downFor, change);
     }
@@ -50,9 +54,9 @@ internal sealed class MemberPlanner(RunOptions options)
         if (planned.Fault is not MemberChange { Kind: FaultKinds.Loss } loss || planned.At < Away
             || !_chance.Chance(0.4))
             yield break;
-        var nodes = Math.Max(3, options.Nodes);
-        yield return planned with { At = planned.At - Away, For = Away, Fault = new Crash((loss.Whom + 1) % nodes) };
-        yield return planned with { For = Away + planned.For, Fault = new Crash((loss.Whom + 2) % nodes) };
+        var (nodes, victim) = (Math.Max(3, options.Nodes), loss.Target ?? loss.Whom);
+        yield return planned with { At = planned.At - Away, For = Away, Fault = new Crash((victim + 1) % nodes) };
+        yield return planned with { For = Away + planned.For, Fault = new Crash((victim + 2) % nodes) };
     }
 
     /// <summary>Half of the changes meet the one before: at the same moment, or in the middle of its move.</summary>

@@ -19,9 +19,6 @@ internal static class MemberProfile
         new(DefaultFrom: null, From: 3, DefaultShare: 0, Fewest: 3),
     ];
 
-    /// <summary>Whether the seed changes members, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "kind of run").Chance(0.5);
-
     /// <param name="nodes">The first members; null = drawn.</param>
     /// <param name="watches">True = only quorums that watches and transactions can join are drawn.</param>
     /// <param name="copies">Of each key, 2 or 3; null = drawn.</param>

@@ -18,10 +18,6 @@ internal sealed class OldBackupPlanner(RunOptions options)
 
     public static IReadOnlyList<string> Keys { get; } = [.. Enumerable.Range(10, 12).Select(number => $"gone{number}")];
 
-    /// <summary>Whether nodes join with old backups in a seed whose members change, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) =>
-        new SimulationRandom(seed, "use of old backups").Chance(0.35) && !DrawnSettings.HasDatabase(seed);
-
     public IEnumerable<PlanElement> Elements()
     {
         foreach (var key in Keys)

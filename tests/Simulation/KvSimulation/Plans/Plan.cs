@@ -37,11 +37,11 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
-            .. new BriefPlanner(options).Plan(),
+            .. options.HasExpiry ? new BriefPlanner(options).Plan() : [],
             .. races,
             .. transactions,
             .. options.HasHeldLease ? new LeasePlanner(options).Plan() : [],
-            .. new RangePlanner(options).Plan(),
+            .. options.HasRanges ? new RangePlanner(options).Plan() : [],
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. options.IsCalm
                 ? new FaultPlanner(
@@ -77,6 +77,12 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
 
     private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, Func<PlannedFault, PlannedFault> aim)
     {
+        if (options.IsConcentrated)
+        {
+            return new FaultPlanner(options, "faults", FaultKinds.OfMachines, options.FaultInterval, -1).Plan()
+                .Select(aim);
+        }
+
         // Each version of the ring starts the stage of a move anew.
         var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
         // Ambushes take the place of some, so that a run costs the same.

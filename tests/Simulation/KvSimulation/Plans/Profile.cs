@@ -36,9 +36,6 @@ internal static class Profile
 
     private static readonly string[] Hedges = ["auto", "auto", "1ms", "500ms"];
 
-    /// <summary>Whether a seed has <c>async</c> durability, if nobody says.</summary>
-    public static bool IsAsync(ulong seed) => new SimulationRandom(seed, "durability").Chance(0.2);
-
     /// <summary>What is drawn may be replaced by what was asked for.</summary>
     public static RunOptions Of(ulong seed)
     {

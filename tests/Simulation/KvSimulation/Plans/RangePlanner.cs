@@ -7,11 +7,10 @@ internal sealed class RangePlanner(RunOptions options)
 {
     private const int FirstNumber = 2_000_000;
 
-    private static readonly TimeSpan MeanInterval = TimeSpan.FromSeconds(4);
-
     /// <summary>Digits make many small folders, some named like a key; letters a few large ones.</summary>
     private static readonly string?[] Delimiters = [null, "1", "2", "d", "e"];
 
+    private readonly TimeSpan _meanInterval = TimeSpan.FromSeconds(options.IsConcentrated ? 1 / options.Emphasis : 4);
     private readonly SimulationRandom _chance = new(options.Seed, "ranges");
     private readonly SimulationRandom _listings = new(options.Seed, "listings");
 
@@ -34,7 +33,7 @@ internal sealed class RangePlanner(RunOptions options)
         }
         : range;
 
-    private TimeSpan NextPause() => MeanInterval * -Math.Log(1 - _chance.NextDouble());
+    private TimeSpan NextPause() => _meanInterval * -Math.Log(1 - _chance.NextDouble());
 
     private PlannedRange Draw(int number, TimeSpan at)
     {

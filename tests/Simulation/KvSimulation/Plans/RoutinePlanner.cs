@@ -1,6 +1,6 @@
 namespace KvSimulation.Plans;
 
-/// <summary>Draws the operator's routines and mistakes: about two in a run of the usual length.</summary>
+/// <summary>Draws the operator's routines and mistakes: two in a usual run, and more in a concentrated one.</summary>
 internal sealed class RoutinePlanner(RunOptions options)
 {
     private const int FirstNumber = -5_000_000;
@@ -24,9 +24,11 @@ internal sealed class RoutinePlanner(RunOptions options)
         {
             var change = new MemberChange(
                 steps[_chance.Next(steps.Count)], _chance.Next(MemberChange.Picks), _chance.Next(MemberChange.Picks));
+            if (change.Step == MemberStep.RollBack)
+                change = change with { Target = options.Unlucky };
             yield return new PlannedFault(number--, at, _chance.Between(Length.Least, Length.Most), change);
         }
     }
 
-    private TimeSpan NextPause() => _chance.Between(TimeSpan.Zero, LongestPause);
+    private TimeSpan NextPause() => _chance.Between(TimeSpan.Zero, LongestPause / (options.IsConcentrated ? 2 : 1));
 }

@@ -32,6 +32,21 @@ internal sealed record RunOptions
         + (HasIncrements ? CounterPlanner.Clients : 0) + (HasCrowds ? CrowdPlanner.Clients : 0)
         + (HasTransactions ? TransactionPlanner.Clients : 0) + (HasHeldLease ? LeasePlanner.Clients : 0);
 
+    /// <summary>Whether a <see cref="Swarm"/> has drawn its few kinds of fault. It then has many of each.</summary>
+    public bool IsConcentrated { get; init; }
+
+    /// <summary>Multiplies the rates of all requests but plain gets, puts and deletes.</summary>
+    public double Emphasis { get; init; } = 1;
+
+    /// <summary>The first member that loses its data again and again; null = any does.</summary>
+    public int? Unlucky => IsConcentrated && Seed % 3 > 0 ? (int)(Seed / 3 % (ulong)Nodes) : null;
+
+    /// <summary>Whether the <see cref="BriefPlanner"/> adds its requests.</summary>
+    public bool HasExpiry { get; init; } = true;
+
+    /// <summary>Whether the <see cref="RangePlanner"/> adds its ranges and listings.</summary>
+    public bool HasRanges { get; init; } = true;
+
     public ConditionUse Conditions { get; init; }
 
     /// <summary>Runs whose requests all give <c>from</c> have none, since the ring's copies may differ.</summary>
@@ -94,7 +109,7 @@ internal sealed record RunOptions
     public bool HasCrowds => Crowds && HasTransactions;
 
     /// <summary>Transactions take the place of most races for single keys, so that a run costs the same.</summary>
-    public double RaceShare => HasTransactions ? 0.35 : 1;
+    public double RaceShare => Emphasis * (HasTransactions ? 0.35 : 1);
 
     /// <summary>What a request needs besides, if it may meet the intent of a transaction that has stalled.</summary>
     public TimeSpan IntentDelay =>
@@ -192,6 +207,7 @@ internal sealed record RunOptions
     public IReadOnlyDictionary<string, string> Describe() => new Dictionary<string, string>
     {
         ["ambushes"] = HasAmbushes ? "true" : "false",
+        ["async"] = HasAsyncDurability ? "true" : "false",
         ["batches"] = HasBatches ? "true" : "false",
         ["beat"] = Text(Beat.TotalSeconds),
         ["calm"] = IsCalm ? "true" : "false",
@@ -200,6 +216,7 @@ internal sealed record RunOptions
         ["conditions"] = (HasConditions ? Conditions : ConditionUse.None).ToString().ToLowerInvariant(),
         ["crowds"] = HasCrowds ? "true" : "false",
         ["drawn"] = string.Join(" ", Drawn),
+        ["expiry"] = IsConcentrated && HasExpiry ? "true" : "false",
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["health"] = AuditsVerdict ? "true" : "false",
@@ -210,6 +227,7 @@ internal sealed record RunOptions
         ["members"] = Members?.ToString() ?? "fixed",
         ["nodes"] = Text(Nodes),
         ["old-backups"] = HasOldBackups ? "true" : "false",
+        ["ranges"] = IsConcentrated && HasRanges ? "true" : "false",
         ["rate"] = Text(Rate),
         ["refusals"] = Refusals.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
         ["seconds"] = Text(Length.TotalSeconds),
@@ -223,6 +241,12 @@ internal sealed record RunOptions
         ["windows"] = HasWindows ? "true" : "false",
         ["zones"] = Zones?.ToString() ?? "none",
     };
+
+    /// <summary>The ring and the kinds of request and of fault, in one line.</summary>
+    public string Summarize() => string.Join(' ', Describe()
+        .Where(option => option.Value is "true" || option is { Key: "nodes" or "members" or "faults" }
+            or { Key: "conditions" or "refusals" or "zones", Value: not "none" })
+        .Select(option => option.Value is "true" ? option.Key : $"{option.Key}={option.Value}"));
 
     private static string Text(IFormattable number) =>
         number.ToString(null, System.Globalization.CultureInfo.InvariantCulture);

@@ -21,10 +21,6 @@ internal sealed class SnapshotPlanner(RunOptions options)
 
     public static IReadOnlyList<string> Keys => Colliding.Value;
 
-    /// <summary>Whether the seed's ring is founded from a snapshot, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) =>
-        new SimulationRandom(seed, "use of a snapshot").Chance(0.25) && !DrawnSettings.HasDatabase(seed);
-
     protected override OperationKind DrawKind() => Chance.Chance(0.3) ? base.DrawKind() : OperationKind.Get;
 
     protected override string DrawKey() => Keys[Chance.Next(Keys.Count)];

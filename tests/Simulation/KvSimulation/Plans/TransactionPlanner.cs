@@ -37,10 +37,7 @@ internal sealed class TransactionPlanner(RunOptions options)
         run.AllClients - (run.HasHeldLease ? LeasePlanner.Clients : 0) - Clients;
 
     /// <summary>Races in a second, unless crowds take the place of some.</summary>
-    public static double RateOf(RunOptions run) => run.IsCalm ? 1 : run.Members is null ? 1.5 : 3;
-
-    /// <summary>Whether the seed has transactions, if nobody says and its other options allow them.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of transactions").Chance(0.42);
+    public static double RateOf(RunOptions run) => run.Emphasis * (run.IsCalm ? 1 : run.Members is null ? 1.5 : 3);
 
     public List<PlannedRequest> Requests()
     {

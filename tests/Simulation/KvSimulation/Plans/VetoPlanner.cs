@@ -63,9 +63,6 @@ internal sealed class VetoPlanner
 
     private IEnumerable<int> Nodes => Enumerable.Range(0, _options.Nodes);
 
-    /// <summary>Whether the seed is such a run, if no option shapes it.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of vetoes").Chance(0.04);
-
     public Plan Plan()
     {
         var elements = Enumerable.Range(0, Outages).SelectMany(outage => OutageAt(Founding + (outage * Period)));

@@ -12,11 +12,8 @@ internal sealed class WindowPlanner(RunOptions options)
 
     private readonly SimulationRandom _chance = new(options.Seed, "windows");
 
-    /// <summary>Whether the seed has windows, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of windows").Chance(0.4);
-
     public IEnumerable<PlanElement> Extend(IEnumerable<PlanElement> elements) => elements.Select(element =>
-        element is PlannedOperation write && MayHaveWindow(write) && _chance.Chance(Share)
+        element is PlannedOperation write && MayHaveWindow(write) && _chance.Chance(Share * options.Emphasis)
             ? write with { Window = new PlannedWindow(BeginsNow: _chance.Chance(0.5), DrawLength()) }
             : element);
 

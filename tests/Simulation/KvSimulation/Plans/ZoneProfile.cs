@@ -7,9 +7,6 @@ internal static class ZoneProfile
 
     private static readonly int[] FirstNodes = [3, 4, 4, 5, 5, 6];
 
-    /// <summary>Whether the seed has zones, if nobody says.</summary>
-    public static bool IsDrawn(ulong seed) => new SimulationRandom(seed, "use of zones").Chance(0.2);
-
     /// <param name="nodes">The first members; null = drawn.</param>
     public static RunOptions Of(RunOptions plain, int? nodes = null)
     {

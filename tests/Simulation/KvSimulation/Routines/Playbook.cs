@@ -42,8 +42,8 @@ internal sealed class Playbook
     public ZoneChanges? Zones { get; }
 
     /// <summary>Whether the running routine destroys writes, or puts a node on a folder that lacks them.</summary>
-    public bool MayHideWrites => Runner.Running is { } step
-        && MemberChange.KindOf(step) is FaultKinds.Folder or FaultKinds.Disaster or FaultKinds.Relocation;
+    public bool MayHideWrites => Runner.Running is { } step && MemberChange.KindOf(step)
+        is FaultKinds.Folder or FaultKinds.Rollback or FaultKinds.Disaster or FaultKinds.Relocation;
 
     /// <summary>Whether a move or a single loss may begin beside the routine that runs.</summary>
     public bool Allows(MemberChange change) => Runner.Running switch

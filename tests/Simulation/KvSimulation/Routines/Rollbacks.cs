@@ -36,6 +36,7 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
     public IEnumerable<string>? Begin(MemberChange change)
     {
         var machines = fleet.AllKnowTheRing ? losses.Candidates().Intersect(fleet.Settled).ToList() : [];
+        machines.RemoveAll(machine => !change.MayHit(machine.Number));
         var snapshots = _snapshots.Where(one => machines.Contains(one.Machine) && IsKnownAsOld(one));
         return Fleet.Pick(snapshots, change.Whom) is { } snapshot
             ? Run(snapshot, cluster.HasBufferedTables ? (Extent)(change.Through % 3) : Extent.Disk)
