@@ -59,6 +59,8 @@ internal sealed class Ring : IDisposable
 
     public NodePool Pool { get; }
 
+    public Link Link { get; } = new();
+
     public RingIdentity Identity { get; }
 
     public RingCheck RingCheck { get; }

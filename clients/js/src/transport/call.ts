@@ -1,19 +1,20 @@
 import { type KvError, KvRefusedError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
-import { AttemptTimer } from './attempt-timer.js';
+import { type AttemptLimit, AttemptTimer } from './attempt-timer.js';
 import { afterFailures } from './backoff.js';
+import type { Link, Place } from './link.js';
 import type { Node } from './node.js';
 import { Queue } from './queue.js';
 import type { Request } from './request.js';
 import { isTransient } from './retry-rule.js';
 import type { RingCheck } from './ring-check.js';
 import { Schedule } from './schedule.js';
-import { type Delivery, SMALL_BODY } from './upload-window.js';
+import { SMALL_BODY } from './upload-window.js';
 
 export interface SendOptions {
   signal?: AbortSignal;
-  /** By `performance.now()`, as are all moments in this package. */
+  /** By `performance.now()`, as are all moments in this package. No wait behind uploads moves it. */
   deadline?: number;
   /** Unlike the client's own, it holds even while an answer is arriving. */
   attemptTimeout?: number;
@@ -21,7 +22,7 @@ export interface SendOptions {
   preferredNode?: string;
   /** Neither waits in a queue, nor makes others wait. */
   skipsQueue?: boolean;
-  /** For a lock, which must not run out: nodes' pauses are shortened, and time behind uploads is not counted. */
+  /** For a lock, which must not run out: nodes' pauses are shortened. */
   isUrgent?: boolean;
   /** Runs even if the client is closed. */
   outlivesClient?: boolean;
@@ -34,8 +35,9 @@ export interface CallContext {
   settings: Settings;
   closed: AbortSignal;
   ringCheck: RingCheck;
-  /** The running attempts of urgent calls. */
-  urgentAttempts: Set<AttemptTimer>;
+  link: Link;
+  /** Never rejects. */
+  probe: (node: Node) => Promise<unknown>;
   /** Sends a request once, and never rejects. */
   send: <T>(node: Node, request: Request<T>, scope: AbortScope, onBytes: () => void) => Promise<T | KvError>;
 }
@@ -191,22 +193,25 @@ export class Call {
 
   /** @param upload The size of a body that has entered the node's upload window. */
   async #send<T>(node: Node, request: Request<T>, upload?: number): Promise<T | KvError> {
-    const { attemptTimeout, isUrgent } = this.#options;
-    const timeout = Math.min(attemptTimeout ?? this.#settings.attemptTimeout, this.#left);
+    const { link } = this.#context;
     using scope = new AbortScope(...this.#signals);
-    using timer = new AttemptTimer(scope, timeout, this.#deadline, this.#isCutShort ? 'no answer yet' : undefined);
+    const place = link.enter(performance.now());
+    const reason = this.#isCutShort ? 'no answer yet' : undefined;
+    using timer = new AttemptTimer(scope, this.#limitOf(node, place, upload), reason);
     const sentAt = timer.startedAt;
     const delivery = upload ? { bytes: upload, sentAt, inFlight: node.uploads.load } : undefined;
-    if (isUrgent) this.#context.urgentAttempts.add(timer);
     const result = await this.#context.send(node, request, scope, () => {
       const now = performance.now();
       node.heard(now);
-      if (!attemptTimeout) timer.progress(now);
+      if (!this.#options.attemptTimeout) timer.progress(now);
     });
-    if (isUrgent) this.#context.urgentAttempts.delete(timer);
 
     const now = performance.now();
     this.#lastDuration = now - sentAt;
+    this.#deadline = timer.deadline;
+    // A refusal may come before the node has read the body.
+    const isDelivered = delivery && !isTransient(result) && !(result instanceof KvRefusedError);
+    link.leave(place, isDelivered ? now : undefined);
     if (isTransient(result)) {
       // Also after an abort, or callers who give up early would never find out that the node hangs.
       // But the time until an abort is no outage: the node may have been waiting for a lock, as it was asked to.
@@ -217,15 +222,25 @@ export class Call {
       this.servedBy = node;
       node.served();
       if (delivery) node.uploads.servedAt = now;
-      // A refusal may come before the node has read the body.
-      if (delivery && !(result instanceof KvRefusedError)) this.#delivered(node, delivery, now);
+      if (isDelivered) node.uploadWindow.delivered(delivery);
     }
     return result;
   }
 
-  #delivered(node: Node, delivery: Delivery, now: number): void {
-    node.uploadWindow.delivered(delivery);
-    // On a full link, a renewal waits behind earlier uploads for longer than its short timeout.
-    for (const timer of this.#context.urgentAttempts) if (delivery.sentAt <= timer.startedAt) timer.progress(now);
+  #limitOf(node: Node, place: Place, upload?: number): AttemptLimit {
+    const { link, probe } = this.#context;
+    const probeIfOverfull = (size: number) => {
+      const isOverfull = node.uploads.isFullWithout(size);
+      if (isOverfull) void node.checkAlive(() => probe(node));
+      return isOverfull;
+    };
+    return {
+      timeout: Math.min(this.#options.attemptTimeout ?? this.#settings.attemptTimeout, this.#left),
+      deadline: this.#deadline,
+      isDeadlineFixed: this.#options.deadline !== undefined || this.#isCutShort,
+      waited: () => link.waitOf(place),
+      probeIfOverfull: upload ? () => probeIfOverfull(upload) : undefined,
+      aliveAt: () => node.aliveAt,
+    };
   }
 }

@@ -1,4 +1,4 @@
-import type { KvError } from '../errors.js';
+import { KvError } from '../errors.js';
 import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
 import type { Endpoint } from './endpoint.js';
@@ -22,6 +22,8 @@ export class Node {
   #failures = 0;
   #probeAt = 0;
   #isProbing = false;
+  #isCheckingAlive = false;
+  #checkedAt = -Infinity;
 
   constructor(readonly endpoint: Endpoint, readonly uploadWindow: UploadWindow) {}
 
@@ -36,6 +38,11 @@ export class Node {
   /** How long the node has been seen failing, without sending any part of a successful answer. */
   get outage(): number {
     return Math.max(this.#failedAt - this.#failingSince, 0);
+  }
+
+  /** When the node last served a call, or passed `checkAlive`. */
+  get aliveAt(): number {
+    return Math.max(this.queue.servedAt, this.#checkedAt);
   }
 
   /** Bytes of a successful answer to a call have arrived. */
@@ -66,6 +73,14 @@ export class Node {
     this.#isProbing = false;
     if (error) this.failed(error);
     else this.#restore();
+  }
+
+  /** One probe at a time. Its failure is not held against the node, since it may wait behind uploads. */
+  async checkAlive(probe: () => Promise<unknown>): Promise<void> {
+    if (this.#isCheckingAlive) return;
+    this.#isCheckingAlive = true;
+    if (!((await probe()) instanceof KvError)) this.#checkedAt = performance.now();
+    this.#isCheckingAlive = false;
   }
 
   #restore(): void {

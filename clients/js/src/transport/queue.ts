@@ -26,6 +26,11 @@ export class Queue {
     return this.#load < this.#limit();
   }
 
+  /** Whether an admitted request of this weight would no longer be admitted. */
+  isFullWithout(weight: number): boolean {
+    return this.#load - weight >= this.#limit();
+  }
+
   tryEnter(weight: number): boolean {
     if (this.#waiters.size > 0 || !this.#hasRoom) return false;
     this.#load += weight;

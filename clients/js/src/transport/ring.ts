@@ -5,6 +5,7 @@ import { AbortScope, sleep } from './abort-scope.js';
 import { Call, type CallContext, type SendOptions } from './call.js';
 import { Endpoint } from './endpoint.js';
 import { PROBE, send } from './http.js';
+import { Link } from './link.js';
 import { Node } from './node.js';
 import type { Request } from './request.js';
 import { RetryRule } from './retry-rule.js';
@@ -35,7 +36,8 @@ export class Ring {
       settings,
       closed: this.closed,
       ringCheck: new RingCheck(this.#nodes, this.#identity, (node, signal) => this.#ringOf(node, signal), patience),
-      urgentAttempts: new Set(),
+      link: new Link(),
+      probe: (node) => this.#probe(node),
       send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
     };
   }

@@ -2,6 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv } from '../../src/index.js';
+import { Node } from '../../src/transport/node.js';
 import { answer, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
@@ -79,4 +80,44 @@ test('a renewal that waits behind uploads is not given up while they are confirm
   confirm(renewal);
   while (held.length < 3) await setImmediate();
   expect(node.requests.at(-1)?.method).toBe('PUT');
+});
+
+test.each([10_000, 1])('a write of %i bytes outlasts its timeout behind uploads that are confirmed', async (size) => {
+  const held: ServerResponse[] = [];
+  const node = await fakeNode((response) => held.push(response));
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  using kv = new Kv({ urls: node.url });
+  const puts = [];
+  for (const bytes of [...range(5).map(() => 10_000), size]) {
+    puts.push(kv.put('a', 'x'.repeat(bytes)));
+    while (held.length < puts.length) await setImmediate();
+  }
+
+  for (const [index, put] of puts.entries()) {
+    vi.advanceTimersByTime(4000);
+    held[index]?.writeHead(201, { etag: `"${VERSION}"` }).end();
+    expect(await put).toBe(VERSION);
+  }
+});
+
+test('uploads that overfill the window outlast their attempt while the node answers probes', async () => {
+  const held: ServerResponse[] = [];
+  const node = await fakeNode(answer(201), (response) => held.push(response));
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  const checks = vi.spyOn(Node.prototype, 'checkAlive');
+  onTestFinished(() => checks.mockRestore());
+  using kv = new Kv({ urls: node.url });
+  // This earns the credit for three at once, which lapses after 2 s.
+  await kv.put('a', 'x'.repeat(SIZE));
+  const puts = range(3).map(() => kv.put('a', 'x'.repeat(SIZE)));
+  while (held.length < 3) await setImmediate();
+
+  for (let elapsed = 0; elapsed < 12_000; elapsed += 1000) {
+    vi.advanceTimersByTime(1000);
+    for (const check of checks.mock.results) await check.value;
+  }
+  for (const response of held) response.writeHead(201, { etag: `"${VERSION}"` }).end();
+  expect(await Promise.all(puts)).toEqual([VERSION, VERSION, VERSION]);
 });

@@ -27,6 +27,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>It would keep a place for seconds, so it takes none.</summary>
     public bool IsLongPoll { get; init; }
 
+    /// <summary>A cache's read is better given up than kept waiting for the link.</summary>
+    private bool WaitsForLink => !deadline.IsFastRead;
+
     /// <summary>Asks this node first, unless another is healthier.</summary>
     /// <param name="node">Null changes nothing.</param>
     public void Prefer(Node? node)
@@ -92,7 +95,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             if (!IsStillBest(node))
                 continue;
             var sentAt = ring.Clock.Now;
-            var attempt = await SendAsync(node, requestFor(node), read).ConfigureAwait(false);
+            var attempt = await SendAsync(node, requestFor(node), read, upload).ConfigureAwait(false);
             if (upload > 0 && attempt.Failure is null)
                 node.Uploads.Delivered(onLink.Value, sentAt);
             if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
@@ -103,6 +106,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     }
 
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
+
+    private static TimeSpan Max(TimeSpan a, TimeSpan b) => a > b ? a : b;
 
     private void Refused(Node node, Failure failure, TimeSpan retryAfter)
     {
@@ -175,8 +180,10 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         do
         {
             await WaitAsync(entering, CancellationToken.None);
-            if (!deadline.IsUrgent && node.ServedAt + left > _endsAt)
-                _endsAt = node.ServedAt + left;
+            // The node's requests may themselves be waiting behind the uploads to other nodes.
+            var movedAt = WaitsForLink ? Max(node.ServedAt, ring.Link.ConfirmedAt) : node.ServedAt;
+            if (!deadline.IsUrgent)
+                _endsAt = Max(_endsAt, movedAt + left);
         }
         while (!entering.IsCompleted && Left > TimeSpan.Zero);
 
@@ -199,21 +206,32 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         .WaitAsync(TimeSpan.FromMilliseconds(Math.Max(Left.TotalMilliseconds, 0) + 1), ring.Clock.Provider, token)
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read)
+    /// <param name="upload">The size of a body that has entered the node's upload window, or zero.</param>
+    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read, int upload)
     {
         Count++;
         Tracing.Attempting(Activity.Current, node);
         var sentAt = ring.Clock.Now;
         var share = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
         var time = share > deadline.MinAttempt ? share : deadline.MinAttempt;
+        using var place = ring.Link.Enter(sentAt);
+        var limit = new AttemptLimit(time + request.Wait, Left, Reserve: deadline.PerAttempt)
+        {
+            Waited = WaitsForLink ? place.Waited : null,
+            IsDeadlineFixed = deadline.IsUrgent,
+            ProbeIfOverfull = upload > 0 ? () => ProbeIfOverfull(node, upload) : null,
+        };
         try
         {
-            var limit = LimitOf(time + request.Wait, sentAt);
             var attempt = await ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
                 .ConfigureAwait(false);
             _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
             if (_lastAttemptTook > share)
                 _endsAt += Min(_lastAttemptTook, time) - share;
+            if (WaitsForLink && !deadline.IsUrgent)
+                _endsAt += place.Waited();
+            if (upload > 0 && attempt.Failure is null)
+                place.Confirmed(ring.Clock.Now);
             Report(node, request, attempt.Failure, sentAt);
             return attempt;
         }
@@ -225,17 +243,12 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         }
     }
 
-    /// <summary>
-    /// An attempt that makes progress is not given up, since its repeat would take as long on a full link. But time is
-    /// kept for one more attempt, in case only this node is slow.
-    /// </summary>
-    private AttemptLimit LimitOf(TimeSpan time, TimeSpan sentAt)
+    private bool ProbeIfOverfull(Node node, int upload)
     {
-        var spare = Left - deadline.PerAttempt;
-        // A renewal has less time than the uploads ahead of it on the link may need.
-        return new(time, spare > time ? spare : time) { ProgressAhead = deadline.IsUrgent ? UploadsAhead : null };
-
-        TimeSpan UploadsAhead() => ring.Pool.Nodes.Max(node => node.Uploads.ConfirmedAheadOf(sentAt));
+        var isOverfull = node.Uploads.Lane.IsFullWithout(upload);
+        if (isOverfull)
+            ring.Pool.CheckAlive(node);
+        return isOverfull;
     }
 
     private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt)

@@ -1,12 +1,34 @@
 namespace Akka.Kv.Client.Transport.Http;
 
-/// <summary>How long an attempt may take.</summary>
+/// <summary>How long an attempt may take. All times count from its start.</summary>
 /// <param name="Silence">Its time, counted from its start or from its last progress.</param>
-/// <param name="Total">The most that progress can extend it to.</param>
-internal readonly record struct AttemptLimit(TimeSpan Silence, TimeSpan Total)
+/// <param name="Deadline">That of its call.</param>
+/// <param name="Reserve">The time for one more attempt, which progress leaves in case only this node is slow.</param>
+internal readonly record struct AttemptLimit(TimeSpan Silence, TimeSpan Deadline, TimeSpan Reserve)
 {
-    /// <summary>When a request ahead of this one last got through. That is progress, as its own answer's is.</summary>
-    public Func<TimeSpan>? ProgressAhead { get; init; }
+    /// <summary>Gives the time until the last confirmation of an upload that was sent before this attempt.</summary>
+    public Func<TimeSpan>? Waited { get; init; }
 
-    public static implicit operator AttemptLimit(TimeSpan time) => new(time, time);
+    /// <summary>The wait behind uploads does not move the deadline, and so is only progress.</summary>
+    public bool IsDeadlineFixed { get; init; }
+
+    /// <summary>For an upload. If it overfills its node's window, this probes the node and returns true.</summary>
+    public Func<bool>? ProbeIfOverfull { get; init; }
+
+    public static implicit operator AttemptLimit(TimeSpan time) => new(time, time, TimeSpan.Zero);
+
+    /// <param name="heardAt">When the last part of the answer arrived, or zero.</param>
+    /// <param name="aliveAt">The node's last sign of life after <see cref="ProbeIfOverfull"/>, or zero.</param>
+    public TimeSpan End(TimeSpan heardAt, TimeSpan aliveAt)
+    {
+        var waited = Waited?.Invoke() ?? TimeSpan.Zero;
+        var uncounted = IsDeadlineFixed ? TimeSpan.Zero : waited;
+        var withProgress = Min(Max(waited, heardAt) + Silence, Deadline + uncounted - Reserve);
+        var whileAlive = Min(aliveAt + Silence, Deadline + uncounted);
+        return Max(uncounted + Silence, Max(withProgress, whileAlive));
+    }
+
+    private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;
+
+    private static TimeSpan Max(TimeSpan a, TimeSpan b) => a > b ? a : b;
 }

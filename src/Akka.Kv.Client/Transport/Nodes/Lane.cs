@@ -32,6 +32,13 @@ internal sealed class Lane(Func<long> places)
             return _waiting.IsEmpty && _taken < places() ? new(this, size, _taken += size) : null;
     }
 
+    /// <summary>Whether a call that holds this many places would no longer get them.</summary>
+    public bool IsFullWithout(int size)
+    {
+        lock (_gate)
+            return _taken - size >= places();
+    }
+
     public void Leave(int size)
     {
         lock (_gate)

@@ -10,6 +10,8 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     private volatile int _isAvoided;
     private bool _isProbing;
     private TimeSpan _probeAt;
+    private int _isCheckingAlive;
+    private long _checkedAt;
     private long _servedAt;
     private long _busyUntil;
     private long _failingSince = long.MaxValue;
@@ -29,6 +31,9 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
 
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
+
+    /// <summary>When it last served a call, or passed <see cref="CheckAliveAsync"/>.</summary>
+    public TimeSpan AliveAt => new(Math.Max(ServedAt.Ticks, Volatile.Read(ref _checkedAt)));
 
     /// <summary>Since when it has failed every call; <see cref="TimeSpan.MaxValue"/> if it served the last.</summary>
     public TimeSpan FailingSince => new(Volatile.Read(ref _failingSince));
@@ -96,6 +101,22 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     {
         lock (_gate)
             _isProbing = false;
+    }
+
+    /// <summary>One probe at a time. A failure is not held against the node: it may wait behind uploads.</summary>
+    public async Task CheckAliveAsync(Func<Task<Attempt<bool>>> probe, Clock clock)
+    {
+        if (Interlocked.Exchange(ref _isCheckingAlive, 1) == 1)
+            return;
+        try
+        {
+            if ((await probe().ConfigureAwait(false)).Failure is null)
+                Volatile.Write(ref _checkedAt, clock.Now.Ticks);
+        }
+        finally
+        {
+            Volatile.Write(ref _isCheckingAlive, 0);
+        }
     }
 
     public override string ToString() => _root;

@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Web;
+
+namespace Akka.Kv.Client.Tests.Scripted;
+
+/// <summary>The test answers each request, and moves the time. A call has 15 s, and an attempt 5 s.</summary>
+public sealed class FullLinkTests : IDisposable
+{
+    private readonly FakeTimeProvider _time = new();
+    private readonly HeldRequests _node = new();
+    private readonly HttpClient _http;
+    private readonly KvClient _kv;
+
+    public FullLinkTests()
+    {
+        _http = new(_node);
+        _kv = new(new KvClientOptions { TimeProvider = _time }.WithNodes(["http://a.test"]), _http);
+    }
+
+    [Theory]
+    [InlineData(10_000)]
+    [InlineData(1)]
+    public async Task A_write_outlasts_its_timeout_behind_uploads_that_are_confirmed(int size)
+    {
+        var ahead = await Upload(count: 5);
+        var last = await Put("last", size);
+
+        foreach (var upload in ahead)
+            await Confirm(upload, after: 4);
+
+        await Confirm(last, after: 4);
+    }
+
+    [Fact]
+    public async Task A_read_is_repeated_since_its_call_does_not_count_the_wait()
+    {
+        var ahead = await Upload(count: 5);
+        var get = _kv.GetAsync("k");
+        var first = await _node.Next("k");
+        foreach (var upload in ahead)
+            await Confirm(upload, after: 4);
+
+        Assert.Equal(5, SecondsUntilGivenUp(first));
+
+        await Eventually.Holds(() => _node.Has("k") || TickAndGoOn(), "the repeat");
+        (await _node.Next("k")).Answer();
+        Assert.NotNull(await get.WaitAsync(Clients.Patience));
+
+        bool TickAndGoOn()
+        {
+            Pass(0.01);
+            return false;
+        }
+    }
+
+    [Fact]
+    public async Task Uploads_that_are_sent_later_give_a_hung_one_no_time()
+    {
+        var ahead = await Put("ahead", 10_000);
+        var hung = await Put("hung", 10_000);
+        await Confirm(ahead, after: 1);
+        foreach (var index in Enumerable.Range(0, 3))
+            await Confirm(await Put($"later{index}", 10_000), after: 1);
+
+        Assert.Equal(2, SecondsUntilGivenUp(hung.Request));
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => hung.Call.WaitAsync(Clients.Patience));
+    }
+
+    /// <summary>The first upload earns the credit for three at once, which lapses after 2 s.</summary>
+    [Theory]
+    [InlineData(3, true, 15)]
+    [InlineData(3, false, 5)]
+    [InlineData(2, true, 5)]
+    public async Task Uploads_that_overfill_the_window_have_the_whole_timeout_if_their_node_answers_probes(
+        int count, bool answersProbes, int seconds)
+    {
+        await Confirm(await Put("credit", 100_000), after: 0);
+        _node.AnswersProbes = answersProbes;
+
+        var uploads = await Upload(count, size: 100_000);
+
+        Assert.Equal(seconds, SecondsUntilGivenUp(uploads[0].Request));
+    }
+
+    public void Dispose()
+    {
+        _kv.Dispose();
+        _http.Dispose();
+        _node.Dispose();
+    }
+
+    private async Task<Write> Put(string key, int size) =>
+        new(_kv.PutAsync(key, new byte[size]), await _node.Next(key));
+
+    private async Task<List<Write>> Upload(int count, int size = 10_000)
+    {
+        var uploads = new List<Write>();
+        foreach (var index in Enumerable.Range(0, count))
+            uploads.Add(await Put($"upload{index}", size));
+        return uploads;
+    }
+
+    private Task Confirm(Write write, int after)
+    {
+        Pass(after);
+        write.Request.Answer();
+        return write.Call.WaitAsync(Clients.Patience);
+    }
+
+    private void Pass(double seconds) => _time.Advance(TimeSpan.FromSeconds(seconds));
+
+    private double SecondsUntilGivenUp(Held request)
+    {
+        var began = _time.GetTimestamp();
+        for (var step = 0; step < 100 && !request.GivenUp.IsCancellationRequested; step++)
+            Pass(0.5);
+        return _time.GetElapsedTime(began).TotalSeconds;
+    }
+
+    private sealed record Write(Task Call, Held Request);
+
+    private sealed record Held(Action Answer, CancellationToken GivenUp);
+
+    private sealed class HeldRequests : HttpMessageHandler
+    {
+        private readonly ConcurrentDictionary<string, Held> _byKey = new(StringComparer.Ordinal);
+
+        public bool AnswersProbes { get; set; } = true;
+
+        public bool Has(string key) => _byKey.ContainsKey(key);
+
+        public async Task<Held> Next(string key)
+        {
+            await Eventually.Holds(() => Has(key), $"a request for {key}");
+            Assert.True(_byKey.TryRemove(key, out var held));
+            return held;
+        }
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            if (request.Content is { } content)
+                await content.CopyToAsync(Stream.Null, cancellationToken);
+            var answered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            if (HttpUtility.ParseQueryString(request.RequestUri!.Query)["id"] is { } key)
+                _byKey[key] = new(answered.SetResult, cancellationToken);
+            else if (AnswersProbes)
+                answered.SetResult();
+            await answered.Task.WaitAsync(cancellationToken);
+            var status = request.Method == HttpMethod.Put ? HttpStatusCode.Created : HttpStatusCode.OK;
+            return new(status) { Headers = { ETag = new("\"0000000000000001\"") } };
+        }
+    }
+}
