@@ -5,6 +5,7 @@ import pytest
 from support.styles import PATIENCE, eventually
 
 from akka_kv import Put, UnavailableError
+from akka_kv._transport.extension import Extension
 from akka_kv._transport.upload_window import FLOOR, Delivery, UploadWindow
 
 from .server import VERSION, Server
@@ -126,3 +127,34 @@ def test_a_renewal_waits_beyond_its_share_while_earlier_uploads_arrive(connect, 
     server.keep_entries()
     assert acquiring.result(PATIENCE)
     assert lock.is_held
+
+
+@pytest.mark.parametrize(
+    ("ahead", "is_fixed", "alive_until", "end", "limit"),
+    [
+        pytest.param([], False, None, 5, 20, id="alone"),
+        pytest.param([4, 8, 12, 16, 20], False, None, 25, 40, id="behind uploads"),
+        pytest.param([4, 8, 12], True, None, 15, 20, id="a lock's deadline stays, and has room for another attempt"),
+        pytest.param([], False, 0, 5, 20, id="overfull, and the node hangs"),
+        pytest.param([], False, 6, 10, 20, id="overfull, and the node comes to hang"),
+        pytest.param([], False, 99, 20, 20, id="overfull, and the node lives"),
+        pytest.param([14], False, 99, 34, 34, id="overfull, and behind an upload"),
+    ],
+)
+def test_an_attempt_of_5_s_in_a_call_of_20_s_ends_by_the_rules_for_a_full_link(
+    ahead, is_fixed, alive_until, end, limit
+):
+    now, deadline, answered = 0, 5, [0]
+
+    def probe():
+        if now < alive_until:
+            answered.append(now)
+        return True
+
+    probing = None if alive_until is None else probe
+    extension = Extension(lambda: answered[-1], 0, 5, 20, is_deadline_fixed=is_fixed, probe_if_overfull=probing)
+    while now < deadline:
+        now = extension.next_look(deadline, now)
+        extension.waited = max((moment for moment in ahead if moment <= now), default=0)
+        deadline = extension.prolong(deadline, now)
+    assert (now, extension.limit) == (end, limit)

@@ -13,7 +13,8 @@ from typing import Any, cast
 
 from .._clock import monotonic
 from .._interpreter import Mutex, is_from_signal_handler
-from .._transport.runtime import Extension, Signals
+from .._transport.extension import Extension
+from .._transport.runtime import Signals
 
 
 class _Response(HTTPResponse):
@@ -45,18 +46,19 @@ class Exchange(io.RawIOBase):
         return 0 < self._status < 300
 
     def time_left(self) -> float:
+        """The time until it must be called again."""
         # Under gevent, a greenlet that was connecting goes on in a forked process, with the parent's socket.
         if self._pid != os.getpid():
             raise ConnectionAbortedError("the call began before a fork")
         for stop in self.stops:
             if stop.is_set:
                 raise ConnectionAbortedError("the call was stopped")
-        if self._extension:
-            self.deadline = self._extension.prolong(self.deadline)
-        left = self.deadline - monotonic()
-        if left <= 0:
+        now = monotonic()
+        if extension := self._extension:
+            self.deadline = extension.prolong(self.deadline, now)
+        if now >= self.deadline:
             raise TimeoutError("timed out")
-        return left
+        return (extension.next_look(self.deadline, now) if extension else self.deadline) - now
 
     def send(self, sock: socket.socket, request: bytes) -> HTTPResponse:
         """Returns once the head of the answer has arrived. The caller must then call `finish`, even after an error."""

@@ -18,7 +18,8 @@ from aiohttp.http import HttpProcessingError
 
 from .._clock import monotonic
 from .._interpreter import is_from_signal_handler
-from .._transport.runtime import IDLE_TIMEOUT, BrokenExchangeError, Extension, Signal, Signals
+from .._transport.extension import Extension
+from .._transport.runtime import IDLE_TIMEOUT, BrokenExchangeError, Signal, Signals
 
 _FAILURES = (aiohttp.ClientError, HttpProcessingError, OSError, asyncio.TimeoutError)
 # A body that stalls is given up at most a tenth of its allowed silence too late.
@@ -86,7 +87,8 @@ class ExchangeScope:
         # A task that was cancelled may still make calls, as in a `finally` clause.
         if sys.version_info >= (3, 11) and self._task:
             self._earlier_cancellations = self._task.cancelling()
-        self._timer = call_at(self.loop, self.deadline, self._on_timer)
+        look = self._extension.next_look(self.deadline, monotonic()) if self._extension else self.deadline
+        self._timer = call_at(self.loop, look, self._on_timer)
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
         self._timer.cancel()
@@ -129,7 +131,8 @@ class ExchangeScope:
                 next_look = now + extension.silence / _LOOKS
                 if self._body.total_bytes > self._received:
                     self._received, extension.progress_at = self._body.total_bytes, now
-            self.deadline = extension.prolong(self.deadline)
+            self.deadline = extension.prolong(self.deadline, now)
+            next_look = min(next_look, extension.next_look(self.deadline, now))
         if now < self.deadline:
             self._timer = call_at(self.loop, min(next_look, self.deadline), self._on_timer)
         else:

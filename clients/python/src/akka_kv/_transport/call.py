@@ -1,15 +1,17 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
+from functools import partial
 from typing import TypeVar
 
 from .._clock import monotonic
 from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
+from .extension import Extension
 from .node import Node
 from .queue import Queue
 from .request import Request
 from .retry import TRANSIENT, RetryRule, after_failures
 from .ring import TIME_INQUIRY, Ring, stop_error
-from .runtime import Extension, Signal, Signals
+from .runtime import Signal, Signals
 from .schedule import Schedule
 from .upload_window import SMALL_BODY, Delivery
 
@@ -25,12 +27,12 @@ class Options:
     """How a call differs from an ordinary one.
 
     Attributes:
+        deadline: Unlike the client's timeout, no wait behind uploads moves it.
         stops: The signals that end the call, in place of the client's closing.
         finishes_attempt: A stop prevents further attempts, but lets the present one get its answer.
         preferred_url: The node to ask first, unless that node is avoided.
         skips_queue: Neither waits in a queue, nor makes others wait.
-        is_urgent: For a lock, which must not run out. Shortens the pauses that nodes ask for, and gives an attempt
-            more time while the uploads ahead of it on the link arrive.
+        is_urgent: For a lock, which must not run out. Shortens the pauses that nodes ask for.
     """
 
     deadline: float | None = None
@@ -72,7 +74,6 @@ class Call:
         self._last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
-        self._is_extended = options.is_urgent or not options.attempt_timeout
         self._entered: list[Queue] = []
         ring.probe_avoided(now)
 
@@ -190,11 +191,18 @@ class Call:
         if request.expires:
             self.not_after = max(self.not_after, deadline)
         stops = () if options.finishes_attempt else self._stops
-        # On a slow link, a repeat would take as long. But time is kept for one, in case only this node is slow.
-        extension = Extension(timeout, self._deadline - timeout if self._is_extended else deadline)
+        size = len(request.body or b"")
+        extension = Extension(
+            node.alive_at,
+            sent_at,
+            timeout,
+            self._deadline,
+            is_deadline_fixed=options.deadline is not None,
+            follows_answer=options.is_urgent or not options.attempt_timeout,
+            probe_if_overfull=partial(ring.probe_if_overfull, node, size) if in_flight else None,
+        )
         try:
-            if options.is_urgent:
-                ring.behind_uploads[extension] = sent_at
+            ring.on_link.add(extension)
             result = await ring.send_once(node, request, deadline, stops, extension)
         except BaseException:
             # Otherwise, callers who cancel early would never leave a node that hangs.
@@ -202,12 +210,13 @@ class Call:
                 node.is_avoided = True
             raise
         finally:
-            ring.behind_uploads.pop(extension, None)
+            ring.on_link.discard(extension)
+        self._deadline = extension.limit
         now = monotonic()
         self._last_duration = now - sent_at
         if not isinstance(result, TRANSIENT):
             if in_flight:
-                ring.delivered(node, Delivery(sent_at, len(request.body or b""), in_flight), now)
+                ring.delivered(node, Delivery(sent_at, size, in_flight), now)
             node.served(now)
         elif not stop_error(self._stops):
             node.failed(result, sent_at, now)

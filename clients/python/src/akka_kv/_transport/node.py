@@ -29,12 +29,18 @@ class Node:
         self._heard_at = -math.inf
         self._failures = 0
         self._probe_at = -math.inf
+        self._check_at = -math.inf
+        self._checked_at = -math.inf
         self._mutex = Mutex()
 
     @property
     def outage(self) -> float:
         """For how long the node has been seen failing or silent."""
         return self._failed_at - self._failing_since
+
+    def alive_at(self) -> float:
+        """When the node last served a call, or passed a check."""
+        return max(self.queue.served_at, self._checked_at)
 
     def heard(self, now: float) -> None:
         """For a successful answer, even one that a slow link has not delivered whole."""
@@ -68,3 +74,17 @@ class Node:
                 return False
             self._probe_at = now + timeout
             return True
+
+    def begin_check(self, now: float, timeout: float) -> bool:
+        """Whether no check that the node is alive is running. One that never ends delays the next by `timeout`."""
+        with self._mutex:
+            if now < self._check_at:
+                return False
+            self._check_at = now + timeout
+            return True
+
+    def end_check(self, is_alive: bool, now: float) -> None:
+        """A failure is not held against the node, since the probe may have waited behind uploads."""
+        if is_alive:
+            self._checked_at = now
+        self._check_at = now

@@ -10,12 +10,13 @@ from typing import TypeVar
 from .._clock import monotonic, time
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
+from .extension import Extension
 from .identity import RingIdentity
 from .node import Node
 from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
 from .ring_check import RingCheck
-from .runtime import Answer, BrokenExchangeError, Extension, Message, Runtime, Signal, Signals
+from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
 from .upload_window import Delivery, UploadWindow
 
 T = TypeVar("T")
@@ -54,8 +55,8 @@ class Ring:
         self.nodes = [Node(url, UploadWindow(len(settings.urls), settings.attempt_timeout)) for url in settings.urls]
         self.identity = RingIdentity(settings.urls)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
-        # The requests of locks that are under way, with the moments of their sending.
-        self.behind_uploads: dict[Extension, float] = {}
+        # The running attempts. A plain set stays whole under threads and signal handlers.
+        self.on_link: set[Extension] = set()
         self._make_runtime = make_runtime
         self._pid = os.getpid()
         self._heirs: dict[int, Ring] = {}
@@ -106,11 +107,18 @@ class Ring:
         return self.nodes[first:] + self.nodes[:first]
 
     def delivered(self, node: Node, upload: Delivery, now: float) -> None:
-        """An upload that arrives is progress for the requests that were sent after it, to any node."""
+        """The attempts that were sent after the upload, to any node, may have waited for it."""
         node.uploads.delivered(upload, now)
-        for extension, sent_at in self.behind_uploads.copy().items():
-            if upload.sent_at < sent_at:
-                extension.progress_at = now
+        for extension in self.on_link.copy():
+            if upload.sent_at <= extension.sent_at:
+                extension.waited = max(extension.waited, now - extension.sent_at)
+
+    def probe_if_overfull(self, node: Node, size: int) -> bool:
+        """Whether the window would no longer admit a running upload. An answer shows in `Node.alive_at`."""
+        is_overfull = node.uploads.room + size <= 0
+        if is_overfull and node.begin_check(monotonic(), self.settings.attempt_timeout):
+            self.runtime.spawn(partial(self._check_alive, node))
+        return is_overfull
 
     def probe_avoided(self, now: float) -> None:
         for node in self.nodes:
@@ -187,6 +195,10 @@ class Ring:
         # A request that was sent before the client had chosen its ring may have been applied in the other.
         kind = UnavailableError if error and error.outcome == "not-applied" else OutcomeUnknownError
         return kind(objection, status=answer.status, code="other-ring")
+
+    async def _check_alive(self, node: Node) -> None:
+        result = await self.send_once(node, _PROBE, monotonic() + self.settings.attempt_timeout, (self.closed,))
+        node.end_check(not isinstance(result, KvError), monotonic())
 
     async def _probe_times(self, node: Node, count: int) -> None:
         """Goes on only while the URLs lead to another ring."""

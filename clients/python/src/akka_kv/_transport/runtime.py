@@ -3,10 +3,11 @@
 The blocking runtime never suspends them, so they need no event loop there. All moments are by `_clock.monotonic`.
 """
 
-import math
 from collections.abc import Callable, Coroutine, Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeAlias
+
+from .extension import Extension
 
 # A write on a connection that the server is just closing has no outcome. Common servers wait for 5 s or more.
 IDLE_TIMEOUT = 4.0
@@ -61,21 +62,6 @@ class Stream(Protocol):
 
     def close(self) -> None:
         """For any thread, but not during a `read`."""
-
-
-@dataclass(slots=True, eq=False)
-class Extension:
-    """More time for a request on a slow link: `silence` after its last progress, up to the moment `limit`.
-
-    The runtime sets `progress_at` when a part of a successful answer's body arrives.
-    """
-
-    silence: float
-    limit: float
-    progress_at: float = -math.inf
-
-    def prolong(self, deadline: float) -> float:
-        return max(deadline, min(self.progress_at + self.silence, self.limit))
 
 
 @dataclass(slots=True)
