@@ -17,6 +17,28 @@ internal static class BurstRules
         await NoWriteFails(scene, rule, client);
     }
 
+    /// <summary>The link has ten times its rate until half of the puts have been sent.</summary>
+    public static async Task SlowingLink(Scene scene, Rule rule)
+    {
+        var burst = rule.Burst!;
+        var client = await scene.Open();
+        var link = new NarrowLink(10 * burst.BytesPerSecond) { SharesUploads = burst.IsShared };
+        var puts = 0;
+        client.Traffic.Intercept(exchange =>
+        {
+            if (!exchange.IsGet && Interlocked.Increment(ref puts) == burst.Calls / 2)
+                link.ChangeUploadRate(burst.BytesPerSecond);
+            return link.Pass(exchange);
+        });
+
+        var failed = (await Put(client, burst, scene.Prefix)).Where(answer => !Client.IsOk(answer)).ToList();
+
+        Assert.True(
+            failed.Count == 0,
+            $"{failed.Count} of {burst.Calls} puts have failed. The first: {failed.FirstOrDefault()?.ToJsonString()}");
+        Assert.Equal(burst.Calls, await scene.Store.ListKeysAsync(scene.Prefix).CountAsync());
+    }
+
     public static async Task Reads(Scene scene, Rule rule)
     {
         var burst = rule.Burst!;

@@ -11,6 +11,8 @@ internal static class RuleRows
         ["call: a slow link fails no write"] = BurstRules.SlowLink,
         ["call: a slow link to three URLs fails no write"] = BurstRules.SlowLink,
         ["call: a link that has slowed tenfold since the last burst fails no write"] = BurstRules.SlowedLink,
+        ["call: a link that slows tenfold in mid-burst fails no write"] = BurstRules.SlowingLink,
+        ["call: an evenly shared link that slows tenfold in mid-burst fails no write"] = BurstRules.SlowingLink,
         ["call: a slow link fails no read"] = BurstRules.Reads,
         ["call: uploads stay parallel when answers turn slow"] = BurstRules.SlowAnswers,
         ["call: more uploads are sent at once on a distant link"] = BurstRules.DistantLink,

@@ -52,8 +52,9 @@ internal sealed record Rule(
 /// <param name="Bytes">Of each value.</param>
 /// <param name="AnswerMs">How late each answer comes.</param>
 /// <param name="InFlight">How many calls the proxy must see at once.</param>
+/// <param name="IsShared">The link carries uploads side by side, and not one after another.</param>
 internal sealed record Burst(
-    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0)
+    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0, bool IsShared = false)
 {
     public string Value => new('v', Bytes);
 }

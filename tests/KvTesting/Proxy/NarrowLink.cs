@@ -15,6 +15,12 @@ public sealed class NarrowLink(int bytesPerSecond)
     /// <summary>Of a request. Computed from the bytes that were queued, so a slow machine cannot lengthen it.</summary>
     public TimeSpan LongestWait => _up.LongestWait;
 
+    /// <summary>The bodies of requests take turns part by part, as answers do.</summary>
+    public bool SharesUploads { get; init; }
+
+    /// <summary>For the bytes that are not yet queued.</summary>
+    public void ChangeUploadRate(int newBytesPerSecond) => _up.Rate = newBytesPerSecond;
+
     public async Task Pass(Exchange exchange)
     {
         await Upload(exchange);
@@ -22,7 +28,18 @@ public sealed class NarrowLink(int bytesPerSecond)
     }
 
     /// <summary>Ends when the request has crossed the link.</summary>
-    public Task Upload(Exchange exchange) => exchange.Delay(_up.Enqueue(exchange.Request.Body.Length));
+    public async Task Upload(Exchange exchange)
+    {
+        var size = exchange.Request.Body.Length;
+        if (!SharesUploads)
+        {
+            await exchange.Delay(_up.Enqueue(size));
+            return;
+        }
+
+        for (var left = size; left > 0; left -= PartSize)
+            await exchange.Delay(_up.Enqueue(Math.Min(left, PartSize)));
+    }
 
     public Task Download(Exchange exchange, Message answer) =>
         exchange.AnswerInParts(answer, PartSize, bytes => exchange.Delay(_down.Enqueue(bytes)));
@@ -33,6 +50,8 @@ public sealed class NarrowLink(int bytesPerSecond)
         private readonly Lock _gate = new();
         private TimeSpan _freeAt;
 
+        public int Rate { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); } = bytesPerSecond;
+
         public TimeSpan LongestWait { get; private set; }
 
         /// <returns>The time until these bytes have crossed.</returns>
@@ -41,7 +60,7 @@ public sealed class NarrowLink(int bytesPerSecond)
             lock (_gate)
             {
                 var now = _clock.Elapsed;
-                _freeAt = (_freeAt > now ? _freeAt : now) + TimeSpan.FromSeconds((double)bytes / bytesPerSecond);
+                _freeAt = (_freeAt > now ? _freeAt : now) + TimeSpan.FromSeconds((double)bytes / Rate);
                 if (_freeAt - now > LongestWait)
                     LongestWait = _freeAt - now;
                 return _freeAt - now;
