@@ -54,7 +54,8 @@ internal sealed record Rule(
 /// <param name="InFlight">How many calls the proxy must see at once.</param>
 /// <param name="IsShared">The link carries uploads side by side, and not one after another.</param>
 internal sealed record Burst(
-    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0, bool IsShared = false)
+    int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0,
+    bool IsShared = false)
 {
     public string Value => new('v', Bytes);
 }
