@@ -13,8 +13,8 @@ public sealed class UserEnvironment : ICollectionFixture<UserEnvironment>, IDisp
     /// <summary>The environment borrows the libraries of the tests' Python, so that nothing is downloaded.</summary>
     private const string LendLibraries =
         """
-        import pathlib, aiohttp, django
-        folders = {str(pathlib.Path(library.__file__).parents[1]) for library in (aiohttp, django)}
+        import pathlib, aiohttp, django, urllib3
+        folders = {str(pathlib.Path(library.__file__).parents[1]) for library in (aiohttp, django, urllib3)}
         [packages] = pathlib.Path("venv/lib").glob("*/site-packages")
         (packages / "libraries.pth").write_text("\n".join(folders))
         """;

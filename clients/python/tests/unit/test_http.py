@@ -2,6 +2,7 @@
 
 import contextlib
 import gzip
+import http.client
 import socket
 import ssl
 import struct
@@ -10,6 +11,7 @@ import zlib
 from time import monotonic
 
 import pytest
+import urllib3
 from support.styles import PATIENCE, PATIENT, eventually
 
 from akka_kv import Kv, OutcomeUnknownError, RefusedError, UnavailableError
@@ -17,6 +19,63 @@ from akka_kv._runners import endpoint
 from akka_kv._transport.runtime import IDLE_TIMEOUT
 
 from .server import VERSION, Server
+
+
+def test_tracing_that_wraps_urllib3_sees_a_request_and_adds_a_header(server, begin, monkeypatch):
+    urlopen, spans = urllib3.HTTPConnectionPool.urlopen, []
+
+    def trace(pool, method, url, body, headers, **options):
+        response = urlopen(pool, method, url, body, {**headers, "traceparent": "span"}, **options)
+        spans.append((method, f"{pool.scheme}://{pool.host}:{pool.port}{url}", response.status))
+        return response
+
+    monkeypatch.setattr(urllib3.HTTPConnectionPool, "urlopen", trace)
+    assert traceparent_of_a_delete(server, begin) == "span"
+    assert spans == [("DELETE", f"{server.url}/v0/entity?id=k", 202)]
+
+
+def test_tracing_that_wraps_http_client_sees_a_request_and_adds_a_header(server, begin, monkeypatch):
+    putrequest, getresponse = http.client.HTTPConnection.putrequest, http.client.HTTPConnection.getresponse
+    events = []
+
+    def begin_span(connection, method, url, **options):
+        events.append((method, f"http://{connection.host}:{connection.port}{url}"))
+        putrequest(connection, method, url, **options)
+        connection.putheader("traceparent", "span")
+
+    def end_span(connection):
+        response = getresponse(connection)
+        events.append(response.status)
+        return response
+
+    monkeypatch.setattr(http.client.HTTPConnection, "putrequest", begin_span)
+    monkeypatch.setattr(http.client.HTTPConnection, "getresponse", end_span)
+    assert traceparent_of_a_delete(server, begin) == "span"
+    assert events == [("DELETE", f"{server.url}/v0/entity?id=k"), 202]
+
+
+def traceparent_of_a_delete(server, begin):
+    with Kv(server.url, **PATIENT) as kv:
+        call = begin(kv.delete, "k")
+        exchange = server.next("DELETE")
+        exchange.answer(202)
+        call.result(PATIENCE)
+    return exchange.headers["traceparent"]
+
+
+def test_a_urllib3_that_repeats_requests_cannot_repeat_a_write(server, monkeypatch):
+    urlopen = urllib3.HTTPConnectionPool.urlopen
+
+    def insist(*args, **options):
+        with contextlib.suppress(urllib3.exceptions.HTTPError):
+            return urlopen(*args, **options)
+        return urlopen(*args, **options)
+
+    monkeypatch.setattr(urllib3.HTTPConnectionPool, "urlopen", insist)
+    server.script = lambda exchange: exchange.hang_up()
+    with Kv(server.url, **PATIENT) as kv, pytest.raises(OutcomeUnknownError):
+        kv.put("k", "v")
+    assert server.seen == ["PUT"]
 
 
 @pytest.mark.parametrize(
@@ -161,7 +220,7 @@ def test_a_connection_is_reused_unless_it_has_ended_or_was_long_idle(server, mon
         kv.put("k", "reused")
         exchanges[-1].connection.shutdown(socket.SHUT_RDWR)
         [(sock, _)] = kv._ring().runtime._endpoints[server.url]._idle
-        eventually(lambda: endpoint._has_ended(sock))
+        eventually(lambda: urllib3.util.wait_for_read(sock, 0))
         kv.put("k", "after the end")
         # As in a serverless function that was frozen, where no timer has run.
         monkeypatch.setattr(endpoint, "monotonic", lambda: monotonic() + IDLE_TIMEOUT)

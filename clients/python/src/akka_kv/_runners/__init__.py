@@ -1,1 +1,1 @@
-"""The two implementations of `Runtime`: threads with blocking sockets, and tasks with aiohttp."""
+"""The two implementations of `Runtime`: threads with urllib3, and tasks with aiohttp."""

@@ -1,41 +1,35 @@
-"""HTTP/1.1 on a blocking socket. http.client only parses the answers, so nothing can repeat or redirect a request."""
+"""A request through urllib3 and http.client, where tracing libraries see it, on the client's own socket."""
 
 import _socket
 import contextlib
-import gzip
 import io
 import os
 import socket
-import zlib
-from collections.abc import Callable, Mapping
+from collections.abc import Callable
 from http.client import HTTPResponse
-from typing import Any, cast
+from typing import Any
+from urllib.parse import SplitResult
+
+import urllib3
+from urllib3.connection import _HTTPConnection, port_by_scheme
 
 from .._clock import monotonic
 from .._interpreter import Mutex, is_from_signal_handler
 from .._transport.extension import Extension
 from .._transport.runtime import Signals
 
-
-class _Response(HTTPResponse):
-    """Its finalizer is quiet, even if the constructor was interrupted, or the collector has closed the file first."""
-
-    fp: Any = None
-
-    def flush(self) -> None:
-        """An answer is only read."""
+_POOL_DEFAULTS = vars(urllib3.HTTPConnectionPool("unused", retries=urllib3.Retry(False)))
 
 
 class Exchange(io.RawIOBase):
-    """One request and its answer, which http.client reads from this file. Each step gets the time that is left."""
+    """One request and its answer, which http.client writes and reads here. Each step gets the time that is left."""
 
     def __init__(self, deadline: float, stops: Signals, extension: Extension | None) -> None:
         self.deadline = deadline
         self.stops = stops
         self.may_be_sent = False
-        self._response: HTTPResponse | None = None
-        # Zero until the head of the answer has arrived.
-        self._status = 0
+        # None until the head of the answer has arrived.
+        self.response: HTTPResponse | None = None
         self._extension = extension
         self._sock: socket.socket | None = None
         self._mutex = Mutex()
@@ -43,7 +37,7 @@ class Exchange(io.RawIOBase):
 
     @property
     def is_succeeding(self) -> bool:
-        return 0 < self._status < 300
+        return self.response is not None and self.response.status < 300
 
     def time_left(self) -> float:
         """The time until it must be called again."""
@@ -60,30 +54,28 @@ class Exchange(io.RawIOBase):
             raise TimeoutError("timed out")
         return (extension.next_look(self.deadline, now) if extension else self.deadline) - now
 
-    def send(self, sock: socket.socket, request: bytes) -> HTTPResponse:
-        """Returns once the head of the answer has arrived. The caller must then call `finish`, even after an error."""
-        self._sock = sock
+    def begin(self, connect: Callable[[], socket.socket]) -> None:
+        """The caller must then call `finish`, even after an error."""
+        if self._sock:
+            raise ConnectionAbortedError("the connection broke, and urllib3 has tried to repeat the request")
+        self._sock = connect()
         for stop in self.stops:
             stop.listen(self._abort)
-        rest = memoryview(request)
+
+    def send(self, data: bytes) -> None:
+        assert self._sock
+        rest = memoryview(data)
         # A server may refuse a request before it has read the body. The answer or the next error tells more.
         with contextlib.suppress(BrokenPipeError, ConnectionResetError):
             while rest:
                 self.time_left()
                 self.may_be_sent = True
-                rest = rest[self._in_time(sock.send, rest) :]
-        response = self._response = _Response(cast(socket.socket, self))
-        response.begin()
-        self._status = response.status
-        return response
+                rest = rest[self._in_time(self._sock.send, rest) :]
 
     def finish(self) -> socket.socket | None:
         """Gives the socket back, after which no stop can shut it down."""
         for stop in self.stops:
             stop.forget(self._abort)
-        # A finalizer would do this too, but swallow the exception of a signal handler.
-        if self._response:
-            self._response.close()
         with self._mutex:
             sock, self._sock = self._sock, None
         return sock
@@ -100,7 +92,7 @@ class Exchange(io.RawIOBase):
         if not count:
             # An abort must not pass for the end of a body, and http.client would take half a head for a whole one.
             self.time_left()
-            if not self._status:
+            if not self.response:
                 raise ConnectionResetError("the connection was closed")
         elif self._extension and self.is_succeeding:
             self._extension.progress_at = monotonic()
@@ -130,11 +122,39 @@ class Exchange(io.RawIOBase):
                     twin.shutdown(socket.SHUT_RDWR)
 
 
-def decompress(body: bytes, headers: Mapping[str, str]) -> bytes:
-    encoding = headers.get("Content-Encoding", "").lower() if body else ""
-    if encoding == "deflate":
-        # Some servers leave out the header of zlib's format.
-        with contextlib.suppress(zlib.error):
-            return zlib.decompress(body)
-        return zlib.decompress(body, -zlib.MAX_WBITS)
-    return gzip.decompress(body) if encoding == "gzip" else body
+class _RawResponse(HTTPResponse):
+    # A built-in that does nothing. The inherited finalizer runs Python code, and would swallow a signal's exception.
+    __del__: Any = int
+
+
+class _Response(urllib3.HTTPResponse):
+    __del__: Any = int
+
+
+class Pool(urllib3.HTTPConnectionPool):
+    """Serves one exchange. It skips the inherited constructor, which makes a queue with a mutex, and a finalizer."""
+
+    ResponseCls = _Response
+
+    def __init__(self, url: SplitResult, exchange: Exchange, connect: Callable[[], socket.socket]) -> None:
+        self.__dict__.update(_POOL_DEFAULTS, pool=None, scheme=url.scheme, host=url.hostname, port=url.port)
+        self._exchange = exchange
+        self._connect = connect
+
+    def _get_conn(self, timeout: None) -> Any:
+        exchange: Any = self._exchange
+        exchange.begin(self._connect)
+        # The class of http.client, by the only name under which vcrpy does not replace it.
+        connection = _HTTPConnection(self.host, self.port or port_by_scheme[self.scheme])
+        connection.proxy = None
+        connection.send = exchange.send
+        connection.response_class = lambda sock, method: _RawResponse(exchange, method=method)
+        return connection
+
+    def _make_request(self, connection: Any, method: str, url: str, body: bytes | None, headers: Any, **_: Any) -> Any:
+        """In urllib3 2, the inherited method imports a module, which fails while the interpreter ends."""
+        connection.request(method, url, body, headers)
+        raw = self._exchange.response = connection.getresponse()
+        if urllib3.__version__.startswith("1."):
+            return raw
+        return _Response(raw, raw.headers.items(), raw.status, preload_content=False, original_response=raw)

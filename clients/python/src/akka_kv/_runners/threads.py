@@ -1,14 +1,14 @@
 import _thread
 import contextlib
-import functools
 import socket
 import ssl
 import sys
 import threading
-import zlib
-from collections.abc import Callable, Coroutine, Mapping
-from http.client import HTTPException, HTTPResponse, IncompleteRead
-from typing import Any, TypeVar, cast
+from collections.abc import Callable, Coroutine
+from http.client import HTTPException, IncompleteRead
+from typing import Any, TypeVar
+
+from urllib3.exceptions import HTTPError
 
 from .._clock import monotonic
 from .._interpreter import is_from_signal_handler
@@ -16,11 +16,11 @@ from .._settings import Settings
 from .._transport.job import Job
 from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals, Work
 from .endpoint import Endpoint
-from .exchange import Exchange, decompress
+from .exchange import Exchange, Pool
 
 T = TypeVar("T")
 
-_FAILURES = (OSError, HTTPException, ValueError, EOFError, zlib.error)
+_FAILURES = (OSError, HTTPException, ValueError, HTTPError)
 # On Windows, Ctrl+C does not end a wait.
 _LONGEST_WAIT = 1.0
 
@@ -40,17 +40,15 @@ def run(work: Callable[[], Coroutine[Any, Any, T]]) -> T:
 
 
 class _Stream:
-    def __init__(self, response: HTTPResponse, exchange: Exchange) -> None:
-        self._response = response
+    def __init__(self, exchange: Exchange) -> None:
         self._exchange = exchange
 
     async def read(self, deadline: float) -> bytes:
+        assert self._exchange.response
         self._exchange.deadline = deadline
         try:
-            return self._response.read1(1 << 16)
+            return self._exchange.response.read1(1 << 16)
         except _FAILURES as error:
-            if is_from_signal_handler(error):
-                raise
             raise _explain(error, self._exchange) from error
 
     def close(self) -> None:
@@ -66,24 +64,23 @@ class ThreadRuntime:
     async def exchange(self, message: Message, deadline: float, stops: Signals) -> Answer:
         endpoint = self._endpoints[message.url]
         exchange = Exchange(deadline, stops, message.extension)
+        limit = message.extension.limit if message.extension else deadline
+        pool = Pool(endpoint.url, exchange, lambda: endpoint.take() or _connect(endpoint, exchange, limit))
+        path, headers = endpoint.url.path + message.target, {"Host": endpoint.url.netloc, **message.headers}
         stream, is_reusable = None, False
         try:
-            limit = message.extension.limit if message.extension else deadline
-            response = exchange.send(endpoint.take() or _connect(endpoint, exchange, limit), endpoint.encode(message))
-            headers = cast(Mapping[str, str], response.headers)
-            if message.is_stream(response.status, headers):
-                stream = _Stream(response, exchange)
-                return Answer(message.url, response.status, headers, b"", stream)
-            body = decompress(response.read(), headers)
-            is_reusable = not response.will_close
-            return Answer(message.url, response.status, headers, body)
+            response = pool.urlopen(message.method, path, message.body, headers, redirect=False, preload_content=False)
+            if message.is_stream(response.status, response.headers):
+                stream = _Stream(exchange)
+                return Answer(message.url, response.status, response.headers, b"", stream)
+            body = response.data
+            is_reusable = exchange.response is not None and not exchange.response.will_close
+            return Answer(message.url, response.status, response.headers, body)
         except _FAILURES as error:
-            if is_from_signal_handler(error):
-                raise
             raise _explain(error, exchange) from error
         finally:
             if not stream and (sock := exchange.finish()):
-                (endpoint.keep if is_reusable else _close)(sock)
+                endpoint.release(sock, is_reusable)
             if self._is_closed:
                 endpoint.close_idle()
 
@@ -109,7 +106,8 @@ class ThreadRuntime:
 
 def _connect(endpoint: Endpoint, exchange: Exchange, limit: float) -> socket.socket:
     """In another thread, since nothing can interrupt the lookup of a name."""
-    job = Job(functools.partial(endpoint.connect, max(exchange.time_left(), limit - monotonic())), _close)
+    timeout = max(exchange.time_left(), limit - monotonic())
+    job: Job[socket.socket] = Job(lambda: endpoint.connect(timeout), lambda sock: sock.close())
     try:
         _start(run, job.run, may_block=True)
         while not (sock := job.take()):
@@ -117,10 +115,6 @@ def _connect(endpoint: Endpoint, exchange: Exchange, limit: float) -> socket.soc
         return sock
     finally:
         job.abandon()
-
-
-def _close(sock: socket.socket) -> None:
-    sock.close()
 
 
 def _start(runner: Callable[[Work], None], work: Work, may_block: bool) -> None:
@@ -168,6 +162,11 @@ def _wait(deadline: float, signals: Signals) -> None:
 
 
 def _explain(error: Exception, exchange: Exchange) -> BrokenExchangeError:
+    # urllib3 wraps the socket's error, which says more.
+    while isinstance(error, HTTPError) and isinstance(error.__context__, _FAILURES):
+        error = error.__context__
+    if is_from_signal_handler(error):
+        raise error from None
     reason = "no answer in time" if isinstance(error, TimeoutError) else str(error) or repr(error)
     if isinstance(error, IncompleteRead):
         reason = "the answer was cut off or damaged"
