@@ -17,19 +17,16 @@ internal static class BurstRules
         await NoWriteFails(scene, rule, client);
     }
 
-    /// <summary>The link has ten times its rate until half of the puts have been sent.</summary>
+    /// <summary>
+    /// The link has ten times its rate until <see cref="Burst.InFlight"/> puts are on it, or only that many are left.
+    /// </summary>
     public static async Task SlowingLink(Scene scene, Rule rule)
     {
         var burst = rule.Burst!;
         var client = await scene.Open();
         var link = new NarrowLink(10 * burst.BytesPerSecond) { SharesUploads = burst.IsShared };
-        var puts = 0;
-        client.Traffic.Intercept(exchange =>
-        {
-            if (!exchange.IsGet && Interlocked.Increment(ref puts) == burst.Calls / 2)
-                link.ChangeUploadRate(burst.BytesPerSecond);
-            return link.Pass(exchange);
-        });
+        int sent = 0, onLink = 0;
+        client.Traffic.Intercept(exchange => exchange.IsGet ? link.Pass(exchange) : Carry(exchange));
 
         var failed = (await Put(client, burst, scene.Prefix)).Where(answer => !Client.IsOk(answer)).ToList();
 
@@ -37,6 +34,16 @@ internal static class BurstRules
             failed.Count == 0,
             $"{failed.Count} of {burst.Calls} puts have failed. The first: {failed.FirstOrDefault()?.ToJsonString()}");
         Assert.Equal(burst.Calls, await scene.Store.ListKeysAsync(scene.Prefix).CountAsync());
+
+        async Task Carry(Exchange put)
+        {
+            var left = burst.Calls - Interlocked.Increment(ref sent);
+            if (Interlocked.Increment(ref onLink) == burst.InFlight || left == burst.InFlight)
+                link.ChangeUploadRate(burst.BytesPerSecond);
+            await link.Upload(put);
+            Interlocked.Decrement(ref onLink);
+            await put.Pass();
+        }
     }
 
     public static async Task Reads(Scene scene, Rule rule)

@@ -51,7 +51,7 @@ internal sealed record Rule(
 /// <summary>Calls that begin at once, and the link that they meet.</summary>
 /// <param name="Bytes">Of each value.</param>
 /// <param name="AnswerMs">How late each answer comes.</param>
-/// <param name="InFlight">How many calls the proxy must see at once.</param>
+/// <param name="InFlight">How many calls the proxy must see at once, or sees when the link slows.</param>
 /// <param name="IsShared">The link carries uploads side by side, and not one after another.</param>
 internal sealed record Burst(
     int Calls, int Bytes, int BytesPerSecond = 0, int Urls = 1, int AnswerMs = 0, int InFlight = 0,
