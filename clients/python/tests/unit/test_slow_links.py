@@ -4,7 +4,7 @@ import random
 import pytest
 from support.styles import PATIENCE, eventually
 
-from akka_kv import Put, UnavailableError
+from akka_kv import OutcomeUnknownError, Put, UnavailableError
 from akka_kv._transport.extension import Extension
 from akka_kv._transport.upload_window import FLOOR, Delivery, UploadWindow
 
@@ -158,3 +158,15 @@ def test_an_attempt_of_5_s_in_a_call_of_20_s_ends_by_the_rules_for_a_full_link(
         extension.waited = max((moment for moment in ahead if moment <= now), default=0)
         deadline = extension.prolong(deadline, now)
     assert (now, extension.limit) == (end, limit)
+
+
+def test_only_an_upload_that_overfills_the_window_outlasts_its_attempt_while_the_node_answers(connect, server, begin):
+    kv = connect(server.url, attempt_timeout=3, timeout=60)
+    # Without the small upload, the window is still full. Without the large one, it is not.
+    small = begin(kv.put, "k", bytes(10_000))
+    held = server.next("PUT")
+    large = begin(kv.put, "k", bytes(FLOOR))
+    with pytest.raises(OutcomeUnknownError):
+        large.result(PATIENCE)
+    held.answer(201)
+    assert small.result(PATIENCE)
