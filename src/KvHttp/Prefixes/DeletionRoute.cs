@@ -49,10 +49,16 @@ internal sealed class DeletionRoute
 
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
+        return AnswerAsync(context, ListingOf(query, delete, _settings), delete);
+    }
+
+    /// <param name="delete">The options of the page's deletes.</param>
+    public static RangeEntities ListingOf(DeletionQuery query, in EntityOptions delete, HttpSettings settings)
+    {
         var prefix = KeyPrefix.Of(query.Prefix);
         var quorum = Quorum.Majority(delete.Quorum.From);
-        var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, _settings.RangePageTimeout);
-        return AnswerAsync(context, listing with { WaitsForAll = true, IgnoresJump = true }, delete);
+        var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);
+        return listing with { WaitsForAll = true, IgnoresJump = true };
     }
 
     /// <summary>A condition or a body may be meant to spare keys, so neither is ignored.</summary>

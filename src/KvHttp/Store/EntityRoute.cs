@@ -30,6 +30,13 @@ internal sealed class EntityRoute(
                 ? discards.RefuseAsync(context, _noWrites, options.Timeout)
                 : AnswerAsync(context, options);
 
+    public static ClientRequest RequestOf(in EntityOptions options, ReadOnlyMemory<byte> value, MemoryLease lease)
+    {
+        // A request must not wait for more memory while it holds a large value.
+        lease.CanWait = value.Length <= MemoryBudget.SmallValue;
+        return options.ToRequest(value, lease);
+    }
+
     /// <summary>Built once, since an overloaded node refuses thousands of requests per second.</summary>
     private static ProblemDocument Overloaded(HttpSettings settings, bool isWrite) =>
         Problems.Unavailable(FairWindows.Overloaded, settings.RetryAfter, isWrite);
@@ -62,9 +69,7 @@ internal sealed class EntityRoute(
             return;
         }
 
-        // A request must not wait for more memory while it holds a large value.
-        lease.CanWait = value.Length <= MemoryBudget.SmallValue;
-        var request = (options with { Timeout = left }).ToRequest(value, lease);
+        var request = RequestOf(options with { Timeout = left }, value, lease);
         if (Spans.AreWanted)
             request = request with { Span = Exchange.Of(context).Span };
         var reply = await admission.Windows.RunAsync(request, Requester.Of(context), _ask);

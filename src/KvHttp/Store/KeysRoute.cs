@@ -29,11 +29,11 @@ internal sealed class KeysRoute(HttpSettings settings, GrantCheck grants, PageRe
             return context.RefuseAsync(Problems.NotReady("the node has not loaded its ring yet", settings.RetryAfter));
         var status = ReadConditions.Evaluate(context.Request.Headers, tag: null, modified: null);
         return status == 200
-            ? AnswerAsync(context, RequestOf(query, nodes), query.Encoding)
+            ? AnswerAsync(context, RequestOf(query, nodes, settings), query.Encoding)
             : EntityReply.WriteUnmet(context, status);
     }
 
-    private RangeEntities RequestOf(KeysQuery query, int nodes)
+    public static RangeEntities RequestOf(KeysQuery query, int nodes, HttpSettings settings)
     {
         var quorum = Quorum.Majority(Math.Min(settings.CurrentDefaultFrom ?? nodes, nodes));
         var request = ListingRequest.Of(query.Prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);

@@ -5,17 +5,21 @@ namespace KvHttp.Transactions;
 /// <summary>Admits a transaction as one unit, and counts each of its operations as a request.</summary>
 internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, FairWindows windows) : IBatchRunner
 {
+    public static TransactionRequest RequestOf(
+        HttpContext context, IReadOnlyList<BatchOperation> operations, MemoryLease lease, TimeSpan left,
+        HttpSettings settings) => TransactionMessages.RequestOf(operations, left) with
+        {
+            MaxResultSize = settings.Batch.MaxResultSize,
+            Memory = lease,
+            NotAfter = BatchExpiry.In(context.Request.Headers) is { } time and < long.MaxValue ? time : null,
+            Span = Exchange.Of(context).Span,
+        };
+
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
         var exchange = Exchange.Of(context);
-        var request = TransactionMessages.RequestOf(operations, left) with
-        {
-            MaxResultSize = settings.Batch.MaxResultSize,
-            Memory = memory.Body,
-            NotAfter = BatchExpiry.In(context.Request.Headers) is { } time and < long.MaxValue ? time : null,
-            Span = exchange.Span,
-        };
+        var request = RequestOf(context, operations, memory.Body, left, settings);
         var beganAt = operations.Select(_ => exchange.Meter.BeginOperation()).ToArray();
         var status = Problems.Internal.Status;
         try

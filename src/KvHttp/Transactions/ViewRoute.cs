@@ -33,9 +33,21 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
 
         var exchange = Exchange.Of(context);
         exchange.Span = RequestSpan.Begin(exchange);
-        return AnswerAsync(
-            context,
-            RequestOf(context, query) with { Quorum = usual.Quorum, Given = usual.Given, Span = exchange.Span });
+        return AnswerAsync(context, RequestOf(context, query, usual, grants, settings));
+    }
+
+    /// <param name="usual">The options of a request that names none.</param>
+    public static ViewRequest RequestOf(
+        HttpContext context, ViewQuery query, in EntityOptions usual, GrantCheck grants, HttpSettings settings)
+    {
+        var timeout = query.Timeout ?? settings.TransactionTimeout;
+        ViewRequest request = context.Request.Method switch
+        {
+            "POST" => new OpenView(query.Prefix, timeout) { Rank = grants.RankOf(context) },
+            "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
+            _ => new CloseView(query.Id, grants.MayRead(context), timeout),
+        };
+        return request with { Quorum = usual.Quorum, Given = usual.Given, Span = Exchange.Of(context).Span };
     }
 
     /// <summary>A browser sends a POST that is not JSON to any origin, so any web page could take all views.</summary>
@@ -44,17 +56,6 @@ internal sealed class ViewRoute(HttpSettings settings, GrantCheck grants, Entity
         ?? (context.Request.Headers.Origin.Count > 0
             ? JsonBody.CheckType(context.Request.ContentType, out _, "POST from a web page")
             : null);
-
-    private ViewRequest RequestOf(HttpContext context, ViewQuery query)
-    {
-        var timeout = query.Timeout ?? settings.TransactionTimeout;
-        return context.Request.Method switch
-        {
-            "POST" => new OpenView(query.Prefix, timeout) { Rank = grants.RankOf(context) },
-            "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
-            _ => new CloseView(query.Id, grants.MayRead(context), timeout),
-        };
-    }
 
     private async ValueTask AnswerAsync(HttpContext context, ViewRequest request)
     {

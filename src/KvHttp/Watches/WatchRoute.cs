@@ -8,9 +8,6 @@ internal sealed class WatchRoute(
     HttpSettings settings, GrantCheck grants, IActorRef front, Admission admission, ILogger log,
     CancellationToken stopping)
 {
-    private static readonly ParameterError BadSeen =
-        new("seen", "seen must be the version that you have (its ETag: 16 hexadecimal digits), or none");
-
     /// <summary>A watch's connection is never idle, so watches alone could lock all other clients out.</summary>
     private readonly Ceiling _watches = new(
         settings.MaxConnections / 2,
@@ -18,7 +15,7 @@ internal sealed class WatchRoute(
 
     public async ValueTask HandleAsync(HttpContext context)
     {
-        var problem = Check(context.Request, out var query, out var seen)
+        var problem = WatchCheck.Check(context.Request, settings, out var query, out var request)
             ?? context.Warn(query.Ignored) ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
         if (problem is not null)
         {
@@ -36,7 +33,9 @@ internal sealed class WatchRoute(
         {
             Exchange.Of(context).Slot.BeginWatch();
             using var permit = grants.Follow(context, MayRead(query.Key));
-            await (query.IsStream ? StreamAsync(context, query, permit) : PollAsync(context, query, seen, permit));
+            await (request is WatchKey poll
+                ? PollAsync(context, poll, permit)
+                : StreamAsync(context, query, request!, permit));
         }
         finally
         {
@@ -46,17 +45,6 @@ internal sealed class WatchRoute(
 
     /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
     private static Func<ApiKey, bool> MayRead(Key? watched) => caller => caller.MayRead(KeyPrefix.Of(watched));
-
-    private ProblemDocument? Check(HttpRequest request, out WatchQuery query, out Version? seen)
-    {
-        seen = null;
-        if (WatchQuery.Parse(request.QueryString.Value, settings.MaxWatchWait, out query) is { } malformed)
-            return Problems.BadParameter(malformed);
-        if (query.IsStream || query.Seen is "none")
-            return null;
-        seen = EntityTag.ParseVersion(query.Seen);
-        return seen is null ? Problems.BadParameter(BadSeen) : null;
-    }
 
     private ProblemDocument? WhyUnavailable()
     {
@@ -72,9 +60,8 @@ internal sealed class WatchRoute(
     /// Reads the key once more if its value did not fit, after waiting for the memory. Likewise if the client has
     /// closed its side: it has most likely gone, but it may still read, so it gets a true answer.
     /// </summary>
-    private async Task PollAsync(HttpContext context, WatchQuery query, Version? seen, ReadPermit? permit)
+    private async Task PollAsync(HttpContext context, WatchKey poll, ReadPermit? permit)
     {
-        var poll = new WatchKey(query.Key!, seen, query.Wait ?? settings.DefaultWatchWait, settings.WatchTimeout);
         var timeout = poll.Wait + poll.Timeout;
         var giveUp = Exchange.Of(context).Slot.InputClosed;
         var lacked = 0L;
@@ -121,13 +108,10 @@ internal sealed class WatchRoute(
         return true;
     }
 
-    private async Task StreamAsync(HttpContext context, WatchQuery query, ReadPermit? permit)
+    private async Task StreamAsync(HttpContext context, WatchQuery query, WatchRequest request, ReadPermit? permit)
     {
-        // EventSource keeps its URL when it reconnects, so the header has the newer token.
-        var resume = ServerEvents.LastId(context.Request) ?? query.Resume;
         using var watch = new OpenWatch(
-            new WatchPrefix(query.Key, resume, settings.WatchTimeout), front, admission.Memory, settings, log, permit,
-            stopping, Exchange.Of(context).Slot.InputClosed);
+            request, front, admission.Memory, settings, log, permit, stopping, Exchange.Of(context).Slot.InputClosed);
         await new EventStream(context, watch, query, settings, log, stopping).RunAsync();
     }
 }

@@ -1,3 +1,5 @@
+using KvSimulation.Clients;
+
 namespace KvSimulation.Tests.Support;
 
 /// <summary>Deletes a prefix as the HTTP route and its client do, with <see cref="PrefixPage"/>.</summary>
@@ -49,8 +51,7 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
     {
         Pause();
         var keys = new List<Key>();
-        var request = ListingRequest.Of(KeyPrefix.Of(prefix), after, limit, Majority, MeteredRing.Timeout);
-        var reply = Await(ring.Ask(request with { WaitsForAll = true }));
+        var reply = Await(ring.Ask(ring.Machines[0].Listener.Routes.Read(Api.DeletePrefix(prefix, after, limit))));
         while (reply is RangeChunk chunk)
         {
             keys.AddRange(chunk.Entries.Select(entry => entry.Key));

@@ -30,5 +30,8 @@ internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, 
     /// <summary>Why the store has failed, in its words.</summary>
     public string? Reason { get; init; }
 
+    /// <summary>The answer's <c>Kv-Time</c> shows that the batch's <c>Kv-Not-After</c> has cut its timeout.</summary>
+    public bool WasMisdated { get; init; }
+
     public static Answer NobodyThere { get; } = new(-1, null);
 }

@@ -1,43 +1,28 @@
 using System.Globalization;
 using System.Text;
 using KvHistory;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Clients;
 
-/// <summary>Between what a client wants and knows, and the messages of the store.</summary>
+/// <summary>Makes the request of a client's calls, and tells what the store's replies mean to it.</summary>
 internal static class ClientCalls
 {
-    public static ClientRequest RequestOf(Call call)
+    /// <param name="calls">One, or those of a batch.</param>
+    /// <param name="notAfter">For a batch.</param>
+    public static ApiRequest RequestOf(IReadOnlyList<Call> calls, long notAfter)
     {
-        var planned = call.Planned;
-        var key = Key.Of(planned.Key);
-        ClientRequest request = planned.Kind switch
-        {
-            OperationKind.Put => new PutEntity(
-                key, planned.Quorum, planned.Timeout, Encoding.ASCII.GetBytes(call.Value), ExpiresAt: null)
-            {
-                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
-            },
-            OperationKind.Add => new AddEntity(key, planned.Quorum, planned.Timeout, planned.By)
-            {
-                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
-                Bounds = (planned.Min ?? planned.Max) is null ? null : new CounterBounds(planned.Min, planned.Max),
-            },
-            OperationKind.Expire => new ExpireEntity(key, planned.Quorum, planned.Timeout)
-            {
-                TimeToLive = (long?)planned.TimeToLive?.TotalMilliseconds,
-            },
-            OperationKind.Delete => new DeleteEntity(key, planned.Quorum, planned.Timeout),
-            _ => new GetEntity(key, planned.Quorum, planned.Timeout),
-        };
-        request = request with
-        {
-            Condition = ConditionOf(call.Condition),
-            Window = call.Window is { } window ? new StampWindow(window.After, window.Until) : null,
-        };
-        var ack = planned.Quorum.IsMajority ? 0 : planned.Quorum.Ack;
-        return planned.UsesDefaults ? request with { Given = new Quorum(ack, 0) } : request;
+        var first = calls[0].Planned;
+        return first.Batch is null
+            ? Api.Single(OperationOf(calls.Single()), first.Timeout, QuorumOf(first))
+            : Api.Batch(calls.Select(OperationOf), first.Timeout, notAfter, QuorumOf(first));
     }
+
+    public static RangeItem ItemOf(Entry entry) => new(
+        Encoding.ASCII.GetString(entry.Key.Utf8.Span),
+        Encoding.ASCII.GetString(entry.Value.Span),
+        entry.Tag.Value,
+        entry.ExpiresAt);
 
     public static Answer AnswerOf(int node, ClientReply reply) => reply switch
     {
@@ -73,11 +58,15 @@ internal static class ClientCalls
         _ => throw new InvalidOperationException($"{reply} is no answer to a single key"),
     };
 
-    public static Condition? ConditionOf(Precondition? condition) => condition switch
+    private static ApiOperation OperationOf(Call call) => new(call.Planned.Kind, call.Planned.Key)
     {
-        null => null,
-        { Tag: { } tag } => Condition.Match(new Version(tag)),
-        { NeedsValue: true } => Condition.Present,
-        _ => Condition.Absent,
+        Value = Encoding.ASCII.GetBytes(call.Value),
+        TimeToLive = call.Planned.TimeToLive,
+        Condition = call.Condition,
+        Window = call.Window,
+        Add = call.Planned.Kind == OperationKind.Add ? (call.Planned.By, call.Planned.Min, call.Planned.Max) : default,
     };
+
+    private static Quorum QuorumOf(PlannedOperation planned) =>
+        planned.UsesDefaults ? new Quorum(planned.Quorum.IsMajority ? 0 : planned.Quorum.Ack, 0) : planned.Quorum;
 }

@@ -25,37 +25,17 @@ internal sealed record LeaseCall(OperationKind Kind, string Key, int Node)
     /// <summary>Ballots and transactions may run on another node.</summary>
     public bool MayBeForwarded => Condition is not null || IsInTransaction;
 
-    public ClientRequest ToRequest(Quorum quorum)
-    {
-        var (key, bytes) = (KvMessages.Key.Of(Key), Encoding.ASCII.GetBytes(Value ?? ""));
-        var (life, condition) = ((long?)TimeToLive?.TotalMilliseconds, ClientCalls.ConditionOf(Condition));
-        if (IsInTransaction)
-        {
-            var operation = Kind == OperationKind.Get
-                ? new TransactionOperation(TransactionVerb.Check, key) { IfValue = new ReadOnlyMemory<byte>(bytes) }
-                : new TransactionOperation(TransactionVerb.Put, key)
-                {
-                    Value = bytes,
-                    TimeToLive = life,
-                    Condition = condition,
-                };
-            var work = KvMessages.Key.Of($"{Key}/work");
-            var other = new TransactionOperation(TransactionVerb.Put, work) { Value = bytes };
-            return new TransactionRequest([operation, other], quorum, Timeout)
-            {
-                Given = new Quorum(0, 0),
-                NotAfter = NotAfter,
-            };
-        }
+    public bool IsBatch => NotAfter is not null && !IsInTransaction;
 
-        ClientRequest request = Kind switch
-        {
-            OperationKind.Put => new PutEntity(key, quorum, Timeout, bytes, ExpiresAt: null) { TimeToLive = life },
-            OperationKind.Expire => new ExpireEntity(key, quorum, Timeout) { TimeToLive = life },
-            OperationKind.Delete => new DeleteEntity(key, quorum, Timeout),
-            _ => new GetEntity(key, quorum, Timeout),
-        };
-        return request with { Condition = condition, NotAfter = NotAfter };
+    public ApiRequest ToRequest()
+    {
+        var bytes = Encoding.ASCII.GetBytes(Value ?? "");
+        var operation = new ApiOperation(Kind, Key) { Value = bytes, TimeToLive = TimeToLive, Condition = Condition };
+        if (!IsInTransaction)
+            return IsBatch ? Api.Batch([operation], Timeout, NotAfter) : Api.Single(operation, Timeout);
+        if (Kind == OperationKind.Get)
+            operation = operation with { IsCheck = true, IfValue = Value };
+        return Api.Transaction([operation, new(OperationKind.Put, $"{Key}/work") { Value = bytes }], Timeout, NotAfter);
     }
 
     /// <summary>A check counts as a get. One that has found another value tells too little for that.</summary>

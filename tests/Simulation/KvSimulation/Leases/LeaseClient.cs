@@ -39,15 +39,16 @@ internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, Histor
 
     private void Deliver(LeaseCall call, Listener listener, OpenCall open)
     {
-        var request = call.ToRequest(_quorum);
-        var isBatch = call is { NotAfter: not null, IsInTransaction: false };
-        var asked = isBatch ? listener.AskBatch(Listener.AnyClient, [request])[0] : listener.AskAsync(request);
+        var batch = call.IsBatch ? listener.Routes.ReadBatch(Listener.AnyClient, call.ToRequest()) : null;
+        var request = batch?.Requests[0] ?? listener.Routes.Read(call.ToRequest());
+        var asked = batch is null ? listener.AskAsync(request) : listener.AskBatch(batch)[0];
         asked.ContinueWith(
-            reply => Return(reply, isBatch ? listener.Time : null),
+            reply => Return(reply, call.IsBatch ? listener.Time : null),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
 
         void Return(Task<ClientReply> reply, DateTimeOffset? time) => world.After(cluster.Way(), () =>
         {
+            cluster.Memory.End(request, reply.Result);
             _told = time - world.Now ?? _told;
             open.Answer(call.AnswerOf(reply.Result));
         });

@@ -4,7 +4,6 @@ using KvHttp.Load;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Store;
-using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
 namespace KvSimulation.Listening;
@@ -14,10 +13,9 @@ namespace KvSimulation.Listening;
 /// has each reply when it is given, which leaves the checkers less leeway than one response.
 /// </summary>
 internal sealed class AdmittedBatch(
-    HttpSettings settings, Admission admission, IActorRef front, IReadOnlyList<ClientRequest> requests, ILogger log)
-    : ReplyRef
+    HttpSettings settings, Admission admission, IActorRef front, RouteChecks.Batch batch, ILogger log) : ReplyRef
 {
-    private readonly Dictionary<Key, TaskCompletionSource<ClientReply>> _replies = requests.ToDictionary(
+    private readonly Dictionary<Key, TaskCompletionSource<ClientReply>> _replies = batch.Requests.ToDictionary(
         request => request.Key,
         _ => new TaskCompletionSource<ClientReply>(TaskCreationOptions.RunContinuationsAsynchronously));
 
@@ -26,10 +24,10 @@ internal sealed class AdmittedBatch(
 
     protected override IActorRef Owner => front;
 
-    public Task<ClientReply>[] Begin(HttpContext context)
+    public Task<ClientReply>[] Begin()
     {
-        _ = RunAsync(context);
-        return [.. requests.Select(request => _replies[request.Key].Task)];
+        _ = RunAsync();
+        return [.. batch.Requests.Select(request => _replies[request.Key].Task)];
     }
 
     protected override void OnMessage(object message, IActorRef? sender)
@@ -54,7 +52,7 @@ internal sealed class AdmittedBatch(
         _ => throw new InvalidOperationException($"an operation has ended without a reply: {problem}"),
     };
 
-    private async Task RunAsync(HttpContext context)
+    private async Task RunAsync()
     {
         try
         {
@@ -62,8 +60,8 @@ internal sealed class AdmittedBatch(
             var runner = new BatchRunner(settings, gate, admission, RequestContexts.NoMeter, log);
             using var memory = new BatchMemory(settings, admission.Memory);
             var (results, refusal) =
-                await runner.RunAsync(context, [.. requests.Select(BatchOperations.Of)], memory, requests[0].Timeout);
-            foreach (var (index, request) in requests.Index())
+                await runner.RunAsync(batch.Context, batch.Operations, memory, batch.Requests[0].Timeout);
+            foreach (var (index, request) in batch.Requests.Index())
                 End(request, refusal ?? results[index].Problem);
         }
         catch (Exception error)

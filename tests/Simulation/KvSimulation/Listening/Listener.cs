@@ -9,13 +9,16 @@ using Microsoft.Extensions.Logging;
 
 namespace KvSimulation.Listening;
 
-/// <summary>Stands for the HTTP listener of one process: the production admission, before the node's front.</summary>
+/// <summary>Stands for the HTTP listener of one process: the production checks and admission.</summary>
 internal sealed class Listener
 {
     /// <summary>Outside overload runs, all requests share one client, so no fair share hides a full window.</summary>
     public const string AnyClient = "client";
 
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
+
+    /// <summary>On slow hardware, clients give longer timeouts than a node allows by default.</summary>
+    private static readonly TimeSpan LongestTimeout = TimeSpan.FromMinutes(10);
 
     private readonly IActorRef _front;
     private readonly HttpSettings _settings;
@@ -29,9 +32,12 @@ internal sealed class Listener
         _contexts = new RequestContexts(_settings, loggers);
         _scans = new Ceiling(2 * _settings.MaxScans, "too many ranges and listings are open");
         Admission = new Admission(_settings, node.ClientMemory, static (_, _) => { }, CancellationToken.None);
+        Routes = new RouteChecks(_settings, _contexts, node.ClientMemory);
     }
 
     public Admission Admission { get; }
+
+    public RouteChecks Routes { get; }
 
     /// <summary>What a batch's response tells in <c>Kv-Time</c>.</summary>
     public DateTimeOffset Time => _settings.TimeProvider.GetUtcNow();
@@ -67,12 +73,9 @@ internal sealed class Listener
     public ValueTask<ClientReply> AskAsync(string client, ClientRequest request) =>
         Admission.Windows.RunAsync(request, new Requester(client), BypassAsync);
 
-    /// <param name="requests">They have different keys, and the same timeout and deadline.</param>
     /// <param name="started">See <see cref="AdmittedBatch.Started"/>.</param>
-    public Task<ClientReply>[] AskBatch(
-        string client, IReadOnlyList<ClientRequest> requests, Action<ClientRequest, Task>? started = null) =>
-        new AdmittedBatch(_settings, Admission, _front, requests, _contexts.Log) { Started = started }
-            .Begin(requests[0].NotAfter is { } deadline ? _contexts.Until(client, deadline) : _contexts.Of(client));
+    public Task<ClientReply>[] AskBatch(RouteChecks.Batch batch, Action<ClientRequest, Task>? started = null) =>
+        new AdmittedBatch(_settings, Admission, _front, batch, _contexts.Log) { Started = started }.Begin();
 
     /// <summary>Asks the front without admission.</summary>
     public ValueTask<ClientReply> BypassAsync(ClientRequest request) =>
@@ -81,7 +84,7 @@ internal sealed class Listener
     /// <summary>Admission would keep requests from ever reaching the limits per peer that a run has shrunk.</summary>
     private static HttpSettings Configured(NodeSettings settings)
     {
-        var http = HttpStartup.Configured(settings);
+        var http = HttpStartup.Configured(settings) with { MaxTimeout = LongestTimeout };
         var usual = new HttpSettings { NodesInRing = http.NodesInRing };
         return settings.Shortages is null
             ? http

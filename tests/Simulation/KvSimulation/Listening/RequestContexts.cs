@@ -1,12 +1,11 @@
 using System.Diagnostics.Metrics;
-using System.Globalization;
 using KvHttp.Audit;
-using KvHttp.Batches;
 using KvHttp.Connections;
 using KvHttp.Requests;
 using KvHttp.Responses;
 using KvHttp.Settings;
 using KvHttp.Traffic;
+using KvSimulation.Clients;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -16,20 +15,23 @@ namespace KvSimulation.Listening;
 /// <summary>Makes what Kestrel would give a route: each client's request, on a connection that never closes.</summary>
 internal sealed class RequestContexts(HttpSettings settings, ILoggerFactory loggers)
 {
-    private readonly Dictionary<string, HttpContext> _contexts = [];
+    private readonly Dictionary<string, Exchange> _connections = [];
 
     /// <summary>A disposed meter publishes no instrument, and so keeps no node alive.</summary>
     public static Meter NoMeter { get; } = DisposedMeter();
 
     public ILogger Log { get; } = loggers.CreateLogger(nameof(KvHttp));
 
-    public HttpContext Of(string client) => _contexts.GetValueOrDefault(client) ?? (_contexts[client] = Open(client));
-
-    /// <summary>A request with <c>Kv-Not-After</c>, on a connection of its own.</summary>
-    public HttpContext Until(string client, long deadline)
+    /// <summary>The request is strict, so that a parameter without an effect is refused.</summary>
+    public HttpContext Of(string client, ApiRequest sent)
     {
-        var context = Open(client);
-        context.Request.Headers[BatchExpiry.Header] = deadline.ToString(CultureInfo.InvariantCulture);
+        var context = new DefaultHttpContext();
+        context.Features.Set(_connections.GetValueOrDefault(client) ?? (_connections[client] = Open(client)));
+        var request = context.Request;
+        (request.Method, request.Path, request.QueryString) = (sent.Method, sent.Path, new($"?{sent.Query}"));
+        request.ContentLength = sent.Body?.Length;
+        foreach (var (name, value) in sent.Headers.Append((PreferHeader.Name, "handling=strict")))
+            request.Headers[name] = value;
         return context;
     }
 
@@ -40,7 +42,7 @@ internal sealed class RequestContexts(HttpSettings settings, ILoggerFactory logg
         return meter;
     }
 
-    private DefaultHttpContext Open(string client)
+    private Exchange Open(string client)
     {
         var time = settings.TimeProvider;
         var connection = new DefaultConnectionContext(client) { ConnectionClosed = CancellationToken.None };
@@ -52,10 +54,8 @@ internal sealed class RequestContexts(HttpSettings settings, ILoggerFactory logg
         connection.Features.Set(slot);
         _ = Exchange.Each(() => exchange)(static _ => Task.CompletedTask)(connection);
 
-        var context = new DefaultHttpContext();
-        context.Features.Set(exchange);
-        exchange.Begin(context, route: null);
+        exchange.Begin(new DefaultHttpContext(), route: null);
         slot.BeginRequest(apiKey: client);
-        return context;
+        return exchange;
     }
 }

@@ -1,3 +1,6 @@
+using KvHistory;
+using KvSimulation.Clients;
+
 namespace KvSimulation.Overload;
 
 /// <summary>The client that asks too much. Each operation of a batch is an attempt of its own.</summary>
@@ -5,7 +8,6 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, FloodKeys 
 {
     public const string Client = "flood";
 
-    private static readonly Quorum Majority = Quorum.Majority(OverloadPlan.Copies);
     private static readonly TimeSpan MeasuringTime = TimeSpan.FromSeconds(2);
 
     /// <summary>It ignores <c>Retry-After</c>.</summary>
@@ -38,7 +40,7 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, FloodKeys 
         {
             // They all begin at once, so the first answers may be late.
             while (world.Now < end)
-                attempts.Add(await node.SendAsync(client: null, NextRequest() with { Timeout = 2 * plan.Timeout }));
+                attempts.Add(await node.SendAsync(client: null, NextRequest(2 * plan.Timeout)));
         }
     }
 
@@ -59,8 +61,8 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, FloodKeys 
         for (var tried = 1; world.Now < until; tried++)
         {
             var attempts = plan.Kind == FloodKind.Batches
-                ? await node.SendBatchAsync(Client, [.. Enumerable.Range(0, left).Select(_ => NextRequest())])
-                : [await node.SendAsync(Client, NextRequest())];
+                ? await node.SendBatchAsync(Client, Api.Batch(NextOperations(left), plan.Timeout, notAfter: null))
+                : [await node.SendAsync(Client, NextRequest(plan.Timeout))];
             Attempts.AddRange(attempts.Select(attempt => attempt with { IsRetry = tried > 1 }));
             left = attempts.Count(attempt => !attempt.IsSuccess);
             if (left == 0 || tried == plan.Tries)
@@ -71,15 +73,14 @@ internal sealed class Flood(SimulationWorld world, OverloadPlan plan, FloodKeys 
 
     private Connection DrawConnection() => nodes[plan.UsesAllNodes ? _chance.Next(nodes.Count) : 0];
 
-    private ClientRequest NextRequest() => plan.Kind switch
-    {
-        FloodKind.Transactions => new TransactionRequest([NextPut(), NextPut()], Majority, plan.Timeout),
-        FloodKind.Reads => new GetEntity(keys.NextOfFlood(), Majority, plan.Timeout),
-        _ => new PutEntity(keys.NextOfFlood(), Majority, plan.Timeout, _value, ExpiresAt: null)
-        {
-            Condition = plan.Kind == FloodKind.Conditional ? Condition.Absent : null,
-        },
-    };
+    private ApiRequest NextRequest(TimeSpan timeout) => plan.Kind == FloodKind.Transactions
+        ? Api.Transaction(NextOperations(2), timeout)
+        : Api.Single(NextOperations(1).Single(), timeout);
 
-    private TransactionOperation NextPut() => new(TransactionVerb.Put, keys.NextOfFlood()) { Value = _value };
+    private IEnumerable<ApiOperation> NextOperations(int count) => Enumerable.Range(0, count).Select(_ =>
+        new ApiOperation(plan.Kind == FloodKind.Reads ? OperationKind.Get : OperationKind.Put, $"{keys.NextOfFlood()}")
+        {
+            Value = _value,
+            Condition = plan.Kind == FloodKind.Conditional ? Precondition.Absent : null,
+        });
 }

@@ -3,6 +3,7 @@ using KvHistory;
 using KvMessages.Peer;
 using KvMessages.Replica;
 using KvNode.Health;
+using KvSimulation.Clients;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Overload;
@@ -63,14 +64,10 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
     /// <summary>Lists the clients' keys from all replicas, which also finds what only one has applied.</summary>
     public HashSet<Key> StoredKeys()
     {
-        var all = new Quorum(OverloadPlan.Copies, OverloadPlan.Copies);
-        var keys = new HashSet<Key>();
-        for (var next = Key.Of("a"); next is { } after;)
+        var (keys, next) = (new HashSet<Key>(), (Key?)null);
+        do
         {
-            var chunk = Ask(new RangeEntities(after, Key.Of("z"), 1000, IsCluster: true, all, OverloadRun.Patience / 2)
-            {
-                Listing = new ListingPage(AfterStart: true, KeysOnly: true),
-            });
+            var chunk = Ask(_cluster.Machines[0].Listener.Routes.Read(Api.AllKeys(next, OverloadRun.Patience / 2)));
             keys.UnionWith(chunk.Entries.Select(entry => entry.Key));
             while (!chunk.IsLast)
             {
@@ -80,6 +77,7 @@ internal sealed class LimitedRing(SimulationWorld world, OverloadPlan plan, Text
 
             next = chunk.Next;
         }
+        while (next is not null);
 
         return keys;
     }

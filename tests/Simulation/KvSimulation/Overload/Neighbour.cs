@@ -1,9 +1,11 @@
+using KvHistory;
+using KvSimulation.Clients;
+
 namespace KvSimulation.Overload;
 
 /// <summary>A modest client of one node. It holds a lease, and sends small reads and writes without retries.</summary>
 internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, FloodKeys keys, Connection node)
 {
-    private static readonly Quorum Majority = Quorum.Majority(OverloadPlan.Copies);
     private static readonly TimeSpan Timeout = OverloadPlan.DefaultTimeout;
     private static readonly TimeSpan RequestInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RenewalInterval = TimeSpan.FromMilliseconds(500);
@@ -46,28 +48,30 @@ internal sealed class Neighbour(SimulationWorld world, OverloadPlan plan, FloodK
         await Task.WhenAll(requests);
     });
 
-    private static PutEntity PutOf(Key key) => new(key, Majority, Timeout, new byte[100], ExpiresAt: null);
+    private static ApiOperation PutOf(Key key) => new(OperationKind.Put, key.ToString()) { Value = new byte[100] };
+
+    private Task<Attempt> SendAsync(ApiOperation operation) => node.SendAsync(Client, Api.Single(operation, Timeout));
 
     private async Task WriteAsync()
     {
-        var attempt = await node.SendAsync(Client, PutOf(keys.NextOf(Name)));
+        var attempt = await SendAsync(PutOf(keys.NextOf(Name)));
         Writes.Add(attempt);
         if (attempt.IsSuccess)
-            _written.Add(attempt.Request.Key);
+            _written.Add(attempt.Keys[0]);
     }
 
     private async Task ReadAsync(Key key, List<Attempt> record) =>
-        record.Add(await node.SendAsync(Client, new GetEntity(key, Majority, Timeout)));
+        record.Add(await SendAsync(new(OperationKind.Get, key.ToString())));
 
     /// <summary>A renewal needs a live value, so none succeeds once the lease has expired.</summary>
     private async Task HoldLeaseAsync(TimeSpan until)
     {
-        var (key, life) = (keys.NextOf($"{Name}/lease"), (long)LeaseTime.TotalMilliseconds);
-        Lease.Add(await node.SendAsync(Client, PutOf(key) with { Condition = Condition.Absent, TimeToLive = life }));
+        var put = PutOf(keys.NextOf($"{Name}/lease")) with { TimeToLive = LeaseTime };
+        Lease.Add(await SendAsync(put with { Condition = Precondition.Absent }));
         while (Lease[^1].Start < until + (Lease[^1].IsSuccess ? TimeSpan.Zero : LeaseTime))
         {
             await node.DelayAsync(RenewalInterval);
-            Lease.Add(await node.SendAsync(Client, new ExpireEntity(key, Majority, Timeout) { TimeToLive = life }));
+            Lease.Add(await SendAsync(put with { Kind = OperationKind.Expire }));
         }
     }
 }

@@ -102,7 +102,7 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
         reached.Add($"flood: {plan.Kind}");
         foreach (var attempt in _attempts)
         {
-            reached.Add($"{attempt.Outcome} {(attempt.Request is GetEntity ? "read" : "write")}");
+            reached.Add($"{attempt.Outcome} {(attempt.IsRead ? "read" : "write")}");
             history.Add((ulong)attempt.End.Ticks);
             history.Add((ulong)attempt.Outcome);
         }

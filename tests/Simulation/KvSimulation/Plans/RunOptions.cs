@@ -191,6 +191,12 @@ internal sealed record RunOptions
     private bool UsesCopiesOfRing =>
         HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults || HasSnapshot;
 
+    /// <summary>
+    /// Whether ranges over the ring are read. They have the default quorum, which may miss a write with another
+    /// <c>from</c>.
+    /// </summary>
+    public bool RangesSeeWrites => Members is null ? UsesCopiesOfRing || Nodes <= Copies : Members.DefaultShare > 0;
+
     public static string AddressOf(int machine) => $"node{machine}:4053";
 
     /// <summary>The same run on such hardware: its clients allow for it, and have time for fewer keys.</summary>

@@ -1,5 +1,7 @@
 using System.Text;
+using KvHistory;
 using KvNode.Membership;
+using KvSimulation.Clients;
 
 namespace KvSimulation.Routines;
 
@@ -59,8 +61,8 @@ internal sealed class EarlierRing(SimulationWorld world, Cluster cluster)
         foreach (var key in keys)
         {
             var value = Encoding.ASCII.GetBytes($"earlier-ring-{key}");
-            var put = new PutEntity(Key.Of(key), new Quorum(1, 1), HintsSynced / 4, value, ExpiresAt: null);
-            _ = machine.Hardware.Process.Begin(() => machine.Ask(put with { Given = new Quorum(1, 0) }));
+            var put = Api.Single(new(OperationKind.Put, key) { Value = value }, HintsSynced / 4, new Quorum(1, 0));
+            _ = machine.Hardware.Process.Begin(() => machine.Ask(machine.Listener.Routes.Read(put)));
         }
 
         world.RunFor(HintsSynced);

@@ -35,8 +35,12 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
         _failedAt.TryGetValue((machine, part), out var failedAt) && time < failedAt + RestartPause;
 
     /// <param name="reply">Completes with the answer of the machine's node.</param>
-    public void Observe(Machine machine, ClientRequest request, Task reply) =>
-        CheckAfter(LimitOf(request), new Open(machine, machine.Hardware.Process, request, reply, world.Now));
+    /// <param name="timeouts">How often the request's timeout may pass.</param>
+    public void Observe(Machine machine, ClientRequest request, Task reply, int timeouts = 1)
+    {
+        var open = new Open(machine, machine.Hardware.Process, request, reply, world.Now, timeouts * request.Timeout);
+        CheckAfter(LimitOf(open), open);
+    }
 
     /// <summary>
     /// Lets a healthy cluster that nobody asks anything come to rest. One for each node in which a request is still at
@@ -57,7 +61,7 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
         machine.Node is { } node ? node.Coordinators.Count + ((ActorRefWithCell)node.Front).Children.Count() : 0;
 
     /// <summary>Clocks run up to a twentieth too slowly.</summary>
-    private TimeSpan LimitOf(ClientRequest request) => request.Timeout * 1.1 + Margin + sync;
+    private TimeSpan LimitOf(Open open) => open.Timeout * 1.1 + Margin + sync;
 
     private void CheckAfter(TimeSpan delay, Open open) => world.After(delay, () => Check(open), open.Process);
 
@@ -69,14 +73,14 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
             return;
         if (HasFailedSince(open.Machine, "front", open.At))
             return;
-        var late = open.Process.GoesOnSince + LimitOf(open.Request) - world.Now;
+        var late = open.Process.GoesOnSince + LimitOf(open) - world.Now;
         if (late > TimeSpan.Zero)
             CheckAfter(late, open);
         else
-            _objections.Add($"n{open.Machine.Number} has not answered within {open.Request.Timeout.TotalMilliseconds}"
+            _objections.Add($"n{open.Machine.Number} has not answered within {open.Timeout.TotalMilliseconds}"
                 + $" ms what it was asked at {open.At.TotalMilliseconds:F3} ms: {open.Request}");
     }
 
     private sealed record Open(
-        Machine Machine, SimulatedProcess Process, ClientRequest Request, Task Reply, TimeSpan At);
+        Machine Machine, SimulatedProcess Process, ClientRequest Request, Task Reply, TimeSpan At, TimeSpan Timeout);
 }

@@ -4,7 +4,6 @@ using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
 using KvSimulation.Invariants;
-using KvSimulation.Listening;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
 using KvSimulation.Transactions;
@@ -101,6 +100,8 @@ internal sealed class Cluster : IService
 
     public WatchProgress WatchProgress { get; }
 
+    public bool MayShrink => _options.Members is not null;
+
     public Latencies Latencies => _options.Latencies;
 
     public Tally Reached { get; } = new();
@@ -146,14 +147,12 @@ internal sealed class Cluster : IService
             return;
         }
 
-        var sent = calls.Select(call => Open(machine, call, answer)).ToList();
-        _world.After(Way(), () => Deliver(machine, sent), machine.Hardware.Process);
+        new OpenCalls(_world, this, _replies, machine, calls).Begin(answer);
     }
 
     public void Read(PlannedRange range, Action<RangeRead?> done)
     {
-        var usesDefaults = _options.Members?.DefaultShare > 0;
-        if (Choose(range, usesDefaults) is not { } machine)
+        if ((range.IsCluster && !_options.RangesSeeWrites) || Choose(range, usesDefaults: true) is not { } machine)
         {
             _world.After(LongestWay, () => done(null));
             return;
@@ -180,15 +179,15 @@ internal sealed class Cluster : IService
             Hold = new StalledScan(_world, this, range).Hold,
         };
         Reached.Add("listing of folders", range.Delimiter is null ? 0 : 1);
-        var request = RangeCalls.RequestOf(range, _options.Copies);
-        open.Ask(usesDefaults && range.IsCluster ? request with { Given = new Quorum(0, 0) } : request);
+        // Every third is an export.
+        open.Begin(after => Api.Scan(range, waitsForAll: range.IsCluster && range.Number % 3 == 0, after: after));
     }
 
     public void Transact(PlannedTransaction planned, IReadOnlyList<KeyPart> parts, Action<RecordedCall?> done) =>
         new OpenTransaction(_world, this, _options, planned, parts).Begin(done);
 
     public void Save(PlannedSave planned, Action<IReadOnlyList<HistoryEntry>> done) =>
-        new OpenSave(_world, this, _options, planned, done).Begin();
+        new OpenSave(_world, this, planned, done).Begin();
 
     private void Instrument(Machine machine)
     {
@@ -204,61 +203,6 @@ internal sealed class Cluster : IService
         if (_options.HasAsyncDurability)
             Tails.Follow(machine);
         machine.Hardware.Attach(Cues);
-    }
-
-    private SentCall Open(Machine machine, Call call, Action<Call, Answer> answer)
-    {
-        var withTimes = Expiry.Observe(call, machine);
-        var open = new OpenCall(_world, machine.Number, told => answer(call, withTimes(told)));
-        open.GiveUpAfter(call.Planned.Patience);
-        machine.Hardware.Process.Died += () => _world.After(Way(), open.Break);
-        return new SentCall(ClientCalls.RequestOf(call), open, IsBatched: call.Planned.Batch is not null);
-    }
-
-    private void Deliver(Machine machine, List<SentCall> calls)
-    {
-        if (machine.Node?.Replication.Ring is not { } ring)
-        {
-            calls.ForEach(call => call.Open.Break());
-            return;
-        }
-
-        Progress.NoteLevel(_world.Now);
-        Reached.Add("batch", calls[0].IsBatched ? 1 : 0);
-        calls = calls.ConvertAll(call => call with { Request = Memory.Lend(machine, call.Request) });
-        var replies = calls[0].IsBatched
-            ? machine.Listener.AskBatch(
-                Listener.AnyClient, calls.ConvertAll(call => call.Request),
-                (started, reply) => Answers.Observe(machine, started, reply))
-            : [machine.Listener.AskAsync(calls.Single().Request)];
-        foreach (var (call, asked) in calls.Zip(replies))
-        {
-            // An operation of a batch may start until its timeout is over.
-            var timeout = (call.IsBatched ? 2 : 1) * call.Request.Timeout;
-            Answers.Observe(machine, call.Request with { Timeout = timeout }, asked);
-            machine.Track(asked).ContinueWith(
-                reply => Return(machine, call, reply, ring),
-                CancellationToken.None,
-                TaskContinuationOptions.ExecuteSynchronously,
-                TaskScheduler.Default);
-        }
-    }
-
-    /// <summary>A batch's replies travel singly, which leaves the checkers less leeway than one response.</summary>
-    private void Return(Machine machine, SentCall call, Task<ClientReply> reply, HashRing askedIn)
-    {
-        Memory.End(call.Request, reply.IsCompletedSuccessfully ? reply.Result : null);
-        if (!reply.IsCompletedSuccessfully)
-        {
-            call.Open.Break();
-            return;
-        }
-
-        Answered?.Invoke(reply.Result);
-        _replies.Count(machine, call.Request, reply.Result);
-        if (call.IsBatched)
-            _replies.CountBatched(machine, call.Request, reply.Result, askedIn);
-        _world.After(Way(), () => call.Open.Answer(ClientCalls.AnswerOf(machine.Number, reply.Result)));
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>
@@ -280,6 +224,4 @@ internal sealed class Cluster : IService
 
     /// <summary>Draws how long a message takes between a client and a node.</summary>
     public TimeSpan Way() => _ways.Between(ShortestWay, LongestWay);
-
-    private sealed record SentCall(ClientRequest Request, OpenCall Open, bool IsBatched);
 }

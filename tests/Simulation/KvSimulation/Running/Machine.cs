@@ -102,6 +102,9 @@ internal sealed class Machine
     /// <summary>The listener of the last process that has served.</summary>
     public Listener Listener { get; private set; } = null!;
 
+    /// <summary>The last <c>Kv-Time</c> that its node has told the clients, minus the true time.</summary>
+    public TimeSpan ToldOffset { get; set; }
+
     public bool IsUp => Node is not null;
 
     /// <summary>What the reads of each of its runs have asked beyond what they needed.</summary>

@@ -19,6 +19,8 @@ internal sealed class OpenRange
     private readonly Action<RangeOutcome, IReadOnlyList<RangeItem>> _done;
     private readonly List<RangeItem> _items = [];
     private WorldEvent? _patience;
+    private Func<string?, ApiRequest>? _pageAfter;
+    private string? _after;
     private RangeEntities? _request;
     private IActorRef? _stream;
     private int _chunks;
@@ -48,11 +50,22 @@ internal sealed class OpenRange
     /// <summary>Gets the request for each further chunk or page, and may delay it.</summary>
     public Action<Action> Hold { get; init; } = static readOn => readOn();
 
-    /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
-    public void Ask(object question, TimeSpan pause = default)
+    /// <param name="pageAfter">Gets null for a range or a first page, and later the last page's <c>next</c>.</param>
+    public void Begin(Func<string?, ApiRequest> pageAfter)
     {
-        if (question is RangeEntities request)
-            (_request, _stream) = (request, null);
+        _pageAfter = pageAfter;
+        Ask();
+    }
+
+    private void AskPage(Key next)
+    {
+        (_after, _stream) = (next.ToString(), null);
+        Ask(Pause);
+    }
+
+    /// <summary>Asks the front for a range, and then its stream for the next chunk.</summary>
+    private void Ask(TimeSpan pause = default)
+    {
         _patience = _world.After(pause + _planned.Timeout + Grace, () => End(RangeOutcome.Broken));
         _world.After(pause + _way(), Deliver, _process);
     }
@@ -60,13 +73,16 @@ internal sealed class OpenRange
     private void Deliver()
     {
         if (_stream is null && !_machine.IsUp)
+        {
             End(RangeOutcome.Broken);
-        else
-            _machine.Track(_machine.Listener.ScanAsync(_request!, _stream)).ContinueWith(
-                reply => _world.After(_way(), () => Take(reply)),
-                CancellationToken.None,
-                TaskContinuationOptions.ExecuteSynchronously,
-                TaskScheduler.Default);
+            return;
+        }
+
+        if (_stream is null)
+            _request = (RangeEntities)_machine.Listener.Routes.Read(_pageAfter!(_after));
+        _machine.Track(_machine.Listener.ScanAsync(_request!, _stream)).ContinueWith(
+            reply => _world.After(_way(), () => Take(reply)),
+            CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
     private void Take(Task<ClientReply> reply)
@@ -81,15 +97,15 @@ internal sealed class OpenRange
         }
 
         _stream = chunk.Stream;
-        _items.AddRange(chunk.Entries.Select(RangeCalls.ItemOf));
+        _items.AddRange(chunk.Entries.Select(ClientCalls.ItemOf));
         if (chunk is { IsLast: true, Next: { } next } && _request is { Listing: not null })
-            Hold(() => Ask(RangeCalls.PageAfter(_request, next), Pause));
+            Hold(() => AskPage(next));
         else if (chunk.IsLast)
             End(RangeOutcome.Complete);
         else if (++_chunks == _planned.Chunks)
             End(RangeOutcome.Left);
         else
-            Hold(() => Ask(NextChunk.Instance));
+            Hold(() => Ask());
     }
 
     private void End(RangeOutcome outcome, ClientReply? refusal = null)

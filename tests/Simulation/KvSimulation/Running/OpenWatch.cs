@@ -167,7 +167,7 @@ internal sealed class OpenWatch(
             Since = since.Ticks,
             At = world.Ticks,
             Clocks = _clocks(since),
-            Item = found is null ? null : RangeCalls.ItemOf(found),
+            Item = found is null ? null : ClientCalls.ItemOf(found),
         });
     }
 

@@ -48,7 +48,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
         var deadline = options.Latencies.Deadline(rounds, faulty.Count > 0)
             + (TransactionKeys.Contains(operation.Key) ? options.IntentDelay : TimeSpan.Zero);
         if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
-            && planned.Window is not { MayRunOut: true }
+            && planned.Window is not { MayRunOut: true } && !answer.WasMisdated
             && (!operation.NeedsBallot || _ballotsSince + options.Latencies.Round < start))
             _due.Add(new Due(operation, faulty, answer.Reason, IsBatched: planned.Batch is not null));
     }

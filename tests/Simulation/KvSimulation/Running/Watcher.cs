@@ -1,5 +1,6 @@
 using KvHistory;
 using KvHistory.Watches;
+using KvSimulation.Clients;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
@@ -70,16 +71,9 @@ internal sealed class Watcher(SimulationWorld world, Cluster cluster, History hi
             return;
         }
 
-        _open = new OpenWatch(world, cluster, machine, this, cluster.Memory.Lend(machine, Request()));
+        var request = machine.Listener.Routes.Read(Api.Watch(Planned, _copy[Planned.Key]?.Version, Token?.Text));
+        _open = new OpenWatch(world, cluster, machine, this, (WatchRequest)request);
         _open.Begin();
-    }
-
-    private WatchRequest Request()
-    {
-        if (Planned.Wait is not { } wait)
-            return new WatchPrefix(Planned.Key.Length == 0 ? null : Key.Of(Planned.Key), Token?.Text, Planned.Timeout);
-        Version? seen = _copy[Planned.Key] is { } item ? new Version(item.Version) : null;
-        return new WatchKey(Key.Of(Planned.Key), seen, wait, Planned.Timeout);
     }
 
     private void Leave()

@@ -1,3 +1,5 @@
+using KvSimulation.Clients;
+
 namespace KvSimulation.Transactions;
 
 /// <summary>One request on its way: the first of reply, broken connection and lost patience ends it.</summary>
@@ -10,14 +12,14 @@ internal sealed class OpenRequest(SimulationWorld world, Cluster cluster, Machin
     /// <summary>Gets the reply at the moment when the node gives it, even if the client has left.</summary>
     public Action<ClientReply>? Given { get; init; }
 
-    public void Ask(ClientRequest request, TimeSpan patience)
+    public void Ask(ApiRequest request, TimeSpan patience)
     {
         _patience = world.After(patience, () => End(null));
         machine.Hardware.Process.Died += () => world.After(cluster.Way(), () => End(null));
         world.After(cluster.Way(), () => Deliver(request), machine.Hardware.Process);
     }
 
-    private void Deliver(ClientRequest request)
+    private void Deliver(ApiRequest sent)
     {
         if (!machine.IsUp)
         {
@@ -25,7 +27,7 @@ internal sealed class OpenRequest(SimulationWorld world, Cluster cluster, Machin
             return;
         }
 
-        request = cluster.Memory.Lend(machine, request);
+        var request = machine.Listener.Routes.Read(sent);
         var asked = machine.Track(machine.Listener.AskAsync(request));
         cluster.Answers.Observe(machine, request, asked);
         asked.ContinueWith(

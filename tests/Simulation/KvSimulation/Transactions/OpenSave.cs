@@ -12,12 +12,10 @@ namespace KvSimulation.Transactions;
 /// </summary>
 /// <param name="done">Called exactly once, later, with the lines for the history.</param>
 internal sealed class OpenSave(
-    SimulationWorld world, Cluster cluster, RunOptions options, PlannedSave planned,
-    Action<IReadOnlyList<HistoryEntry>> done)
+    SimulationWorld world, Cluster cluster, PlannedSave planned, Action<IReadOnlyList<HistoryEntry>> done)
 {
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
-    private readonly KeyPrefix _prefix = KeyPrefix.Of(planned.Prefix);
     private TimeSpan _start;
     private long _openedAt;
     private Version? _view;
@@ -43,7 +41,7 @@ internal sealed class OpenSave(
     private void Open(RangeRead? listed)
     {
         var askedAt = world.Now;
-        Ask(new OpenView(_prefix, planned.Timeout), reply =>
+        Ask(Api.OpenView(planned.Prefix, planned.Timeout), reply =>
         {
             if (reply is ViewNotNeeded && listed is not null)
             {
@@ -69,9 +67,9 @@ internal sealed class OpenSave(
         if (_view is not { } view)
             return;
         if (planned.ClosedAfter is { } delay)
-            world.After(delay, () => Ask(new CloseView(view, _ => true, planned.Timeout), _ => { }));
+            world.After(delay, () => Ask(Api.CloseView(view, planned.Timeout), _ => { }));
         if (planned.Number % 3 == 0)
-            Ask(new RenewView(view, _ => true, planned.Timeout), _ => { });
+            Ask(Api.RenewView(view, planned.Timeout), _ => { });
     }
 
     private void List()
@@ -84,7 +82,7 @@ internal sealed class OpenSave(
 
         var range = new PlannedRange(
             planned.Number, planned.At, planned.Client, machine.Number, IsCluster: true, planned.Prefix,
-            $"{_prefix.End}", Limit: null, Chunks: null)
+            $"{KeyPrefix.Of(planned.Prefix).End}", Limit: null, Chunks: null)
         {
             Timeout = planned.Timeout,
             PageSize = planned.PageSize,
@@ -96,8 +94,8 @@ internal sealed class OpenSave(
             Ended = (_, reply) => refusal = reply,
             Pause = planned.Pause,
         };
-        var request = RangeCalls.RequestOf(range, options.Copies);
-        open.Ask(request with { Given = new Quorum(0, 0), Listing = request.Listing! with { View = _view } });
+        // Older clients send only the view.
+        open.Begin(after => Api.Scan(range, waitsForAll: _view is null || planned.Number % 2 == 0, _view, after));
     }
 
     private RangeRead ReadOf(PlannedRange range, ClockReadings clocks, IReadOnlyList<RangeItem> items) => new()
@@ -136,7 +134,7 @@ internal sealed class OpenSave(
     private void Close(Action then)
     {
         if (_view is { } view)
-            Ask(new CloseView(view, _ => true, planned.Timeout), _ => then());
+            Ask(Api.CloseView(view, planned.Timeout), _ => then());
         else
             then();
     }
@@ -162,10 +160,10 @@ internal sealed class OpenSave(
         done([new Event(world.Ticks, $"c{planned.Client} gives up its save: {refusal}")]);
     }
 
-    private void Ask(ViewRequest request, Action<ClientReply?> then)
+    private void Ask(ApiRequest request, Action<ClientReply?> then)
     {
         if (cluster.Choose(planned, usesDefaults: true) is { } machine)
-            new OpenRequest(world, cluster, machine, then).Ask(request, request.Timeout + Grace);
+            new OpenRequest(world, cluster, machine, then).Ask(request, planned.Timeout + Grace);
         else
             world.After(cluster.Way(), () => then(null));
     }

@@ -23,34 +23,19 @@ internal sealed class OpenTransaction(
 
         cluster.Progress.Transactions.NoteLevel(world.Now);
         var record = Recorder(machine);
-        var request = new TransactionRequest(
-            [.. parts.Zip(planned.Steps, OperationOf)], Quorum.Majority(options.Copies), planned.Timeout);
         new OpenRequest(world, cluster, machine, reply => done(record(reply))) { Given = RequireSettled }
-            .Ask(request with { Given = new Quorum(0, 0) }, planned.Patience);
+            .Ask(Api.Transaction(parts.Zip(planned.Steps, OperationOf), planned.Timeout), planned.Patience);
     }
 
-    private TransactionOperation OperationOf(KeyPart part, PlannedStep step)
+    private ApiOperation OperationOf(KeyPart part, PlannedStep step) => new(part.Kind, part.Key)
     {
-        var verb = part.Kind switch
-        {
-            OperationKind.Put => TransactionVerb.Put,
-            OperationKind.Delete => TransactionVerb.Delete,
-            OperationKind.Add => TransactionVerb.Add,
-            _ when step.Condition != PlannedCondition.None && planned.Number % 2 == 0 => TransactionVerb.Check,
-            _ => TransactionVerb.Get,
-        };
-        var operation = new TransactionOperation(verb, Key.Of(part.Key))
-        {
-            Value = Encoding.ASCII.GetBytes(part.Value ?? ""),
-            TimeToLive = (long?)step.TimeToLive?.TotalMilliseconds,
-            By = part.By,
-            Bounds = (part.Min ?? part.Max) is null ? null : new CounterBounds(part.Min, part.Max),
-            Condition = ClientCalls.ConditionOf(part.Condition),
-        };
-        return part.IfValue is { } expected
-            ? operation with { IfValue = new ReadOnlyMemory<byte>(Encoding.ASCII.GetBytes(expected)) }
-            : operation;
-    }
+        Value = Encoding.ASCII.GetBytes(part.Value ?? ""),
+        TimeToLive = step.TimeToLive,
+        Add = (part.By, part.Min, part.Max),
+        Condition = part.Condition,
+        IfValue = part.IfValue,
+        IsCheck = part.Kind == OperationKind.Get && step.Condition != PlannedCondition.None && planned.Number % 2 == 0,
+    };
 
     /// <summary>Begins with the call; the function makes its line of the history.</summary>
     private Func<ClientReply?, RecordedCall> Recorder(Machine machine)
@@ -104,8 +89,8 @@ internal sealed class OpenTransaction(
         part = part with { Tag = committed.Untagged.Contains(index) ? null : entry.Tag.Value };
         return part.Kind switch
         {
-            OperationKind.Add => part with { Value = RangeCalls.ItemOf(entry).Value, SumExpiresAt = entry.ExpiresAt },
-            OperationKind.Get => part with { Value = RangeCalls.ItemOf(entry).Value, ExpiresAt = entry.ExpiresAt },
+            OperationKind.Add => part with { Value = ClientCalls.ItemOf(entry).Value, SumExpiresAt = entry.ExpiresAt },
+            OperationKind.Get => part with { Value = ClientCalls.ItemOf(entry).Value, ExpiresAt = entry.ExpiresAt },
             _ => part,
         };
     }

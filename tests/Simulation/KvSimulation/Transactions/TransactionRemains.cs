@@ -1,4 +1,5 @@
 using KvNode.Transactions.Rules;
+using KvSimulation.Clients;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Transactions;
@@ -67,7 +68,7 @@ internal sealed class TransactionRemains(
             var isDone = false;
             cluster.Reached.Add("snapshot: view abandoned");
             new OpenRequest(world, cluster, machine, _ => isDone = true)
-                .Ask(new CloseView(view.Id, _ => true, CloseTimeout), CloseTimeout);
+                .Ask(Api.CloseView(view.Id, CloseTimeout), CloseTimeout);
             world.RunUntil(() => isDone, Patience);
         }
     }
