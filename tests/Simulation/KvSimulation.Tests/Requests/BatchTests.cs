@@ -79,7 +79,7 @@ public sealed class BatchTests : IDisposable
     private bool IsOn(int node, ClientRequest request) => _ring.ReplicasOf(request.Key).Contains(node);
 
     private List<(ClientRequest Request, Task<ClientReply> Reply)> Send(ClientRequest[] requests) =>
-        [.. requests.Zip(_ring.Machines[0].AskBatch(requests))];
+        [.. requests.Zip(BatchCollector.Ask(_ring.Machines[0], requests))];
 
     private IEnumerable<ClientReply?> SendAndSettle(ClientRequest[] requests)
     {

@@ -96,7 +96,8 @@ public sealed class CollectionTests : IDisposable
     {
         foreach (var batch in MeteredRing.Keys(keys).Chunk(100))
         {
-            var replies = _ring[0].AskBatch(batch.Select(key => new DeleteEntity(key, new Quorum(2, 2), Wait)));
+            var replies =
+                BatchCollector.Ask(_ring[0], batch.Select(key => new DeleteEntity(key, new Quorum(2, 2), Wait)));
             _ring.Await(() => replies.All(reply => reply.IsCompleted), "a delete has got no answer");
             Assert.All(replies, reply => Assert.IsType<Written>(reply.Result));
         }

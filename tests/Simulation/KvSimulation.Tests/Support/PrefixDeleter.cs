@@ -68,7 +68,8 @@ internal sealed class PrefixDeleter(MeteredRing ring, Key prefix, int limit, Act
         if (keys.Count == 0)
             return [];
         Pause();
-        var replies = ring.Machines[0].AskBatch(keys.Select(key => new DeleteEntity(key, Majority, Timeout)));
+        var replies =
+            BatchCollector.Ask(ring.Machines[0], keys.Select(key => new DeleteEntity(key, Majority, Timeout)));
         meanwhile?.Invoke();
         var outcomes = Array.ConvertAll(replies, reply => OutcomeOf(Await(reply)));
         Deleted += outcomes.Count(outcome => outcome == DeleteOutcome.Deleted);

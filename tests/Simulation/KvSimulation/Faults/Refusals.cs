@@ -36,11 +36,14 @@ internal sealed class Refusals(SimulationWorld world, Cluster cluster, RunOption
     public IShortages? Of(SimulatedNode hardware) =>
         ArePossible ? new NodeShortages(this, cluster.MachineAt(hardware.Name).Number) : null;
 
-    /// <summary>The running node takes the path.</summary>
+    /// <summary>The running node takes the path. That is an excuse only if the run has given it a cause.</summary>
     public void Observe(RarePath path)
     {
-        if (path is RarePath.StateFull or RarePath.StepQueued)
-            cluster.Health.NoteRefusal(cluster.MachineAt(SimulatedProcess.Running!.Node!.Name).Number, key: null);
+        if (path is not (RarePath.StateFull or RarePath.StepQueued))
+            return;
+        var machine = cluster.MachineAt(SimulatedProcess.Running!.Node!.Name);
+        if (path == RarePath.StateFull ? machine.Disk.WasEverBad : options.HasSmallLimits)
+            cluster.Health.NoteRefusal(machine.Number, key: null);
     }
 
     private bool JournalRefuses(int node, Key key, IEnumerable<Entry> pending, bool isFull)
@@ -70,7 +73,9 @@ internal sealed class Refusals(SimulationWorld world, Cluster cluster, RunOption
             return isAtLimit && !options.HasSmallLimits;
         if (!isAtLimit && !(options.Refusals.HasFlag(cause.Kind) && _chance.Chance(cause.Share)))
             return false;
-        cluster.Health.NoteRefusal(node, key);
+        // A run never fills a limit that it has not shrunk, whatever a node counts.
+        if (!isAtLimit || options.HasSmallLimits)
+            cluster.Health.NoteRefusal(node, key);
         cluster.Reached.Add($"refusal: {cause.Name}");
         cluster.Reached.Add("refusal at a shrunk limit", isAtLimit ? 1 : 0);
         return true;

@@ -18,13 +18,15 @@ internal sealed class DiskRecord(SimulationWorld world, SimulatedDisk disk)
     public bool WasEverBad => _wellSince != -Notice;
 
     /// <summary>Whether its node has no excuse for a storage fault. A slow disk is well.</summary>
-    public bool IsLongWell => _wellSince + Notice <= world.Now;
+    public bool IsLongWell => IsWellSince(world.Now - Notice);
 
     /// <summary>Of a broken disk, as an adjective.</summary>
     public string Trouble => disk.FailsWrites ? "failing" : disk.IsStalled ? "hanging" : "full";
 
     /// <summary>Whether it is broken, and its node must know that. A restart is no excuse.</summary>
     public bool IsLongBroken => _brokenSince + Notice <= world.Now && _excusedUntil + Notice <= world.Now;
+
+    public bool IsWellSince(TimeSpan time) => _wellSince <= time;
 
     /// <summary>Call it after each change of the disk.</summary>
     /// <param name="isTooSlow">Whether its commits may miss their deadline.</param>

@@ -189,7 +189,8 @@ internal sealed record RunOptions
     /// health is judged by it.
     /// </summary>
     private bool UsesCopiesOfRing =>
-        HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults || HasSnapshot;
+        HasConditions || HasWatches || HasTransactions || Zones is not null || HasLastingFaults || HasSnapshot
+        || (HasRanges && IsConcentrated);
 
     /// <summary>
     /// Whether ranges over the ring are read. They have the default quorum, which may miss a write with another

@@ -107,7 +107,8 @@ internal sealed record Swarm(ulong Seed)
     private RunOptions DrawRing()
     {
         var nodes = GivenNodes ?? One("nodes", 1, 3, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5);
-        var needsDefaults = HasBallots || Has(Feature.Watches) || Has(Feature.Transactions);
+        var needsDefaults = HasBallots || Has(Feature.Watches) || Has(Feature.Transactions)
+            || Has(Feature.OldBackups) || (Has(Feature.Ranges) && GivenFaults is null);
         var ring = ChangesMembers ? MemberProfile.Of(Seed, nodes, needsDefaults, GivenCopies)
             : Has(Feature.Calm) ? CalmProfile.Of(Seed) with { Nodes = GivenNodes ?? CalmProfile.Of(Seed).Nodes }
             : Profile.Of(Seed) with { Nodes = nodes };

@@ -21,7 +21,7 @@ internal sealed class Playbook
         Runner = new RoutineRunner(world, Begin);
         Earlier = new EarlierRing(world, cluster);
         Copies = new CopiesChanges(cluster, fleet, options);
-        Rollbacks = new Rollbacks(cluster, fleet, losses);
+        Rollbacks = new Rollbacks(world, cluster, fleet, losses);
         _disks = new DiskReplacement(world, cluster, fleet, losses);
         _folders = new WrongFolders(cluster, fleet, losses, Earlier);
         _disasters = new Disasters(world, cluster, fleet, options);

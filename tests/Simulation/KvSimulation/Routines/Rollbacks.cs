@@ -1,4 +1,3 @@
-using KvNode.History;
 using KvSimulation.Faults;
 using KvSimulation.Plans;
 using KvSimulation.Storage;
@@ -10,11 +9,12 @@ namespace KvSimulation.Routines;
 /// database, also under the running node. Any node may be the first that the member hears, so all of them must be able
 /// to know.
 /// </summary>
-internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
+internal sealed class Rollbacks(SimulationWorld world, Cluster cluster, Fleet fleet, DataLosses losses)
 {
     private const int MostSnapshots = 60;
 
     private readonly List<Snapshot> _snapshots = [];
+    private readonly HeardProgress _heard = new(world, cluster);
 
     public void TakeSnapshots()
     {
@@ -92,14 +92,13 @@ internal sealed class Rollbacks(Cluster cluster, Fleet fleet, DataLosses losses)
 
     private long? IncarnationOf(Machine machine) => cluster.Rings.Merged.Find(machine.Address)?.Incarnation;
 
-    /// <summary>Whether every other node has saved that the member has had a later folder, or a later event.</summary>
+    /// <summary>Whether every other node must know that the member has had a later folder, or event.</summary>
     private bool IsKnownAsOld(Snapshot snapshot) => cluster.InUse.Where(other => other != snapshot.Machine).All(other =>
     {
         var (address, incarnation) = (snapshot.Node.Address, snapshot.Node.Incarnation);
         if (incarnation != IncarnationOf(snapshot.Machine))
             return cluster.Rings.Of(other)?.Find(address)?.Incarnation == IncarnationOf(snapshot.Machine);
-        var seen = HistoryText.Read(new SimulatedHistory(other.Hardware.Disk).Value).Peers.GetValueOrDefault(address);
-        return seen?.Incarnation == incarnation && seen.Event > snapshot.LastEvent;
+        return _heard.IsPast(other, snapshot.Node, snapshot.LastEvent);
     });
 
     private enum Extent

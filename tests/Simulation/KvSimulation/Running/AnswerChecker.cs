@@ -34,6 +34,10 @@ internal sealed class AnswerChecker(SimulationWorld world, TimeSpan sync)
     public bool HasFailedSince(Machine machine, string part, TimeSpan time) =>
         _failedAt.TryGetValue((machine, part), out var failedAt) && time < failedAt + RestartPause;
 
+    /// <summary>Whether any of its actors has been made to throw since then.</summary>
+    public bool HasFailedSince(Machine machine, TimeSpan time) =>
+        _failedAt.Any(failure => failure.Key.Item1 == machine && failure.Value >= time);
+
     /// <param name="reply">Completes with the answer of the machine's node.</param>
     /// <param name="timeouts">How often the request's timeout may pass.</param>
     public void Observe(Machine machine, ClientRequest request, Task reply, int timeouts = 1)

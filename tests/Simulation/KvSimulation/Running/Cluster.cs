@@ -53,8 +53,8 @@ internal sealed class Cluster : IService
         Zones = new ConfiguredZones(Machines, Rings);
         Strays = new Strays(world, Rings);
         Clocks = new ClockErrors(world, Machines, Rings, options.Latencies.Round);
-        Expiry = new ExpiryOracle(world, Clocks);
         Health = new NodeHealth(world, this, options);
+        Expiry = new ExpiryOracle(world, Clocks, Health);
         HealthWatch = new HealthWatch(world, this);
         Progress = new RequestProgress(this, options);
         WatchProgress = new WatchProgress(world, this, options);

@@ -7,8 +7,9 @@ namespace KvSimulation.Running;
 /// <summary>
 /// Tells by which times a node may set and judge expiry, as docs/design/clocks.md says. A clock that is far off may
 /// shorten a life only at a node that has heard no peer. It may prolong one at a node that has no majority to go by.
+/// A node is held to what it says it has heard, and while it and a majority are healthy, also to what it must have.
 /// </summary>
-internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
+internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors, NodeHealth health)
 {
     /// <summary>The processes that have heard a majority of clocks agree.</summary>
     private readonly HashSet<SimulatedProcess> _informed = [];
@@ -16,7 +17,8 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
     /// <summary>Begins with a call; the function adds to its answer what clocks have to do with it.</summary>
     public Func<Answer, Answer> Observe(Call call, Machine machine)
     {
-        if (ComparisonOf(machine) is { Confirmed: not null, Verdict: not ClockVerdict.Differs })
+        if (health.HasHadMajority(machine)
+            || ComparisonOf(machine) is { Confirmed: not null, Verdict: not ClockVerdict.Differs })
             _informed.Add(machine.Hardware.Process);
         var reads = call.Planned.Kind == OperationKind.Get || call.Planned.NeedsBallot;
         var withClocks = reads && call.Planned.IsOfBriefKey ? ObserveGet(machine) : answer => answer;
@@ -69,10 +71,10 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors)
         };
     }
 
-    private bool IsSure(Machine machine) =>
-        _informed.Contains(machine.Hardware.Process) && ComparisonOf(machine)?.Confirmed is not null;
+    private bool IsSure(Machine machine) => health.HasMajority(machine)
+        || (_informed.Contains(machine.Hardware.Process) && ComparisonOf(machine)?.Confirmed is not null);
 
-    private static bool IsAlone(Machine machine) => ComparisonOf(machine)?.IsMade != true;
+    private bool IsAlone(Machine machine) => ComparisonOf(machine)?.IsMade != true && !health.HasHadMajority(machine);
 
     private static ClockComparison? ComparisonOf(Machine machine) => machine.Node?.Replication.Clock.Comparison;
 }

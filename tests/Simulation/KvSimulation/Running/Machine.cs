@@ -55,6 +55,11 @@ internal sealed class Machine
     /// <summary>Happens before <see cref="LosePower"/> takes anything from the disk.</summary>
     public event Action? LosingPower;
 
+    public event Action? Erased;
+
+    /// <summary>Its node has served, and has ended although nobody has stopped it.</summary>
+    public event Action? EndedUnasked;
+
     public UnsyncedLoss PowerLossTakes { get; set; } = UnsyncedLoss.Suffix;
 
     /// <summary>For its next start.</summary>
@@ -162,6 +167,7 @@ internal sealed class Machine
         Hardware.PowerOff(UnsyncedLoss.All);
         End();
         Hardware.Disk.Erase();
+        Erased?.Invoke();
         (_failedStarts, StartFailure) = (0, null);
     }
 
@@ -220,15 +226,6 @@ internal sealed class Machine
         return reply;
     }
 
-    /// <summary>Sends the requests to the node's front as one batch.</summary>
-    public Task<ClientReply>[] AskBatch(IEnumerable<ClientRequest> requests)
-    {
-        var batch = new BatchCollector(Node!.Front);
-        Task<ClientReply>[] replies = [.. requests.Select(request => Ask(request, batch))];
-        batch.Send();
-        return replies;
-    }
-
     private void OnStarted(SimulatedProcess process, NodeSettings settings, Task<NodeHost> start)
     {
         if (process.IsDead)
@@ -281,6 +278,8 @@ internal sealed class Machine
         if (process.IsDead)
             return;
         _tell($"n{Number} has ended");
+        if (IsUp)
+            EndedUnasked?.Invoke();
         var pause = Node?.WantsRestart == true ? TimeSpan.Zero : RestartAfter;
         End();
         _world.After(_heldDownFor ?? pause, StartUnlessRunning);

@@ -92,6 +92,9 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
             case ScanPage { ScanFilter.LiveKeys: > PageOrders.LiveKeysOfFolder }:
                 reached.Add("scan: asked again");
                 break;
+            case ScanPage { KeysOnly: true }:
+                reached.Add("scan: versions only");
+                break;
             case Stamps { IsLast: false }:
                 reached.Add("repair: further page");
                 break;

@@ -25,6 +25,8 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
     /// <summary>When each node has last refused each key. A null key stands for any.</summary>
     private readonly Dictionary<(int Node, string? Key), TimeSpan> _refusedKeyAt = [];
 
+    private readonly HashSet<SimulatedProcess> _haveHadMajority = [];
+
     /// <summary>Whether a clock has been wrong in this run.</summary>
     public bool HasWrongClocks => _faultyUntil.Contains(TimeSpan.MaxValue);
 
@@ -68,6 +70,34 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
                     || _faultyUntil[machine.Number] > calm || HasRefused(machine.Number, key, calm))
                 .Select(machine => machine.Number),
         ];
+    }
+
+    /// <summary>Whether the node must be hearing a majority of right clocks now, its own among them.</summary>
+    public bool HasMajority(Machine machine)
+    {
+        var faulty = FaultySince(world.Now);
+        if (faulty.Contains(machine.Number) || 2 * faulty.Count >= options.Nodes)
+            return false;
+        _haveHadMajority.Add(machine.Hardware.Process);
+        return true;
+    }
+
+    /// <summary>Whether <see cref="HasMajority"/> is true, or was found to be since the node's start.</summary>
+    public bool HasHadMajority(Machine machine) =>
+        _haveHadMajority.Contains(machine.Hardware.Process) || HasMajority(machine);
+
+    /// <summary>From now on, a node of a fixed ring needs a fault of its own to end, since its end is an excuse.
+    /// </summary>
+    public void JudgeEnds()
+    {
+        foreach (var machine in cluster.Machines.Where(_ => options.Members is null))
+        {
+            machine.EndedUnasked += () =>
+            {
+                if (!machine.Disk.WasEverBad && !cluster.Answers.HasFailedSince(machine, TimeSpan.Zero))
+                    cluster.HealthWatch.Object($"n{machine.Number} has ended, although no disk or actor has failed");
+            };
+        }
     }
 
     /// <summary>Whether this node is healthy, and so is a majority of the owners of any key.</summary>

@@ -39,7 +39,7 @@ internal sealed class OpenCalls(
             return;
         }
 
-        cluster.Progress.NoteLevel(world.Now);
+        cluster.Progress.Level.Look(world.Now);
         try
         {
             foreach (var (open, (request, asked)) in _open.Zip(Ask(machine.Listener, sent)))

@@ -19,13 +19,9 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     private readonly Dictionary<Version, (string Key, SimulatedNode? Node, long At)> _ballots = [];
     private readonly List<string> _objections = [];
 
-    /// <summary>The ring's first ballot needs every node. This is when all were seen to be past that.</summary>
-    private TimeSpan? _ballotsSince;
+    public LevelRecord Level { get; } = new(cluster, RingLevel.Conditions);
 
     public TransactionProgress Transactions { get; } = new(cluster, options);
-
-    public void NoteLevel(TimeSpan now) => _ballotsSince ??=
-        cluster.InUse.All(machine => machine.Node?.Replication.Ring.Allows(RingLevel.Conditions) == true) ? now : null;
 
     /// <summary>The running process sends this to another node.</summary>
     public void Sent(object message)
@@ -37,6 +33,8 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
     /// <summary>The operation has just ended.</summary>
     public void Observe(PlannedOperation planned, Operation operation, Answer answer)
     {
+        if (operation is { NeedsBallot: true, IsAcknowledged: true })
+            Level.NoteUse(operation.End);
         _contention.Add(operation, planned.Timeout);
         Transactions.Observe(operation, planned.Timeout);
         if (MayBeForgotten(operation, planned.Timeout))
@@ -49,7 +47,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
             + (TransactionKeys.Contains(operation.Key) ? options.IntentDelay : TimeSpan.Zero);
         if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
             && planned.Window is not { MayRunOut: true } && !answer.WasMisdated
-            && (!operation.NeedsBallot || _ballotsSince + options.Latencies.Round < start))
+            && (!operation.NeedsBallot || Level.Since + options.Latencies.Round < start))
             _due.Add(new Due(operation, faulty, answer.Reason, IsBatched: planned.Batch is not null));
     }
 

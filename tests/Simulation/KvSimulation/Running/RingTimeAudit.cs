@@ -36,7 +36,7 @@ internal sealed class RingTimeAudit(SimulationWorld world, Cluster cluster, Plan
         foreach (var machine in cluster.Machines.Where(Abilities.Runs))
         {
             var clock = machine.Node!.Replication.Clock;
-            if (!clock.Keeper.WasAgreed)
+            if (!cluster.Health.HasHadMajority(machine) && !clock.Keeper.WasAgreed)
                 continue;
             JudgeRequests(machine, clock, jump);
             JudgeHold(machine, clock, jump);

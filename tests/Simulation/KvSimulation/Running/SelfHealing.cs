@@ -65,6 +65,8 @@ internal sealed class SelfHealing(SimulationWorld world, Cluster cluster, DiskIn
         {
             if (machine.Node?.Replication.Ring.Version != ring.Version)
                 yield return $"n{machine.Number} is down, or has another ring: {cluster.Rings.Of(machine)}";
+            else if (ring.Find(machine.Address) is { First: 0 })
+                yield return $"n{machine.Number} has not entered its folder in the ring";
             else if (!cluster.Rings.IsWhole(machine))
                 yield return $"n{machine.Number} is not refilled";
             else if (ring.Members.Any(member => member.Address == machine.Address) && !machine.Node.Status.IsReady)

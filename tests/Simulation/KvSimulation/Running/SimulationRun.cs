@@ -100,6 +100,7 @@ internal sealed class SimulationRun
         _cluster.Refusals.Begin();
         PlanRequests();
         _disks.Begin(_plan.Options.Length);
+        _cluster.Health.JudgeEnds();
         _cluster.HealthWatch.Begin();
         if (_plan.Options.AuditsVerdict)
             new VerdictAudit(_world, _cluster, _plan, _history).Begin();

@@ -19,8 +19,9 @@ internal sealed class Strays(SimulationWorld world, StoredRings rings)
 
     public void Add(Machine machine)
     {
+        if (_machines.Count == 0)
+            world.Network.Received += Receive;
         _machines.Add(machine);
-        world.Network.Received = Receive;
     }
 
     public void Remove(Machine machine)
@@ -29,7 +30,7 @@ internal sealed class Strays(SimulationWorld world, StoredRings rings)
         _called.Clear();
         // Looking into every frame is slow.
         if (_machines.Count == 0)
-            world.Network.Received = null;
+            world.Network.Received -= Receive;
     }
 
     /// <summary>Whether this run of the node has been told that it is a member of another ring.</summary>

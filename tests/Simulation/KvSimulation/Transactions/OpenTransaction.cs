@@ -21,7 +21,7 @@ internal sealed class OpenTransaction(
             return;
         }
 
-        cluster.Progress.Transactions.NoteLevel(world.Now);
+        cluster.Progress.Transactions.Level.Look(world.Now);
         var record = Recorder(machine);
         new OpenRequest(world, cluster, machine, reply => done(record(reply))) { Given = RequireSettled }
             .Ask(Api.Transaction(parts.Zip(planned.Steps, OperationOf), planned.Timeout), planned.Patience);

@@ -14,11 +14,7 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     private readonly List<(PlannedTransaction Planned, Visit Visit, bool HasFault, string? Failure)> _due = [];
     private readonly List<string> _objections = [];
 
-    /// <summary>The ring's first intent needs every node. This is when all were seen to be past that.</summary>
-    private TimeSpan? _intentsSince;
-
-    public void NoteLevel(TimeSpan now) => _intentsSince ??=
-        cluster.InUse.All(one => one.Node?.Replication.Ring.Allows(RingLevel.Transactions) == true) ? now : null;
+    public LevelRecord Level { get; } = new(cluster, RingLevel.Transactions);
 
     /// <summary>The operation has just ended.</summary>
     public void Observe(Operation operation, TimeSpan timeout)
@@ -34,6 +30,8 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
         var until = Until(call.Start, call.End, call.IsDecided, planned.Timeout);
         _visits.Add(new Visit([.. call.Parts.Select(part => part.Key)], call.Start, call.End, until, call));
         Count(call);
+        if (call.IsAcknowledged && call.Parts.Count(part => part.IsWrite) > 1)
+            Level.NoteUse(call.End);
         var failure = call.IsDecided || IsSlowerThanGrace(call, reason) ? null : $"{call}: {reason}";
         var faulty = cluster.Health.FaultySince(new TimeSpan(call.Start));
         // For some seconds after its last rival, a transaction also depends on the node that runs it.
@@ -86,7 +84,7 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
 
     /// <summary>On slow hardware a watcher's listing may lack the time to wait for a transaction.</summary>
     private bool HasNoExcuse(PlannedTransaction planned, TimeSpan start) => planned.Patience > planned.Timeout
-        && (!planned.Writes || _intentsSince + options.Latencies.Round < start)
+        && (!planned.Writes || Level.Since + options.Latencies.Round < start)
         && !(options.HasWatches && options.Latencies.IsSlow);
 
     /// <summary>
@@ -94,7 +92,7 @@ internal sealed class TransactionProgress(Cluster cluster, RunOptions options)
     /// </summary>
     private bool IsSlowerThanGrace(RecordedCall call, string? reason) => !call.Writes && options.Latencies.IsSlow
         && reason?.Contains("gc-grace", StringComparison.Ordinal) == true
-        && cluster.Machines[call.Node].Node?.Replication.Ring.Allows(RingLevel.Transactions) == false;
+        && !(Level.Since?.Ticks < call.Start);
 
     private static string OutcomeOf(RecordedCall call) => call switch
     {
