@@ -54,6 +54,8 @@ internal sealed class ScriptedNode : IDisposable
     {
         using var closing = connection;
         var number = Interlocked.Increment(ref _connections);
+        // A request that has arrived whole would be served on the accepting thread, which its script may block.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         var stream = connection.GetStream();
         using var reader = new StreamReader(stream, Encoding.Latin1);
         while (await reader.ReadLineAsync(_stopped.Token) is { } line)
