@@ -5,11 +5,13 @@ A handler can raise as any function that is written in Python begins, even `__ex
 """
 
 import contextlib
+import itertools
 import signal
 import sys
 import threading
 import traceback
 from collections.abc import Callable
+from types import FrameType
 from typing import Any
 
 
@@ -40,5 +42,12 @@ class Mutex:
 
 def is_from_signal_handler(error: BaseException) -> bool:
     """Tells the `TimeoutError` of a user's alarm from that of a socket."""
+    frames = [frame for frame, _ in traceback.walk_tb(error.__traceback__)]
     handlers = {getattr(signal.getsignal(number), "__code__", None) for number in signal.valid_signals()}
-    return any(frame.f_code in handlers for frame, _ in traceback.walk_tb(error.__traceback__))
+    return any(frame.f_code in handlers or _was_given(frame, caller) for caller, frame in itertools.pairwise(frames))
+
+
+def _was_given(frame: FrameType, caller: FrameType) -> bool:
+    """A handler gets the frame that it interrupts. That shows even a `partial`, or one that resets its signal."""
+    arguments = (value if type(value) is tuple else (value,) for value in frame.f_locals.values())
+    return any(argument is caller for argument in itertools.chain.from_iterable(arguments))

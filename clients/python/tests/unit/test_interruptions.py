@@ -199,12 +199,16 @@ def test_real_signals_leave_no_mutex_taken():
 
 
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="this system has no alarm")
-def test_the_timeout_error_of_an_alarm_is_not_taken_for_that_of_a_socket(server):
-    source = """
-        import signal, sys, akka_kv
+@pytest.mark.parametrize("handler", ["ring", "functools.partial(ring, 1)", "ring_once"])
+def test_the_timeout_error_of_an_alarm_is_not_taken_for_that_of_a_socket(server, handler):
+    source = f"""
+        import functools, signal, sys, akka_kv
         def ring(*_):
             raise TimeoutError("the alarm")
-        signal.signal(signal.SIGALRM, ring)
+        def ring_once(number, frame):
+            signal.signal(number, signal.SIG_DFL)
+            ring()
+        signal.signal(signal.SIGALRM, {handler})
         kv = akka_kv.Kv(sys.argv[1], timeout=600, attempt_timeout=600)
         try:
             signal.setitimer(signal.ITIMER_REAL, 0.2)

@@ -18,6 +18,8 @@ from .._interpreter import Mutex, is_from_signal_handler
 from .._transport.extension import Extension
 from .._transport.runtime import Signals
 
+# On Windows, a socket's timeout may end this much early.
+_TIMER_ERROR = 0.02
 _POOL_DEFAULTS = vars(urllib3.HTTPConnectionPool("unused", retries=urllib3.Retry(False)))
 
 
@@ -101,12 +103,15 @@ class Exchange(io.RawIOBase):
     def _in_time(self, transfer: Callable[[memoryview], int], buffer: memoryview) -> int:
         assert self._sock
         while True:
-            self._sock.settimeout(self.time_left())
+            left = self.time_left()
+            due = monotonic() + left - _TIMER_ERROR
+            self._sock.settimeout(left)
             try:
                 return transfer(buffer)
             except TimeoutError as error:
-                # A timeout that was set here has no errno. After that one, the deadline may have been extended.
-                if error.errno or is_from_signal_handler(error):
+                # After the socket's own timeout, the deadline may have been extended. Any other error may have come
+                # after the transfer, whose repeat would send bytes twice, or lose some.
+                if error.errno or monotonic() < due or is_from_signal_handler(error):
                     raise
 
     def _abort(self) -> None:
