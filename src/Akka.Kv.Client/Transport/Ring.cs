@@ -34,7 +34,7 @@ internal sealed class Ring : IDisposable
         Uri[] urls = [.. options.Nodes.Distinct()];
         var nodes = Array.ConvertAll(urls, url =>
             new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
-        Identity = new(nodes.Length, options.FollowNewRing, Log.RingChanged);
+        Identity = new(nodes.Length, options.Timeout, options.FollowNewRing, Log.RingChanged);
         Sender = new(clients ?? (() => _ownClient!), options.ApiKey, Identity, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
         {

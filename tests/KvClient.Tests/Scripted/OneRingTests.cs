@@ -52,28 +52,36 @@ public sealed class OneRingTests
         Assert.Equal("a", (await kv.ListKeysAsync().FirstAsync()).Key);
     }
 
-    [Theory]
-    [InlineData(1, false)]
-    [InlineData(2, true)]
-    public async Task The_client_follows_to_a_new_ring_although_a_URL_is_dead(int live, bool hasDeadOneAnswered)
+    [Fact]
+    public async Task The_client_follows_to_a_new_ring_although_a_URL_has_never_answered()
     {
-        var nodes = Enumerable.Range(0, live + 1).Select(_ => NodeOf("aa", Reply.NotFound)).ToArray();
-        using var kv = Clients.Of(nodes);
-        try
-        {
-            if (!hasDeadOneAnswered)
-                nodes[0].Dispose();
-            await kv.GetAsync("k");
+        using var live = NodeOf("aa", Reply.NotFound);
+        var dead = NodeOf("aa", Reply.NotFound);
+        using var kv = Clients.Of(dead, live);
+        dead.Dispose();
+        await kv.GetAsync("k");
 
-            nodes[0].Dispose();
-            Array.ForEach(nodes, node => node.Ring = "bb");
+        live.Ring = "bb";
 
-            Assert.Null(await kv.GetAsync("k"));
-        }
-        finally
-        {
-            Array.ForEach(nodes, node => node.Dispose());
-        }
+        Assert.Null(await kv.GetAsync("k"));
+    }
+
+    [Fact]
+    public async Task The_client_gives_up_the_last_URL_of_its_ring_only_after_a_whole_timeout()
+    {
+        var last = NodeOf("aa", Reply.NotFound);
+        using ScriptedNode one = NodeOf("aa", Reply.NotFound), two = NodeOf("aa", Reply.NotFound);
+        var options = Clients.OptionsFor(one, two, last);
+        options.Timeout = TimeSpan.FromSeconds(4);
+        using var kv = new KvClient(options);
+        await kv.GetAsync("k");
+
+        last.Dispose();
+        one.Ring = two.Ring = "bb";
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => kv.GetAsync("k"));
+        await Eventually.Holds(
+            async () => await Record.ExceptionAsync(() => kv.GetAsync("k")) is null, "the client follows");
     }
 
     [Fact]

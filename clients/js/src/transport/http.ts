@@ -35,7 +35,7 @@ export async function send<T>(
     const isServed = request !== PROBE && (!error || error instanceof KvConflictError);
     // An older node names no ring.
     const ring = ringOf(answer) ?? (isServed ? identity.name : undefined);
-    if (!ring && error) identity.miss(url);
+    if (!ring && error) identity.miss(url, performance.now());
     if (ring && isServed) identity.offer(ring);
     const objection = ring && identity.hear(url, ring, performance.now());
     if (!objection) return error ?? request.read(answer, url);
@@ -45,7 +45,7 @@ export async function send<T>(
     const type = error?.outcome === 'not-applied' ? KvUnavailableError : KvOutcomeUnknownError;
     return new type(objection, { status: answer.status, code: 'other-ring' });
   } catch (error) {
-    identity.miss(url);
+    identity.miss(url, performance.now());
     const cause = rootCause(error);
     return failureOf(url, cause, exchange.mayBeSent(cause));
   }

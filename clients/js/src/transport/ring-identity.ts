@@ -15,17 +15,20 @@ const BEFORE_RETURNING = 60_000;
  */
 export class RingIdentity {
   readonly #urls: readonly string[];
+  readonly #timeout: number;
   /** The ring that each URL has last named, if it has ever named one. */
   readonly #heard = new Map<string, string>();
-  /** The URLs whose last request no node has answered. */
-  readonly #dead = new Set<string>();
+  /** For the URLs whose last request no node has answered. */
+  readonly #silentSince = new Map<string, number>();
   readonly #left = new Set<string>();
   #name?: string;
   #successor?: { name: string; since: number; answers: number };
   #stay = new AbortController();
 
-  constructor(urls: readonly string[]) {
+  /** @param timeout That of a call. A shorter outage of a URL may be a restart. */
+  constructor(urls: readonly string[], timeout: number) {
     this.#urls = urls;
+    this.#timeout = timeout;
   }
 
   get name(): string | undefined {
@@ -51,8 +54,8 @@ export class RingIdentity {
   hear(url: string, name: string, now: number): string | undefined {
     const own = this.#name ?? name;
     this.#heard.set(url, name);
-    this.#dead.delete(url);
-    if (name !== own && this.#leadsTo(name)) {
+    this.#silentSince.delete(url);
+    if (name !== own && this.#leadsTo(name, now)) {
       if (this.#successor?.name !== name) this.#successor = { name, since: now, answers: 0 };
       const wait = this.#left.has(name) ? BEFORE_RETURNING : BEFORE_MOVING;
       const isProved = ++this.#successor.answers >= ANSWERS_BEFORE_MOVING && now - this.#successor.since >= wait;
@@ -66,15 +69,20 @@ export class RingIdentity {
   }
 
   /** For a request that has failed without an answer from any ring. */
-  miss(url: string): void {
-    this.#dead.add(url);
+  miss(url: string, now: number): void {
+    if (!this.#silentSince.has(url)) this.#silentSince.set(url, now);
   }
 
   /** It takes a majority, or one emptied node that has founded a ring would win the client while its own is down. */
-  #leadsTo(name: string): boolean {
+  #leadsTo(name: string, now: number): boolean {
     const agreeing = this.#urls.filter((url) => this.#heard.get(url) === name);
-    const isUnopposed = this.#urls.every((url) => agreeing.includes(url) || this.#dead.has(url));
+    const isUnopposed = this.#urls.every((url) => agreeing.includes(url) || this.#isDead(url, now));
     return isUnopposed && agreeing.length > this.#heard.size / 2;
+  }
+
+  #isDead(url: string, now: number): boolean {
+    const since = this.#silentSince.get(url);
+    return since !== undefined && (!this.#heard.has(url) || now - since >= this.#timeout);
   }
 
   #move(from: string, to: string): void {

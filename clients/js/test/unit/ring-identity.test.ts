@@ -4,8 +4,10 @@ import { RingIdentity } from '../../src/transport/ring-identity.js';
 import { answer, events, fakeNode, hang, problem, VERSION } from '../support/fake-node.js';
 import { range, take } from '../support/helpers.js';
 
+const TIMEOUT = 15_000;
+
 function identityOf(...urls: string[]): RingIdentity {
-  const identity = new RingIdentity(urls);
+  const identity = new RingIdentity(urls, TIMEOUT);
   identity.offer('old');
   return identity;
 }
@@ -46,11 +48,19 @@ test.each<[(keyof typeof HISTORIES)[], string]>([
   for (const [index, history] of histories.entries()) {
     for (const ring of HISTORIES[history]) {
       if (ring) identity.hear(`${index}`, ring, 0);
-      else identity.miss(`${index}`);
+      else identity.miss(`${index}`, 0);
     }
   }
-  for (const now of [0, 1000]) hearOften(identity, '0', 'new', now);
+  for (const now of [TIMEOUT, TIMEOUT + 1000]) hearOften(identity, '0', 'new', now);
   expect(identity.name).toBe(name);
+});
+
+test('a client stays while the last URL of its ring restarts', () => {
+  const identity = identityOf('a', 'b', 'c');
+  identity.hear('c', 'old', 0);
+  identity.miss('c', 0);
+  for (const now of [0, TIMEOUT - 1]) for (const url of ['a', 'b']) hearOften(identity, url, 'new', now);
+  expect(identity.name).toBe('old');
 });
 
 test('a running client follows a replaced ring while one of its URLs is dead', async () => {
@@ -82,7 +92,7 @@ test('a client returns to a ring only after a minute', () => {
 });
 
 test('a client does not keep to a ring without a name', () => {
-  const identity = new RingIdentity(['a']);
+  const identity = new RingIdentity(['a'], TIMEOUT);
   identity.offer('none');
   expect(identity.hear('a', 'first', 0)).toBeUndefined();
 });

@@ -16,6 +16,7 @@ from support.styles import PATIENCE, PATIENT, eventually
 
 from akka_kv import Kv, OutcomeUnknownError, RefusedError, UnavailableError
 from akka_kv._runners import endpoint
+from akka_kv._runners.exchange import Exchange
 from akka_kv._transport.runtime import IDLE_TIMEOUT
 
 from .server import VERSION, Server
@@ -150,6 +151,34 @@ def test_a_value_is_decompressed_or_not_believed(connect, server, begin, encodin
     server.next().answer(200, b"noise", {"Content-Encoding": encoding})
     server.next().answer(200, compress(b"v"), {"Content-Encoding": encoding, "Connection": "close"})
     assert call.result(PATIENCE).value == b"v"
+
+
+def test_a_compressed_value_that_is_cut_off_is_not_believed(connect, server, begin):
+    call = begin(connect(server.url).get, "k")
+    whole = gzip.compress(bytes(range(256)))
+    for body in (whole[:200], whole):
+        server.next().answer(200, body, {"Content-Encoding": "gzip"})
+    assert call.result(PATIENCE).value == bytes(range(256))
+
+
+def test_bytes_are_not_sent_again_after_a_timeout_that_is_not_the_socket_s():
+    sent = []
+
+    class Socket:
+        def settimeout(self, timeout):
+            pass
+
+        def send(self, data):
+            sent.append(bytes(data))
+            if len(sent) == 1:
+                raise TimeoutError
+            return len(data)
+
+    exchange = Exchange(monotonic() + 600, (), None)
+    exchange.begin(Socket)
+    with pytest.raises(TimeoutError):
+        exchange.send(b"request")
+    assert sent == [b"request"]
 
 
 def test_the_environment_names_the_node_but_no_proxy(connect, server, begin, monkeypatch):

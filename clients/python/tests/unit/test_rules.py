@@ -74,7 +74,7 @@ def test_a_waiter_that_gives_up_is_not_admitted():
     [("ab", 60, 2, True), ("a", 60, 2, False), ("ab", 10, 2, False), ("ab", 60, 0.5, False)],
 )
 def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, answers, seconds, moves):
-    identity = RingIdentity(["a", "b"])
+    identity = RingIdentity(["a", "b"], timeout=15)
     identity.offer("old")
     leaving = identity.leaving
     for count in range(answers):
@@ -93,15 +93,25 @@ def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, a
     ],
 )
 def test_a_client_moves_without_dead_urls_if_most_that_it_has_heard_lead_to_another_ring(old, dead, new, moves):
-    identity = RingIdentity(list("abc"))
+    identity = RingIdentity(list("abc"), timeout=15)
     identity.offer("old")
     for url in old:
         identity.hear(url, "old", 0)
     for url in dead:
-        identity.miss(url)
-    for count in range(60):
+        identity.miss(url, 0)
+    for count in range(100):
         identity.hear(new[count % len(new)], "new", count)
     assert identity.name == ("new" if moves else "old")
+
+
+def test_a_client_stays_while_the_last_url_of_its_ring_restarts():
+    identity = RingIdentity(list("abc"), timeout=15)
+    identity.offer("old")
+    identity.hear("c", "old", 0)
+    identity.miss("c", 0)
+    for count in range(140):
+        identity.hear("ab"[count % 2], "new", count / 10)
+    assert identity.name == "old"
 
 
 @pytest.mark.parametrize("size", [1, 7, 1000])

@@ -1,6 +1,10 @@
-import pytest
-from support.styles import PATIENCE
+import asyncio
+import zlib
 
+import pytest
+from support.styles import PATIENCE, PATIENT
+
+import akka_kv.asyncio
 from akka_kv import Deleted, Disconnected, Kv, RefusedError, Reset, Synced, UnavailableError
 
 from .server import problem
@@ -13,6 +17,19 @@ def synced(watch, server, begin):
     stream.emit("synced", last_id="first")
     assert first.result(PATIENCE) == Synced()
     return stream
+
+
+def test_asyncio_reads_a_stream_that_a_proxy_compresses(server, begin):
+    async def first_event():
+        async with akka_kv.asyncio.Kv(server.url, **PATIENT) as kv, kv.watch() as watch:
+            return await anext(watch)
+
+    first = begin(asyncio.run, first_event())
+    stream, gzip = server.next(), zlib.compressobj(wbits=31)
+    stream.wfile.write(b"HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nContent-Encoding: gzip\r\n\r\n")
+    stream.wfile.write(gzip.compress(b"event: synced\ndata: {}\n\n") + gzip.flush(zlib.Z_SYNC_FLUSH))
+    assert first.result(PATIENCE) == Synced()
+    stream.hang_up()
 
 
 def test_an_outage_is_told_once_and_so_is_its_end(connect, server, begin):

@@ -20,7 +20,7 @@ internal static class AnswerCheck
         else if (failure is { ProblemType: null })
         {
             // A proxy answers for a node that is gone.
-            identity.Missed(answer.Node);
+            identity.Missed(answer.Node, now);
         }
 
         return answer.MayBeOfRepeat && !answer.Response.IsSuccessStatusCode

@@ -51,7 +51,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, string? apiKey, RingI
         {
             cancellationToken.ThrowIfCancellationRequested();
             if (response is null)
-                identity.Missed(node);
+                identity.Missed(node, clock.Now);
             if (timer.Token.IsCancellationRequested)
                 _connections.CloseIdle(node, since: timer.StartedAt + request.Wait);
             var wroteNothing = write?.TryWithdraw() != false;

@@ -6,9 +6,10 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// Keeps a client on one ring, by the name that nodes give in <c>Kv-Ring</c>. Requests carry that name, and nodes of
 /// other rings refuse them. The client moves only when all its live URLs have led to one other ring for a while.
 /// </summary>
+/// <param name="timeout">That of a call. A shorter outage of a URL may be a restart.</param>
 /// <param name="moved">Gets the old name and the new one.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The source has no timer.")]
-internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string> moved)
+internal sealed class RingIdentity(int urls, TimeSpan timeout, bool mayMove, Action<string, string> moved)
 {
     public const string Header = "Kv-Ring";
 
@@ -25,7 +26,7 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
 
     private readonly Lock _gate = new();
     private readonly Dictionary<Node, string> _heard = [];
-    private readonly HashSet<Node> _dead = [];
+    private readonly Dictionary<Node, TimeSpan> _silentSince = [];
     private readonly HashSet<string> _left = [];
     private volatile Successor? _successor;
     private volatile CancellationTokenSource _stay = new();
@@ -48,10 +49,10 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
     }
 
     /// <summary>A request to this URL has got no node's answer.</summary>
-    public void Missed(Node node)
+    public void Missed(Node node, TimeSpan now)
     {
         lock (_gate)
-            _dead.Add(node);
+            _silentSince.TryAdd(node, now);
     }
 
     /// <returns>Null, or why an answer with this name must not be used.</returns>
@@ -62,9 +63,9 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
         lock (_gate)
         {
             _heard[node] = name;
-            _dead.Remove(node);
+            _silentSince.Remove(node);
             own = _name ?? name;
-            var isSuccessor = own != name && mayMove && IsOnlyRing(name);
+            var isSuccessor = own != name && mayMove && IsOnlyRing(name, now);
             _successor = !isSuccessor ? null
                 : _successor?.Name == name ? _successor with { Answers = _successor.Answers + 1 }
                 : new(name, now, Answers: 1);
@@ -93,10 +94,11 @@ internal sealed class RingIdentity(int urls, bool mayMove, Action<string, string
                     : "Check the URL.");
     }
 
-    private bool IsOnlyRing(string name)
+    private bool IsOnlyRing(string name, TimeSpan now)
     {
         var leading = _heard.Count(heard => heard.Value == name);
-        var dead = _dead.Count(node => _heard.GetValueOrDefault(node) != name);
+        var dead = _silentSince.Count(silent =>
+            !_heard.TryGetValue(silent.Key, out var last) || (last != name && now - silent.Value >= timeout));
         // A stray URL must not draw the client away just because its own ring is down.
         return leading + dead == urls && leading * 2 > _heard.Count;
     }

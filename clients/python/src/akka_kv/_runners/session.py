@@ -183,6 +183,7 @@ class Session:
             cookie_jar=aiohttp.DummyCookieJar(),
             timeout=aiohttp.ClientTimeout(total=None),
             trust_env=False,
+            auto_decompress=False,
         )
         self.users = 0
         self._on_close = on_close

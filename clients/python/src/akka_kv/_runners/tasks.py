@@ -1,6 +1,7 @@
 import asyncio
 import io
 import math
+import zlib
 from collections.abc import Coroutine
 from typing import Any
 
@@ -19,17 +20,29 @@ class _Stream:
     def __init__(self, response: aiohttp.ClientResponse, scope: ExchangeScope) -> None:
         self._response = response
         self._scope = scope
+        # A proxy may compress although it was asked not to. This size of window stands for gzip or zlib.
+        is_compressed = response.headers.get("Content-Encoding", "").lower() in ("gzip", "deflate")
+        self._decoder = zlib.decompressobj(32 + zlib.MAX_WBITS) if is_compressed else None
 
     async def read(self, deadline: float) -> bytes:
         if asyncio.get_running_loop() is not self._scope.loop:
             raise BrokenExchangeError("its connection belongs to another event loop")
         self._scope.deadline = deadline
         with self._scope:
-            return await self._response.content.readany()
+            while chunk := await self._response.content.readany():
+                if text := self._decode(chunk):
+                    return text
+            return b""
 
     def close(self) -> None:
         self._scope.finish()
         call_in(self._scope.loop, self._response.close)
+
+    def _decode(self, chunk: bytes) -> bytes:
+        try:
+            return self._decoder.decompress(chunk) if self._decoder else chunk
+        except zlib.error as error:
+            raise BrokenExchangeError(f"its compressed stream is damaged: {error}") from error
 
 
 class TaskRuntime:

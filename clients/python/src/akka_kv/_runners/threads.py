@@ -73,7 +73,7 @@ class ThreadRuntime:
             if message.is_stream(response.status, response.headers):
                 stream = _Stream(exchange)
                 return Answer(message.url, response.status, response.headers, b"", stream)
-            body = response.data
+            body = response.read(decode_content=False)
             is_reusable = exchange.response is not None and not exchange.response.will_close
             return Answer(message.url, response.status, response.headers, body)
         except _FAILURES as error:

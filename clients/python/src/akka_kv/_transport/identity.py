@@ -19,13 +19,15 @@ class RingIdentity:
     led to one other ring, the `successor`, for a while. `leaving` is set then, and replaced.
     """
 
-    def __init__(self, urls: list[str]) -> None:
+    def __init__(self, urls: list[str], timeout: float) -> None:
+        """`timeout` is that of a call. A shorter outage of a URL may be a restart."""
         self.name: str | None = None
         self.successor: str | None = None
         self.leaving = Signal()
         self._urls = urls
+        self._timeout = timeout
         self._heard: dict[str, str] = {}
-        self._dead: set[str] = set()
+        self._silent_since: dict[str, float] = {}
         self._left: set[str] = set()
         self._successor_since = 0.0
         self._successor_answers = 0
@@ -42,8 +44,8 @@ class RingIdentity:
         with self._mutex:
             own = self.name or name
             self._heard[url] = name
-            self._dead.discard(url)
-            if name != own and self._is_only_ring(name):
+            self._silent_since.pop(url, None)
+            if name != own and self._is_only_ring(name, now):
                 self._hear_successor(own, name, now)
             else:
                 self.successor = None
@@ -54,14 +56,18 @@ class RingIdentity:
             "The client changes rings only once most of its URLs lead to the new one, and no other answers."
         )
 
-    def miss(self, url: str) -> None:
+    def miss(self, url: str, now: float) -> None:
         """For a request that has got no node's answer."""
-        self._dead.add(url)
+        with self._mutex:
+            self._silent_since.setdefault(url, now)
 
-    def _is_only_ring(self, name: str) -> bool:
+    def _is_only_ring(self, name: str, now: float) -> bool:
         leading = {url for url, heard in self._heard.items() if heard == name}
+        dead = {
+            url for url, since in self._silent_since.items() if url not in self._heard or now - since >= self._timeout
+        }
         # A stray URL must not draw the client away just because its own ring is down.
-        return len(leading | self._dead) == len(self._urls) and len(leading) * 2 > len(self._heard)
+        return len(leading | dead) == len(self._urls) and len(leading) * 2 > len(self._heard)
 
     def _hear_successor(self, own: str, name: str, now: float) -> None:
         if self.successor != name:

@@ -10,6 +10,7 @@ from typing import TypeVar
 from .._clock import monotonic, time
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
+from .compression import decompress
 from .extension import Extension
 from .identity import RingIdentity
 from .node import Node
@@ -53,7 +54,7 @@ class Ring:
         self.runtime = make_runtime(settings)
         self.closed = Signal()
         self.nodes = [Node(url, UploadWindow(len(settings.urls), settings.attempt_timeout)) for url in settings.urls]
-        self.identity = RingIdentity(settings.urls)
+        self.identity = RingIdentity(settings.urls, settings.timeout)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
         # The running attempts. A plain set stays whole under threads and signal handlers.
         self.on_link: set[Extension] = set()
@@ -149,7 +150,7 @@ class Ring:
             if broken.was_succeeding:
                 node.heard(monotonic())
             elif not stop_error(stops):
-                self.identity.miss(node.url)
+                self.identity.miss(node.url, monotonic())
             return failure_of(node.url, broken)
         try:
             return self._judge(node, request, answer)
@@ -167,17 +168,11 @@ class Ring:
         await self.runtime.close()
 
     def _judge(self, node: Node, request: Request[T], answer: Answer) -> T | KvError:
-        # The runtimes pass on what they cannot decode.
-        if answer.body and answer.headers.get("Content-Encoding", "gzip").lower() not in (
-            "gzip",
-            "deflate",
-            "identity",
-        ):
-            raise ValueError(f"it has the encoding {answer.headers['Content-Encoding']}")
+        answer.body = decompress(answer)
         error = error_in(answer, request.method)
         name = answer.headers.get("Kv-Ring")
         if not name and error and not error.code:
-            self.identity.miss(node.url)
+            self.identity.miss(node.url, monotonic())
         is_probe = request.target == _PROBE.target
         if name and not self.identity.name and not is_probe and isinstance(error, ConflictError | None):
             self.identity.offer(name)

@@ -82,7 +82,7 @@ class Message:
 
 @dataclass(slots=True)
 class Answer:
-    """`headers` ignores case. Whoever gets `events` must close it."""
+    """`headers` ignores case. A runtime does not decompress `body`. Whoever gets `events` must close it."""
 
     url: str
     status: int
