@@ -137,6 +137,8 @@ internal static class MessageFormat
         new Row<MarksRaised>("MR", (_, _) => Bytes(new Proto.MarksRaised()), (_, _) => new MarksRaised()),
     ];
 
+    public static IEnumerable<Type> Types => Rows.Select(row => row.Type);
+
     /// <exception cref="SerializationException">The object is none of our messages.</exception>
     public static string ManifestOf(object message) => RowOf(message).Manifest;
 

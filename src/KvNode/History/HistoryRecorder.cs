@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Storage;
 
 namespace KvNode.History;
@@ -68,6 +69,7 @@ internal sealed class HistoryRecorder(NodeContext node, LiveHistory history, IAc
         try
         {
             await StartGuard.DeclareLossAsync(gossiper);
+            RarePaths.Note(RarePath.RollbackDeclared);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidOperationException)
         {

@@ -1,4 +1,5 @@
 using KvMessages.Peer;
+using KvNode.Logging;
 using KvNode.Peers;
 using KvNode.Replica.Journaling;
 
@@ -116,6 +117,7 @@ internal sealed class RollbackDetector(
         if (StartGuard.FindLoss(new RollbackFacts(History, node, seen.Run, PositionOf(seen))) is not { } loss)
             return;
         Volatile.Write(ref _lostIncarnation, seen.Incarnation);
+        RarePaths.Note(RarePath.RollbackRevealed);
         onRollback(loss.Reason);
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using KvNode.Logging;
 
 namespace KvNode.Peers;
 
@@ -59,6 +60,10 @@ public sealed class PeerTable
     /// <summary>Makes this the current ring. Only one thread may call it at a time.</summary>
     internal void Follow(HashRing ring)
     {
+        if (ring.Former is not null)
+            RarePaths.Note(RarePath.MoveSwitched);
+        else if (ring.IsMoving || Ring.IsMoving)
+            RarePaths.Note(ring.IsMoving ? RarePath.MoveBegun : RarePath.MoveEnded);
         _current = TableOf(ring);
         Changed?.Invoke();
     }

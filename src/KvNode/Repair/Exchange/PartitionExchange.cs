@@ -1,4 +1,5 @@
 using KvMessages.Repair;
+using KvNode.Logging;
 
 namespace KvNode.Repair.Exchange;
 
@@ -26,6 +27,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         var rules = new ExchangeRules(participants) { LacksOwner = lacksOwner };
         if (!rules.Differ(Array.ConvertAll(participants, participant => participant.Summary.Root.Hash)))
             return;
+        RarePaths.Note(RarePath.RepairFoundDifference);
         var narrowing = new Narrowing(rules, repair.Settings.NarrowFrom);
         var buckets = narrowing.Depth == 0 && IsSmall(participants)
             ? AllBuckets

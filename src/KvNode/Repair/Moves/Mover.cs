@@ -1,4 +1,5 @@
 using Akka.Event;
+using KvNode.Logging;
 using KvNode.Membership;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
@@ -121,6 +122,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         var done = transfer.Meter.Progress;
         if (transfer.Stage == TransferStage.Refilling)
         {
+            RarePaths.Note(RarePath.RefillEnded);
             _log.Info(RepairEvents.Refilled, done.BytesDone);
         }
         else if (transfer.Stage == TransferStage.Restoring)
@@ -134,6 +136,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         else
         {
             repair.Status.MovedFor = ring.Version;
+            RarePaths.Note(RarePath.MoveShareFetched);
             var busy = await transfer.FindBusyAsync();
             transfer.Polling.AfterFinishing(busy);
             if (busy.Length > 0)
@@ -154,6 +157,7 @@ internal sealed class Mover(RepairContext repair, IActorRef gossiper) : UntypedA
         else if (!repair.State.Reclaim())
             return;
         repair.Marks.Change(sheet => sheet with { CleanedAt = ring.State!.Changes });
+        RarePaths.Note(RarePath.MoveCleanedUp);
         _log.Info(RepairEvents.CleanedUp, purged);
     }
 

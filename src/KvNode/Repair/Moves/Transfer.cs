@@ -1,4 +1,5 @@
 using KvMessages.Repair;
+using KvNode.Logging;
 using KvNode.Peers.Health;
 using KvNode.Repair.Exchange;
 using KvNode.Repair.Watermarks;
@@ -75,6 +76,7 @@ internal sealed class Transfer(
             return;
         }
 
+        RarePaths.Note(IsRefill ? RarePath.RefillPlanned : RarePath.MovePlanned);
         var fault = await ExchangeAsync(caller, work);
         Save();
         if (_left.Count > 0)
@@ -216,6 +218,8 @@ internal sealed class Transfer(
             return;
         }
 
+        if (bytes > 0)
+            RarePaths.Note(IsRefill ? RarePath.RefillAdvanced : RarePath.MoveAdvanced);
         _left.Remove(job.Partition);
         _cleaned?.Add(job.Partition);
         _unsaved.Add(job);

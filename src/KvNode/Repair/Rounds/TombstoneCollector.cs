@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvMessages.Repair;
+using KvNode.Logging;
 using KvNode.Repair.Exchange;
 using KvNode.Storage.State;
 
@@ -67,6 +68,7 @@ internal sealed class TombstoneCollector(RepairContext repair, TimeSpan grace) :
             isBehind |= IsOvertaken(run);
             while (waiting.Count >= (index < due.Count - 1 ? size : 1))
             {
+                RarePaths.Note(RarePath.RepairPurges);
                 await copier.PurgeAsync(Purges(waiting, size));
                 await RestAsync();
             }

@@ -1,5 +1,6 @@
 using Akka.Event;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Storage;
 using KvNode.Storage.State;
 
@@ -56,6 +57,7 @@ internal sealed class StateFlusher(
                 _isDue = true;
                 break;
             case LogTrimmed:
+                RarePaths.Note(RarePath.FlushTrimmed);
                 _isTrimming = false;
                 _served.ForEach(asker => asker.Tell(new FlushDone(), Self));
                 _served.Clear();
@@ -75,6 +77,7 @@ internal sealed class StateFlusher(
         try
         {
             var sequenceNr = state.Flush();
+            RarePaths.Note(RarePath.FlushEnded);
             metrics.Flushes.Record(node.Time.GetElapsedTime(began).TotalSeconds);
             _log.Debug(ReplicaEvents.Flushed, sequenceNr);
             _backoff.Reset();

@@ -1,6 +1,7 @@
 using Akka.Event;
 using KvNode.Clock;
 using KvNode.Lifecycle;
+using KvNode.Logging;
 using KvNode.Storage;
 
 namespace KvNode.Replica.Restamping;
@@ -97,6 +98,7 @@ internal sealed class ProvisionalRestamper(
 
     private void End()
     {
+        RarePaths.Note(RarePath.ProvisionalRestamped);
         clock.Provisional.Finish(barrier);
         _log.Info(ReplicaEvents.WritesRestamped, _restamped);
         Context.Stop(Self);

@@ -230,6 +230,7 @@ internal sealed class PlainWrite(IWritePlan plan, IWriteClock clock, IWriteHost 
     /// <summary>Replicas hold a newer version.</summary>
     private void Restamp()
     {
+        RarePaths.Note(RarePath.RestampDue);
         if (_status == VersionStatus.Pinned || !Versions.TryTakeAbove(_quorum.Newest, out var version))
             Fail(_quorum.GiveUp("no answer yet"));
         else if (_quorum.Verdict == WriteVerdict.StampAnew)

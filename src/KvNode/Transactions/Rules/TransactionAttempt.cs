@@ -48,6 +48,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         await WriteIntentsAsync();
         roster.AnswerRefused();
 
+        RarePaths.Note(RarePath.TransactionLocked);
         roster.Doing = "verifying the keys";
         var views = await ReadViewsAsync();
         await roster.KeepTimelyAsync();
@@ -221,6 +222,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         // A writer whose deadline has passed over the images has been told that it is not applied.
         if (draft.Writers.Any(transaction => transaction.IsAnswered))
             return false;
+        RarePaths.Note(RarePath.TransactionCommits);
         roster.Doing = "committing";
         roster.InCommit = draft.Writers;
         var commit = new Commit(_intent!.Id, draft.Entries);
@@ -231,6 +233,7 @@ internal sealed class TransactionAttempt(Roster roster, Registers registers)
         if (reply is not Written written)
             throw new StepFailedException(reply);
 
+        RarePaths.Note(RarePath.TransactionCommitted);
         roster.Doing = "storing the committed values";
         var outcome = new Outcome(_intent.Slot, _intent.Id, commit);
         var locked = roster.AllKeys.Where(key => key.MayHaveIntent && key.IsReady);

@@ -120,23 +120,15 @@ public sealed class PlanTests
     }
 
     [Fact]
-    public void Keys_of_conditional_writes_have_only_quorum_requests_and_most_faults_strike_during_one()
+    public void Keys_of_conditional_writes_have_only_quorum_requests()
     {
-        var plan = Plan.Of(new RunOptions
-        {
-            Seed = 5,
-            Conditions = ConditionUse.Mixed,
-            Faults = FaultKinds.Sudden,
-            Length = TimeSpan.FromMinutes(5),
-        });
+        var plan = Plan.Of(
+            new RunOptions { Seed = 5, Conditions = ConditionUse.Mixed, Length = TimeSpan.FromMinutes(5) });
         var writes = plan.Operations.Where(operation => operation.Condition != PlannedCondition.None).ToList();
         var keys = writes.Select(write => write.Key).ToHashSet();
-        var aimed = plan.Faults.Count(
-            fault => writes.Exists(write => (fault.At - write.At).TotalMilliseconds is >= 0 and <= 7));
 
         Assert.Equal(ConditionPlanner.Keys, keys.Order(StringComparer.Ordinal));
         Assert.All(plan.Operations.Where(one => keys.Contains(one.Key)), one => Assert.True(one.Quorum.IsMajority));
-        Assert.InRange(aimed, plan.Faults.Count() / 2, plan.Faults.Count() - 1);
     }
 
     [Fact]

@@ -43,6 +43,7 @@ public sealed class RarePathTests
             Conditions = ConditionUse.Mixed,
             Ambushes = true,
             Faults = FaultKinds.Crash | FaultKinds.Network,
+            IsConcentrated = true,
             Increments = false,
             Watches = false,
         });
@@ -62,15 +63,14 @@ public sealed class RarePathTests
             Transactions = true,
             Crowds = true,
             Ambushes = true,
-            Faults = FaultAtForward.Kinds.Aggregate((all, kind) => all | kind),
+            Faults = seed % 2 == 0 ? FaultKinds.Pause : FaultKinds.Network,
         });
 
     [SimulatedFact, Needs(Need.Time)]
     public void Crashes_lost_disks_and_slow_scans_meet_the_stages_of_moves() => Reach(
         [
-            "move: crash before saving the ring", "move: crash after saving the ring",
-            "move: crash before saving the watermarks", "move: crash after saving the watermarks",
-            "move: empty after a missed switch", "move: range across a switch",
+            "ambush: before saving the marks", "ambush: after saving the marks", "ambush: MoveSwitched",
+            "ambush: MoveShareFetched", "move: range across a switch",
             "move: range across the end of a catch-up", "move: listing across the end of a catch-up",
             "move: whole copies checked",
         ],
@@ -105,26 +105,6 @@ public sealed class RarePathTests
         Assert.Equal(Plan.Of(options).Operations, operations.Select(one => one with { Window = null }));
         Assert.NotEmpty(writes);
         Assert.All(writes, write => Assert.True(write is { NeedsBallot: false, Batch: null }));
-    }
-
-    [Fact]
-    public void Ambushes_have_names_of_their_own_and_end_with_the_load()
-    {
-        var plan = Plan.Of(new RunOptions
-        {
-            Seed = 5,
-            Conditions = ConditionUse.Mixed,
-            Transactions = true,
-            Crowds = true,
-            HasAsyncDurability = true,
-            Ambushes = true,
-            Length = TimeSpan.FromMinutes(5),
-        });
-
-        var ambushes = plan.Faults.Where(planned => planned.Fault is Ambush).ToList();
-        Assert.Distinct(plan.Elements.Select(element => element.Number));
-        Assert.Equal(3, ambushes.DistinctBy(planned => planned.Fault.GetType()).Count());
-        Assert.All(ambushes, one => Assert.True(one.At + ((Ambush)one.Fault).Patience <= plan.Options.Length));
     }
 
     private static void Reach(string[] kinds, Func<ulong, RunOptions> optionsOf)

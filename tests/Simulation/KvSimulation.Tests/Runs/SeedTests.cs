@@ -70,7 +70,7 @@ public sealed class SeedTests
         // A watcher cannot resume once the only copy has restarted.
         yield return Profile.Of(Seeds + 7) with { Nodes = 1, Watches = true };
         for (var seed = 1UL; seed < Seeds; seed++)
-            yield return Profile.Of(seed);
+            yield return Profile.Of(seed) with { Ambushes = true };
     }
 
     private void Count(RunResult result)

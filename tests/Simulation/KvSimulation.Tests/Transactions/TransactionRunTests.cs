@@ -71,23 +71,19 @@ public sealed class TransactionRunTests
     }
 
     [Fact]
-    public void Transactions_have_names_of_their_own_and_many_faults_strike_during_one()
+    public void Transactions_have_names_of_their_own()
     {
         var options = new RunOptions
         {
             Seed = 5,
             Transactions = true,
             HasBatches = true,
-            Faults = FaultKinds.Sudden,
             Length = TimeSpan.FromMinutes(2),
         };
 
         var plan = Plan.Of(options);
 
-        var aimed = plan.Faults.Count(fault => plan.Requests.OfType<PlannedTransaction>()
-            .Any(one => fault.At >= one.At && fault.At <= one.At + options.Latencies.Transaction));
         Assert.Distinct(plan.Elements.Select(element => element.Number));
-        Assert.InRange(aimed, plan.Faults.Count() / 3, plan.Faults.Count());
         Assert.DoesNotContain(Plan.Of(options with { Transactions = false }).Keys, TransactionKeys.Contains);
     }
 
@@ -99,7 +95,7 @@ public sealed class TransactionRunTests
         var reached = new Tally();
         foreach (var profile in profiles)
         {
-            var options = profile with { Transactions = true, Conditions = ConditionUse.Mixed };
+            var options = profile with { Transactions = true, Conditions = ConditionUse.Mixed, Ambushes = true };
             var result = SimulationRun.Of(Plan.Of(options with { HasBatches = profile.Seed % 2 == 0 }));
             Assert.True(result.Objections.Count == 0, $"seed {options.Seed}: {string.Join('\n', result.Objections)}");
             reached.Add(result.Reached.Counts);

@@ -19,14 +19,13 @@ internal sealed class SeedRunner(string? folder)
     }
 
     public SeedReport Run(Plan plan) => Run(
-        plan.Options.Seed, log => SimulationRun.Of(plan, log), plan.Faults.Select(one => one.Fault.Kind.ToString()))
-        with { Drawn = plan.Options.Summarize() };
+        plan.Options.Seed, plan.Options.Summarize(), log => SimulationRun.Of(plan, log),
+        plan.Faults.Select(one => one.Fault.Kind.ToString()));
 
-    public SeedReport Run(LeasePlan plan) =>
-        Run(plan.Seed, log => LeaseRun.Of(plan, log), plan.Interruptions.Select(one => one.Kind.ToString()))
-        with { Drawn = "leases" };
+    public SeedReport Run(LeasePlan plan) => Run(
+        plan.Seed, "leases", log => LeaseRun.Of(plan, log), plan.Interruptions.Select(one => one.Kind.ToString()));
 
-    private SeedReport Run(ulong seed, Func<TextWriter?, RunResult> run, IEnumerable<string> faults)
+    private SeedReport Run(ulong seed, string drawn, Func<TextWriter?, RunResult> run, IEnumerable<string> faults)
     {
         using var log = OpenLog(seed);
         var result = run(log);
@@ -35,6 +34,7 @@ internal sealed class SeedRunner(string? folder)
         return new SeedReport
         {
             Seed = seed,
+            Drawn = drawn,
             Objections = result.Objections,
             Operations = result.History.Operations.Count,
             Faults = faults.CountBy(kind => kind).ToDictionary(),

@@ -1,87 +1,81 @@
-using Akka.Remote;
-using KvMessages.Replica;
+using KvHistory;
 using KvSimulation.Plans;
+using Fault = KvSimulation.Plans.Fault;
 
 namespace KvSimulation.Faults;
 
-/// <summary>Turns an <see cref="Ambush"/> into an ordinary fault when its moment has come.</summary>
-internal sealed class Ambushes(SimulationWorld world, Cluster cluster)
+/// <summary>
+/// Turns an <see cref="Ambush"/> into ordinary faults when a node passes its step. So the history and the checkers
+/// know them like any others.
+/// </summary>
+internal sealed class Ambushes(SimulationWorld world, Cluster cluster, History history)
 {
-    /// <summary>A flushed state is ahead of its journal only until the next sync.</summary>
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(10);
-
-    private static readonly TimeSpan RefillLookInterval = TimeSpan.FromMilliseconds(30);
-
-    /// <param name="length">Of the fault, once it has begun.</param>
-    public void Begin(Ambush ambush, TimeSpan length, Action<Fault> inject)
+    public void Begin(Ambush ambush, Action<Fault> inject)
     {
-        switch (ambush)
+        var skips = ambush.Skips;
+        cluster.Cues.Await(ambush.Step, ambush.Patience, cue =>
         {
-            case FaultAtForward:
-                cluster.Cues.Await<ForwardTransaction>(
-                    ambush.Patience, forward => TryStrike(forward, ambush.Kind, length, inject));
-                break;
-            case LostWrite loss:
-                cluster.Cues.Await<WriteReplica>(ambush.Patience, write => TryLose(write, loss, inject));
-                break;
-            case PowerLossAfterRefill:
-                AwaitRefill(world.Now + ambush.Patience, refilling: [], inject);
-                break;
-            case PowerLossAfterFlush when !cluster.HasBufferedTables:
-                AwaitFlush(world.Now + ambush.Patience, inject);
-                break;
-        }
-    }
-
-    private Machine Sender => cluster.MachineAt(SimulatedProcess.Running!.Node!.Name);
-
-    private bool TryStrike(ForwardTransaction forward, FaultKinds kind, TimeSpan length, Action<Fault> inject)
-    {
-        var target = cluster.Machines.FirstOrDefault(
-            machine => machine.Node is { } node && (uint)AddressUidExtension.Uid(node.System) == forward.TargetRun);
-        if (target is null
-            || (kind == FaultKinds.Pause && forward.Until > target.Node!.System.Scheduler.MonotonicClock + length))
-            return false;
-        inject(kind switch
-        {
-            FaultKinds.Pause => new Pause(target.Number),
-            FaultKinds.Stop => new Stop(target.Number),
-            FaultKinds.Ring => new RingChange(target.Number),
-            _ => new BadLink(Sender.Number, target.Number, Loss: 0, Duplication: 1, Reordering: 0, TimeSpan.Zero),
+            var passer = cluster.MachineAt(cue.Node.Name).Number;
+            if ((ambush.Passer ?? passer) != passer || skips-- > 0)
+                return false;
+            history.Add(new Event(world.Ticks, $"n{passer} passes '{ambush.Step}'"));
+            cluster.Reached.Add($"ambush: {ambush.Step}");
+            Strike(ambush, cue, passer, inject);
+            return true;
         });
-        return true;
     }
 
-    private bool TryLose(WriteReplica write, LostWrite loss, Action<Fault> inject)
+    private void Strike(Ambush ambush, Cue cue, int passer, Action<Fault> inject)
     {
-        if (Sender.Number != loss.Sender || !write.Key.Equals(Key.Of(loss.Key)))
-            return false;
-        inject(new BadLink(loss.Receiver, loss.Sender, Loss: 1, Duplication: 0, Reordering: 0, TimeSpan.Zero));
-        return true;
+        var victims = CandidatesFor(ambush, passer, cue).Distinct().Take(ambush.Count).ToList();
+        var machines = cluster.Machines.Select(machine => machine.Number);
+        List<Fault> faults = ambush.Victims == Victims.AsPlanned
+            ? [ambush.Effect]
+            : [.. victims.SelectMany(victim => ambush.On(victim, [.. machines.Except([victim])]))];
+        var isAtOnce = ambush.Delay == TimeSpan.Zero;
+        // A process cannot die within its own turn, so it is paused until that turn has ended.
+        if (isAtOnce && ambush.Effect is Crash or PowerLoss && victims.Contains(passer))
+            cue.Node.Pause();
+        // The message that is being sent must meet its link's trouble.
+        if (isAtOnce && ambush.Effect is BadLink && cue.Peer is not null)
+            faults.ForEach(inject);
+        else
+            world.After(ambush.Delay, () => faults.ForEach(inject));
     }
 
-    /// <param name="refilling">The machines that were not whole at the last look.</param>
-    private void AwaitRefill(TimeSpan until, List<Machine> refilling, Action<Fault> inject)
+    private IEnumerable<int> CandidatesFor(Ambush ambush, int passer, Cue cue)
     {
-        if (refilling.Find(machine => !machine.Hardware.Process.IsDead && cluster.Rings.IsWhole(machine)) is { } one)
+        var all = Rotated([.. cluster.InUse.Select(machine => machine.Number)], ambush.Pick);
+        return ambush.Victims switch
         {
-            cluster.Reached.Add("async: power loss after a refill");
-            inject(new PowerLoss([one.Number]));
-        }
-        else if (world.Now + RefillLookInterval < until)
-        {
-            var ring = cluster.Rings.Merged;
-            var lost = cluster.InUse.Where(machine => ring.Find(machine.Address) is { HasLostData: true })
-                .Where(machine => !cluster.Rings.IsWhole(machine)).ToList();
-            world.After(RefillLookInterval, () => AwaitRefill(until, lost, inject));
-        }
+            Victims.AsPlanned => [],
+            Victims.Passer => [passer],
+            Victims.Others when cue.Peer is { } peer =>
+                all.Except([passer]).Prepend(cluster.MachineAt(peer.Name).Number),
+            Victims.Others => all.Except([passer]),
+            Victims.All => all,
+            _ => OwnersFor(ambush),
+        };
     }
 
-    private void AwaitFlush(TimeSpan until, Action<Fault> inject)
+    /// <summary>The partition is one that moves, and if possible that of a busy key.</summary>
+    private IEnumerable<int> OwnersFor(Ambush ambush)
     {
-        if (cluster.Machines.FirstOrDefault(machine => machine.IsUp && JournalTails.IsBehindState(machine)) is { } one)
-            inject(new PowerLoss([one.Number]));
-        else if (world.Now + LookInterval < until)
-            world.After(LookInterval, () => AwaitFlush(until, inject));
+        var ring = HashRing.Of(cluster.Rings.Merged);
+        var (before, after) = ring.Former is { } former ? (former, ring) : (ring, ring.Next ?? ring);
+        var (own, other) = ambush.Victims == Victims.FormerOwners ? (before, after) : (after, before);
+        var busy = Key.Of("hot0").Partition;
+        var moved = Rotated([.. Enumerable.Range(0, Key.Partitions)], ambush.Pick).Prepend(busy)
+            .FirstOrDefault(partition => OwnersIn(own, partition).Except(OwnersIn(other, partition)).Any(), busy);
+        return Rotated(OwnersIn(own, moved), ambush.Pick).OrderBy(OwnersIn(other, moved).Contains);
     }
+
+    private List<int> OwnersIn(HashRing placement, int partition) =>
+    [
+        .. placement.Owners(partition, placement.Copies ?? RingCopies.Usual).AsSpan().ToArray()
+            .Select(owner => cluster.MachineAt(owner.Address).Number),
+    ];
+
+    private static List<int> Rotated(List<int> numbers, int by) =>
+        [.. numbers.Select((_, index) => numbers[(index + by) % numbers.Count])];
 }

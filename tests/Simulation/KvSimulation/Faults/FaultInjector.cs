@@ -13,8 +13,7 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
     private readonly ClockFaults _clocks = new(world, cluster.Clocks);
     private readonly ActorFailures _actors = new(world, cluster);
     private readonly ZoneOutages _outages = new(world, cluster);
-    private readonly Ambushes _ambushes = new(world, cluster);
-    private readonly SaveAmbushes _saves = new(world, cluster);
+    private readonly Ambushes _ambushes = new(world, cluster, history);
 
     /// <summary>Lets them happen, each at its time from now on.</summary>
     public void Plan(IEnumerable<PlannedFault> faults)
@@ -46,15 +45,9 @@ internal sealed class FaultInjector(SimulationWorld world, Cluster cluster, Hist
             return;
         }
 
-        if (planned.Fault is SaveAmbush atSave)
-        {
-            _saves.Begin(atSave, planned.For, (fault, length) => Begin(planned with { Fault = fault, For = length }));
-            return;
-        }
-
         if (planned.Fault is Ambush ambush)
         {
-            _ambushes.Begin(ambush, planned.For, fault => Begin(planned with { Fault = fault }));
+            _ambushes.Begin(ambush, fault => Begin(planned with { Fault = fault }));
             return;
         }
 

@@ -16,6 +16,7 @@ internal sealed class RingOperator
     private const int LooksPerBackup = 4;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Retry = TimeSpan.FromMilliseconds(100);
 
     private readonly SimulationWorld _world;
     private readonly Cluster _cluster;
@@ -88,6 +89,8 @@ internal sealed class RingOperator
             Playbook.Runner.Add(change, length);
         else if (Playbook.Allows(change) && Fleet.Pick(CandidatesFor(change), change.Whom) is { } machine)
             Begin(change, machine, length);
+        else if (change.Patience > Retry)
+            _world.After(Retry, () => Begin(change with { Patience = change.Patience - Retry }, length));
     }
 
     private void Begin(MemberChange change, Machine machine, TimeSpan downFor)

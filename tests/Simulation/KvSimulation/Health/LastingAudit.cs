@@ -23,7 +23,7 @@ internal sealed class LastingAudit(SimulationWorld world, Cluster cluster, Plan 
     /// <exception cref="SimulationException">A node without a lasting fault does not come back, or answer.</exception>
     public void Run(TimeSpan loadBegan)
     {
-        var lastChange = plan.Faults.Select(one => _lasting.Contains(one) ? one.At : one.At + one.For)
+        var lastChange = plan.Faults.Select(one => _lasting.Contains(one) ? one.At : one.LatestEnd)
             .Append(cluster.Refusals.ArePossible ? plan.Options.Length : TimeSpan.Zero).Max();
         AwaitNotice(loadBegan + lastChange);
         AwaitEndOfSymptoms();

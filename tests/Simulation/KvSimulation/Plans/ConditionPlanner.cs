@@ -40,12 +40,12 @@ internal sealed class ConditionPlanner(RunOptions options)
         for (var at = NextPause(); at < Options.Length - Spreads[^1]; at += NextPause())
         {
             var (key, spread) = (DrawKey(), Spreads[Chance.Next(Spreads.Length)]);
-            var awaitsSwitch = Options.Members is not null && Chance.Chance(0.4);
+            var awaited = DrawSwitch(0.4);
             for (var racers = 1 + Chance.Next(4); racers > 0; racers--)
             {
                 var start = at + Chance.Between(TimeSpan.Zero, spread);
                 var drawn = Draw(number++, start, Options.Clients + (client++ % Clients));
-                yield return On(key, drawn with { AwaitsSwitch = awaitsSwitch });
+                yield return On(key, drawn with { AwaitsStep = awaited });
             }
         }
     }

@@ -34,12 +34,12 @@ internal sealed class CounterPlanner(RunOptions options)
         for (var at = NextPause(); at < Options.Length - spread; at += NextPause() + Options.Latencies.Round)
         {
             var node = Chance.Next(Options.Machines);
-            var awaitsSwitch = Options.Members is not null && Chance.Chance(0.3);
+            var awaited = DrawSwitch(0.3);
             for (var left = Chance.Chance(Options.IsCalm ? 0.7 : 0.2) ? 1 : 2 + Chance.Next(6); left > 0; left--)
             {
                 var drawn = Draw(at + Chance.Between(TimeSpan.Zero, spread), power++);
                 var through = Chance.Chance(0.7) ? node : drawn.Node;
-                yield return drawn with { Key = $"{KeyPrefix}{key}", Node = through, AwaitsSwitch = awaitsSwitch };
+                yield return drawn with { Key = $"{KeyPrefix}{key}", Node = through, AwaitsStep = awaited };
             }
 
             if (power <= Powers - Clients)

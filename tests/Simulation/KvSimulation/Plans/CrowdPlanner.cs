@@ -89,8 +89,8 @@ internal sealed class CrowdPlanner(RunOptions options)
                 : QuickSave(at + Chance.Between(Length, spread + Length)));
         }
 
-        var awaitsSwitch = Options.Members is not null && Chance.Chance(0.2);
-        return crowd.ConvertAll(request => request with { AwaitsSwitch = awaitsSwitch });
+        var awaited = DrawSwitch(0.2);
+        return crowd.ConvertAll(request => request with { AwaitsStep = awaited });
     }
 
     private List<PlannedRequest> Of(PlannedOperation drawn, long amount) => (Chance.Next(20), _theme) switch

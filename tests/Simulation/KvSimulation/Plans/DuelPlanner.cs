@@ -1,4 +1,5 @@
 using KvHistory;
+using KvMessages.Replica;
 
 namespace KvSimulation.Plans;
 
@@ -9,7 +10,7 @@ namespace KvSimulation.Plans;
 /// has lifted it on one replica, so the ballot that finishes the write finds a leading attempt.
 /// </summary>
 internal sealed class DuelPlanner(RunOptions options)
-    : OperationPlanner(options, "duels", FirstNumber, 1 / (AmbushPlanner.Rarer * options.FaultInterval.TotalSeconds))
+    : OperationPlanner(options, "duels", FirstNumber, RateOf(options))
 {
     public const int Nodes = 3;
 
@@ -38,12 +39,11 @@ internal sealed class DuelPlanner(RunOptions options)
         for (var at = NextPause(); at < Options.Length - Patience; at += NextPause())
         {
             foreach (var element in Duel(at))
-            {
-                if (element is not PlannedFault planned || Options.Faults.HasFlag(planned.Fault.Kind))
-                    yield return element;
-            }
+                yield return element;
         }
     }
+
+    private static double RateOf(RunOptions run) => (run.IsConcentrated ? 1 : 0.2) / run.FaultInterval.TotalSeconds;
 
     private List<PlanElement> Duel(TimeSpan at)
     {
@@ -54,11 +54,13 @@ internal sealed class DuelPlanner(RunOptions options)
         var rival = Put(at + Step, client: 1, second);
         // A ballot must need the first node's promise. A plain rival that knew of the crash would wait for a version.
         var crashAt = isBallot ? at : rival.At + Step;
+        var loss = new BadLink(lagging, second, Loss: 1, Duplication: 0, Reordering: 0, TimeSpan.Zero);
+        var lostWrite = new Ambush(CodeSteps.Sent(typeof(WriteReplica)), loss, Victims.AsPlanned, Patience);
         return
         [
             Planned(at, Lag, new BadLink(lagging, second, Loss: 0, Duplication: 0, Reordering: 0, Lag)),
             Planned(at, Lag, new BadLink(lagging, third, Loss: 0, Duplication: 0, Reordering: 0, Lag)),
-            Planned(at, Loss, new LostWrite(second, lagging, Key, Patience)),
+            Planned(rival.At, Loss, lostWrite with { Passer = second }),
             Planned(crashAt, Chance.Between(Lag, TimeSpan.FromSeconds(1)), new Crash(third)),
             Put(at, client: 0, lagging),
             isBallot ? Conditional(rival) : rival,

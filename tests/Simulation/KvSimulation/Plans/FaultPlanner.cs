@@ -51,6 +51,9 @@ internal sealed class FaultPlanner(
         }
     }
 
+    /// <returns>Null if none is possible.</returns>
+    public Fault? DrawAny() => Kinds() is { Length: > 0 } kinds ? Draw(kinds[_chance.Next(kinds.Length)]) : null;
+
     private FaultKinds[] Kinds() =>
         [.. Single.Where(kind => (options.Faults & group).HasFlag(kind) && IsPossible(kind))];
 

@@ -30,4 +30,5 @@ internal enum Feature
     Refusals,
     SmallLimits,
     Ambushes,
+    Duels,
 }

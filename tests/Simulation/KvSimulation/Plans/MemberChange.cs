@@ -11,6 +11,9 @@ internal sealed record MemberChange(MemberStep Step, int Whom, int Through) : Fa
     /// <summary>The machine that it aims at; null = any that fits.</summary>
     public int? Target { get; init; }
 
+    /// <summary>How long a move or a single loss waits if it is not possible at its time.</summary>
+    public TimeSpan Patience { get; init; }
+
     public string Name => Step.ToString().ToLowerInvariant();
 
     public override string ToString() => Target is null ? $"{Name} if possible" : $"{Name} n{Target} if possible";

@@ -40,6 +40,9 @@ internal sealed class MemberPlanner(RunOptions options)
         var change = new MemberChange(choice, _chance.Next(MemberChange.Picks), _chance.Next(MemberChange.Picks));
         if (choice is Empty or Restore)
             change = change with { Target = options.Unlucky };
+        // A loss is possible only once the refill before it has ended.
+        if (options.IsConcentrated && change.Kind == FaultKinds.Loss)
+            change = change with { Patience = new[] { 2 * Away, options.Length - step.At }.Min() };
         var downFor = change.Kind == FaultKinds.Loss ? Within(TimeSpan.FromSeconds(1)) * _chance.NextDouble() : default;
         return new PlannedFault(FirstNumber, step.At, downFor, change);
     }

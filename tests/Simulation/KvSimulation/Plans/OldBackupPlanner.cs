@@ -41,7 +41,7 @@ internal sealed class OldBackupPlanner(RunOptions options)
     {
         Timeout = Options.RangeTimeout,
         PageSize = Chance.Chance(0.5) ? Keys.Count : null,
-        AwaitsSwitch = Chance.Chance(0.5),
+        AwaitsStep = DrawSwitch(0.5),
     };
 
     private int AnyClient() => Chance.Next(Options.Clients);

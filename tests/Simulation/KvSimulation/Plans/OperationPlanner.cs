@@ -58,6 +58,9 @@ internal class OperationPlanner(RunOptions options, string stream, int firstNumb
     /// <summary>Exponential, as clients that know nothing of each other come.</summary>
     protected TimeSpan NextPause() => TimeSpan.FromSeconds(-Math.Log(1 - Chance.NextDouble()) / rate);
 
+    /// <summary>The catch-up after a switch often takes only milliseconds, so some requests wait for one.</summary>
+    protected string? DrawSwitch(double share) => Options.MayMove && Chance.Chance(share) ? CodeSteps.Switch : null;
+
     protected virtual OperationKind DrawKind() => Chance.Next(10) switch
     {
         0 when Options.Members is not null => OperationKind.Delete,

@@ -33,7 +33,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. options.HasTransactions ? new TransactionPlanner(options).Requests() : [],
             .. options.HasCrowds ? new CrowdPlanner(options).Requests() : [],
         ];
-        var (atBallots, atTransactions) = (new FaultAim(options, races), new TransactionAim(options, transactions));
+        var ambushes = new AmbushPlanner(options);
         IEnumerable<PlanElement> elements =
         [
             .. new OperationPlanner(options).Plan(),
@@ -44,12 +44,9 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. options.HasRanges ? new RangePlanner(options).Plan() : [],
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. options.IsCalm
-                ? new FaultPlanner(
-                    options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1).PlanInTurn()
-                    .Select(atTransactions.Aim)
-                : MoveAmbushPlanner.Thin(
-                    options, OverlappingFaults(options, options.HasTransactions ? atTransactions.Aim : atBallots.Aim)),
-            .. options.HasAmbushes ? new AmbushPlanner(options).Plan() : [],
+                ? FaultsInTurn(options).Select(fault => options.Ambushes ? ambushes.Aim(fault) : fault)
+                : OverlappingFaults(options),
+            .. options.HasAmbushes ? ambushes.Elements() : [],
             .. options.HasDuels ? new DuelPlanner(options).Elements() : [],
             .. options.HasLastingFaults ? new LastingPlanner(options).Plan() : [],
             .. options.Members is null ? [] : new DeletionPlanner(options).Plan(),
@@ -72,36 +69,37 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. new RoutinePlanner(options).Plan(),
             .. new ZonePlanner(options).Plan(),
         ];
-        return [.. changes, .. options.HasMoveAmbushes ? new MoveAmbushPlanner(options).Elements(changes) : []];
+        return [.. changes, .. options.HasMoveAmbushes ? new MovePlanner(options).Elements(changes) : []];
     }
 
-    private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options, Func<PlannedFault, PlannedFault> aim)
-    {
-        if (options.IsConcentrated)
-        {
-            return new FaultPlanner(options, "faults", FaultKinds.OfMachines, options.FaultInterval, -1).Plan()
-                .Select(aim);
-        }
+    private static IEnumerable<PlannedFault> FaultsInTurn(RunOptions options) =>
+        new FaultPlanner(options, "faults", FaultKinds.OfOneNode | FaultKinds.Outage, options.FaultInterval, -1)
+            .PlanInTurn();
 
-        // Each version of the ring starts the stage of a move anew.
-        var ringInterval = (options.Members is null ? 1 : Rarer) * options.FaultInterval;
+    private static IEnumerable<PlannedFault> OverlappingFaults(RunOptions options)
+    {
         // Ambushes take the place of some, so that a run costs the same.
-        var isAmbushed = options.HasDuels || (options.HasAmbushes && (options.HasCrowds || options.HasAsyncDurability));
-        var interval = (isAmbushed ? 1 + (1.0 / AmbushPlanner.Rarer) : 1) * options.FaultInterval;
+        var interval = (options.HasAmbushes ? 2 : 1) * options.FaultInterval;
+        if (options.IsConcentrated)
+            return Of("faults", FaultKinds.OfMachines, rarer: 1, -1);
         return
         [
-            .. new FaultPlanner(options, "faults", FaultKinds.Sudden, interval, -1).Plan()
-                .Select(aim),
-            .. new FaultPlanner(
-                options, "gradual faults", FaultKinds.Gradual, Rarer * options.FaultInterval, -1_000_000).Plan(),
-            .. new FaultPlanner(options, "ring changes", FaultKinds.Ring, ringInterval, -2_000_000).Plan(),
-            .. new FaultPlanner(
-                options, "far clocks", FaultKinds.FarClock, Rarer * options.FaultInterval, -3_000_000).Plan(),
-            .. new FaultPlanner(options, "outages", FaultKinds.Outage, Rarer * options.FaultInterval, -7_000_000).Plan()
-                .Select(aim),
-            .. new FaultPlanner(options, "exceptions", FaultKinds.Exception, options.FaultInterval, -9_000_000).Plan(),
-            .. new FaultPlanner(options, "lags", FaultKinds.Lag, Rarer * options.FaultInterval, -21_000_000).Plan(),
-            .. new FaultPlanner(options, "doubts", FaultKinds.Doubt, Rarer * options.FaultInterval, -22_000_000).Plan(),
+            .. Of("faults", FaultKinds.Sudden, rarer: 1, -1),
+            .. Of("gradual faults", FaultKinds.Gradual, Rarer, -1_000_000),
+            // Each version of the ring starts the stage of a move anew.
+            .. Of("ring changes", FaultKinds.Ring, options.Members is null ? 1 : Rarer, -2_000_000),
+            .. Of("far clocks", FaultKinds.FarClock, Rarer, -3_000_000),
+            .. Of("outages", FaultKinds.Outage, Rarer, -7_000_000),
+            .. Of("exceptions", FaultKinds.Exception, rarer: 1, -9_000_000),
+            .. Of("lags", FaultKinds.Lag, Rarer, -21_000_000),
+            .. Of("doubts", FaultKinds.Doubt, Rarer, -22_000_000),
         ];
+
+        IEnumerable<PlannedFault> Of(string stream, FaultKinds group, int rarer, int firstNumber)
+        {
+            // No ambush sets a clock wrong.
+            var mean = (options.Faults & group & AmbushPlanner.Effects) == 0 ? options.FaultInterval : interval;
+            return new FaultPlanner(options, stream, group, rarer * mean, firstNumber).Plan();
+        }
     }
 }

@@ -14,7 +14,7 @@ internal sealed record PlannedBatch(IReadOnlyList<PlannedOperation> Operations)
             if (request is not PlannedOperation { Batch: { } batch })
                 yield return request;
             else if (gathered.Add(batch))
-                yield return new PlannedBatch([.. batches[batch]]) { AwaitsSwitch = request.AwaitsSwitch };
+                yield return new PlannedBatch([.. batches[batch]]) { AwaitsStep = request.AwaitsStep };
         }
     }
 }

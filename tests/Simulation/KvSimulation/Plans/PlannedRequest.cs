@@ -5,6 +5,6 @@ namespace KvSimulation.Plans;
 /// <param name="Node">Whom it asks first; a client that finds no process there goes to the next node.</param>
 internal abstract record PlannedRequest(int Number, TimeSpan At, int Client, int Node) : PlanElement(Number, At)
 {
-    /// <summary>It begins only when, after its time, the new owners of a move are catching up.</summary>
-    public bool AwaitsSwitch { get; init; }
+    /// <summary>It begins only when, after its time, a node passes this one of the <see cref="CodeSteps"/>.</summary>
+    public string? AwaitsStep { get; init; }
 }

@@ -18,7 +18,7 @@ internal sealed record PlannedTransaction(
 
     public override string ToString() =>
         $"transaction {Number} at {At} of c{Client} through n{Node} within {Timeout}, waiting {Patience}"
-        + $"{(AwaitsSwitch ? ", at a switch" : "")}: {string.Join(", ", Steps)}";
+        + $"{(AwaitsStep is null ? "" : $", at {AwaitsStep}")}: {string.Join(", ", Steps)}";
 }
 
 /// <summary>One key's part in a transaction: a get, a put, a delete or an add.</summary>

@@ -75,16 +75,21 @@ internal sealed record RunOptions
     /// <summary>Unlike the same key in <see cref="Set"/>, it has the judges excuse the unsynced writes.</summary>
     public bool HasAsyncDurability { get; init; }
 
+    /// <summary>Whether a move may switch under load. Only a concentrated run is known to have none.</summary>
+    public bool MayMove => Members is not null
+        && (!IsConcentrated || (Faults & (FaultKinds.Move | FaultKinds.Copies | FaultKinds.Zones)) != 0);
+
     public bool Ambushes { get; init; }
 
     /// <summary>Whether the <see cref="AmbushPlanner"/> adds its faults, which may overlap with others.</summary>
     public bool HasAmbushes => Ambushes && !IsCalm;
 
-    /// <summary>Whether the <see cref="MoveAmbushPlanner"/> adds its faults and scans.</summary>
+    /// <summary>Whether the <see cref="MovePlanner"/> adds its faults and scans.</summary>
     public bool HasMoveAmbushes => HasAmbushes && Members is not null;
 
     /// <summary>Whether the <see cref="DuelPlanner"/> adds its writes and faults.</summary>
-    public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes;
+    public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes
+        && Faults.HasFlag(FaultKinds.Crash | FaultKinds.Network);
 
     public bool Snapshot { get; init; }
 
@@ -172,7 +177,7 @@ internal sealed record RunOptions
         .. Settings,
         .. DrawnSettings.Of(Seed),
         .. DrawnLimits.Of(this),
-        .. MoveAmbushPlanner.SettingsOf(this),
+        .. MovePlanner.SettingsOf(this),
         .. HasSnapshot || HasOldBackups ? DrawnSettings.NoDatabase : [],
         .. HasSnapshot ? SnapshotPlanner.TinyCaches : [],
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],

@@ -22,7 +22,8 @@ internal sealed record Swarm(ulong Seed)
         [Feature.Lasting] = 0.3,
         [Feature.Refusals] = 0.25,
         [Feature.SmallLimits] = 0.25,
-        [Feature.Ambushes] = 0.7,
+        [Feature.Ambushes] = 0.85,
+        [Feature.Duels] = 0.5,
     };
 
     private static readonly (Feature Kind, double Weight)[] Requests =
@@ -153,6 +154,9 @@ internal sealed record Swarm(ulong Seed)
             // The rest is what a circumstance would be pointless without.
             run.Zones is null ? FaultKinds.None : FaultKinds.Outage,
             run is { Zones: not null, Members: not null } ? FaultKinds.Zones : FaultKinds.None,
+            run is { Members: null, Nodes: DuelPlanner.Nodes, HasAmbushes: true } && Has(Feature.Duels)
+                ? FaultKinds.Crash | FaultKinds.Network
+                : FaultKinds.None,
             run.HasAsyncDurability ? FaultKinds.Power : FaultKinds.None,
             run is { Lasting: true, Members: null } ? FaultKinds.Disk : FaultKinds.None,
             run is { OldBackups: true, Members: not null } ? FaultKinds.Move : FaultKinds.None,

@@ -69,8 +69,8 @@ internal sealed class TransactionPlanner(RunOptions options)
                 race.AddRange(Of(drawn, names));
         }
 
-        var awaitsSwitch = Options.Members is not null && Chance.Chance(0.3);
-        return race.ConvertAll(request => request with { AwaitsSwitch = awaitsSwitch });
+        var awaited = DrawSwitch(0.3);
+        return race.ConvertAll(request => request with { AwaitsStep = awaited });
     }
 
     /// <param name="drawn">Gives the request its number, time, client, node and timeout.</param>

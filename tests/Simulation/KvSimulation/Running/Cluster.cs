@@ -203,6 +203,7 @@ internal sealed class Cluster : IService
         if (_options.HasAsyncDurability)
             Tails.Follow(machine);
         machine.Hardware.Attach(Cues);
+        machine.Hardware.Disk.Journal.GroupEnded += () => Cues.Announce(CodeSteps.Commit, machine.Hardware);
     }
 
     /// <summary>Every tenth client knows nothing of joins and leaves. HTTP refuses more replicas than nodes.</summary>

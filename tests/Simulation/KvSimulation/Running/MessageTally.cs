@@ -4,6 +4,7 @@ using KvMessages.Replica;
 using KvMessages.Wire;
 using KvNode.Peers;
 using KvNode.Ranges;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
 
@@ -17,27 +18,33 @@ internal sealed class MessageTally(Tally reached, params Action<object>[] observ
     private readonly Dictionary<(Key Key, string Value), Version> _versions = [];
     private readonly HashSet<Version> _ballots = [];
 
+    /// <summary>The store's own messages in a frame; of a parcel, the contents.</summary>
+    public static List<object> ContentsOf(RemoteMessage frame)
+    {
+        if (frame.SerializerId != KvSerializer.Id)
+            return [];
+        var message = KvSerializer.Read(frame.Payload.ToByteArray(), frame.Manifest);
+        if (message is not Parcel parcel)
+            return [message];
+        var contents = new List<object>();
+        for (var messages = new ParcelReader(parcel, now: TimeSpan.Zero); messages.Next();)
+            contents.Add(messages.Message());
+        return contents;
+    }
+
     /// <summary>Any message of one node to another.</summary>
     public void Sent(RemoteMessage sent)
     {
-        if (sent.SerializerId != KvSerializer.Id)
-            return;
-        var message = KvSerializer.Read(sent.Payload.ToByteArray(), sent.Manifest);
-        if (message is not Parcel parcel)
+        foreach (var message in ContentsOf(sent))
         {
-            Announce(message);
-            return;
+            Array.ForEach(observers, observe => observe(message));
+            Cues.Pass(CodeSteps.Sent(message.GetType()), sent.Peer);
+            Count(message);
         }
-
-        for (var messages = new ParcelReader(parcel, now: TimeSpan.Zero); messages.Next();)
-            Count(messages.Message());
     }
-
-    private void Announce(object message) => Array.ForEach(observers, observe => observe(message));
 
     private void Count(object message)
     {
-        Announce(message);
         switch (message)
         {
             case PrepareReplica prepare:

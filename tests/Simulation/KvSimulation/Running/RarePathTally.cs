@@ -26,9 +26,9 @@ internal static class RarePathTally
     /// <summary>The observer belongs to the process, so call <see cref="End"/> when the run is over.</summary>
     public static void Begin(Cluster cluster) => RarePaths.Observer = path =>
     {
-        cluster.Reached.Add(Kinds[path]);
+        cluster.Reached.Add(Kinds.GetValueOrDefault(path) ?? $"passed: {path}");
         cluster.Refusals.Observe(path);
-        cluster.Cues.Announce(path);
+        Cues.Pass($"{path}");
     };
 
     public static void End() => RarePaths.Observer = null;

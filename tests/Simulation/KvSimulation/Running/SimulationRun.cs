@@ -22,6 +22,9 @@ internal sealed class SimulationRun
     /// <summary>So that peers which were cut off are heard of again.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(5);
 
+    /// <summary>Requests that wait for a step begin within this time of it. Those of one race stay together.</summary>
+    private static readonly TimeSpan Spread = TimeSpan.FromMilliseconds(25);
+
     private readonly Plan _plan;
     private readonly SimulationWorld _world;
     private readonly History _history;
@@ -53,7 +56,7 @@ internal sealed class SimulationRun
         };
         _idle = new IdleTraffic(world, _cluster, plan.Options);
         _drill = new ZoneDrill(world, _cluster, _history);
-        var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent, _cluster.Cues.Announce);
+        var messages = new MessageTally(_reached, _idle.Sent, _cluster.Progress.Sent);
         RarePathTally.Begin(_cluster);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
@@ -205,13 +208,20 @@ internal sealed class SimulationRun
 
     private void PlanRequests()
     {
-        var bySwitch = PlannedBatch.Gather([.. _plan.Requests]).ToLookup(request => request.AwaitsSwitch);
+        var isHeld = PlannedBatch.Gather([.. _plan.Requests]).ToLookup(request => request.AwaitsStep is not null);
         for (var client = 0; client < _clients.Length; client++)
-            _clients[client].Plan(bySwitch[false].Where(request => request.Client == client));
+            _clients[client].Plan(isHeld[false].Where(request => request.Client == client));
         _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
-        new SwitchTrigger(_world, _cluster, request => _clients[request.Client].Take(request))
-            .Plan(bySwitch[true], _plan.Options.Length);
+        foreach (var request in isHeld[true].Where(request => request.At + Spread < _plan.Options.Length))
+            _world.After(request.At, () => Hold(request));
     }
+
+    private void Hold(PlannedRequest request) =>
+        _cluster.Cues.Await(request.AwaitsStep!, _plan.Options.Length - Spread - request.At, _ =>
+        {
+            _world.After(new TimeSpan(request.At.Ticks % Spread.Ticks), () => _clients[request.Client].Take(request));
+            return true;
+        });
 
     private RunResult ResultOf(IReadOnlyList<string> objections, IReadOnlyList<ReplicaSnapshot> replicas)
     {

@@ -132,5 +132,6 @@ internal sealed class SimulatedState : IDirectTable
         var content = _content;
         _file.Write(flushed => (flushed.Content, flushed.Flushes) = (content, flushed.Flushes + 1));
         _file.Sync();
+        Cues.Pass(Plans.CodeSteps.Flush);
     }
 }

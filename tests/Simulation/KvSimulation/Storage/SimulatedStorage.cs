@@ -4,7 +4,6 @@ using KvNode.Settings;
 using KvNode.Storage;
 using KvNode.Storage.Stores;
 using KvSimulation.Faults;
-using KvSimulation.Plans;
 
 namespace KvSimulation.Storage;
 
@@ -52,9 +51,9 @@ internal sealed class SimulatedStorage : INodeStorage
 
     public ILoneStore OpenLone() => new SimulatedLone(_disk);
 
-    public IRingStore OpenRing() => new AnnouncedSaves(_node, SavedFile.Ring, new SimulatedRing(_disk));
+    public IRingStore OpenRing() => new SimulatedRing(_disk);
 
-    public IMarkStore OpenMarks() => new AnnouncedSaves(_node, SavedFile.Watermarks, new SimulatedMarks(_disk));
+    public IMarkStore OpenMarks() => new SimulatedMarks(_disk);
 
     public IEntryTable OpenTable()
     {

@@ -1,6 +1,7 @@
 using KvNode.Clock;
 using KvNode.Storage;
 using KvNode.Storage.Stores;
+using KvSimulation.Plans;
 
 namespace KvSimulation.Storage;
 
@@ -27,12 +28,17 @@ internal abstract class SimulatedValue<T>(SimulatedDisk disk, string name)
         return _file.State.Value;
     }
 
+    /// <summary>If a fault pauses the process at the cue before the save, the file stays as it is.</summary>
     public void Save(T value)
     {
+        Cues.Pass(CodeSteps.Saving(GetType(), isDone: false));
+        if (SimulatedProcess.Running is { IsStopped: true })
+            throw new ProcessEndingException($"the process ends before this save {ExpectedErrors.Injected}");
         disk.PerformNow(DiskOperation.Write);
         _file.Write(content => content.Value = value);
         disk.PerformNow(DiskOperation.Sync);
         _file.Sync();
+        Cues.Pass(CodeSteps.Saving(GetType(), isDone: true));
     }
 
     private sealed class Content

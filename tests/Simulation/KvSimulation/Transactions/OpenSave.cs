@@ -23,15 +23,13 @@ internal sealed class OpenSave(
     public void Begin()
     {
         if (planned.AwaitsPivotFor is { } patience)
-            cluster.Cues.Await<RarePath>(patience, OpenAtPivot, missed: () => Open(listed: null));
+            cluster.Cues.Await(nameof(RarePath.PivotBegun), patience, OpenAtPivot, missed: () => Open(listed: null));
         else
             Open(listed: null);
     }
 
-    private bool OpenAtPivot(RarePath path)
+    private bool OpenAtPivot(Cue pivot)
     {
-        if (path != RarePath.PivotBegun)
-            return false;
         // Not within the turn of the transaction's node.
         world.After(TimeSpan.Zero, () => Open(listed: null));
         return true;

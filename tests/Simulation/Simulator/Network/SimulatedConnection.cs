@@ -42,7 +42,7 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
         }
 
         if (network.Sent is { } sent && RemoteFrame.MessageIn(frame) is { } message)
-            sent(message);
+            sent(message with { Peer = Peer.Owner.Node });
         var (conditions, chance) = (link.Conditions, link.Faults);
         if (link.IsFull || frame.Length > conditions.LosesAbove || chance.Chance(conditions.Loss))
             return true;
@@ -154,7 +154,7 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
         var next = _unread.Dequeue();
         if (network.Received is { } received && next is InboundPayload { Payload: var frame }
             && RemoteFrame.CarriesMessages(frame) && RemoteFrame.MessageIn(frame) is { } message)
-            received(owner, message);
+            received(owner, message with { Peer = Peer.Owner.Node });
         _reader!.Notify(next);
     }
 }

@@ -3,20 +3,20 @@ using KvHistory;
 namespace KvSimulation.Plans;
 
 /// <summary>
-/// Draws what lies in wait for the planned changes of the members: crashes at their saves, lost disks after their
-/// switches, and slow scans of keys that were written too late for the copy.
+/// Draws two stories of a move that take more coincidences than drawn ambushes bring together: a lost disk after a
+/// member has missed a switch, and slow scans of keys that were written too late for the copy.
 /// </summary>
-internal sealed class MoveAmbushPlanner(RunOptions options)
+internal sealed class MovePlanner(RunOptions options)
     : OperationPlanner(options, "ambushes of moves", FirstNumber, options.Rate)
 {
     private const int FirstNumber = 30_000_000;
     private const int ScansOfMove = 6;
-    private const int Thinning = 6;
 
     /// <summary>About the time from a command to its switch, if all nodes are well.</summary>
     private static readonly TimeSpan Copying = TimeSpan.FromMilliseconds(400);
 
-    private static readonly TimeSpan LongestCrash = TimeSpan.FromSeconds(2);
+    /// <summary>Half of it is enough for the early nodes to start, find each other and attempt a refill.</summary>
+    private static readonly TimeSpan LongAbsence = TimeSpan.FromSeconds(6);
 
     /// <summary>Below the nodes' idle timeout for ranges.</summary>
     private static readonly TimeSpan LongestStall = TimeSpan.FromSeconds(4);
@@ -30,45 +30,46 @@ internal sealed class MoveAmbushPlanner(RunOptions options)
         ? ["kv.range.scan-limit = 4", "kv.hints.batch = 1", "kv.hints.min-rate = 5", "kv.hints.max-rate = 5"]
         : [];
 
-    /// <summary>A stage ends only while all nodes are well, so amid all faults few scans would meet one.</summary>
-    public static IEnumerable<PlannedFault> Thin(RunOptions options, IEnumerable<PlannedFault> faults) =>
-        HasSlowScans(options) && options.Faults == FaultKinds.All
-            ? faults.Where((_, index) => index % Thinning == Thinning - 1)
-            : faults;
-
     public IEnumerable<PlanElement> Elements(IReadOnlyList<PlannedFault> planned)
     {
-        var changes = planned.Where(one => one.Fault is MemberChange).DistinctBy(one => one.At).ToList();
-        var moves = changes.FindAll(one => one.Fault.Kind == FaultKinds.Move && one.At + Copying < Options.Length);
-        var crashes = changes.Where(_ => Chance.Chance(0.4)).Select(change => CrashAfter(change.At));
-        var others = HasSlowScans(Options)
-            ? [.. Writes(TimeSpan.Zero), .. moves.SelectMany(ScansAcross)]
-            : moves.Where((_, index) => index == 0 || Chance.Chance(0.3)).SelectMany(move => LossAfter(move.At));
-        return [.. crashes.Where(crash => Options.Faults.HasFlag(crash.Fault.Kind)), .. others];
+        var moves = planned.Where(one => one.Fault.Kind == FaultKinds.Move && one.At + Copying < Options.Length)
+            .DistinctBy(one => one.At);
+        if (HasSlowScans(Options))
+            return [.. Writes(TimeSpan.Zero), .. moves.SelectMany(ScansAcross)];
+        return Options.Faults.HasFlag(FaultKinds.Loss | FaultKinds.Crash)
+            ? moves.Where((_, index) => index == 0 || Chance.Chance(0.15)).SelectMany(move => LossAfter(move.At))
+            : [];
     }
 
     private static bool HasSlowScans(RunOptions options) =>
-        options is { HasMoveAmbushes: true, Latencies.IsSlow: false }
+        options is { HasMoveAmbushes: true, MayMove: true, HasRanges: true, Latencies.IsSlow: false }
         && new SimulationRandom(options.Seed, "slow scans").Chance(0.5);
 
-    private PlannedFault CrashAfter(TimeSpan at) => new(-_number++, at, Within(LongestCrash), new CrashAtSave(
-        Chance.Chance(0.5) ? FaultKinds.Crash : FaultKinds.Power,
-        Chance.Chance(0.5) ? SavedFile.Ring : SavedFile.Watermarks,
-        IsAfter: Chance.Chance(0.5),
-        Skips: Chance.Next(3 * Options.Machines),
-        Options.Length - at));
-
+    /// <summary>
+    /// A member crashes before it hears of the switch, and clients write. Then a new owner loses its disk and all nodes
+    /// crash. Those two return first.
+    /// </summary>
     private IEnumerable<PlanElement> LossAfter(TimeSpan at)
     {
         var step = Chance.Chance(0.6) ? MemberStep.Empty : MemberStep.Restore;
         var loss = new MemberChange(step, Chance.Next(MemberChange.Picks), Chance.Next(MemberChange.Picks));
         var writing = Chance.Between(Copying / 2, Copying);
-        var ambush = new LossAtSwitch(loss, Options.Length - at - writing);
-        if (!Options.Faults.HasFlag(ambush.Kind))
-            yield break;
-        yield return new PlannedFault(-_number++, at, writing, ambush);
-        foreach (var write in Writes(at))
-            yield return write with { At = at + Within(Copying / 10), AwaitsSwitch = true };
+        var longAbsence = Chance.Between(LongAbsence / 2, LongAbsence);
+        return
+        [
+            AtSwitch(new Crash(0), Victims.Others, TimeSpan.Zero, writing + Within(Copying / 2)),
+            AtSwitch(loss, Victims.NewOwners, writing, Within(Copying / 2)),
+            AtSwitch(new Crash(0), Victims.All, writing, longAbsence),
+            .. Writes(at).Select(write => write with { At = at + Within(Copying / 10), AwaitsStep = CodeSteps.Switch }),
+        ];
+
+        PlannedFault AtSwitch(Fault effect, Victims victims, TimeSpan delay, TimeSpan length) => new(
+            -_number++, at, length, new Ambush(CodeSteps.Switch, effect, victims, Options.Length - at - writing)
+            {
+                Delay = delay,
+                Count = victims == Victims.All ? Options.Machines : 1,
+                Pick = Chance.Next(MemberChange.Picks),
+            });
     }
 
     private IEnumerable<PlanElement> ScansAcross(PlannedFault move)
@@ -99,7 +100,7 @@ internal sealed class MoveAmbushPlanner(RunOptions options)
     {
         Timeout = Options.RangeTimeout,
         PageSize = Chance.Chance(0.3) ? Keys.Length : null,
-        AwaitsSwitch = Chance.Chance(0.7),
+        AwaitsStep = DrawSwitch(0.7),
         Stall = Chance.Between(Copying, LongestStall),
     };
 
