@@ -76,7 +76,7 @@ export class KeyvAkkaKv extends EventEmitter {
     try {
       await this.#kv.put(this.#folder + key, value, { ...this.#callOptions, ttl: toTtl(ttl) });
     } catch (error) {
-      if (error instanceof KvRefusedError) await this.#evict([this.#folder + key]);
+      if (isTooLarge(error)) await this.#evict([this.#folder + key]);
       throw error;
     }
   }
@@ -89,7 +89,7 @@ export class KeyvAkkaKv extends EventEmitter {
       this.#callOptions,
     );
     const latest = [...new Map(results.map((result) => [result.key, result])).values()];
-    await this.#evict(latest.filter((each) => !each.ok && each.error instanceof KvRefusedError).map(({ key }) => key));
+    await this.#evict(latest.filter((each) => !each.ok && isTooLarge(each.error)).map(({ key }) => key));
     const stored = results.map((result) => result.ok);
     const failure = results.find((result) => !result.ok);
     // Keyv emits a rejection itself, and reports all entries as failed.
@@ -98,22 +98,9 @@ export class KeyvAkkaKv extends EventEmitter {
     return stored;
   }
 
-  /**
-   * Returns whether the key had a value. With `ifExists`, a node would compete with all sets of a busy key until its
-   * deadline, and make some of them fail. A condition on one version ends at the first conflict.
-   */
+  /** Returns whether the key had a value. It must not read first, or it could remove the value of a later `set`. */
   async delete(key: string): Promise<boolean> {
-    const entry = await this.#kv.get(this.#folder + key, this.#callOptions);
-    if (!entry) return false;
-    try {
-      await this.#kv.delete(entry.key, { ...this.#callOptions, ifVersion: entry.version });
-    } catch (error) {
-      if (!(error instanceof KvConflictError)) throw error;
-      // Another caller has deleted the value first.
-      if (!error.version) return false;
-      await this.#kv.delete(entry.key, this.#callOptions);
-    }
-    return true;
+    return this.deleteMany([key]);
   }
 
   /** Returns whether all keys had a value. */
@@ -145,7 +132,7 @@ export class KeyvAkkaKv extends EventEmitter {
     return Promise.resolve();
   }
 
-  /** Deletes keys whose new values were refused, as for their size, so that the old values are no longer served. */
+  /** Deletes keys whose new values were too large, so that the old values are no longer served. */
   async #evict(keys: string[]): Promise<void> {
     const results = await this.#kv.batch(keys.map((key) => ({ op: 'delete', key })), this.#callOptions);
     for (const result of results) {
@@ -153,6 +140,10 @@ export class KeyvAkkaKv extends EventEmitter {
       if (!result.ok && !(result.error instanceof KvRefusedError)) throw result.error;
     }
   }
+}
+
+function isTooLarge(error: unknown): boolean {
+  return error instanceof KvRefusedError && error.status === 413;
 }
 
 /** Bytes that are not UTF-8 were not written by Keyv, and count as missing. */

@@ -8,7 +8,7 @@ import { resolveOptions } from '../../src/options.js';
 import { Endpoint } from '../../src/transport/endpoint.js';
 import { Node } from '../../src/transport/node.js';
 import { UploadWindow } from '../../src/transport/upload-window.js';
-import { answer, drop, fakeNode, hang, problem, VERSION } from '../support/fake-node.js';
+import { answer, drop, fakeNode, hang, problem, problemOf, VERSION } from '../support/fake-node.js';
 
 test('every kind of call gives up on a ring that is ready but keeps failing, unlike those of the client', async () => {
   const unavailable = problem(504, 'not-enough-replicas', 'not-applied');
@@ -105,10 +105,19 @@ test('getMany and hasMany reject if the whole request is refused', async () => {
   await expect(keyv.hasMany(['a'])).rejects.toThrow(KvRefusedError);
 });
 
-test('a delete that loses to a set follows with one plain delete', async () => {
-  const node = await fakeNode(answer(200, 'old'), problem(412, 'precondition-failed', 'not-applied'), answer(202));
+test('a delete does not read first, which would let a later set get ahead of it', async () => {
+  const node = await fakeNode(answer(200, '{"results":[{"status":202}]}'));
   using kv = new Kv({ urls: node.url });
-  expect(await new KeyvAkkaKv(kv).delete('busy')).toBe(true);
-  expect(node.requests.map(({ method, headers }) => [method, headers['if-match']]))
-    .toEqual([['GET', undefined], ['DELETE', `"${VERSION}"`], ['DELETE', undefined]]);
+  expect(await new KeyvAkkaKv(kv).delete('a')).toBe(true);
+  expect(node.requests.map(({ body }) => body)).toEqual([expect.stringContaining('"op":"delete"')]);
+});
+
+test('a value that is refused for another reason than its size leaves the old one', async () => {
+  const refusal = { status: 400, problem: problemOf(400, 'invalid-parameter') };
+  const node = await fakeNode(problem(400, 'invalid-parameter'), answer(200, JSON.stringify({ results: [refusal] })));
+  using kv = new Kv({ urls: node.url });
+  const store = new KeyvAkkaKv(kv);
+  await expect(store.set('a', 'new', 1e15)).rejects.toThrow(KvRefusedError);
+  await expect(store.setMany([{ key: 'a', value: 'new', ttl: 1e15 }])).rejects.toThrow(KvRefusedError);
+  expect(node.requests).toHaveLength(2);
 });
