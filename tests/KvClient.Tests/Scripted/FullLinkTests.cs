@@ -83,6 +83,33 @@ public sealed class FullLinkTests : IDisposable
         Assert.Equal(seconds, SecondsUntilGivenUp(uploads[0].Request));
     }
 
+    /// <summary>As behind a balancer, where one backend hangs and another answers the probes.</summary>
+    [Theory]
+    [InlineData(100_000, 5)]
+    [InlineData(99_999, 15)]
+    public async Task Probes_give_an_upload_no_time_once_a_later_one_of_its_size_is_confirmed(int size, int seconds)
+    {
+        await Confirm(await Put("credit", 200_000), after: 0);
+        var hung = await Upload(count: 3, size: 100_000);
+
+        await Confirm(await Put("later", size), after: 0);
+
+        Assert.Equal(seconds, SecondsUntilGivenUp(hung[0].Request));
+    }
+
+    [Fact]
+    public async Task Hung_uploads_leave_the_window_once_a_later_one_is_confirmed()
+    {
+        await Confirm(await Put("credit", 200_000), after: 0);
+        await Upload(count: 3, size: 100_000);
+        await Confirm(await Put("later", 100_000), after: 0);
+
+        // The credit lapses, and the hung uploads are more than the floor.
+        Pass(3);
+
+        await Confirm(await Put("next", 100_000), after: 0);
+    }
+
     public void Dispose()
     {
         _kv.Dispose();

@@ -3,7 +3,7 @@ import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { type AttemptLimit, AttemptTimer } from './attempt-timer.js';
 import { afterFailures } from './backoff.js';
-import type { Link, Place } from './link.js';
+import { type Link, type Place, Upload } from './link.js';
 import type { Node } from './node.js';
 import { Queue } from './queue.js';
 import type { Request } from './request.js';
@@ -155,15 +155,16 @@ export class Call {
     const queues = nodes.map((node) => node.uploads);
     const entered = queues.find((queue) => queue.tryEnter(size)) ?? (await this.#waitIn(queues, size));
     if (!entered) return undefined;
+    const upload = new Upload(entered, size);
     try {
-      return await this.#sendInTurn(nodes[queues.indexOf(entered)] ?? best, request, size);
+      return await this.#sendInTurn(nodes[queues.indexOf(entered)] ?? best, request, upload);
     } finally {
-      entered.leave(size);
+      upload.leave();
     }
   }
 
   /** Waits for a place at the node. Returns `undefined` if the request was not sent. */
-  async #sendInTurn<T>(node: Node, request: Request<T>, upload?: number): Promise<Attempt<T> | undefined> {
+  async #sendInTurn<T>(node: Node, request: Request<T>, upload?: Upload): Promise<Attempt<T> | undefined> {
     if (!node.queue.tryEnter(1) && !(await this.#waitIn([node.queue], 1))) return undefined;
     try {
       return this.#isStillBest(node) ? { node, result: await this.#send(node, request, upload) } : undefined;
@@ -191,15 +192,14 @@ export class Call {
     return this.#left > 0 && (!node.isAvoided || this.#schedule.next(performance.now()).node.isAvoided);
   }
 
-  /** @param upload The size of a body that has entered the node's upload window. */
-  async #send<T>(node: Node, request: Request<T>, upload?: number): Promise<T | KvError> {
+  async #send<T>(node: Node, request: Request<T>, upload?: Upload): Promise<T | KvError> {
     const { link } = this.#context;
     using scope = new AbortScope(...this.#signals);
-    const place = link.enter(performance.now());
+    const place = link.enter(performance.now(), upload);
     const reason = this.#isCutShort ? 'no answer yet' : undefined;
     using timer = new AttemptTimer(scope, this.#limitOf(node, place, upload), reason);
     const sentAt = timer.startedAt;
-    const delivery = upload ? { bytes: upload, sentAt, inFlight: node.uploads.load } : undefined;
+    const delivery = upload && { bytes: upload.bytes, sentAt, inFlight: node.uploads.load };
     const result = await this.#context.send(node, request, scope, () => {
       const now = performance.now();
       node.heard(now);
@@ -227,10 +227,9 @@ export class Call {
     return result;
   }
 
-  #limitOf(node: Node, place: Place, upload?: number): AttemptLimit {
+  #limitOf(node: Node, place: Place, upload?: Upload): AttemptLimit {
     const { link, probe } = this.#context;
-    const probeIfOverfull = (size: number) => {
-      const isOverfull = node.uploads.isFullWithout(size);
+    const probeIfOverfull = ({ isOverfull }: Upload) => {
       if (isOverfull) void node.checkAlive(() => probe(node));
       return isOverfull;
     };
@@ -239,7 +238,7 @@ export class Call {
       deadline: this.#deadline,
       isDeadlineFixed: this.#options.deadline !== undefined || this.#isCutShort,
       waited: () => link.waitOf(place),
-      probeIfOverfull: upload ? () => probeIfOverfull(upload) : undefined,
+      probeIfOverfull: upload && (() => probeIfOverfull(upload)),
       aliveAt: () => node.aliveAt,
     };
   }

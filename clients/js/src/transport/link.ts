@@ -1,6 +1,27 @@
+import type { Queue } from './queue.js';
+
+/** A body that has entered a node's upload window. */
+export class Upload {
+  #hasLeft = false;
+
+  constructor(readonly queue: Queue, readonly bytes: number) {}
+
+  /** It is still in the window, which would no longer admit it. */
+  get isOverfull(): boolean {
+    return !this.#hasLeft && this.queue.isFullWithout(this.bytes);
+  }
+
+  leave(): void {
+    if (this.#hasLeft) return;
+    this.#hasLeft = true;
+    this.queue.leave(this.bytes);
+  }
+}
+
 /** An attempt's place on the `Link`. */
 export interface Place {
   sentAt: number;
+  upload?: Upload;
   previous?: Place;
   next?: Place;
   /** The last confirmation of an upload that was sent between the previous place and this one. */
@@ -12,8 +33,8 @@ export class Link {
   #last?: Place;
   #confirmedAt = -Infinity;
 
-  enter(sentAt: number): Place {
-    const place = { sentAt, previous: this.#last, confirmedAt: -Infinity };
+  enter(sentAt: number, upload?: Upload): Place {
+    const place = { sentAt, upload, previous: this.#last, confirmedAt: -Infinity };
     if (this.#last) this.#last.next = place;
     this.#last = place;
     return place;
@@ -22,7 +43,13 @@ export class Link {
   /** @param confirmedAt For an upload that a node has served. */
   leave(place: Place, confirmedAt = -Infinity): void {
     this.#confirmedAt = Math.max(this.#confirmedAt, confirmedAt);
-    const { previous, next } = place;
+    const { previous, next, upload } = place;
+    if (upload && confirmedAt > -Infinity) {
+      for (let one = previous; one; one = one.previous) {
+        // The link is not what delays an upload that a later one of its size has overtaken.
+        if (one.upload?.queue === upload.queue && one.upload.bytes <= upload.bytes) one.upload.leave();
+      }
+    }
     if (previous) previous.next = next;
     if (next) {
       next.previous = previous;

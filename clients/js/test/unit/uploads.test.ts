@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Kv } from '../../src/index.js';
+import { Kv, KvOutcomeUnknownError } from '../../src/index.js';
 import { Node } from '../../src/transport/node.js';
 import { answer, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
@@ -120,4 +120,42 @@ test('uploads that overfill the window outlast their attempt while the node answ
   }
   for (const response of held) response.writeHead(201, { etag: `"${VERSION}"` }).end();
   expect(await Promise.all(puts)).toEqual([VERSION, VERSION, VERSION]);
+});
+
+// As behind a balancer, where one backend hangs and another answers the probes.
+test.each([[SIZE, 3], [SIZE - 1, 0]])('after a later upload of %i bytes, %i hung ones time out', async (size, lost) => {
+  const node = await fakeNode(answer(201), hang, hang, hang, answer(201));
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  const checks = vi.spyOn(Node.prototype, 'checkAlive');
+  onTestFinished(() => checks.mockRestore());
+  using kv = new Kv({ urls: node.url });
+  await kv.put('a', 'x'.repeat(2 * SIZE));
+  const errors: unknown[] = [];
+  for (const key of ['b', 'c', 'd']) kv.put(key, 'x'.repeat(SIZE)).catch((error: unknown) => errors.push(error));
+  while (node.requests.length < 4) await setImmediate();
+  await kv.put('e', 'x'.repeat(size));
+
+  for (let elapsed = 0; elapsed < 6000; elapsed += 1000) {
+    await vi.advanceTimersByTimeAsync(1000);
+    for (const check of checks.mock.results) await check.value;
+  }
+  while (errors.length < lost) await setImmediate();
+  expect(errors).toEqual(range(lost).map((): unknown => expect.any(KvOutcomeUnknownError)));
+});
+
+test('hung uploads leave the window once a later one is confirmed', async () => {
+  const node = await fakeNode(answer(201), hang, hang, hang, answer(201));
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  using kv = new Kv({ urls: node.url });
+  const put = () => kv.put('a', 'x'.repeat(SIZE));
+  await kv.put('a', 'x'.repeat(2 * SIZE));
+  void Promise.allSettled(range(3).map(put));
+  while (node.requests.length < 4) await setImmediate();
+  await put();
+
+  // The credit lapses, and the hung uploads are more than the floor.
+  vi.advanceTimersByTime(3000);
+  expect(await put()).toBe(VERSION);
 });

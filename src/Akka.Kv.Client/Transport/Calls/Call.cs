@@ -95,9 +95,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             if (!IsStillBest(node))
                 continue;
             var sentAt = ring.Clock.Now;
-            var attempt = await SendAsync(node, requestFor(node), read, upload).ConfigureAwait(false);
+            var attempt = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
             if (upload > 0 && attempt.Failure is null)
-                node.Uploads.Delivered(onLink.Value, sentAt);
+                node.Uploads.Delivered(onLink, sentAt);
             if (attempt.Failure is not { IsOutdated: true } || !_attempts.TryPassOver(node))
                 return (node, attempt);
         }
@@ -169,7 +169,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size)
     {
         if (lane is null)
-            return default(Places);
+            return Places.None;
         if (lane.TryEnter(size) is { } places)
             return places;
         using var leaving = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -206,20 +206,20 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         .WaitAsync(TimeSpan.FromMilliseconds(Math.Max(Left.TotalMilliseconds, 0) + 1), ring.Clock.Provider, token)
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    /// <param name="upload">The size of a body that has entered the node's upload window, or zero.</param>
-    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read, int upload)
+    /// <param name="upload">What the attempt holds of the node's upload window.</param>
+    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
     {
         Count++;
         Tracing.Attempting(Activity.Current, node);
         var sentAt = ring.Clock.Now;
         var share = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
         var time = share > deadline.MinAttempt ? share : deadline.MinAttempt;
-        using var place = ring.Link.Enter(sentAt);
+        using var place = ring.Link.Enter(upload, sentAt);
         var limit = new AttemptLimit(time + request.Wait, Left, Reserve: deadline.PerAttempt)
         {
             Waited = WaitsForLink ? place.Waited : null,
             IsDeadlineFixed = deadline.IsUrgent,
-            ProbeIfOverfull = upload > 0 ? () => ProbeIfOverfull(node, upload) : null,
+            ProbeIfOverfull = upload.Size > 0 ? () => ProbeIfOverfull(node, upload) : null,
         };
         try
         {
@@ -230,7 +230,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
                 _endsAt += Min(_lastAttemptTook, time) - share;
             if (WaitsForLink && !deadline.IsUrgent)
                 _endsAt += place.Waited();
-            if (upload > 0 && attempt.Failure is null)
+            if (upload.Size > 0 && attempt.Failure is null)
                 place.Confirmed(ring.Clock.Now);
             Report(node, request, attempt.Failure, sentAt);
             return attempt;
@@ -243,9 +243,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         }
     }
 
-    private bool ProbeIfOverfull(Node node, int upload)
+    private bool ProbeIfOverfull(Node node, Places upload)
     {
-        var isOverfull = node.Uploads.Lane.IsFullWithout(upload);
+        var isOverfull = upload.IsOverfull;
         if (isOverfull)
             ring.Pool.CheckAlive(node);
         return isOverfull;

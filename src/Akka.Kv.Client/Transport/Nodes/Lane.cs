@@ -60,10 +60,27 @@ internal sealed class Lane(Func<long> places)
     }
 }
 
-/// <summary>What one call holds in a <see cref="Nodes.Lane"/>, until it disposes of this.</summary>
-/// <param name="Lane">Null if the call needs no place.</param>
-/// <param name="TakenAtEntry">The places that were taken once the call had entered, its own included.</param>
-internal readonly record struct Places(Lane? Lane, int Size, long TakenAtEntry) : IDisposable
+/// <summary>What one call holds in a <see cref="Nodes.Lane"/>, until this is first disposed of.</summary>
+internal sealed class Places(Lane? lane, int size, long takenAtEntry) : IDisposable
 {
-    public void Dispose() => Lane?.Leave(Size);
+    private int _hasLeft;
+
+    /// <summary>For a call that needs no place.</summary>
+    public static Places None { get; } = new(null, 0, 0);
+
+    public Lane? Lane => lane;
+
+    public int Size => size;
+
+    /// <summary>The places that were taken once the call had entered, its own included.</summary>
+    public long TakenAtEntry => takenAtEntry;
+
+    /// <summary>They are still held, but the lane would no longer give them.</summary>
+    public bool IsOverfull => Volatile.Read(ref _hasLeft) == 0 && lane?.IsFullWithout(size) == true;
+
+    public void Dispose()
+    {
+        if (lane is not null && Interlocked.Exchange(ref _hasLeft, 1) == 0)
+            lane.Leave(size);
+    }
 }

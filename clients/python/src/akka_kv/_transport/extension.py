@@ -14,6 +14,7 @@ class Extension:
         is_deadline_fixed: The wait behind uploads does not move the call's deadline, and so is only progress.
         follows_answer: The parts of the answer are progress.
         probe_if_overfull: For an upload. If it overfills its node's window, this probes the node and returns True.
+        call: What holds the attempt's places in the node's queues.
         waited: The time until the last confirmation of an upload that was sent before the attempt.
         progress_at: The runtime sets it when a part of a successful answer's body arrives.
     """
@@ -25,6 +26,7 @@ class Extension:
     is_deadline_fixed: bool = False
     follows_answer: bool = True
     probe_if_overfull: Callable[[], bool] | None = None
+    call: object = None
     waited: float = 0.0
     progress_at: float = -math.inf
     _has_probed: bool = False

@@ -68,3 +68,14 @@ class UploadQueue(Queue):
         self.served_at = now
         with self._mutex:
             self._window.delivered(delivery)
+
+    def overtaken(self, call: object, by_size: int) -> None:
+        """An upload takes no more room once a later one of its size is confirmed, since the link is not at fault."""
+        with self._mutex:
+            if self._admitted.get(call, math.inf) <= by_size:
+                self._admitted[call] = 0
+
+    def is_overfull(self, call: object) -> bool:
+        """Whether the call's upload takes room that the window would no longer give it."""
+        with self._mutex:
+            return 0 < self._admitted.get(call, 0) <= -self.room

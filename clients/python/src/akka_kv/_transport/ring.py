@@ -113,10 +113,12 @@ class Ring:
         for extension in self.on_link.copy():
             if upload.sent_at <= extension.sent_at:
                 extension.waited = max(extension.waited, now - extension.sent_at)
+            else:
+                node.uploads.overtaken(extension.call, upload.size)
 
-    def probe_if_overfull(self, node: Node, size: int) -> bool:
+    def probe_if_overfull(self, node: Node, call: object) -> bool:
         """Whether the window would no longer admit a running upload. An answer shows in `Node.alive_at`."""
-        is_overfull = node.uploads.room + size <= 0
+        is_overfull = node.uploads.is_overfull(call)
         if is_overfull and node.begin_check(monotonic(), self.settings.attempt_timeout):
             self.runtime.spawn(partial(self._check_alive, node))
         return is_overfull
