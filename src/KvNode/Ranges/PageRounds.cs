@@ -209,7 +209,7 @@ internal sealed class PageRounds
         if (!_plan.Own.Slow.IsUnresponsive(MemberOf(source).Ordinal))
             return;
         var page = _orders.NextOf(source, _after);
-        _plan.Own.Rechecker.Tell(new Rechecker.Recheck(_plan.Replication.Peers, _plan.Sources[source], page, isNew));
+        _plan.Own.Rechecker.Tell(new Rechecker.Recheck(_plan.Sources[source], page, isNew));
     }
 
     private void Recall(int source)

@@ -5,17 +5,23 @@ namespace KvNode.Ranges;
 
 /// <summary>
 /// Finds out when an <see cref="SlowSources.IsUnresponsive">unresponsive</see> member can be waited for again, so that
-/// no range has to. It keeps one request for a page open at that member, and renews the request after each timeout.
-/// Any answer ends that: a failure too, since a member that fails keeps no range waiting.
+/// no range has to. It keeps one request open at that member, for a page that a range has gone without. Any answer
+/// ends that: a failure too, since a member that fails keeps no range waiting. It never renews a request by itself,
+/// or one slow region of a disk would keep all of the member's readers busy.
 /// </summary>
 /// <param name="timeout">How long a page may take.</param>
 internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedActor, IWithTimers
 {
     public const string Name = "rechecker";
 
+    /// <summary>A request stays open for this many timeouts. Then the next range tries the member again.</summary>
+    private const int Patience = 30;
+
     private readonly Dictionary<int, Check> _checks = [];
 
     public ITimerScheduler Timers { get; set; } = null!;
+
+    private static TimeSpan Now => Context.System.Scheduler.MonotonicClock;
 
     public static Props Props(SlowSources slow, TimeSpan timeout) =>
         Akka.Actor.Props.Create(() => new Rechecker(slow, timeout));
@@ -25,16 +31,14 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
         switch (message)
         {
             case Recheck wanted:
-                Take(wanted);
-                break;
-            case Due due when slow.IsUnresponsive(due.Member) && _checks[due.Member].Next is { IsInRing: true } next:
-                Ask(next);
-                break;
-            case Due due:
-                End(due.Member);
+                if (slow.IsUnresponsive(wanted.Member) && IsWorthAsking(wanted))
+                    Ask(wanted);
                 break;
             case ReplicaAnswer answer:
                 End(answer.Replica);
+                break;
+            case Unanswered unanswered:
+                End(unanswered.Member);
                 break;
             default:
                 Unhandled(message);
@@ -46,26 +50,19 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
     protected override void PostStop() => slow.ForgetUnresponsive();
 
     /// <summary>
-    /// A page that was asked for before may come from a cache, although the disk is still too slow. So a new page
-    /// replaces it at once.
+    /// A new page replaces a request that is overdue, so a disk that stays too slow delays no running listing again.
+    /// It also replaces a page that was asked for before, which may come from a cache.
     /// </summary>
-    private void Take(Recheck wanted)
-    {
-        if (!slow.IsUnresponsive(wanted.Member))
-            return;
-        if (!_checks.TryGetValue(wanted.Member, out var check) || (check.IsRepeat && wanted.IsNew))
-            Ask(wanted);
-        else if (wanted.IsNew)
-            _checks[wanted.Member] = check with { Next = wanted };
-    }
+    private bool IsWorthAsking(Recheck wanted) =>
+        !_checks.TryGetValue(wanted.Member, out var open) || Now >= open.Due || (open.IsRepeat && wanted.IsNew);
 
     private void Ask(Recheck wanted)
     {
         StopAsking(wanted.Member);
-        var page = wanted.Page with { Deadline = Context.System.Scheduler.MonotonicClock + timeout };
+        var page = wanted.Page with { Deadline = Now + Patience * timeout };
         var ask = Context.ActorOf(ReplicaAsk.Props(new AskArguments(wanted.Peer, page, round: 0, wanted.Member)));
-        _checks[wanted.Member] = new Check(ask, IsRepeat: !wanted.IsNew, Next: wanted with { IsNew = false });
-        Timers.StartSingleTimer(wanted.Member, new Due(wanted.Member), timeout);
+        _checks[wanted.Member] = new Check(ask, IsRepeat: !wanted.IsNew, Due: Now + timeout);
+        Timers.StartSingleTimer(wanted.Member, new Unanswered(wanted.Member), Patience * timeout);
     }
 
     private void End(int member)
@@ -83,15 +80,13 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
 
     /// <summary>A range has gone without this page of an unresponsive member.</summary>
     /// <param name="IsNew">The member was not asked for the page.</param>
-    internal sealed record Recheck(PeerTable Peers, Peer Peer, ScanPage Page, bool IsNew)
+    internal sealed record Recheck(Peer Peer, ScanPage Page, bool IsNew)
     {
         public int Member => Peer.Member.Ordinal;
-
-        public bool IsInRing => Peer == Peers.Self || Peers.Others.Contains(Peer);
     }
 
     /// <param name="IsRepeat">The open request is for a page that was asked for before.</param>
-    private sealed record Check(IActorRef Ask, bool IsRepeat, Recheck Next);
+    private sealed record Check(IActorRef Ask, bool IsRepeat, TimeSpan Due);
 
-    private sealed record Due(int Member);
+    private sealed record Unanswered(int Member);
 }

@@ -29,8 +29,7 @@ public sealed class HungSourceTests : RangeCoordinatorTest
     {
         for (var timeouts = 0; timeouts < 100; timeouts++)
         {
-            BeginPage($"page {timeouts}");
-            Assert.Equal([Hung], LeftOut());
+            GoWithout($"page {timeouts}");
             Advance(PageTimeout);
         }
     }
@@ -42,11 +41,7 @@ public sealed class HungSourceTests : RangeCoordinatorTest
     public void The_node_gets_the_whole_timeout_again_as_soon_as_it_answers(int furtherTimeouts, bool hasPage)
     {
         Assert.Equal("first", AskedFor());
-        for (var i = 0; i < furtherTimeouts; i++)
-        {
-            Advance(PageTimeout);
-            Assert.Equal("first", AskedFor());
-        }
+        Advance(furtherTimeouts * PageTimeout);
 
         Servers[Hung].Reply(hasPage ? new ScannedPage([], null) : new ReplicaFailed("restarted"));
 
@@ -57,30 +52,37 @@ public sealed class HungSourceTests : RangeCoordinatorTest
     }
 
     [Fact]
-    public void The_node_is_rechecked_with_pages_that_it_cannot_have_cached_and_with_one_at_a_time()
+    public void The_node_is_rechecked_with_pages_that_it_cannot_have_cached_and_once_for_each_timeout()
     {
         Assert.Equal("first", AskedFor());
-        foreach (var start in new[] { "second", "third", "fourth" })
-        {
-            BeginPage(start);
-            Assert.Equal([Hung], LeftOut());
-        }
-
+        GoWithout("second");
+        GoWithout("third");
         Assert.Equal("second", AskedFor());
+
         Advance(PageTimeout);
+        GoWithout("fourth");
+
         Assert.Equal("fourth", AskedFor());
     }
 
     [Fact]
-    public void A_node_that_has_left_the_ring_is_asked_no_more()
+    public void Without_ranges_the_node_is_asked_no_more_and_its_timeout_is_forgotten_in_the_end()
     {
         AskedFor();
-        Stage.Peers.Follow(HashRing.Of(RingState.Of("a:1")));
 
-        Advance(PageTimeout);
+        for (var timeouts = 0; timeouts < 30; timeouts++)
+            Advance(PageTimeout);
 
         Assert.False(Servers[Hung].HasMessages);
-        Assert.False(_source.Slow.IsUnresponsive(1));
+        BeginPage("second");
+        Assert.Equal("second", AskedFor());
+        Assert.False(Client.HasMessages);
+    }
+
+    private void GoWithout(string start)
+    {
+        BeginPage(start);
+        Assert.Equal([Hung], LeftOut());
     }
 
     private void BeginPage(string start)
