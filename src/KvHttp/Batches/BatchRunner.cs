@@ -39,11 +39,9 @@ internal sealed class BatchRunner : IBatchRunner
     /// <summary>The keys are not known yet, so no batch is refused while some keys may have prompt replicas.</summary>
     public bool TryRefuseUnparsed(HttpContext context, in EntityOptions common, ReadOnlySpan<byte> body)
     {
+        var writes = _admission.Windows.Writes;
         var work = new Work(body.Length) { Ceiling = _admission.Batches };
-        if (!work.IsLarge || common.Timeout > _settings.DefaultTimeout)
-            return false;
-        var writes = _admission.Windows.Writes.Of(common.Quorum);
-        if (writes.Main.WaitingCost == 0)
+        if (!work.IsLarge || common.Timeout > _settings.DefaultTimeout || writes.Main.WaitingCost == 0)
             return false;
         var quickest = new Target(common.Quorum with { From = Math.Max(common.Quorum.From, _settings.NodesInRing()) });
         // No JSON string can contain these bytes. A batch without them may only read, so it must be parsed.
@@ -55,7 +53,7 @@ internal sealed class BatchRunner : IBatchRunner
     public Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
     {
-        var windows = WindowsOf(operations).Of(BatchTurn.QuorumOf(operations));
+        var windows = WindowsOf(operations);
         var isFull = windows.IsFullFor(operations.Sum(one => one.Work.Cost));
         var isPrompt = isFull && windows.PromptWait() is { Ticks: > 0 } promptWait
             ? operations.Index().ToLookup(one => windows.WaitOf(one.Item.Options.Target) < promptWait)

@@ -18,12 +18,10 @@ internal sealed class BatchTurn(FairWindows windows, Turn turn, IReadOnlyList<Ba
         new(operations.Take(atOnce).Sum(one => one.Work.Cost), atOnce)
         {
             IsDivisible = true,
-            Target = new(QuorumOf(operations), Keys: operations.Select(one => one.Options.Key)),
+            Target = operations.MinBy(one => one.Options.Target.Spare) is { } strictest
+                ? new(strictest.Options.Quorum, Keys: operations.Select(one => one.Options.Key))
+                : default,
         };
-
-    /// <summary>The quorum that can do without the fewest replicas.</summary>
-    public static Quorum QuorumOf(IReadOnlyList<BatchOperation> operations) =>
-        operations.MinBy(one => one.Options.Target.Spare)?.Options.Quorum ?? default;
 
     /// <summary>One operation may always run. On true, the caller must <see cref="End"/> it.</summary>
     public bool TryBegin(BatchOperation operation)

@@ -137,7 +137,7 @@ internal sealed class FairQueue(HttpSettings settings, CancellationToken stoppin
     {
         lock (Lock)
         {
-            foreach (var lanes in _lanes.ToLookup(lane => lane.Window.Siblings))
+            foreach (var lanes in _lanes.ToLookup(lane => lane.Window.Group))
             {
                 var promptWait = lanes.Key.PromptWait();
                 foreach (var queued in lanes.SelectMany(lane => lane.Flows).SelectMany(flow => flow.Waiting).ToList())

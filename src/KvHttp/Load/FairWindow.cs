@@ -8,8 +8,7 @@ namespace KvHttp.Load;
 /// </summary>
 /// <param name="onRefused">Gets the client and the cost of each request that has waited long and in vain.</param>
 internal sealed class FairWindow(
-    WindowGroup group, QuorumWindows siblings, WindowLimits limits, FairQueue queue, TimeProvider time,
-    Action<string, long> onRefused)
+    WindowGroup group, WindowLimits limits, FairQueue queue, TimeProvider time, Action<string, long> onRefused)
 {
     /// <summary>About this many windows are served while a request with the default timeout may wait.</summary>
     private const int WaitingWindows = 3;
@@ -24,9 +23,6 @@ internal sealed class FairWindow(
     private long _load;
 
     public WindowGroup Group => group;
-
-    /// <summary>The windows between which this one's requests may move.</summary>
-    public QuorumWindows Siblings => siblings;
 
     public long Size => _size?.Current ?? limits.MaxSize;
 
@@ -143,7 +139,7 @@ internal sealed class FairWindow(
     /// <summary>Skips the sample if another thread has the lock: there are plenty of samples then.</summary>
     public void Learn(in Departure request, ClientReply reply)
     {
-        if (_size is null || reply is Unavailable or Unsupported || !siblings.IsSampleOf(this, request.Work))
+        if (_size is null || reply is Unavailable or Unsupported || !group.IsSampleOf(this, request.Work))
             return;
         if (!queue.Lock.TryEnter())
             return;

@@ -43,7 +43,7 @@ internal sealed class FairWindows
         ClientRequest request, Requester from, Func<ClientRequest, ValueTask<ClientReply>> ask)
     {
         // A value's size is not known in advance, so a read costs as much as its client's last ones.
-        var reader = request is GetEntity ? Reads.Of(request.Quorum).Main.FlowOf(from.Client, Work.OfRead(0)) : null;
+        var reader = request is GetEntity ? Reads.Main.FlowOf(from.Client, Work.OfRead(0)) : null;
         var (windows, work, rivals, contested) =
             reader is null ? Classify(request) : (Reads, Work.OfRead(reader.ReadSize), Ballots, []);
         using var turn = await windows.EnterAsync(from, work with { Target = Target.Of(request) }, request.Timeout);

@@ -1,48 +1,87 @@
-using System.Collections.Concurrent;
-
 namespace KvHttp.Load;
 
 /// <summary>
-/// The windows of one kind of work, such as writes, under one ceiling. Each quorum has its own windows, since the
-/// replicas that a request must wait for decide how long it takes without any queue.
+/// A main window and its bypasses, under one ceiling. A request bypasses the full main window if its replicas are
+/// prompt: they answer in time, and in less than half the time of the slowest ones that the window's requests may need.
 /// </summary>
-/// <param name="onRefused">See <see cref="FairWindow"/>.</param>
-internal sealed class WindowGroup(
-    HttpSettings settings, WindowLimits limits, FairQueue queue, Action<string, long> onRefused)
+internal sealed class WindowGroup
 {
-    private readonly ConcurrentDictionary<Quorum, QuorumWindows> _byQuorum = [];
+    private readonly HttpSettings _settings;
+    private readonly WindowLimits _limits;
+    private readonly FairQueue _queue;
+    private readonly FairWindow _bypass;
 
-    /// <summary>Those of the latest request. Most nodes see only one quorum.</summary>
-    private volatile QuorumWindows? _latest;
+    /// <summary>Transactions also wait for their slot and their group, whose replicas may be slow.</summary>
+    private readonly FairWindow _transactionBypass;
 
-    public Ceiling Requests { get; } = new(limits.MaxRequests, FairWindows.Overloaded);
+    /// <summary>The fewest replicas that a recent request could do without. The next request corrects a race.</summary>
+    private int _spare = int.MaxValue;
+    private TimeSpan _spareUntil;
 
-    /// <summary>Counts the windows that are in use, and the main window of the latest request.</summary>
-    public long Size => _latest is { Main: var main }
-        ? Windows.Where(window => window == main || window.Load > 0).Sum(window => window.Size)
-        : limits.OverloadWait is null ? limits.MaxSize : limits.FirstSize;
-
-    public long Load => Windows.Sum(window => window.Load);
-
-    private IEnumerable<FairWindow> Windows => _byQuorum.Values.SelectMany(windows => windows.All);
-
-    public QuorumWindows Of(Quorum quorum)
+    /// <param name="onRefused">See <see cref="FairWindow"/>.</param>
+    public WindowGroup(HttpSettings settings, WindowLimits limits, FairQueue queue, Action<string, long> onRefused)
     {
-        if (_latest is { } latest && latest.Quorum == quorum)
-            return latest;
-        return _latest = _byQuorum.TryGetValue(quorum, out var known) ? known : _byQuorum.GetOrAdd(quorum, Create);
+        _settings = settings;
+        _limits = limits;
+        _queue = queue;
+        Requests = new Ceiling(limits.MaxRequests, FairWindows.Overloaded);
+        Main = new FairWindow(this, limits, queue, settings.TimeProvider, onRefused);
+        var smaller = limits with { Coordinators = () => 4 * limits.Coordinators() };
+        _bypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
+        _transactionBypass = new FairWindow(this, smaller, queue, settings.TimeProvider, onRefused);
     }
+
+    public Ceiling Requests { get; }
+
+    public FairWindow Main { get; }
+
+    /// <summary>A bypass counts while it is in use.</summary>
+    public long Size => Main.Size + new[] { _bypass, _transactionBypass }.Sum(one => one.Load > 0 ? one.Size : 0);
+
+    public long Load => Main.Load + _bypass.Load + _transactionBypass.Load;
 
     /// <param name="timeout">The request's remaining time, of which it may wait for half.</param>
     public ValueTask<Turn> EnterAsync(in Requester from, in Work work, TimeSpan timeout)
     {
-        var flow = Of(work.Target.Quorum).WindowOf(work).FlowOf(from.Client, work);
+        var now = _queue.Now;
+        if (work.Target.Spare <= _spare || now >= _spareUntil)
+            (_spare, _spareUntil) = (work.Target.Spare, now + _settings.MaxTimeout);
+        var flow = WindowOf(work).FlowOf(from.Client, work);
         return flow.Window.TryEnter(flow, work, out var turn)
             ? new(turn)
-            : queue.WaitAsync(new QueuedWork(flow, work, queue.Now, timeout), from);
+            : _queue.WaitAsync(new QueuedWork(flow, work, now, timeout), from);
     }
 
-    private QuorumWindows Create(Quorum quorum) => new(
-        quorum, settings, limits,
-        (owner, bounds) => new FairWindow(this, owner, bounds, queue, settings.TimeProvider, onRefused));
+    public bool IsFullFor(long cost) => Main.WaitingCost > 0 || Main.Load + cost > Main.Size;
+
+    /// <summary>
+    /// Whether the work's latency says anything about the window in which it ran. The main window is sized for the
+    /// slowest replicas. By a baseline that prompt ones have set, a slow disk would look like a queue.
+    /// </summary>
+    public bool IsSampleOf(FairWindow window, in Work work) => window != Main || WindowOf(work, PromptWait()) == Main;
+
+    public FairWindow WindowOf(in Work work) => IsFullFor(work.Cost) ? WindowOf(work, PromptWait()) : Main;
+
+    public FairWindow WindowOf(in Work work, TimeSpan promptWait) =>
+        promptWait <= TimeSpan.Zero || IsSlow(work, promptWait) ? Main
+        : work.IsTransaction ? _transactionBypass
+        : _bypass;
+
+    /// <summary>The wait below which replicas are prompt now. The margin keeps jitter from counting.</summary>
+    public TimeSpan PromptWait()
+    {
+        if (_limits.OverloadWait is not { } overloadWait)
+            return TimeSpan.Zero;
+        var slowest = WaitOf(new Target(new Quorum(0, _spare)));
+        var timely = Main.UsualLatency + overloadWait;
+        return TimeSpan.FromTicks(Math.Min(timely.Ticks, (slowest - overloadWait / 8).Ticks / 2));
+    }
+
+    /// <param name="target">Has one key, or none.</param>
+    public TimeSpan WaitOf(Target target) =>
+        _settings.QuorumWait(target.Key, target.IsLocal ? null : target.Quorum, _limits.IsOfWrites);
+
+    private bool IsSlow(Work work, TimeSpan promptWait) => work.Target.Keys is { } keys
+        ? keys.Any(key => WaitOf(new Target(work.Target.Quorum, key)) >= promptWait)
+        : WaitOf(work.Target) >= promptWait;
 }

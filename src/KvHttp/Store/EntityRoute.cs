@@ -49,8 +49,7 @@ internal sealed class EntityRoute(
             || options.Timeout > settings.DefaultTimeout)
             return false;
         var work = Work.OfWrite((int)size, needsBallot: options.Condition is not null) with { Target = options.Target };
-        var window = admission.Windows.Writes.Of(options.Quorum).WindowOf(work);
-        return window.TryRefuse(Requester.Of(context).Client, work);
+        return admission.Windows.Writes.WindowOf(work).TryRefuse(Requester.Of(context).Client, work);
     }
 
     [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder))]

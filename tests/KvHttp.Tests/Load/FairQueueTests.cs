@@ -94,7 +94,7 @@ public sealed class FairQueueTests
         foreach (var request in slow.Take(9))
             (await request).Dispose();
 
-        Assert.Equal(Work.Unit, _writes.Load - _writes.Of(Majority).Main.Load);
+        Assert.Equal(Work.Unit, _writes.Load - _writes.Main.Load);
     }
 
     [Fact]
@@ -142,7 +142,7 @@ public sealed class FairQueueTests
     [InlineData(true, false)]
     public async Task A_local_range_does_not_wait_for_other_nodes(bool isCluster, bool isAdmitted)
     {
-        var range = new RangeEntities(Prompt, null, 1, isCluster, Majority, Second);
+        var range = new RangeEntities(Prompt, null, 1, isCluster, new Quorum(1, 1), Second);
         await Enter(_reads, new(Size));
 
         Assert.Equal(isAdmitted, Enter(_reads, Work.OfScan(range, Size, _ceiling)).IsCompleted);
@@ -159,12 +159,8 @@ public sealed class FairQueueTests
         Assert.Equal(Size, _writes.Size);
     }
 
-    private static Task<Turn> Enter(WindowGroup windows, Work work, string client = "a")
-    {
-        var target = work.Target.Quorum == default ? new Target(Majority) : work.Target;
-        return windows.EnterAsync(new(client), work with { Target = target }, 2 * Second).AsTask()
-            .WaitAsync(Eventually.Patience);
-    }
+    private static Task<Turn> Enter(WindowGroup windows, Work work, string client = "a") =>
+        windows.EnterAsync(new(client), work, 2 * Second).AsTask().WaitAsync(Eventually.Patience);
 
     private Work Batch(long cost, int permits) => new(cost, permits) { Ceiling = _ceiling };
 

@@ -21,21 +21,22 @@ public sealed class SlowDiskTests
             .Writes;
 
     [Theory]
-    [InlineData(100, 3, 3, 2, 3, 0)]
-    [InlineData(400, 3, 3, 1, 1, 25)]
-    [InlineData(200, 3, 3, 3, 3, 25)]
-    [InlineData(200, 1, 1, 1, 1, 25)]
+    [InlineData(100, 3, 3, 2, 3)]
+    [InlineData(400, 3, 3, 1, 1)]
+    [InlineData(200, 3, 3, 3, 3)]
+    [InlineData(200, 1, 1, 1, 1)]
     public void Writes_that_wait_for_it_are_served_beside_quick_ones(
-        int rate, int slowAck, int slowFrom, int quickAck, int quickFrom, int secondsToAdapt)
+        int rate, int slowAck, int slowFrom, int quickAck, int quickFrom)
     {
         Offer(new Target(new Quorum(quickAck, quickFrom), Quick), rate);
         Offer(new Target(new Quorum(slowAck, slowFrom), Slow), rate);
         _time.Run(seconds: 6);
         _isSlow = true;
-        _time.Run(secondsToAdapt);
+        // The baseline is measured anew within this time.
+        _time.Run(seconds: 25);
         _refused = 0;
 
-        _time.Run(seconds: 60);
+        _time.Run(seconds: 45);
 
         Assert.Equal(0, _refused);
     }

@@ -27,7 +27,7 @@ internal static class OverloadMutants
         new(
             "prompt-replicas-wait-for-slow-ones",
             "A request with a healthy majority queues behind those that wait for slow disks",
-            new Edit(Folder + "QuorumWindows.cs", "WaitOf(work.Target) >= promptWait", "work.Cost > 0"))
+            new Edit(Folder + "WindowGroup.cs", "WaitOf(work.Target) >= promptWait", "work.Cost > 0"))
         {
             Options = "--laggards true", Says = "no progress", Limit = 5,
         },

@@ -87,7 +87,7 @@ internal sealed class OverloadRun(SimulationWorld world, OverloadPlan plan, Text
         var outcomes = flood.Attempts[before..].ToLookup(attempt => attempt.Outcome);
         var windows = nodes.Select(node => node.Machine.Listener.Admission.Windows)
             .Select(all => plan.Kind == FloodKind.Reads ? all.Reads : all.Writes)
-            .Select(group => $"{group.Load >> 10}/{group.Size >> 10}");
+            .Select(group => $"{group.Main.Load >> 10}/{group.Main.Size >> 10}+{(group.Load - group.Main.Load) >> 10}");
         timeline.WriteLine($"{now}{(schedule.Stall.Contains(world.Now) ? " (stall)" : "")}: "
             + $"{outcomes[Outcome.Acknowledged].Count()} served, {outcomes[Outcome.Refused].Count()} refused, "
             + $"{outcomes[Outcome.Unknown].Count()} unknown; KiB {string.Join(' ', windows)}");
