@@ -55,6 +55,34 @@ def test_tracing_that_wraps_http_client_sees_a_request_and_adds_a_header(server,
     assert events == [("DELETE", f"{server.url}/v0/entity?id=k"), 202]
 
 
+def test_tracing_that_fails_in_the_request_method_of_http_client_is_not_called(server, begin, monkeypatch):
+    def trace(*args, **options):
+        raise LookupError("This thread has no segment.")
+
+    # AWS X-Ray wraps this method.
+    monkeypatch.setattr(http.client.HTTPConnection, "_send_request", trace)
+    assert traceparent_of_a_delete(server, begin) is None
+
+
+@pytest.mark.parametrize(
+    ("method", "call", "lengths"),
+    [
+        ("PUT", lambda kv: kv.put("k", "é"), ["2"]),
+        ("PUT", lambda kv: kv.put("k", b""), ["0"]),
+        ("PATCH", lambda kv: kv.add("k"), ["0"]),
+        ("GET", lambda kv: kv.get("k"), []),
+    ],
+)
+def test_a_request_states_its_length_if_its_method_takes_a_body(server, begin, method, call, lengths):
+    with Kv(server.url, **PATIENT) as kv:
+        result = begin(call, kv)
+        exchange = server.next(method)
+        exchange.refuse(400, "bad-request")
+        assert isinstance(result.exception(PATIENCE), RefusedError)
+    assert exchange.headers.get_all("Content-Length", []) == lengths
+    assert len(exchange.headers.get_all("Host")) == len(exchange.headers.get_all("Accept-Encoding")) == 1
+
+
 def traceparent_of_a_delete(server, begin):
     with Kv(server.url, **PATIENT) as kv:
         call = begin(kv.delete, "k")

@@ -5,7 +5,7 @@ import contextlib
 import io
 import os
 import socket
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from http.client import HTTPResponse
 from typing import Any
 from urllib.parse import SplitResult
@@ -158,8 +158,19 @@ class Pool(urllib3.HTTPConnectionPool):
 
     def _make_request(self, connection: Any, method: str, url: str, body: bytes | None, headers: Any, **_: Any) -> Any:
         """In urllib3 2, the inherited method imports a module, which fails while the interpreter ends."""
-        connection.request(method, url, body, headers)
+        _send(connection, method, url, body, headers)
         raw = self._exchange.response = connection.getresponse()
         if urllib3.__version__.startswith("1."):
             return raw
         return _Response(raw, raw.headers.items(), raw.status, preload_content=False, original_response=raw)
+
+
+def _send(connection: Any, method: str, url: str, body: bytes | None, headers: Mapping[str, str]) -> None:
+    """Avoids `connection.request`, where AWS X-Ray's hook can raise an error in every thread that has no segment."""
+    names = {name.lower() for name in headers}
+    connection.putrequest(method, url, skip_host="host" in names, skip_accept_encoding="accept-encoding" in names)
+    if "content-length" not in names and (body is not None or method in ("PATCH", "POST", "PUT")):
+        connection.putheader("Content-Length", str(len(body or b"")))
+    for name, value in headers.items():
+        connection.putheader(name, value)
+    connection.endheaders(body)
