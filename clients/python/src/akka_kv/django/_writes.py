@@ -1,6 +1,5 @@
 """Writes that a hung node cannot start late. docs/design/clients.md has the argument."""
 
-import itertools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from time import sleep
@@ -15,14 +14,16 @@ from akka_kv import (
     Put,
     RefusedError,
     Result,
-    UnavailableError,
 )
-from akka_kv._arguments import encode_ttl
+from akka_kv._arguments import UNSET, encode_ttl
+from akka_kv._calls import entity
 from akka_kv._clock import monotonic
 from akka_kv._operations import Operation
+from akka_kv._runners.threads import run
+from akka_kv._transport.call import send
 from akka_kv._transport.ring import Ring
 
-from ._queues import in_turn
+from ._queues import repeat_after_conflicts
 
 # The keys that each call of this process is writing without a condition. A forked process has another `Ring`.
 _under_way: dict[object, tuple[Ring, set[str]]] = {}
@@ -82,34 +83,26 @@ def delete(client: Kv, key: str) -> bool:
 
 
 def touch(client: Kv, key: str, ttl: float | None) -> bool:
-    """Returns whether the key has a value. It waits for its turn, since each touch makes a concurrent incr fail."""
-
-    def renew(_deadline: float) -> bool:
-        if (entry := client.get(key)) is None:
-            return False
-        try:
-            client.put(key, entry.value, ttl=ttl, if_version=entry.version)
-        except ConflictError:
-            return _expire(client, key, ttl)
-        return True
-
-    return in_turn(client, key, renew)
+    """Returns whether the key has a value."""
+    if (entry := client.get(key)) is None:
+        return False
+    try:
+        client.put(key, entry.value, ttl=ttl, if_version=entry.version)
+    except ConflictError:
+        return _expire(client, key, ttl)
+    return True
 
 
 def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> None:
     """Changes a value by compare-and-set, and keeps its expiry."""
+    # Under gevent, the call goes on in a forked process. This `Ring` refuses it there, so that it cannot apply twice.
+    ring = client._ring()
 
-    def update(deadline: float) -> None:
-        conflicts = itertools.count()
+    async def attempt() -> None:
+        current = await send(ring, entity.get(key))
+        await send(ring, entity.replace(key, function(current), UNSET, current))
 
-        def change(entry: Entry | None) -> bytes:
-            if next(conflicts) and monotonic() >= deadline:
-                raise UnavailableError("Other writers kept the key busy until the time ran out. Nothing was written.")
-            return function(entry)
-
-        client.update(key, change)
-
-    in_turn(client, key, update)
+    repeat_after_conflicts(ring, key, lambda: run(attempt))
 
 
 def _delete_entry(client: Kv, entry: Entry) -> bool:
