@@ -39,6 +39,9 @@ public sealed class KeyLedgerTests
         ["promise below the entry"] = ("is not above", [Commit(Put(4)), .. Promise(3, Put(4))]),
         ["promise with an old entry"] = ("but has committed", [Commit(Put(1), Put(2)), .. Promise(3, Put(1))]),
         ["entry below a promise"] = ("below its open promise", [.. Promise(3, null), Commit(Put(2))]),
+        ["open promise trimmed"] = ("trims its open promise", [.. Promise(3, null), Trim(Ballot(2), Put(1))]),
+        ["acknowledged before the apply"] = ("before reads can see it", [Commit(Put(9)), Acknowledge(Put(9))]),
+        ["read misses an acknowledgement"] = ("returns no row, but", [Commit(Put(1)), Acknowledge(Put(1)), Read(null)]),
         ["ballots fall"] = ("commits the promise", [.. Promise(3, null), Commit(Ballot(2))]),
         ["acknowledged lift not reported"] = ("does not report", [.. LiftOverwritten(), Answer(5, Put(4), 1)]),
         ["confirmed lift not reported"] = (
@@ -58,6 +61,8 @@ public sealed class KeyLedgerTests
         ["value left out of its commit"] = [Commit(Put(2)), Written(Put(1)), Acknowledge(Put(1))],
         ["tombstone of a collected key"] = [WriteBack(Put(1).Expire()), Commit(Put(2)), Deny(1, 2)],
         ["promise repeated and closed"] = [.. Promise(3, null), Commit(Ballot(3), Put(3), Purge(3), Put(1))],
+        ["open promise kept"] = [.. Promise(3, null), Trim(Ballot(3)), Commit(Ballot(4)), Trim(Ballot(4))],
+        ["closed promise trimmed"] = [.. Promise(3, null), Commit(Put(3)), Trim()],
         ["entry below an unanswered promise"] = [Commit(Ballot(3), Put(2))],
         ["promise closed before its answer"] = [Commit(Ballot(3), Put(3), Purge(3)), Answer(3, null), Commit(Put(1))],
         ["lift reported"] = [.. LiftOverwritten(), Answer(5, Put(4), 1, shownAs: [3])],
@@ -78,14 +83,22 @@ public sealed class KeyLedgerTests
     [Theory, MemberData(nameof(AllowedNames))]
     public void What_the_design_allows_draws_none(string name) => Assert.Empty(Objections(Allowed[name]));
 
-    [Fact]
-    public void A_node_whose_keys_may_move_may_drop_a_promise() =>
-        Assert.Empty(Objections(Mistakes["entry below a promise"].Steps, keepsPromises: false));
+    [Theory, InlineData("entry below a promise"), InlineData("open promise trimmed")]
+    public void A_node_whose_keys_may_move_may_drop_a_promise_once_its_ring_has_changed(string name)
+    {
+        Assert.Single(Objections(Mistakes[name].Steps, keepsPromises: false));
+        Assert.Empty(Objections(Mistakes[name].Steps, keepsPromises: false, hasRing: false));
+    }
 
-    private static List<string> Objections(Step[] steps, bool keepsPromises = true)
+    private static List<string> Objections(Step[] steps, bool keepsPromises = true, bool hasRing = true)
     {
         var objections = new List<string>();
-        var ledger = new KeyLedger(first: null, objections.Add) { KeepsPromises = keepsPromises };
+        var ledger = new KeyLedger(first: null, objections.Add)
+        {
+            KeepsPromises = keepsPromises,
+            HasRing = _ => hasRing,
+            IsReadable = version => version < V(9),
+        };
         Array.ForEach(steps, step => step(ledger));
         return objections;
     }
@@ -103,6 +116,8 @@ public sealed class KeyLedgerTests
     private static Step Commit(params Entry[] entries) => ledger => Array.ForEach(entries, ledger.OnCommitted);
 
     private static Step Written(Entry entry) => ledger => ledger.OnWritten(entry);
+
+    private static Step Trim(params Entry[] kept) => ledger => ledger.OnTrimmed(kept);
 
     private static Step Reply(ReplicaRequest request, ReplicaReply reply) => ledger => ledger.OnAnswer(request, reply);
 

@@ -3,7 +3,7 @@ using Akka.Dispatch.MessageQueues;
 
 namespace KvSimulation.Faults;
 
-/// <summary>The messages of an actor whose lookups the <see cref="ReplicaDelays"/> may hold up.</summary>
+/// <summary>The messages of an actor whose lookups or applies the <see cref="ReplicaDelays"/> may hold up.</summary>
 internal class BlockableQueue(ReplicaDelays delays) : IMessageQueue, IBlockable
 {
     private readonly Queue<Envelope> _queue = [];
@@ -12,7 +12,9 @@ internal class BlockableQueue(ReplicaDelays delays) : IMessageQueue, IBlockable
 
     public int Count => _queue.Count;
 
-    public bool MayBlockInNextTurn() => HasMessages && delays.DrawHang();
+    protected ReplicaDelays Delays => delays;
+
+    public bool MayBlockInNextTurn() => _queue.TryPeek(out var next) && MayBlockOn(next.Message);
 
     public virtual void Enqueue(IActorRef receiver, Envelope envelope) => _queue.Enqueue(envelope);
 
@@ -23,4 +25,6 @@ internal class BlockableQueue(ReplicaDelays delays) : IMessageQueue, IBlockable
         while (_queue.TryDequeue(out var envelope))
             deadletters.Enqueue(owner, envelope);
     }
+
+    protected virtual bool MayBlockOn(object message) => delays.DrawHang();
 }

@@ -3,6 +3,7 @@ namespace KvSimulation.Faults;
 /// <summary>
 /// Holds up one machine's partitions while the journal and all other actors go on: before a message, and in the middle
 /// of a lookup. Otherwise a partition's turn would be atomic, and it would hear of a commit within microseconds.
+/// Likewise it holds up the journal while that applies a commit to the state.
 /// </summary>
 internal sealed class ReplicaDelays
 {
@@ -55,5 +56,17 @@ internal sealed class ReplicaDelays
         var fault = _node.Disk.Journal.IsInDoubt ? "doubt" : "lag";
         turn.Block(_chance.Between(TimeSpan.Zero, LongestHang));
         _reached.Add(isStale() ? $"{fault}: row changed during its lookup" : $"{fault}: lookup hung");
+    }
+
+    /// <summary>Draws whether the journal's next apply hangs.</summary>
+    public bool DrawSlowApply() => LongestLag > TimeSpan.Zero && _chance.Chance(Share);
+
+    /// <summary>The state is about to change, or has just changed. If the turn was drawn to hang, it does.</summary>
+    public void OnApply()
+    {
+        if (BlockingTurn.Current is not { } turn)
+            return;
+        turn.Block(_chance.Between(TimeSpan.Zero, LongestLag / 2));
+        _reached.Add("lag: apply hung");
     }
 }

@@ -11,6 +11,7 @@ internal sealed class JournalFollower
     private readonly bool _syncs;
     private readonly string _journal;
     private long _sequenceNr;
+    private long _trimmed;
 
     /// <summary>Begins at the journal's end. The node must have recovered, so that its journal has a name.</summary>
     /// <param name="syncs">Whether a commit counts only once it is durable.</param>
@@ -41,6 +42,9 @@ internal sealed class JournalFollower
     /// <summary>The rows with which the node has recovered.</summary>
     public Dictionary<Key, Entry> First { get; }
 
+    /// <summary>The entries of the events that are not trimmed.</summary>
+    public IEnumerable<Entry> Kept => Committed.Events(_journal, 0, long.MaxValue, long.MaxValue).SelectMany(EntriesOf);
+
     private PersistedState Committed => _syncs ? _file.Durable : _file.State;
 
     /// <summary>Whether a process that starts now on this disk must have every commit that was read so far.</summary>
@@ -50,12 +54,24 @@ internal sealed class JournalFollower
     /// <param name="committed">Gets the entries of the new events, in order.</param>
     public void CatchUp(Action<Entry> committed)
     {
-        for (; Committed.Event(_journal, _sequenceNr + 1) is { Payload: var payload }; _sequenceNr++)
+        for (; Committed.Event(_journal, _sequenceNr + 1) is { } stored; _sequenceNr++)
         {
-            foreach (var entry in ((EntryGroup)KvSerializer.Read(payload.Bytes, payload.Manifest)).Entries)
+            foreach (var entry in EntriesOf(stored))
                 committed(entry);
         }
     }
+
+    /// <summary>Whether events were trimmed since the last call.</summary>
+    public bool TakeTrim()
+    {
+        var former = _trimmed;
+        while (_trimmed < Committed.Highest(_journal) && !Committed.HasEvent(_journal, _trimmed + 1))
+            _trimmed++;
+        return _trimmed > former;
+    }
+
+    private static IReadOnlyList<Entry> EntriesOf(StoredEvent stored) =>
+        ((EntryGroup)KvSerializer.Read(stored.Payload.Bytes, stored.Payload.Manifest)).Entries;
 
     private void Replay(Entry entry)
     {

@@ -20,6 +20,9 @@ internal sealed class KeyLedger
     /// <summary>The highest ballot whose promise was answered. One that was only committed binds nobody.</summary>
     private Version _promised;
 
+    /// <summary>The version of the ring in which that ballot ran.</summary>
+    private ulong _promisedIn;
+
     private bool _isPromiseOpen;
 
     /// <param name="first">The row that the key begins with; null = none.</param>
@@ -40,10 +43,18 @@ internal sealed class KeyLedger
     /// </summary>
     public bool HasCollisions { get; init; }
 
+    /// <summary>Whether the ring on the node's disk has this version. Promises given in it then still bind.</summary>
+    public required Predicate<ulong> HasRing { get; init; }
+
+    /// <summary>Whether a lookup in the table would find this version of the key, or a newer one.</summary>
+    public required Predicate<Version> IsReadable { get; init; }
+
+    public bool HasOpenPromise => _isPromiseOpen && (KeepsPromises || HasRing(_promisedIn));
+
     /// <summary>The entry, purge or promise has become part of the journal, whatever the node was told.</summary>
     public void OnCommitted(Entry entry)
     {
-        if (KeepsPromises && _isPromiseOpen && !entry.IsPurge && entry.Version < _promised)
+        if (!entry.IsPurge && entry.Version < _promised && HasOpenPromise)
             _complain($"commits {Describe(entry)} below its open promise {_promised}");
         if (entry.IsPromise)
         {
@@ -71,6 +82,13 @@ internal sealed class KeyLedger
             _leftOut.Add(row);
         else
             _complain($"takes {Describe(entry)} for committed, which its journal lacks");
+    }
+
+    /// <summary>The journal was trimmed, and has only these entries of the key left.</summary>
+    public void OnTrimmed(IEnumerable<Entry> kept)
+    {
+        if (HasOpenPromise && !kept.Any(entry => entry.IsPromise && entry.Version >= _promised))
+            _complain($"trims its open promise {_promised}");
     }
 
     public void OnAnswer(ReplicaRequest request, ReplicaReply reply)
@@ -166,6 +184,7 @@ internal sealed class KeyLedger
         if (ballot <= _promised)
             return;
         _promised = ballot;
+        _promisedIn = prepare.Ring;
         _isPromiseOpen = _rows.Later.All(row => row.Version < ballot);
     }
 
@@ -173,6 +192,10 @@ internal sealed class KeyLedger
     {
         if (!HasCommitted(entry.Version, entry.Tag))
             _complain($"acknowledges {Row.Of(entry)}, which its journal lacks");
+        else if (!IsReadable(entry.Version))
+            _complain($"acknowledges {Row.Of(entry)} before reads can see it");
+        // No later answer may name an older row.
+        _rows.TryAdvance(row => row.Version == entry.Version);
         if (isShown)
             _showings.Show(Row.Of(entry));
     }

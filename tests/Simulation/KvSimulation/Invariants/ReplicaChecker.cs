@@ -17,18 +17,27 @@ internal sealed class ReplicaChecker
     private readonly SimulatedNode _node;
     private readonly int _number;
     private readonly Tally _reached;
+    private readonly RingLedger _ring;
     private readonly Action<Entry> _onCommitted;
     private readonly Dictionary<Key, KeyLedger> _ledgers = [];
     private readonly Dictionary<Key, int> _objections = [];
+
+    /// <summary>The keys that may have an open promise.</summary>
+    private readonly HashSet<Key> _promised = [];
+
     private JournalFollower? _journal;
 
-    public ReplicaChecker(Machine machine, Tally reached)
+    /// <summary>The last one that has recovered. Until the next one has, the disk may be another.</summary>
+    private SimulatedProcess? _process;
+
+    public ReplicaChecker(Machine machine, RingLedger ring, Tally reached)
     {
         _node = machine.Hardware;
         _number = machine.Number;
         _reached = reached;
-        _onCommitted = entry => LedgerOf(entry.Key).OnCommitted(entry);
-        _node.Disk.Journal.GroupEnded += CatchUp;
+        _ring = ring;
+        _onCommitted = OnCommitted;
+        _node.Disk.Journal.GroupEnded += OnGroupEnded;
     }
 
     /// <inheritdoc cref="KeyLedger.KeepsPromises"/>
@@ -37,9 +46,15 @@ internal sealed class ReplicaChecker
     /// <inheritdoc cref="KeyLedger.HasCollisions"/>
     public required bool HasCollisions { get; init; }
 
+    /// <summary>Null if the node has a buffered table, whose buffer only its answers show.</summary>
+    public SimulatedState? Table { get; set; }
+
+    private string? StoredRing => new SimulatedRing(_node.Disk).Value;
+
     /// <summary>A process has recovered its data, and starts its partitions.</summary>
     public void OnRecovered(Config config)
     {
+        _process = _node.Process;
         var syncs = config.GetBoolean("akka.simulation.fsync");
         if (_journal?.GoesOn(_node.Disk, syncs) == true)
         {
@@ -48,7 +63,10 @@ internal sealed class ReplicaChecker
         }
 
         _ledgers.Clear();
+        _promised.Clear();
         _journal = new JournalFollower(_node.Disk, config.GetBoolean(SimulatedStorage.BufferedKey, false), syncs);
+        foreach (var row in _journal.First.Values)
+            _ring.OnCommitted(_node.Name, row);
     }
 
     /// <summary>The entry has replaced this row of a table that compares no versions.</summary>
@@ -69,8 +87,14 @@ internal sealed class ReplicaChecker
     {
         CatchUp();
         LedgerOf(request.Key).OnAnswer(request, reply);
+        _ring.OnAnswer(_node.Name, request, reply);
+        if (StoredRing is { } ring)
+            _ring.Rings.OnAnswer(ring);
+        if (reply is Promised)
+            _promised.Add(request.Key);
         _reached.Add(reply switch
         {
+            Journaled when Table is not null => "replica: acknowledgement judged",
             Superseded { MayHaveBeenShown: false } => "replica: never shown",
             Promised { ShownAs.Count: > 0 } => "replica: attempt reported",
             _ => "replica: other answer",
@@ -85,6 +109,23 @@ internal sealed class ReplicaChecker
 
     private void CatchUp() => _journal?.CatchUp(_onCommitted);
 
+    private void OnCommitted(Entry entry)
+    {
+        LedgerOf(entry.Key).OnCommitted(entry);
+        _ring.OnCommitted(_node.Name, entry);
+    }
+
+    private void OnGroupEnded()
+    {
+        CatchUp();
+        if (_process != _node.Process || !_journal!.TakeTrim())
+            return;
+        _promised.RemoveWhere(key => !LedgerOf(key).HasOpenPromise);
+        _reached.Add("replica: open promise at a trim", _promised.Count);
+        foreach (var key in _promised)
+            LedgerOf(key).OnTrimmed(_journal.Kept.Where(entry => entry.Key.Equals(key)));
+    }
+
     private KeyLedger LedgerOf(Key key) => _ledgers.GetValueOrDefault(key) ?? Open(key);
 
     private KeyLedger Open(Key key)
@@ -94,6 +135,8 @@ internal sealed class ReplicaChecker
         {
             KeepsPromises = KeepsPromises,
             HasCollisions = HasCollisions,
+            HasRing = version => StoredRing is { } ring && RingText.Read(ring).Version == version,
+            IsReadable = version => Table is null || Table.Rows.GetValueOrDefault(key)?.Version >= version,
         };
     }
 

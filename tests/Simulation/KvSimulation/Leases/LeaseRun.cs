@@ -1,6 +1,7 @@
 using KvHistory;
 using KvHistory.Linearizability;
 using KvHistory.Promises;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Leases;
@@ -19,6 +20,7 @@ internal sealed class LeaseRun
     private readonly LeasePlan _plan;
     private readonly History _history;
     private readonly Cluster _cluster;
+    private readonly QuorumChecker _quorums;
     private readonly List<string> _objections = [];
 
     private LeaseRun(SimulationWorld world, LeasePlan plan, TextWriter? log)
@@ -27,6 +29,7 @@ internal sealed class LeaseRun
         _history = new History { Seed = (long)plan.Seed };
         var options = new RunOptions { Seed = plan.Seed, Nodes = plan.Nodes, Set = plan.Set };
         _cluster = new Cluster(world, options, _history, log);
+        _quorums = new QuorumChecker(_cluster.Ledger, _cluster.Reached, copiesChange: false);
         // Clocks that disagree, and a commit that a pause has made time out.
         _cluster.Errors.Add(2121, 2302);
     }
@@ -68,6 +71,9 @@ internal sealed class LeaseRun
         .. Expiry.Objections(operations),
         .. KnownReads.Objections(operations),
         .. VersionOrder.Objections(operations),
+        // A value without a tag comes from a transaction's check.
+        .. _quorums.OfReads(operations.Where(read => read.Value is null || read.Version is not null)),
+        .. _quorums.OfRefusals(operations),
         .. _objections,
     ];
 

@@ -28,6 +28,7 @@ internal sealed class Cluster : IService
         _replies = new ReplyTally(this, options);
         _ways = world.Random("clients' ways");
         Cues = new Cues(world);
+        Ledger = new RingLedger(() => world.Ticks);
         Tails = new JournalTails(world, Reached);
         Answers = new AnswerChecker(world, options.Latencies.Sync);
         string[] addresses = [.. Enumerable.Range(0, options.Machines).Select(RunOptions.AddressOf)];
@@ -107,6 +108,8 @@ internal sealed class Cluster : IService
     public Tally Reached { get; } = new();
 
     public Cues Cues { get; }
+
+    public RingLedger Ledger { get; }
 
     public JournalTails Tails { get; }
 
@@ -192,7 +195,7 @@ internal sealed class Cluster : IService
     private void Instrument(Machine machine)
     {
         var keepsOwners = _options is { Members: null, Zones: null };
-        machine.Hardware.Attach(new ReplicaChecker(machine, Reached)
+        machine.Hardware.Attach(new ReplicaChecker(machine, Ledger, Reached)
         {
             KeepsPromises = keepsOwners,
             HasCollisions = _options.HasSnapshot,

@@ -51,7 +51,8 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             # The operating system's own write-back; anything sooner is the node's work.
             akka.simulation.sync-interval = 30s
             akka.actor.replica-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<PartitionMailbox>()}}"
-            akka.actor.lookup-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<LoaderMailbox>()}}"
+            akka.actor.lookup-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<BlockableMailbox>()}}"
+            akka.actor.deployment./journal.mailbox = akka.actor.lookup-dispatcher
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", Ring)}}"

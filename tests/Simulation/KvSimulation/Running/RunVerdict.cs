@@ -2,6 +2,7 @@ using KvHistory;
 using KvHistory.Promises;
 using KvHistory.Watches;
 using KvSimulation.Faults;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 using KvSimulation.Verdicts;
 
@@ -49,9 +50,12 @@ internal sealed class RunVerdict(
             Setbacks = transactions.Setbacks,
             Unsynced = unsynced,
         };
+        var quorums = new QuorumChecker(cluster.Ledger, cluster.Reached, copiesChange: fleet is not null);
         return
         [
             .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
+            .. quorums.OfReads(history.Operations),
+            .. quorums.OfRefusals(unsynced.Excuse(operations), since: fleet?.Setbacks.LastOrDefault()?.At ?? 0),
         ];
     }
 }

@@ -34,6 +34,7 @@ internal sealed class SimulatedState : IDirectTable
         _badRows = BadRows.Of(_disk);
         _chance = node.Process.Random;
         _checker = node.Attached<ReplicaChecker>();
+        _checker?.Table = this;
         _delays = node.Attached<ReplicaDelays>();
         _access.Perform(DiskOperation.Read);
         _content = _file.State.Content;
@@ -58,6 +59,9 @@ internal sealed class SimulatedState : IDirectTable
 
     public Version Highest => _content.Highest;
 
+    /// <summary>What a lookup would find now, past the disk's delays and faults.</summary>
+    public IReadOnlyDictionary<Key, Entry> Rows => _content.Rows;
+
     /// <summary>What is flushed, on a disk.</summary>
     public static SimulatedFile<FlushedState> FileOf(SimulatedDisk disk) =>
         disk.Open("state", static () => new FlushedState(), static original => original.Copy());
@@ -77,8 +81,10 @@ internal sealed class SimulatedState : IDirectTable
     {
         if (_hasFailedToFlush && (_disk.IsFull || _disk.IsNearlyFull))
             throw new EntryTableException($"{Place}: no space left on device (simulated)");
+        _delays?.OnApply();
         _content = _content.With(entries, sequenceNr, (entry, row) => _checker?.OnApplied(entry, row));
         _badRows.OnWritten(entries);
+        _delays?.OnApply();
         if (_chance.NextDouble() < OwnFlushes)
         {
             _disk.Perform(DiskOperation.Sync, fault =>

@@ -1,0 +1,94 @@
+using KvHistory;
+using KvMessages.Replica;
+using KvNode.Ring;
+using KvNode.Transactions.Rules;
+using KvSimulation.Invariants;
+using Version = KvMessages.Version;
+
+namespace KvSimulation.Tests.Checks;
+
+/// <summary>One request on a ring of three nodes, which runs from time 1 to time 2.</summary>
+public sealed class QuorumCheckerTests
+{
+    private static readonly Key Key = Key.Of("k");
+    private static readonly string[] Nodes = ["a:1", "b:1", "c:1"];
+    private static readonly Entry Value = Entry.Put(Key, Version.Of(5, 0, 0), "value"u8.ToArray());
+    private static readonly Entry Newer = Entry.Tombstone(Key, Version.Of(6, 0, 0));
+    private static readonly Intent Intent = new(Slot: 0, Id: Version.Of(1, 0, 0), Age: Version.Of(1, 0, 0));
+    private static readonly Entry Slot = Entry.Put(
+        HiddenKeys.Slot(0), Newer.Version,
+        new Commit(Intent.Id, new Dictionary<Key, Entry> { [Key] = Value }).ToBytes());
+
+    private static readonly Operation Read = new()
+    {
+        Client = 0,
+        Node = 0,
+        Kind = OperationKind.Get,
+        Key = "k",
+        Value = "value",
+        Version = Value.Version.Value,
+        Ack = 2,
+        From = 3,
+        Outcome = KvHistory.Outcome.Acknowledged,
+        Start = 1,
+        End = 2,
+    };
+
+    private static readonly Operation Refused =
+        Read with { Kind = OperationKind.Put, Outcome = KvHistory.Outcome.Refused, Version = null };
+
+    private readonly RingLedger _ledger;
+    private readonly QuorumChecker _checker;
+    private long _now = 1;
+
+    public QuorumCheckerTests()
+    {
+        _ledger = new RingLedger(() => _now);
+        _ledger.Rings.OnAnswer(RingState.Of(Nodes).ToString());
+        _checker = new QuorumChecker(_ledger, new Tally(), copiesChange: false);
+    }
+
+    [Theory, InlineData(2, 1, 0), InlineData(1, 1, 1), InlineData(2, 0, 1), InlineData(2, 3, 1)]
+    public void A_majority_shows_what_a_read_returns_while_it_runs(int nodes, long at, int objections)
+    {
+        _now = at;
+        Store(Value, nodes, isShown: true);
+        Assert.Equal(objections, _checker.OfReads([Read]).Count());
+        Assert.Single(_checker.OfReads([Read with { Value = null, Version = null }]));
+    }
+
+    [Theory, InlineData(2, 2, 0), InlineData(1, 2, 1), InlineData(2, 1, 1)]
+    public void A_read_past_an_intent_needs_a_majority_for_it_and_its_commit(int intents, int commits, int objections)
+    {
+        Store(Entry.Tombstone(Key, Intent.Id).Lift(Value.Version).WithIntent(Intent), intents, isShown: true);
+        Store(Slot, commits, isShown: true);
+        Assert.Equal(objections, _checker.OfReads([Read]).Count());
+    }
+
+    [Theory, InlineData(1, 2, 2, 0), InlineData(1, 1, 2, 1), InlineData(1, 2, 3, 1), InlineData(2, 2, 2, 1)]
+    public void A_refused_put_is_outranked_by_its_answer_and_never_shown_by_a_majority(
+        int showing, int outranking, long at, int objections)
+    {
+        Store(Value, showing, isShown: true);
+        _now = at;
+        Store(Newer, outranking);
+        Assert.Equal(objections, _checker.OfRefusals([Refused]).Count());
+    }
+
+    [Fact]
+    public void The_commit_of_a_refused_transaction_counts_as_its_write()
+    {
+        Store(Slot, nodes: 1);
+        Assert.Contains("slot", Assert.Single(_checker.OfRefusals([Refused])));
+    }
+
+    private void Store(Entry entry, int nodes, bool isShown = false)
+    {
+        foreach (var node in Nodes[..nodes])
+        {
+            _ledger.OnCommitted(node, entry);
+            if (isShown)
+                _ledger.OnAnswer(node, new ReadReplica(entry.Key), new Held(entry));
+        }
+    }
+}
