@@ -49,7 +49,7 @@ internal sealed record Swarm(ulong Seed)
     /// <summary>What was asked for, and is not drawn.</summary>
     public IReadOnlyDictionary<Feature, bool> Given { get; init; } = new Dictionary<Feature, bool>();
 
-    /// <summary>Null = drawn. A run with given faults has its requests and faults at their usual, lower rates.</summary>
+    /// <summary>Null = drawn. With given faults, requests and faults come at their usual, lower rates.</summary>
     public FaultKinds? GivenFaults { get; init; }
 
     /// <summary>The first members; null = drawn.</summary>
@@ -167,7 +167,7 @@ internal sealed record Swarm(ulong Seed)
     private T One<T>(string stream, params T[] choices) =>
         choices[new SimulationRandom(Seed, stream).Next(choices.Length)];
 
-    /// <summary>Draws different kinds by their weights: each has an exponential clock, and the first ones win.</summary>
+    /// <summary>Draws different kinds by weight: each has an exponential clock, and the first ones win.</summary>
     private List<T> Few<T>(string stream, IEnumerable<(T Kind, double Weight)> choices, int count)
     {
         var chance = new SimulationRandom(Seed, stream);
