@@ -23,7 +23,7 @@ public abstract record RingMessage(string Node)
     internal bool IsRestoring { get; init; }
 
     /// <summary>The sender has loaded a snapshot, and does not know yet that most founders have loaded it.</summary>
-    internal bool AwaitsAdmission { get; init; }
+    internal bool AwaitsApproval { get; init; }
 
     /// <summary>The sender's <c>kv.node.zone</c>; null = it has none, or its data is not open yet.</summary>
     internal string? Zone { get; init; }

@@ -122,7 +122,7 @@ internal static class FromProto
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
-        AwaitsAdmission = proto.AwaitsAdmission,
+        AwaitsApproval = proto.AwaitsApproval,
         Zone = proto.Zone.Length > 0 ? proto.Zone : null,
         LacksIntents = proto.LacksIntents,
     };
@@ -134,7 +134,7 @@ internal static class FromProto
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
-        AwaitsAdmission = proto.AwaitsAdmission,
+        AwaitsApproval = proto.AwaitsApproval,
         Zone = proto.Zone.Length > 0 ? proto.Zone : null,
         LacksIntents = proto.LacksIntents,
     };

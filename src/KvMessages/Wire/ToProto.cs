@@ -222,7 +222,7 @@ internal static class ToProto
         DefaultFrom = (uint)digest.DefaultFrom,
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
         IsRestoring = digest.IsRestoring,
-        AwaitsAdmission = digest.AwaitsAdmission,
+        AwaitsApproval = digest.AwaitsApproval,
         Zone = digest.Zone ?? "",
         LacksIntents = digest.LacksIntents,
     };
@@ -237,7 +237,7 @@ internal static class ToProto
         DefaultFrom = (uint)news.DefaultFrom,
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
         IsRestoring = news.IsRestoring,
-        AwaitsAdmission = news.AwaitsAdmission,
+        AwaitsApproval = news.AwaitsApproval,
         Zone = news.Zone ?? "",
         LacksIntents = news.LacksIntents,
     };

@@ -97,7 +97,7 @@ internal sealed class GossipSender(
             LacksIntents = start.Consent.KeepsOnlyTags,
             Grace = grace.Own,
             IsRestoring = start.Restore.IsMerging(ring),
-            AwaitsAdmission = start.Restore.AwaitsAdmission,
+            AwaitsApproval = start.Restore.AwaitsApproval,
         };
 
     private IActorRef GossiperOf(string peer) => node.Remoting.Resolve(peer, RingGossiper.Name);

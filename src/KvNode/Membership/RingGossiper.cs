@@ -207,7 +207,7 @@ internal sealed class RingGossiper(
     /// <summary>A node with entries goes on serving them until most founders have loaded the snapshot.</summary>
     private void HearOfRestore(RingMessage message)
     {
-        if (!message.AwaitsAdmission || _data?.HasEntries() == false)
+        if (!message.AwaitsApproval || _data?.HasEntries() == false)
             start.Restore.Hear(message, _rules.Known);
         else if (_data is null)
             _earlyLoad = message;

@@ -21,7 +21,7 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     public string? SnapshotFault { get; init; }
 
     /// <summary>
-    /// What is wrong with other founders of a ring that has admitted its snapshot, and what to do. This node may serve,
+    /// What is wrong with other founders of a ring that has approved its snapshot, and what to do. This node may serve,
     /// but must not merge.
     /// </summary>
     public string? FaultOfOthers { get; init; }

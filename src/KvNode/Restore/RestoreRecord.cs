@@ -10,7 +10,7 @@ namespace KvNode.Restore;
 internal sealed record RestoreRecord(RestoredBackup? Backup, bool IsMerged = false, RestoreLoss? Loss = null)
 {
     /// <summary>
-    /// The majority of founders that admitted this node's snapshot: the <see cref="RingNode.First"/> of each, by its
+    /// The majority of founders that approved this node's snapshot: the <see cref="RingNode.First"/> of each, by its
     /// address. Null until then.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -18,7 +18,7 @@ internal sealed record RestoreRecord(RestoredBackup? Backup, bool IsMerged = fal
 
     /// <summary>Most founders have loaded this node's snapshot, so the node may have served it.</summary>
     [JsonIgnore]
-    public bool IsAdmitted => Voters is not null;
+    public bool IsApproved => Voters is not null;
 
     /// <returns>Null if there is no text.</returns>
     /// <exception cref="IOException">The text is not such a record.</exception>

@@ -44,8 +44,8 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
         set => _check = value;
     }
 
-    /// <inheritdoc cref="RingMessage.AwaitsAdmission"/>
-    public bool AwaitsAdmission => _record is { Backup.Snapshot: not null, IsAdmitted: false };
+    /// <inheritdoc cref="RingMessage.AwaitsApproval"/>
+    public bool AwaitsApproval => _record is { Backup.Snapshot: not null, IsApproved: false };
 
     /// <summary>The <see cref="Record"/>, for a peer that will rely on it.</summary>
     /// <exception cref="IOException">It cannot be saved.</exception>
@@ -69,9 +69,9 @@ internal sealed class RingRestore(ITextStore? store, string address, int configu
 
     /// <summary>Records that a loaded snapshot has passed. Call it before setting <see cref="Check"/>.</summary>
     /// <exception cref="IOException">The check must not count.</exception>
-    public void Admit(IReadOnlyDictionary<string, long> voters, IWriteBarrier barrier)
+    public void Approve(IReadOnlyDictionary<string, long> voters, IWriteBarrier barrier)
     {
-        if (AwaitsAdmission)
+        if (AwaitsApproval)
             barrier.AfterSync(() => Save(_record! with { Voters = voters }));
     }
 

@@ -75,7 +75,7 @@ internal static class SnapshotRules
             return LoadState.Usable;
         if (RestoreRules.IsFounding(ring, address) && !IsVoteVoid(record, ring))
             return LoadState.Usable;
-        return record.IsAdmitted ? LoadState.StaleWithWrites : LoadState.Stale;
+        return record.IsApproved ? LoadState.StaleWithWrites : LoadState.Stale;
     }
 
     /// <summary>The founders that do not know yet that they have to fetch their share.</summary>
@@ -115,6 +115,6 @@ internal enum LoadState
     /// <summary>The ring is older than the load. No other node has seen the entries, so they are dropped.</summary>
     Stale,
 
-    /// <summary>The same, but the node was admitted, and may have taken writes. An operator has to decide.</summary>
+    /// <summary>The same, but the node was approved, and may have taken writes. An operator has to decide.</summary>
     StaleWithWrites,
 }

@@ -32,8 +32,8 @@ internal sealed class SnapshotVote
         _loads = [.. Answers.Where(answer => answer.Value?.Backup?.Snapshot is not null)
             .Select(answer => new Load(answer.Key, answer.Value!))];
         _empty = [.. _founders.Where(answers.ContainsKey).Except(_loads.Select(load => load.Node))];
-        // An admitted load has passed this check, and may have served since.
-        _early = _loads.FindAll(load => !load.Record.IsAdmitted && load.Snapshot.SkippedUntil > now);
+        // An approved load has passed this check, and may have served since.
+        _early = _loads.FindAll(load => !load.Record.IsApproved && load.Snapshot.SkippedUntil > now);
     }
 
     private IEnumerable<KeyValuePair<string, RestoreRecord?>> Answers =>
@@ -57,8 +57,8 @@ internal sealed class SnapshotVote
         // A stale load shows that the ring is older than the vote.
         if (!_loads.TrueForAll(load => SnapshotRules.StateOf(load.Record, _ring, load.Node) == LoadState.Usable))
             return Undecided(check, voters: null);
-        return _loads.Find(load => load.Record.IsAdmitted) is { } admitted
-            ? Decided(check, admitted, self)
+        return _loads.Find(load => load.Record.IsApproved) is { } approved
+            ? Decided(check, approved, self)
             : Undecided(check, Majority());
     }
 
@@ -78,18 +78,18 @@ internal sealed class SnapshotVote
     /// The ring may have served, so a fault stops only the founders that have it. Partitions that no founder has loaded
     /// are closed, and the others are served.
     /// </summary>
-    private BackupCheck Decided(BackupCheck check, Load admitted, string self)
+    private BackupCheck Decided(BackupCheck check, Load approved, string self)
     {
-        check = check with { HasMajority = true, Voters = admitted.Record.Voters };
+        check = check with { HasMajority = true, Voters = approved.Record.Voters };
         if ((WhyMixed() ?? WhyClockWasAhead()) is not { } cause)
             return check;
-        var name = SnapshotRules.NameOf(admitted.Snapshot);
+        var name = SnapshotRules.NameOf(approved.Snapshot);
         string[] atFault = [.. Sources.Where(source => source.Key != name).SelectMany(nodes => nodes)
             .Union(_early.Select(load => load.Node))];
         var fault = $"{cause}. The ring was founded from {name}. Stop {string.Join(", ", atFault)}, move the data "
             + "folder there aside, and start again, so that the ring refills it. Leave the other nodes as they are";
-        // If two snapshots were admitted, neither side would give way to the other.
-        var hasRival = Array.Exists(atFault, node => _answers[node]!.IsAdmitted);
+        // If two snapshots were approved, neither side would give way to the other.
+        var hasRival = Array.Exists(atFault, node => _answers[node]!.IsApproved);
         // The majority is not this node's then. It would outlast the fault once no loaded founder answers.
         return atFault.Contains(self) || hasRival
             ? check with { HasMajority = false, SnapshotFault = fault }

@@ -12,7 +12,7 @@ public sealed class FoundingTests
     private static readonly RingOptions Usual = new() { JoinsCluster = false };
 
     [Fact]
-    public async Task Most_founders_serve_a_late_one_is_admitted_and_an_emptied_one_needs_no_snapshot()
+    public async Task Most_founders_serve_a_late_one_is_approved_and_an_emptied_one_needs_no_snapshot()
     {
         using var snapshot = new WrittenSnapshot(500);
         using var ring = new Cluster(Usual with { Nodes = 3 });

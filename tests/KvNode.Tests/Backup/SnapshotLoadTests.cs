@@ -129,12 +129,12 @@ public sealed class SnapshotLoadTests : BackupTest
     [InlineData(false, false, true)]
     [InlineData(true, false, false)]
     [InlineData(true, true, true)]
-    public void Only_a_stale_load_that_has_never_served_is_dropped(bool isEmptied, bool isAdmitted, bool stays)
+    public void Only_a_stale_load_that_has_never_served_is_dropped(bool isEmptied, bool isApproved, bool stays)
     {
         Load(Few());
         new RingFile(Files.Ring).Save($"{(isEmptied ? Five.Emptied('a') : Five)}");
         var file = new RestoreFile(Files.Restore);
-        var voters = isAdmitted ? Restores.VotersOf("abc", Five) : null;
+        var voters = isApproved ? Restores.VotersOf("abc", Five) : null;
         file.Save($"{RestoreRecord.Read(file.Load())! with { Voters = voters }}");
 
         LoadFolder.DropIfStale(Data, "a:1");

@@ -28,7 +28,7 @@ internal static class Restores
             SnapshotRules.ShareOf(ring, $"{node}:1", copies));
 
     /// <param name="kind">
-    /// <c>S</c> and <c>T</c> have loaded those snapshots; <c>A</c> was admitted with the first and <c>M</c> has merged
+    /// <c>S</c> and <c>T</c> have loaded those snapshots; <c>A</c> was approved with the first and <c>M</c> has merged
     /// it; <c>C</c> has loaded it with a clock that was ahead; <c>B</c> and <c>r</c> have a backup; <c>e</c> is empty.
     /// </param>
     public static RestoreRecord RecordOf(char node, char kind, RingState ring, int copies)

@@ -149,22 +149,22 @@ public sealed class RingRestoreTests
     }
 
     [Fact]
-    public void The_admission_of_a_load_outlasts_a_restart()
+    public void The_approval_of_a_load_outlasts_a_restart()
     {
         Start().Begin(LoadOf('a', Three));
-        Assert.True(Start().AwaitsAdmission);
+        Assert.True(Start().AwaitsApproval);
 
-        Start().Admit(VotersOf("ab", Three), JournalBarrier.OfSyncedCommits);
+        Start().Approve(VotersOf("ab", Three), JournalBarrier.OfSyncedCommits);
 
-        Assert.False(Start().AwaitsAdmission);
+        Assert.False(Start().AwaitsApproval);
     }
 
     [Fact]
-    public void An_admitted_load_stops_merging_and_answers_nothing_once_a_voter_proves_to_be_an_emptied_member()
+    public void An_approved_load_stops_merging_and_answers_nothing_once_a_voter_proves_to_be_an_emptied_member()
     {
         var believed = Three.FoundedAt(5);
         Start().Begin(LoadOf('a', Three));
-        Start().Admit(VotersOf("ab", believed), JournalBarrier.OfSyncedCommits);
+        Start().Approve(VotersOf("ab", believed), JournalBarrier.OfSyncedCommits);
         var known = believed.With(believed.Find("b:1")! with { First = 1 });
 
         Assert.Null(Start().Refusal(HashRing.Of(believed), new ReadRoots([])));

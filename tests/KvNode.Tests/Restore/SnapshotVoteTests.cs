@@ -54,7 +54,7 @@ public sealed class SnapshotVoteTests
     [InlineData("TAA", "bc", "a:1")]
     [InlineData("AAAeT", "abcd", "e:1")]
     [InlineData("AAACT", "abc", "e:1, d:1")]
-    public void Once_a_snapshot_is_admitted_only_the_founders_at_fault_refuse_and_nobody_merges(
+    public void Once_a_snapshot_is_approved_only_the_founders_at_fault_refuse_and_nobody_merges(
         string founders, string serving, string atFault)
     {
         var vote = VoteOf(founders, copies: 3);
@@ -70,17 +70,17 @@ public sealed class SnapshotVoteTests
     }
 
     [Fact]
-    public void An_admitted_founder_goes_on_if_ring_time_is_behind_what_it_has_skipped()
+    public void An_approved_founder_goes_on_if_ring_time_is_behind_what_it_has_skipped()
     {
-        var admitted = RecordOf('a', 'C', Three, 3) with { Voters = VotersOf("ab", Three) };
+        var approved = RecordOf('a', 'C', Three, 3) with { Voters = VotersOf("ab", Three) };
 
-        var check = Vote(Three, new() { ["a:1"] = admitted });
+        var check = Vote(Three, new() { ["a:1"] = approved });
 
         Assert.Equal((true, null), (check.IsPassed, check.FaultOfOthers));
     }
 
     [Fact]
-    public void Two_admitted_snapshots_stop_both_sides()
+    public void Two_approved_snapshots_stop_both_sides()
     {
         var rival = RecordOf('c', 'T', Three, 3) with { Voters = VotersOf("bc", Three) };
         var answers =
@@ -90,7 +90,7 @@ public sealed class SnapshotVoteTests
     }
 
     [Fact]
-    public void An_admitted_ring_closes_what_no_founder_has_loaded_and_so_does_a_founder_that_merges_later()
+    public void An_approved_ring_closes_what_no_founder_has_loaded_and_so_does_a_founder_that_merges_later()
     {
         var ring = RingOf("abc", 1);
         var answers = new Dictionary<string, RestoreRecord?>
@@ -108,7 +108,7 @@ public sealed class SnapshotVoteTests
     }
 
     [Fact]
-    public void An_admission_is_inherited_with_its_voters_and_falls_with_any_of_them()
+    public void An_approval_is_inherited_with_its_voters_and_falls_with_any_of_them()
     {
         var believed = Three.FoundedAt(5);
         var answers = new Dictionary<string, RestoreRecord?>
@@ -116,15 +116,15 @@ public sealed class SnapshotVoteTests
             ["a:1"] = new(LoadOf('a', Three)),
             ["c:1"] = new(LoadOf('c', Three)),
         };
-        var admitted = answers["c:1"]! with { Voters = Vote(believed, answers).Voters };
-        answers = new() { ["b:1"] = new(LoadOf('b', Three)), ["c:1"] = admitted };
+        var approved = answers["c:1"]! with { Voters = Vote(believed, answers).Voters };
+        answers = new() { ["b:1"] = new(LoadOf('b', Three)), ["c:1"] = approved };
         var older = believed.With(believed.Find("a:1")! with { First = 1 });
         var emptiedLater = believed.With(believed.Find("a:1")!.Renew(9));
 
         Assert.Equal(VotersOf("ac", believed), Vote(emptiedLater, answers).Voters!);
-        Assert.Equal(LoadState.Usable, SnapshotRules.StateOf(admitted, emptiedLater, "c:1"));
+        Assert.Equal(LoadState.Usable, SnapshotRules.StateOf(approved, emptiedLater, "c:1"));
         Assert.False(Vote(older, answers).IsPassed);
-        Assert.Equal(LoadState.StaleWithWrites, SnapshotRules.StateOf(admitted, older, "c:1"));
+        Assert.Equal(LoadState.StaleWithWrites, SnapshotRules.StateOf(approved, older, "c:1"));
     }
 
     [Fact]

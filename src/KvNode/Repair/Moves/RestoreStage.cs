@@ -110,7 +110,7 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         if (Founding.IsUnderWay(repair.Node.Status))
             return check with { HasMajority = false };
         if (check.IsPassed)
-            repair.Restore.Admit(check.Voters!, repair.Marks.Barrier);
+            repair.Restore.Approve(check.Voters!, repair.Marks.Barrier);
         return check;
     }
 }

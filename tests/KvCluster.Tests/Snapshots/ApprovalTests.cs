@@ -2,8 +2,8 @@ using static KvCluster.Tests.Snapshots.WrittenSnapshot;
 
 namespace KvCluster.Tests.Snapshots;
 
-/// <summary>Two founders have admitted a snapshot, and then hear from the third.</summary>
-public sealed class AdmissionTests
+/// <summary>Two founders have approved a snapshot, and then hear from the third.</summary>
+public sealed class ApprovalTests
 {
     private static readonly RingOptions Three = new() { Nodes = 3, JoinsCluster = false };
 
