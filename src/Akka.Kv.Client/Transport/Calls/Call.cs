@@ -10,7 +10,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 {
     private readonly Attempts _attempts = ring.Pool.Begin(key);
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
-    private TimeSpan _endsAt = deadline.At;
+    private readonly CallDeadline _end = new(ring.Clock, deadline);
     private int _missedQuorums;
     private Failure? _missedQuorum;
     private TimeSpan _lastAttemptTook;
@@ -22,7 +22,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>The attempts so far.</summary>
     public int Count { get; private set; }
 
-    public TimeSpan Left => _endsAt - ring.Clock.Now;
+    public TimeSpan Left => _end.Left;
 
     /// <summary>It would keep a place for seconds, so it takes none.</summary>
     public bool IsLongPoll { get; init; }
@@ -41,7 +41,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>For a call of which a part was served.</summary>
     public void RenewDeadline()
     {
-        _endsAt = ring.NewDeadline().At;
+        _end.Renew(ring.NewDeadline());
         _refusedSince = null;
         _attempts.Progressed();
     }
@@ -57,7 +57,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         _missedQuorum = failure;
         // The ring is down for this key, however well it serves others. Fewer nodes could just be cut off.
         if (deadline.FailsFast && ++_missedQuorums > Math.Max(2, ring.Pool.Nodes.Count / 2))
-            _endsAt = ring.Clock.Now;
+            _end.EndNow();
     }
 
     /// <summary>A live node that lacks a majority explains more than a later attempt that reached no node.</summary>
@@ -124,7 +124,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         // A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
         _reserve = Min(_lastAttemptTook * 2, ring.Timeouts.Attempt / 2);
         if (ring.BusyWait?.Refused(failure, _refusedSince ??= now, now) is { } left)
-            _endsAt = now + Min(left, retryAfter + ring.Timeouts.Call);
+            _end.RestartAfterRefusal(now, nextTry: retryAfter + ring.Timeouts.Call, patience: left);
     }
 
     private Lane LaneAt(Node node) =>
@@ -150,9 +150,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     /// <summary>Leaves just enough time to notice that the ring is back.</summary>
     private void ShortenIfDown(Node next)
     {
-        var brief = ring.Timeouts.Attempt / 20;
-        if (deadline.FailsFast && next.IsAvoided && ring.Pool.IsDown && Left > brief)
-            _endsAt = ring.Clock.Now + brief;
+        if (deadline.FailsFast && next.IsAvoided && ring.Pool.IsDown)
+            _end.ShortenTo(ring.Timeouts.Attempt / 20);
     }
 
     /// <summary>The node may have failed while the call was in its queue.</summary>
@@ -182,8 +181,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             await WaitAsync(entering, CancellationToken.None);
             // The node's requests may themselves be waiting behind the uploads to other nodes.
             var movedAt = WaitsForLink ? Max(node.ServedAt, ring.Link.ConfirmedAt) : node.ServedAt;
-            if (!deadline.IsUrgent)
-                _endsAt = Max(_endsAt, movedAt + left);
+            _end.ExcludeTimeInQueue(movedAt, left);
         }
         while (!entering.IsCompleted && Left > TimeSpan.Zero);
 
@@ -226,10 +224,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             var attempt = await ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
                 .ConfigureAwait(false);
             _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
-            if (_lastAttemptTook > share)
-                _endsAt += Min(_lastAttemptTook, time) - share;
-            if (WaitsForLink && !deadline.IsUrgent)
-                _endsAt += place.Waited();
+            _end.ExcludeOvertime(_lastAttemptTook, share, granted: time);
+            if (WaitsForLink)
+                _end.ExcludeTimeBehindUploads(place.Waited());
             if (upload.Size > 0 && attempt.Failure is null)
                 place.Confirmed(ring.Clock.Now);
             Report(node, request, attempt.Failure, sentAt);
