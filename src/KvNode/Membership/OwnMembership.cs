@@ -14,7 +14,8 @@ internal sealed class OwnMembership(NodeContext node, RingStartup start, string?
 
     private const string StaleWithWrites =
         "the ring existed before this node loaded its snapshot, but the node has served that snapshot, and may have "
-        + "taken writes. To keep the ring's data and give up those writes, start this node with an empty data folder";
+        + "taken writes. To keep the ring's data and give up those writes, stop this node, move its data folder "
+        + "aside, and start it again";
 
     private readonly RingMember _self = start.Self;
 

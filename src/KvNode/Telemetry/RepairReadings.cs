@@ -32,7 +32,7 @@ internal sealed class RepairReadings(RepairContext repair, DateTimeOffset starte
     {
         var ring = repair.Ring;
         if (repair.Restore.LoadIn(ring.State!) == LoadState.StaleWithWrites)
-            return new TransferProgress(TransferStage.Restoring) { WaitsFor = "an operator to empty the data folder" };
+            return new(TransferStage.Restoring) { WaitsFor = "an operator to move the data folder aside" };
         if (repair.StageIn(ring) is not { } stage)
             return null;
         return repair.Status.Transfer is { } begun && begun.Stage == stage ? begun : new TransferProgress(stage);
