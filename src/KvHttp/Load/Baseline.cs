@@ -4,6 +4,11 @@ namespace KvHttp.Load;
 /// The time that one trip to the replicas takes without load. An overloaded node never sees that, so now and then it
 /// measures it with a window that has run empty, as BBR does (Cardwell et al., 2016).
 /// </summary>
+/// <remarks>
+/// A node that was idle, and gets requests while the others are overloaded, may mistake their queues for its baseline.
+/// The queues can then be too long for up to 40 s. Conversely, a disk that turns slow looks like a queue until the next
+/// measurement, which then undoes the shrinking.
+/// </remarks>
 internal sealed class Baseline(TimeSpan overloadWait)
 {
     private double? _seconds;

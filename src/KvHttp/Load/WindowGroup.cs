@@ -4,6 +4,11 @@ namespace KvHttp.Load;
 /// A main window and its bypasses, under one ceiling. A request bypasses the full main window if its replicas are
 /// prompt: they answer in time, and in less than half the time of the slowest ones that the window's requests may need.
 /// </summary>
+/// <remarks>
+/// If more replicas become slow, the first requests to them may hold up the bypass until those requests time out. And
+/// while the baseline is being measured, overloaded replicas look healthy, so their requests may briefly delay the
+/// others.
+/// </remarks>
 internal sealed class WindowGroup
 {
     private readonly HttpSettings _settings;

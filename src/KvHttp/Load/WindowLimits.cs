@@ -1,6 +1,10 @@
 namespace KvHttp.Load;
 
 /// <summary>The bounds of a <see cref="FairWindow"/>. Sizes are in the unit of <see cref="Work.Cost"/>.</summary>
+/// <remarks>
+/// A burst may exceed the first size if, at the measured rate, all waiting requests can finish in time. Part of a burst
+/// may still be refused if it follows an overload, or if the disks have only just become slow.
+/// </remarks>
 /// <param name="MaxRequests">The limit of <see cref="Work.Requests"/>, which is never exceeded.</param>
 /// <param name="BaseSize">The <see cref="FirstSize"/> in a ring of three nodes.</param>
 /// <param name="OverloadWait">See <see cref="HttpSettings.OverloadWait"/>; null = always the largest size.</param>

@@ -4,6 +4,13 @@ namespace KvMessages.Client;
 /// Bounds the bytes that requests hold in memory, each through a <see cref="MemoryLease"/>. The last quarter is for
 /// small leases, so that small requests go on while large ones wait. Thread-safe.
 /// </summary>
+/// <remarks>
+/// A PUT is charged its value, and a copy per replica. A conditional write is charged like a PUT of the larger of the
+/// new and the stored value, and a GET twice the value's size. A batch is charged its body's size times (2 + replicas),
+/// plus twice the values that it reads. A transaction is charged like a batch, plus the current values of its keys.
+/// <para>A range or listing is charged its chunk or page times (2 + replicas), and twice as much through a view. A
+/// watch is charged twice the values in transit, plus the changed keys that it has yet to send.</para>
+/// </remarks>
 public sealed class MemoryBudget(long limit)
 {
     /// <summary>The largest lease that counts as small, in bytes.</summary>

@@ -5,6 +5,12 @@ namespace KvNode.Clock;
 /// right, each is the wall clock's. When in doubt each errs towards a longer life, and the more harm an error would do,
 /// the more proof is needed: a read only hides a value, but a sweep destroys it on all replicas.
 /// </summary>
+/// <remarks>
+/// Without a majority of agreeing clocks, a node sweeps only while it reaches a majority of nodes, and only once all
+/// their clocks, or their floors, are <c>max-drift</c> past the expiry. If it has had no such majority since its start,
+/// it counts a ttl from the latest known clock. If it has reached no peer, it sweeps nothing, and restamping later adds
+/// any lag to the expiry.
+/// </remarks>
 internal readonly struct ExpiryClock(HybridClock clock)
 {
     /// <summary>

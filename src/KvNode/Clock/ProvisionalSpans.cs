@@ -4,6 +4,14 @@ using System.Globalization;
 namespace KvNode.Clock;
 
 /// <summary>The <see cref="ProvisionalSpan"/>s of a node, oldest first. Immutable, and stored as text.</summary>
+/// <remarks>
+/// If the node stops before it reaches a peer, its next run dates the writes by the wall clock that they were made
+/// under. If that clock was ahead, they may beat later writes, and if it was behind, their ttl ends early. If that date
+/// is after the next start, they are dated to the last contact with a peer, and lose to anything written since.
+/// <para>If the first peer's clock is far behind, and no majority is known, that peer's time counts, and the writes may
+/// lose to earlier ones. If the spans are missing, as in a backup that was taken meanwhile, the writes keep their
+/// provisional versions.</para>
+/// </remarks>
 /// <param name="node">The node's ordinal in the ring.</param>
 internal sealed class ProvisionalSpans(int node, ImmutableArray<ProvisionalSpan> spans)
 {

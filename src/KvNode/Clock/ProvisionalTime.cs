@@ -6,6 +6,10 @@ namespace KvNode.Clock;
 /// Stands in for the wall clock until a node has heard from a peer. It starts just above the newest known version and
 /// advances steadily, so no node refuses its versions, and their real times can be computed later.
 /// </summary>
+/// <remarks>
+/// If the wall clock has stepped back, the node continues from its saved time. If that is more than <c>max-drift</c>
+/// behind its ceiling, writes get 503 until a peer supplies the time.
+/// </remarks>
 internal sealed class ProvisionalTime
 {
     private readonly ILoneStore _store;

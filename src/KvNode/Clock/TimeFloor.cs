@@ -6,6 +6,12 @@ namespace KvNode.Clock;
 /// may be ahead of all clocks, so it starts only from a time that a majority has confirmed. Times are in milliseconds,
 /// and are offsets from this node's monotonic clock, except for <see cref="ReachedUnixMs"/>.
 /// </summary>
+/// <remarks>
+/// A node that keeps running while all others are down waits, after their return, until ring time nears its ceiling. If
+/// a majority restarts while a running node is cut off, ring time jumps ahead by the downtime when they meet, and
+/// leases may end early. A node that has had no majority for longer than the step cannot tell the step from a fault of
+/// its monotonic clock, and refuses writes for as long as the step.
+/// </remarks>
 internal sealed class TimeFloor(long maxDrift)
 {
     /// <summary>

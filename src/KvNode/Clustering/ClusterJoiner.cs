@@ -15,6 +15,10 @@ namespace KvNode.Clustering;
 /// Keeps this node in one cluster with the nodes of the ring that it reaches. It works in the background, and nothing
 /// waits for it. It finds the others through the ring, so no seed nodes are configured.
 /// </summary>
+/// <remarks>
+/// The majority downs an unreachable node. That node stays in the ring, and rejoins with a new system, which can repeat
+/// while a single link is cut.
+/// </remarks>
 /// <param name="akka">The configuration that the node's own actor system was made from.</param>
 /// <param name="host">The <see cref="SchedulerHost"/>.</param>
 internal sealed class ClusterJoiner(

@@ -10,6 +10,9 @@ namespace KvNode.History;
 /// Stops the node when one of its <see cref="HeldFiles"/> is lost, since no further write would survive a restart. It
 /// blocks on the disk, so it has its own thread.
 /// </summary>
+/// <remarks>
+/// Writes to an open file succeed even after it was deleted or mounted over, so no error would show the loss.
+/// </remarks>
 /// <param name="record">Leaves the journal's last position where the next start finds it. May throw I/O errors.</param>
 internal sealed class FolderMonitor(
     NodeContext node, HeldFiles files, JournalProgress journal, Action<JournalPosition> record)

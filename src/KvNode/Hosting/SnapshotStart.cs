@@ -10,6 +10,10 @@ namespace KvNode.Hosting;
 /// Decides before a node starts whether it founds a ring from its snapshot, and then loads it. Read
 /// <see cref="SnapshotRules"/> next, then <see cref="SnapshotLoad"/>.
 /// </summary>
+/// <remarks>
+/// Asking the peers for their ring only saves a needless load. If none answers, the node loads, and the vote keeps it
+/// from serving.
+/// </remarks>
 internal sealed class SnapshotStart(
     NodeSettings settings, CurrentAccess access, TimeProvider time, ILoggerFactory loggers, ILogger log)
 {

@@ -5,6 +5,11 @@ using KvNode.Restore;
 namespace KvNode.Membership;
 
 /// <summary>The part of the <see cref="RingGossiper"/> that acts on this node's own membership of the ring.</summary>
+/// <remarks>
+/// Data that may hold intents can outlive its ring, in a backup or after the file <c>ring</c> is lost. Its node then
+/// raises the new ring's level as soon as that ring has an identity, and until then serves neither clients nor peers.
+/// Such data cannot join another ring, since both rings use the same names for their slots.
+/// </remarks>
 /// <param name="zone">The configured one.</param>
 internal sealed class OwnMembership(NodeContext node, RingStartup start, string? zone, ILoggingAdapter log)
 {

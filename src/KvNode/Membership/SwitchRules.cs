@@ -6,7 +6,12 @@ namespace KvNode.Membership;
 /// <remarks>
 /// A <em>witness</em> is a live member on its latest data folder. Every move waits for all witnesses, so no other
 /// switch is recorded while one of them knows a switch. Any other node may hold a switch that the witnesses have lost
-/// and gone on without, and so its word alone does not count. docs/design/ring.md has the whole argument.
+/// and gone on without, and so its word alone does not count. docs/design/ring.md has the argument.
+/// <para>A forgotten switch is adopted by the live member with the lowest ordinal, once the other members have reported
+/// its version of the ring and the holder has merged that ring. The ring must be at rest, or its copying must wait for
+/// the holder, so that no other switch can be recorded meanwhile. A cancelled joiner then leaves by a move of its
+/// own.</para>
+/// <para>A member that is being refilled fetches nothing until a switch is seconded.</para>
 /// </remarks>
 internal static class SwitchRules
 {

@@ -9,6 +9,10 @@ namespace KvNode.Peers;
 /// Decides for the <see cref="PeerMonitor"/> which peers are up, down or restarted, and closes dead connections. It
 /// records its findings in the <see cref="Peer"/>s, which the coordinators read.
 /// </summary>
+/// <remarks>
+/// A node that was itself paused must not count its peers as down, so a silent peer is down only if a probe has gone
+/// unanswered too.
+/// </remarks>
 /// <param name="probe">Probes a peer at once.</param>
 internal sealed class PeerLiveness(
     NodeContext node, PeerSettings settings, PeerTable peers, Greeting greeting, ILoggingAdapter log,

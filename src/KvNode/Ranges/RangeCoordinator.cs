@@ -7,6 +7,10 @@ namespace KvNode.Ranges;
 /// for. A node that fails or is sick is left out, as long as enough replicas of every partition are left; else the
 /// range ends with an error, never as if it were complete.
 /// </summary>
+/// <remarks>
+/// No pages are merged from two sides of a switch, or of a catch-up's end. A replica withholds a page if either
+/// happened while it read that page, and the current owners are then asked for the keys after the last merged one.
+/// </remarks>
 internal sealed class RangeCoordinator : UntypedActor
 {
     private RangePlan _plan;

@@ -4,6 +4,11 @@ namespace KvNode.Restore;
 /// The founders' vote on the snapshot of a new ring. The ring belongs to a snapshot once most founders have loaded it.
 /// Any two majorities meet, so neither another snapshot nor a running ring can have one too.
 /// </summary>
+/// <remarks>
+/// A founder that has loaded nothing merges like the others. If it has entries of its own, it keeps serving until a
+/// loaded node is approved. From then on, a late founder with another snapshot, or with a clock that was ahead, stops
+/// only itself: the others go on serving, but do not merge until it is emptied or removed.
+/// </remarks>
 internal sealed class SnapshotVote
 {
     private const string StartOver =

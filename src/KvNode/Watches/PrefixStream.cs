@@ -6,6 +6,11 @@ namespace KvNode.Watches;
 /// Keeps a client's copy of a prefix up to date. It lists and reads only while the client waits for events; meanwhile
 /// it only notes which keys have changed, or, if they are many, where the logs have them.
 /// </summary>
+/// <remarks>
+/// A lift keeps the value's tag, so it at most repeats a put. An intent on an absent key makes the stream read that
+/// key, since the transaction may have committed. An expiry reaches the stream as the sweep's tombstone. After a switch
+/// or a loss of data the stream catches up, and after a move it trusts no guarantor.
+/// </remarks>
 internal sealed class PrefixStream : Watch
 {
     /// <summary>A client that takes longer over its events may be gone, so its stream holds few keys.</summary>

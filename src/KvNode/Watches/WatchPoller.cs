@@ -4,6 +4,10 @@ using KvNode.Requests;
 namespace KvNode.Watches;
 
 /// <summary>Talks to the members for all watches of a node: polls their logs, and queues reads and pages.</summary>
+/// <remarks>
+/// Polls do no I/O and would mask a failing disk, so they do not count in circuit breakers. A node that is being
+/// refilled, or has provisional writes, answers no peer's polls, and counts as down.
+/// </remarks>
 internal sealed class WatchPoller
 {
     /// <summary>The part of a poll's time for which it may be held. The rest is for its way there and back.</summary>

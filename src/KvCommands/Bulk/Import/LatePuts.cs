@@ -4,6 +4,10 @@ namespace KvCommands.Bulk.Import;
 /// Makes sure that no node still holds an unconfirmed put. A put gets its version when the node runs it, so a late one
 /// replaces whatever was written meanwhile.
 /// </summary>
+/// <remarks>
+/// A put may start during the first two thirds of the wait between the two checks, so the last third must cover
+/// <c>kv.replication.deadline</c>.
+/// </remarks>
 internal sealed class LatePuts(RingProbe probe, ImportSettings settings, Action<string> note, TimeProvider time)
 {
     private Uri[] _stopped = [];

@@ -8,6 +8,9 @@ using KvNode.Remoting.Tls;
 namespace KvNode.Remoting.Sockets;
 
 /// <summary>Opens a connection to one of a name's addresses.</summary>
+/// <remarks>
+/// The next address is also tried when one stays silent, or when the handshake shows that it leads to another node.
+/// </remarks>
 /// <param name="tls">Null when the nodes do not encrypt.</param>
 /// <param name="log">Logs a refused certificate.</param>
 /// <param name="isAnyNode">Any node may answer, so its certificate need not name the dialled host.</param>

@@ -7,6 +7,7 @@ namespace KvNode.Repair.Moves;
 /// pass between two attempts. In those polls the node asks at most one of the nodes that it waits for, and tries again
 /// as soon as that one is ready. So a wait costs at most three requests a poll on average, in a ring of any size.
 /// </summary>
+/// <remarks>In a large ring, what a report says that the node waits for can therefore be 10 s old.</remarks>
 internal sealed class TransferPolling(HashRing ring, RingMember self)
 {
     /// <summary>The requests of the attempts, spread over the polls. A ring of three tries at every poll.</summary>

@@ -6,6 +6,11 @@ namespace KvNode.Storage.Postgres;
 /// Tells whether the server has lost an event that this run of the node has written or read. A loss is remembered for
 /// the rest of the run, because the reopened journal uses the lost events' numbers again. Any thread may ask.
 /// </summary>
+/// <remarks>
+/// With <c>async</c> durability, the node flushes the entries of lost events from its memory. Until then, saves that
+/// vouch for entries fail, and so do answers to exchanges. Those entries reach the table and the index in separate
+/// commits, which no replay brings together, so each such write first marks the index as stale.
+/// </remarks>
 internal sealed class PostgresJournalLoss
 {
     private volatile PostgresJournalEnd? _last;

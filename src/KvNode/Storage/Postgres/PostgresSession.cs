@@ -4,6 +4,10 @@ using NpgsqlTypes;
 namespace KvNode.Storage.Postgres;
 
 /// <summary>A connection to the node's schema, for one thread at a time. Repeated statements are prepared.</summary>
+/// <remarks>
+/// A commit that has timed out may be visible on the primary before a synchronous standby has it. So the node makes
+/// another commit, which waits for the standby, before it replays its journal or reloads its hash trees.
+/// </remarks>
 internal sealed class PostgresSession : IDisposable
 {
     /// <summary>

@@ -3,6 +3,10 @@ using KvMessages.Repair;
 namespace KvNode.Storage.Space;
 
 /// <summary>Decides from the free space which values a node still stores. All sizes are in bytes.</summary>
+/// <remarks>
+/// Write-backs and lifts are stored until free space falls to half the minimum, since reads and conditional deletes
+/// need them.
+/// </remarks>
 internal sealed record SpaceThreshold(long Bytes)
 {
     /// <summary>The size of the file that holds space back from other programs.</summary>

@@ -9,6 +9,12 @@ namespace KvNode.Storage.Trees;
 /// the queue into the stored digests and trees, in hash order. A fold compares with the stored digests, so repeating it
 /// after a failure or a crash is safe.
 /// </summary>
+/// <remarks>
+/// Rows that the build cannot read count as absent, so a repair replaces them, but only if all owners take part: a
+/// missing owner may have the only other copy of the row's last write. A row that is damaged later keeps its digest,
+/// and an exchange that needs its entry fails unless another copy has that entry or a newer one. A damaged RocksDB
+/// block stays until the state is salvaged.
+/// </remarks>
 /// <param name="table">Scanned by the build. It has every entry before that is queued.</param>
 /// <param name="syncJournal">Called before each write, if <see cref="IDigestStore.NeedsJournalSync"/>.</param>
 internal sealed class DigestIndex(IDigestStore store, IEntryTable table, Action syncJournal) : IEntryIndex

@@ -9,6 +9,10 @@ namespace KvNode.Transactions.Forwarding;
 /// Takes the transactions that other nodes forward to this one, on their links' threads. It admits them as the front
 /// does those of its own clients, but their rights were checked at the origin. Thread-safe.
 /// </summary>
+/// <remarks>
+/// A forward states its deadline by this node's monotonic clock, which the origin knows from the offer. So a target
+/// that has hung does not start a transaction whose timeout has passed.
+/// </remarks>
 internal sealed class ForwardTarget(TransactionContext transactions) : ReplyRef
 {
     /// <summary>A transaction answers at its deadline; if it is still silent this much later, it has crashed.</summary>

@@ -6,6 +6,10 @@ namespace KvNode.Transactions.Rules;
 /// An image preserves a key for a <see cref="View"/>. The first transaction that writes the key after the view has
 /// opened saves the old entry or tombstone, in its stored form, as the image's value. The image itself never expires.
 /// </summary>
+/// <remarks>
+/// A page lists every image but a tombstone, even past its expiry. The time in the view's id could not replace the
+/// transaction's judgement of expiry, since a version may be a minute ahead of ring time.
+/// </remarks>
 internal sealed class Images(Registers registers, Veto veto)
 {
     /// <param name="views">The list as it was read after all intents were written, and before they were
