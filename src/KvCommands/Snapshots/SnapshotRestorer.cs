@@ -3,6 +3,11 @@ using KvCommands.Bulk.Import;
 namespace KvCommands.Snapshots;
 
 /// <summary>Checks the ring and the snapshot, and only then imports the entries.</summary>
+/// <remarks>
+/// A key whose saved expiry has passed is skipped, even if a transaction extended that expiry during the save. Saving
+/// the new expiry would save half of that transaction, such as a longer subscription without its payment. And a restore
+/// cannot tell such a key from one that really expired, such as a lock.
+/// </remarks>
 internal sealed class SnapshotRestorer(
     KvClient client, RingProbe probe, RestoreSettings settings, Progress progress, TimeProvider time)
 {

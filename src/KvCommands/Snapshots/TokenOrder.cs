@@ -1,6 +1,7 @@
 namespace KvCommands.Snapshots;
 
 /// <summary>Keeps versions, and so fencing tokens, rising across a restore.</summary>
+/// <remarks>For five minutes after all clocks jump ahead, the check ignores the jump, as versions do.</remarks>
 internal sealed class TokenOrder(RingChecks ring, RestoreSettings settings, Progress progress)
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);

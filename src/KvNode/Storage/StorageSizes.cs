@@ -1,6 +1,9 @@
 namespace KvNode.Storage;
 
 /// <summary>What a node's caches and compactions get where the configuration says <c>auto</c>. In bytes.</summary>
+/// <remarks>
+/// A large cache takes its memory only as it fills, unless Linux's transparent huge pages are set to <c>always</c>.
+/// </remarks>
 /// <param name="PageCache">For RocksDB's blocks, outside .NET's heap; for the rows of any other table, on it.</param>
 /// <param name="IndexCache">For the blocks of RocksDB's index of digests, outside the heap.</param>
 /// <param name="EntryCache">On the heap.</param>
