@@ -1,7 +1,7 @@
 namespace KvNode.Clock;
 
 /// <summary>
-/// Keeps the ring's time from falling back while no majority of clocks agrees. The time then runs on by the steady
+/// Keeps the ring's time from falling back while no majority of clocks agrees. The time then runs on by the monotonic
 /// clock, but never passes the latest wall clock that is heard. Nodes share it, so that one that restarts learns it,
 /// but only their wall clocks vote. All times are offsets from this node's monotonic clock, in milliseconds.
 /// </summary>

@@ -24,8 +24,8 @@ internal sealed class TimeFloor(long maxDrift)
     private long _slewed;
 
     /// <summary>
-    /// The latest time that a majority has reached, since the Unix epoch. It does not advance by itself, so a steady
-    /// clock that runs fast never looks like a step of the wall clocks.
+    /// The latest time that a majority has reached, since the Unix epoch. It does not advance by itself, so a
+    /// monotonic clock that runs fast never looks like a step of the wall clocks.
     /// </summary>
     public long ReachedUnixMs { get; private set; }
 
