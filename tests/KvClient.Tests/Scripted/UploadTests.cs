@@ -44,6 +44,24 @@ public sealed class UploadTests
         Assert.Equal(2 + next + 1, node.Requests.Count);
     }
 
+    [Fact]
+    public async Task An_upload_that_was_overtaken_still_makes_room_when_it_is_confirmed()
+    {
+        using var firstAnswer = new ManualResetEventSlim();
+        using var node = new ScriptedNode(request => request.Index > 1 ? Reply.Silence
+            : request.Index == 1 || firstAnswer.Wait(Clients.Patience) ? Reply.Created(1) : Reply.Silence);
+        using var kv = ClientOf(node);
+        _ = kv.PutAsync("first", Large);
+        await Eventually.Holds(() => node.Requests.Count == 1, "the first upload");
+        await kv.PutAsync("second", Large).WaitAsync(Clients.Patience);
+        _ = Burst(kv);
+        await Eventually.Holds(() => node.Requests.Count == 2 + 3, "the uploads after one confirmation");
+
+        firstAnswer.Set();
+
+        await Eventually.Holds(() => node.Requests.Count == 2 + 5, "the uploads after both confirmations");
+    }
+
     /// <summary>The renewal's share is 2.75 s, and its answer takes 4 s.</summary>
     [Theory]
     [InlineData(true)]

@@ -11,10 +11,11 @@ export class Upload {
     return !this.#hasLeft && this.queue.isFullWithout(this.bytes);
   }
 
+  /** An upload that was overtaken leaves again when it ends, since its delivery may have made room for others. */
   leave(): void {
-    if (this.#hasLeft) return;
+    const held = this.#hasLeft ? 0 : this.bytes;
     this.#hasLeft = true;
-    this.queue.leave(this.bytes);
+    this.queue.leave(held);
   }
 }
 

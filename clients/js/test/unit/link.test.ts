@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
-import { Link } from '../../src/transport/link.js';
+import { AbortScope } from '../../src/transport/abort-scope.js';
+import { Link, Upload } from '../../src/transport/link.js';
+import { Queue } from '../../src/transport/queue.js';
 
 test('a confirmation counts for all later attempts, and for no earlier one', () => {
   const link = new Link();
@@ -13,4 +15,21 @@ test('a confirmation counts for all later attempts, and for no earlier one', () 
   expect([first, last, link.enter(13)].map((place) => link.waitOf(place))).toEqual([0, 7, 0]);
   link.leave(first, 20);
   expect(link.waitOf(last)).toBe(17);
+});
+
+test('an upload that was overtaken admits others when it ends, and gives its room back only once', async () => {
+  let limit = 100;
+  const queue = new Queue(() => limit);
+  const overtaken = new Upload(queue, 100);
+  queue.tryEnter(100);
+  overtaken.leave();
+  queue.tryEnter(100);
+  using scope = new AbortScope();
+  const waiting = Queue.enterAny([queue], 100, scope);
+
+  limit = 200;
+  overtaken.leave();
+
+  expect(queue.load).toBe(200);
+  expect(await waiting).toBe(queue);
 });

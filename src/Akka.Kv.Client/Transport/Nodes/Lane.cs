@@ -78,9 +78,6 @@ internal sealed class Places(Lane? lane, int size, long takenAtEntry) : IDisposa
     /// <summary>They are still held, but the lane would no longer give them.</summary>
     public bool IsOverfull => Volatile.Read(ref _hasLeft) == 0 && lane?.IsFullWithout(size) == true;
 
-    public void Dispose()
-    {
-        if (lane is not null && Interlocked.Exchange(ref _hasLeft, 1) == 0)
-            lane.Leave(size);
-    }
+    /// <summary>An upload that was overtaken leaves again when it ends, as its delivery may have made room.</summary>
+    public void Dispose() => lane?.Leave(Interlocked.Exchange(ref _hasLeft, 1) == 0 ? size : 0);
 }
