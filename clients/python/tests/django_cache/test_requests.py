@@ -119,9 +119,11 @@ def session_with(**items):
     return session
 
 
+# Sessions have async methods since Django 5.1.
+in_each_style = pytest.mark.parametrize("is_async", [False, True] if django.VERSION >= (5, 1) else [False])
+
+
 def in_style(session, method, is_async):
-    if is_async and django.VERSION < (5, 1):
-        pytest.skip("sessions have async methods since Django 5.1")
     return async_to_sync(getattr(session, f"a{method}")) if is_async else getattr(session, method)
 
 
@@ -139,7 +141,7 @@ def test_a_visitor_whose_session_cannot_be_unpickled_gets_a_new_one(caplog):
 
 
 @pytest.mark.usefixtures("site")
-@pytest.mark.parametrize("is_async", [False, True])
+@in_each_style
 def test_a_session_that_cannot_be_unpickled_loads_as_empty(is_async):
     session = SessionStore(session_with(cart=Unreadable()).session_key)
 
@@ -148,7 +150,7 @@ def test_a_session_that_cannot_be_unpickled_loads_as_empty(is_async):
 
 
 @pytest.mark.usefixtures("site")
-@pytest.mark.parametrize("is_async", [False, True])
+@in_each_style
 def test_a_session_that_grows_too_large_keeps_its_last_state(is_async):
     session = session_with(user="ada")
     session["upload"] = bytes(2**20)

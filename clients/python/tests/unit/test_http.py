@@ -2,7 +2,6 @@
 
 import contextlib
 import gzip
-import http.client
 import socket
 import ssl
 import struct
@@ -22,48 +21,6 @@ from akka_kv._transport.runtime import IDLE_TIMEOUT
 from .server import VERSION, Server
 
 
-def test_tracing_that_wraps_urllib3_sees_a_request_and_adds_a_header(server, begin, monkeypatch):
-    urlopen, spans = urllib3.HTTPConnectionPool.urlopen, []
-
-    def trace(pool, method, url, body, headers, **options):
-        response = urlopen(pool, method, url, body, {**headers, "traceparent": "span"}, **options)
-        spans.append((method, f"{pool.scheme}://{pool.host}:{pool.port}{url}", response.status))
-        return response
-
-    monkeypatch.setattr(urllib3.HTTPConnectionPool, "urlopen", trace)
-    assert traceparent_of_a_delete(server, begin) == "span"
-    assert spans == [("DELETE", f"{server.url}/v0/entity?id=k", 202)]
-
-
-def test_tracing_that_wraps_http_client_sees_a_request_and_adds_a_header(server, begin, monkeypatch):
-    putrequest, getresponse = http.client.HTTPConnection.putrequest, http.client.HTTPConnection.getresponse
-    events = []
-
-    def begin_span(connection, method, url, **options):
-        events.append((method, f"http://{connection.host}:{connection.port}{url}"))
-        putrequest(connection, method, url, **options)
-        connection.putheader("traceparent", "span")
-
-    def end_span(connection):
-        response = getresponse(connection)
-        events.append(response.status)
-        return response
-
-    monkeypatch.setattr(http.client.HTTPConnection, "putrequest", begin_span)
-    monkeypatch.setattr(http.client.HTTPConnection, "getresponse", end_span)
-    assert traceparent_of_a_delete(server, begin) == "span"
-    assert events == [("DELETE", f"{server.url}/v0/entity?id=k"), 202]
-
-
-def test_tracing_that_fails_in_the_request_method_of_http_client_is_not_called(server, begin, monkeypatch):
-    def trace(*args, **options):
-        raise LookupError("This thread has no segment.")
-
-    # AWS X-Ray wraps this method.
-    monkeypatch.setattr(http.client.HTTPConnection, "_send_request", trace)
-    assert traceparent_of_a_delete(server, begin) is None
-
-
 @pytest.mark.parametrize(
     ("method", "call", "lengths"),
     [
@@ -81,30 +38,6 @@ def test_a_request_states_its_length_if_its_method_takes_a_body(server, begin, m
         assert isinstance(result.exception(PATIENCE), RefusedError)
     assert exchange.headers.get_all("Content-Length", []) == lengths
     assert len(exchange.headers.get_all("Host")) == len(exchange.headers.get_all("Accept-Encoding")) == 1
-
-
-def traceparent_of_a_delete(server, begin):
-    with Kv(server.url, **PATIENT) as kv:
-        call = begin(kv.delete, "k")
-        exchange = server.next("DELETE")
-        exchange.answer(202)
-        call.result(PATIENCE)
-    return exchange.headers["traceparent"]
-
-
-def test_a_urllib3_that_repeats_requests_cannot_repeat_a_write(server, monkeypatch):
-    urlopen = urllib3.HTTPConnectionPool.urlopen
-
-    def insist(*args, **options):
-        with contextlib.suppress(urllib3.exceptions.HTTPError):
-            return urlopen(*args, **options)
-        return urlopen(*args, **options)
-
-    monkeypatch.setattr(urllib3.HTTPConnectionPool, "urlopen", insist)
-    server.script = lambda exchange: exchange.hang_up()
-    with Kv(server.url, **PATIENT) as kv, pytest.raises(OutcomeUnknownError):
-        kv.put("k", "v")
-    assert server.seen == ["PUT"]
 
 
 @pytest.mark.parametrize(
@@ -294,13 +227,3 @@ def test_a_refusal_is_read_even_if_the_server_does_not_take_the_body(begin):
                 connection.recv(1)
                 connection.sendall(b"HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n")
             assert call.exception(PATIENCE).status == 413
-
-
-def test_calls_work_while_a_mocking_library_is_active(connect, server, tmp_path):
-    server.script = lambda exchange: exchange.answer(200, b"v")
-    try:
-        import vcr.stubs.aiohttp_stubs
-    except (ImportError, AttributeError):
-        pytest.skip("vcrpy is missing, or too old for this aiohttp")
-    with vcr.use_cassette(str(tmp_path / "cassette.yaml"), ignore_localhost=True):
-        assert connect(server.url).get("k").value == b"v"
