@@ -45,7 +45,7 @@ public sealed class QuorumCheckerTests
     {
         _ledger = new RingLedger(() => _now);
         _ledger.Rings.OnAnswer(RingState.Of(Nodes).ToString());
-        _checker = new QuorumChecker(_ledger, new Tally(), copiesChange: false);
+        _checker = new QuorumChecker(_ledger, new Tally());
     }
 
     [Theory, InlineData(2, 1, 0), InlineData(1, 1, 1), InlineData(2, 0, 1), InlineData(2, 3, 1)]

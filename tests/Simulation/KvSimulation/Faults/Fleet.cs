@@ -9,7 +9,19 @@ namespace KvSimulation.Faults;
 internal sealed class Fleet(SimulationWorld world, Cluster cluster, History history)
 {
     /// <summary>The configuration of the first members, from which all others are made.</summary>
-    public NodeConfig Founding { get; set; } = cluster.Machines[0].Config;
+    public NodeConfig Founding
+    {
+        get;
+        set
+        {
+            field = value;
+            if (value.DefaultFrom is { } copies)
+                LaterDefaults.Add(copies);
+        }
+    } = cluster.Machines[0].Config;
+
+    /// <summary>Each <c>default-from</c> that the operator has given all nodes since the founding.</summary>
+    public HashSet<int> LaterDefaults { get; } = [];
 
     /// <summary>When a disk was last destroyed, in ticks; 0 = never.</summary>
     public long LastLoss { get; private set; }

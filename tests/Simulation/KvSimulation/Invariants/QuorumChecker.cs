@@ -6,8 +6,11 @@ namespace KvSimulation.Invariants;
 /// Checks that the replicas bear out what clients were told. A read without its majority, or a refused write that could
 /// still win, would otherwise be noticed only if a later read happened to ask just the wrong replicas.
 /// </summary>
-/// <param name="copiesChange">Whether a request may have had the ring's number of copies instead of its own.</param>
-internal sealed class QuorumChecker(RingLedger ledger, Tally reached, bool copiesChange)
+/// <param name="configured">
+/// Each <c>default-from</c> that a node has started with, which counts until the ring holds a number of copies. Null if
+/// every request has had its own number.
+/// </param>
+internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyCollection<int>? configured = null)
 {
     /// <summary>While a quorum read runs, a majority shows what it returns, or the intent and its commit.</summary>
     /// <param name="operations">Without transactions, which may read what only their group has written.</param>
@@ -76,6 +79,9 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, bool copie
     /// <summary>The key's owners in each ring that the operation may have used.</summary>
     private IEnumerable<RingMember[]> Placements(Operation operation, Key key) =>
         from ring in ledger.Rings.During(operation)
-        from copies in new[] { operation.From, copiesChange ? ring.Copies : null }.OfType<int>().Distinct()
+        from copies in DefaultsIn(ring).Append(operation.From).Distinct()
         select ring.Owners(key.Partition, copies).AsSpan().ToArray();
+
+    private IEnumerable<int> DefaultsIn(HashRing ring) =>
+        configured is null ? [] : ring.Copies is { } copies ? [copies] : configured;
 }

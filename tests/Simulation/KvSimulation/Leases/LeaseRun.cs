@@ -29,7 +29,7 @@ internal sealed class LeaseRun
         _history = new History { Seed = (long)plan.Seed };
         var options = new RunOptions { Seed = plan.Seed, Nodes = plan.Nodes, Set = plan.Set };
         _cluster = new Cluster(world, options, _history, log);
-        _quorums = new QuorumChecker(_cluster.Ledger, _cluster.Reached, copiesChange: false);
+        _quorums = new QuorumChecker(_cluster.Ledger, _cluster.Reached);
         // Clocks that disagree, and a commit that a pause has made time out.
         _cluster.Errors.Add(2121, 2302);
     }

@@ -94,7 +94,10 @@ internal sealed class NodeHealth(SimulationWorld world, Cluster cluster, RunOpti
         {
             machine.EndedUnasked += () =>
             {
-                if (!machine.Disk.WasEverBad && !cluster.Answers.HasFailedSince(machine, TimeSpan.Zero))
+                // A late handshake of its previous process makes a peer quarantine this one, which then restarts.
+                if (machine is { HasRestarted: true, Node.WantsRestart: true })
+                    cluster.Reached.Add("restart after a quarantine");
+                else if (!machine.Disk.WasEverBad && !cluster.Answers.HasFailedSince(machine, TimeSpan.Zero))
                     cluster.HealthWatch.Object($"n{machine.Number} has ended, although no disk or actor has failed");
             };
         }

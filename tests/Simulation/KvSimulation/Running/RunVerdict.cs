@@ -50,7 +50,8 @@ internal sealed class RunVerdict(
             Setbacks = transactions.Setbacks,
             Unsynced = unsynced,
         };
-        var quorums = new QuorumChecker(cluster.Ledger, cluster.Reached, copiesChange: fleet is not null);
+        var configured = fleet?.LaterDefaults.Append(options.Members?.DefaultFrom ?? RingCopies.All).ToList();
+        var quorums = new QuorumChecker(cluster.Ledger, cluster.Reached, configured);
         return
         [
             .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
