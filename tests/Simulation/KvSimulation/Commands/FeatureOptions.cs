@@ -25,6 +25,7 @@ internal static class FeatureOptions
         [Feature.Lasting] = Of("--lasting", "a disk of fixed members stays broken for long"),
         [Feature.SmallLimits] = Of("--small-limits", "the nodes' limits and capacities shrink"),
         [Feature.Ambushes] = Of("--ambushes", "faults wait for steps of the code, such as a save"),
+        [Feature.Storms] = Of("--storms", "requests crowd into times when all links delay and lose messages"),
         [Feature.Laggards] = Of("--laggards", "steady writes meet slow disks; only --set applies"),
         [Feature.Vetoes] = Of("--vetoes", "transactions miss two nodes; only --nodes and --set apply"),
         [Feature.Leases] = Of("--leases", "leases meet suspended nodes; only --nodes and --set apply"),

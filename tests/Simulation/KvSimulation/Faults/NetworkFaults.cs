@@ -44,6 +44,8 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
         Loss = Math.Max(conditions.Loss, bad.Loss),
         Duplication = Math.Max(conditions.Duplication, bad.Duplication),
         Reordering = Math.Max(conditions.Reordering, bad.Reordering),
+        ReorderingDelay = bad.Reordering > 0 ? bad.LongestHold : conditions.ReorderingDelay,
+        Only = bad.Only is { } type ? frame => MessageTally.ContentsOf(frame).Exists(type.IsInstanceOfType) : null,
     };
 
     private static LinkConditions Worse(LinkConditions conditions, Congestion slow) => conditions with

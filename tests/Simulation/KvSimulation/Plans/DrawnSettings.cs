@@ -81,7 +81,7 @@ internal static class DrawnSettings
             Draw("interval", "50ms", "150ms", "300ms", "300ms", "300ms"),
             Draw("linger", "1s", "60s", "60s"),
             Draw("log-size", "2KiB", "8KiB", "16MiB"),
-            Draw("max-waiting-keys", "8", "10000", "10000"),
+            Draw("max-waiting-keys", "2", "8", "10000"),
             Draw("max-listings", "1", "2"),
             Draw("max-reads", "4", "64"),
         ];

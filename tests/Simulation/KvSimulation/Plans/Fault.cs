@@ -78,8 +78,15 @@ internal sealed record Cut(IReadOnlyList<int> Senders, IReadOnlyList<int> Receiv
 internal sealed record BadLink(int One, int Other, double Loss, double Duplication, double Reordering, TimeSpan Delay)
     : Fault(FaultKinds.Network)
 {
+    /// <summary>The longest time for which a reordered message is held back.</summary>
+    public TimeSpan LongestHold { get; init; } = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>The probabilities apply only to frames with a message of this type; null = to all.</summary>
+    public Type? Only { get; init; }
+
     public override string ToString() => $"bad link n{One} n{Other} loss {Number(Loss)} duplication "
-        + $"{Number(Duplication)} reordering {Number(Reordering)} delay {Number(Delay.TotalMilliseconds)} ms";
+        + $"{Number(Duplication)} reordering {Number(Reordering)} within {Number(LongestHold.TotalMilliseconds)} ms "
+        + $"delay {Number(Delay.TotalMilliseconds)} ms{(Only is null ? "" : $" of {Only.Name}")}";
 }
 
 /// <summary>The links from and to these nodes carry nothing larger than so many bytes.</summary>

@@ -31,4 +31,5 @@ internal enum Feature
     SmallLimits,
     Ambushes,
     Duels,
+    Storms,
 }

@@ -23,25 +23,11 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
 
     public static Plan Of(RunOptions options)
     {
-        List<PlannedOperation> races =
-        [
-            .. options.HasConditions ? new ConditionPlanner(options).Plan() : [],
-            .. options.HasIncrements ? new CounterPlanner(options).Plan() : [],
-        ];
-        List<PlannedRequest> transactions =
-        [
-            .. options.HasTransactions ? new TransactionPlanner(options).Requests() : [],
-            .. options.HasCrowds ? new CrowdPlanner(options).Requests() : [],
-        ];
         var ambushes = new AmbushPlanner(options);
         IEnumerable<PlanElement> elements =
         [
-            .. new OperationPlanner(options).Plan(),
-            .. options.HasExpiry ? new BriefPlanner(options).Plan() : [],
-            .. races,
-            .. transactions,
-            .. options.HasHeldLease ? new LeasePlanner(options).Plan() : [],
-            .. options.HasRanges ? new RangePlanner(options).Plan() : [],
+            .. options.HasStorms ? Load(options).Select(StormPlanner.Crowd) : Load(options),
+            .. options.HasStorms ? new StormPlanner(options).Plan() : [],
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
             .. options.IsCalm
                 ? FaultsInTurn(options).Select(fault => options.Ambushes ? ambushes.Aim(fault) : fault)
@@ -60,6 +46,19 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             elements = new WindowPlanner(options).Extend(elements);
         return new Plan(options, [.. elements.OrderBy(element => element.At)]);
     }
+
+    /// <summary>The requests whose times depend on no fault.</summary>
+    private static IEnumerable<PlannedRequest> Load(RunOptions options) =>
+    [
+        .. new OperationPlanner(options).Plan(),
+        .. options.HasExpiry ? new BriefPlanner(options).Plan() : [],
+        .. options.HasConditions ? new ConditionPlanner(options).Plan() : [],
+        .. options.HasIncrements ? new CounterPlanner(options).Plan() : [],
+        .. options.HasTransactions ? new TransactionPlanner(options).Requests() : [],
+        .. options.HasCrowds ? new CrowdPlanner(options).Requests() : [],
+        .. options.HasHeldLease ? new LeasePlanner(options).Plan() : [],
+        .. options.HasRanges ? new RangePlanner(options).Plan() : [],
+    ];
 
     private static IEnumerable<PlanElement> MemberChanges(RunOptions options)
     {

@@ -91,6 +91,11 @@ internal sealed record RunOptions
     public bool HasDuels => HasAmbushes && Members is null && Nodes == DuelPlanner.Nodes
         && Faults.HasFlag(FaultKinds.Crash | FaultKinds.Network);
 
+    public bool Storms { get; init; }
+
+    /// <summary>Whether the <see cref="StormPlanner"/> adds its faults, and crowds the requests into them.</summary>
+    public bool HasStorms => Storms && !IsCalm && Machines > 1;
+
     public bool Snapshot { get; init; }
 
     /// <summary>Whether the ring is founded from a snapshot, which tables without tags cannot load.</summary>
@@ -178,6 +183,7 @@ internal sealed record RunOptions
         .. DrawnSettings.Of(Seed),
         .. DrawnLimits.Of(this),
         .. MovePlanner.SettingsOf(this),
+        .. StormPlanner.SettingsOf(this),
         .. HasSnapshot || HasOldBackups ? DrawnSettings.NoDatabase : [],
         .. HasSnapshot ? SnapshotPlanner.TinyCaches : [],
         .. Conditions == ConditionUse.Refused ? DrawnSettings.NoTags : [],
@@ -247,6 +253,7 @@ internal sealed record RunOptions
         ["short-timeout"] = Text(ShortTimeout.TotalSeconds),
         ["small-limits"] = HasSmallLimits ? "true" : "false",
         ["snapshot"] = HasSnapshot ? "true" : "false",
+        ["storms"] = HasStorms ? "true" : "false",
         ["timeout"] = Text(Timeout.TotalSeconds),
         ["transactions"] = HasTransactions ? "true" : "false",
         ["watches"] = HasWatches ? "true" : "false",

@@ -24,6 +24,7 @@ internal sealed record Swarm(ulong Seed)
         [Feature.SmallLimits] = 0.25,
         [Feature.Ambushes] = 0.85,
         [Feature.Duels] = 0.5,
+        [Feature.Storms] = 0.5,
     };
 
     private static readonly (Feature Kind, double Weight)[] Requests =
@@ -70,6 +71,7 @@ internal sealed record Swarm(ulong Seed)
     {
         Feature.Expiry or Feature.Ranges when GivenFaults is not null => true,
         Feature.Refusals or Feature.SmallLimits when GivenFaults is not (null or FaultKinds.All) => false,
+        Feature.Storms when GivenFaults is not null => false,
         // Nodes with a database make no backups, and load no snapshots.
         Feature.Snapshot or Feature.OldBackups when DrawnSettings.HasDatabase(Seed) => false,
         // Tables that refuse conditions allow no zones either.
@@ -100,6 +102,7 @@ internal sealed record Swarm(ulong Seed)
             Refusals = Has(Feature.Refusals) ? DrawRefusals() : RefusalKinds.None,
             HasSmallLimits = Has(Feature.SmallLimits),
             Ambushes = Has(Feature.Ambushes),
+            Storms = Has(Feature.Storms),
         };
         return GivenFaults is { } faults ? run with { Faults = faults } : Concentrate(run);
     }
@@ -157,6 +160,7 @@ internal sealed record Swarm(ulong Seed)
             run is { Members: null, Nodes: DuelPlanner.Nodes, HasAmbushes: true } && Has(Feature.Duels)
                 ? FaultKinds.Crash | FaultKinds.Network
                 : FaultKinds.None,
+            run.HasStorms ? FaultKinds.Network : FaultKinds.None,
             run.HasAsyncDurability ? FaultKinds.Power : FaultKinds.None,
             run is { Lasting: true, Members: null } ? FaultKinds.Disk : FaultKinds.None,
             run is { OldBackups: true, Members: not null } ? FaultKinds.Move : FaultKinds.None,

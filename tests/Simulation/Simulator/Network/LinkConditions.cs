@@ -36,6 +36,9 @@ internal sealed record LinkConditions
     /// <summary>Probability that a message is held back, so that later ones overtake it.</summary>
     public double Reordering { get; init; }
 
+    /// <summary>The messages that may be lost, doubled or held back; null: all.</summary>
+    public Func<RemoteMessage, bool>? Only { get; init; }
+
     /// <summary>How long a message is held back at most, and how late a second copy is.</summary>
     public TimeSpan ReorderingDelay { get; init; } = TimeSpan.FromMilliseconds(20);
 }

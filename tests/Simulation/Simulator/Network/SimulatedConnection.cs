@@ -44,11 +44,12 @@ internal sealed class SimulatedConnection(SimulatedNetwork network, SimulatedPro
         if (network.Sent is { } sent && RemoteFrame.MessageIn(frame) is { } message)
             sent(message with { Peer = Peer.Owner.Node });
         var (conditions, chance) = (link.Conditions, link.Faults);
-        if (link.IsFull || frame.Length > conditions.LosesAbove || chance.Chance(conditions.Loss))
+        var isExposed = conditions.Only is not { } only || (RemoteFrame.MessageIn(frame) is { } one && only(one));
+        if (link.IsFull || frame.Length > conditions.LosesAbove || (isExposed && chance.Chance(conditions.Loss)))
             return true;
-        if (chance.Chance(conditions.Duplication))
+        if (isExposed && chance.Chance(conditions.Duplication))
             SendLater(frame);
-        if (chance.Chance(conditions.Reordering))
+        if (isExposed && chance.Chance(conditions.Reordering))
             SendLater(frame);
         else
             Send(frame);
