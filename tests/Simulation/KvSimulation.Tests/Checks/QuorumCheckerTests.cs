@@ -57,6 +57,15 @@ public sealed class QuorumCheckerTests
         Assert.Single(_checker.OfReads([Read with { Value = null, Version = null }]));
     }
 
+    [Theory, InlineData(2, 1, 0), InlineData(1, 1, 1), InlineData(2, 0, 1)]
+    public void A_majority_answers_while_a_write_is_decided(int nodes, long at, int objections)
+    {
+        _now = at;
+        Store(Value, nodes, isShown: true);
+        var notAdded = Refused with { Kind = OperationKind.Add, Status = 409 };
+        Assert.Equal(objections, _checker.OfWrites([notAdded, Refused with { Status = 503 }]).Count());
+    }
+
     [Theory, InlineData(2, 2, 0), InlineData(1, 2, 1), InlineData(2, 1, 1)]
     public void A_read_past_an_intent_needs_a_majority_for_it_and_its_commit(int intents, int commits, int objections)
     {

@@ -18,6 +18,16 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyC
         .Where(read => read is { Kind: OperationKind.Get, IsAcknowledged: true, IsQuorum: true } && !IsShown(read))
         .Select(read => $"{read}, but no majority of the key's owners has shown that meanwhile");
 
+    /// <summary>
+    /// A majority answers while a quorum write runs, if that is acknowledged, or refused for the key's state. Older
+    /// answers may have missed a write that ended before it began.
+    /// </summary>
+    /// <param name="operations">Those that end at tick 0 stand for what the disks held at the start.</param>
+    public IEnumerable<string> OfWrites(IEnumerable<Operation> operations) => operations
+        .Where(write => write is { IsWrite: true, IsDecided: true, IsQuorum: true, End: > 0 })
+        .Where(write => !MajorityAnswers(write))
+        .Select(write => $"{write}, but no majority of the key's owners has answered meanwhile");
+
     /// <summary>A journal holds the value of a refused put only in an attempt that was dead by its answer.</summary>
     /// <param name="operations">All of the run, with each key's share of the transactions.</param>
     /// <param name="since">In ticks. An operator may have given up what had outranked an earlier attempt.</param>
@@ -43,6 +53,13 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyC
         return ledger.CarriersOf(key, read.Value).Any(commit => commit.Transaction is { } id
             && MajorityShows(read, key, row => row.Intent?.Id == id)
             && MajorityShows(read, commit.Key, row => row.Version == commit.Version));
+    }
+
+    private bool MajorityAnswers(Operation operation)
+    {
+        var key = Key.Of(operation.Key);
+        var answers = ledger.AnswersDuring(key, operation).ToList();
+        return Placements(operation, key).Any(owners => 2 * CountAmong(owners, answers) > owners.Length);
     }
 
     private IEnumerable<string> ObjectionsTo(Operation put)

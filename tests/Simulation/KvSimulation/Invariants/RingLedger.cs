@@ -14,6 +14,7 @@ internal sealed class RingLedger(Func<long> ticks)
 {
     private readonly Dictionary<Key, List<Sighting>> _committed = [];
     private readonly Dictionary<Key, List<Sighting>> _shown = [];
+    private readonly Dictionary<Key, List<Sighting>> _answers = [];
     private readonly Dictionary<(Key, ulong Digest), HashSet<Carrier>> _carriers = [];
 
     public RingsInUse Rings { get; } = new(ticks);
@@ -45,6 +46,8 @@ internal sealed class RingLedger(Func<long> ticks)
             (RepairReplica repair, Journaled) => Sighting.Of(now, node, repair.Entry),
             _ => null,
         };
+        if (reply is not ReplicaFailed)
+            Add(_answers, request.Key, new Sighting(now, node, Version.None));
         if (shown is { } sighting)
             Add(_shown, request.Key, sighting);
     }
@@ -57,13 +60,19 @@ internal sealed class RingLedger(Func<long> ticks)
         (_committed.GetValueOrDefault(key) ?? []).TakeWhile(sighting => sighting.At <= end);
 
     /// <summary>What the replicas have shown of the key while the operation ran, by version.</summary>
-    public ILookup<Version, Sighting> ShownDuring(Key key, Operation operation)
+    public ILookup<Version, Sighting> ShownDuring(Key key, Operation operation) =>
+        During(operation, _shown.GetValueOrDefault(key) ?? []).ToLookup(one => one.Version);
+
+    /// <summary>The replicas' answers about the key while the operation ran, but for failures.</summary>
+    public IEnumerable<Sighting> AnswersDuring(Key key, Operation operation) =>
+        During(operation, _answers.GetValueOrDefault(key) ?? []);
+
+    private static IEnumerable<Sighting> During(Operation operation, List<Sighting> sightings)
     {
-        var shown = _shown.GetValueOrDefault(key) ?? [];
         // No two sightings compare as equal, so the search gives the place of the first one from the start on.
-        var first = ~shown.BinarySearch(
+        var first = ~sightings.BinarySearch(
             default, Comparer<Sighting>.Create((one, _) => one.At < operation.Start ? -1 : 1));
-        return shown.Skip(first).TakeWhile(one => one.At <= operation.End).ToLookup(one => one.Version);
+        return sightings.Skip(first).TakeWhile(one => one.At <= operation.End);
     }
 
     private static void Add(Dictionary<Key, List<Sighting>> byKey, Key key, Sighting sighting)

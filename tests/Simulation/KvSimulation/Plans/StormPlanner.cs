@@ -12,9 +12,9 @@ internal sealed class StormPlanner(RunOptions options)
     private const int FirstNumber = -30_000_000;
 
     /// <summary>Requests come this many times as often during a storm as they would otherwise.</summary>
-    private const int Crowding = 8;
+    private const int Crowding = 4;
 
-    private static readonly TimeSpan Period = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Period = TimeSpan.FromSeconds(1.5);
 
     private static readonly string[] ShortWaits =
         ["kv.replication.slow-after = 20ms", "kv.conditions.patience = 2ms", "kv.conditions.close-after = 50ms"];
@@ -40,7 +40,7 @@ internal sealed class StormPlanner(RunOptions options)
             .SelectMany(one => Enumerable.Range(0, one), (one, other) => (one, other)).ToList();
         for (var at = TimeSpan.Zero; at < options.Length; at += Period)
         {
-            var (weather, length) = (DrawWeather(), Period * One(0.15, 0.3, 0.5));
+            var (weather, length) = (DrawWeather(), Period * One(0.3, 0.5, 0.7));
             foreach (var (one, other) in links)
             {
                 var link = _chance.Chance(0.7) ? weather : DrawWeather();

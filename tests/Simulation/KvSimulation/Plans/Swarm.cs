@@ -21,7 +21,7 @@ internal sealed record Swarm(ulong Seed)
         [Feature.OldBackups] = 0.15,
         [Feature.Lasting] = 0.3,
         [Feature.Refusals] = 0.25,
-        [Feature.SmallLimits] = 0.25,
+        [Feature.SmallLimits] = 0.4,
         [Feature.Ambushes] = 0.85,
         [Feature.Duels] = 0.5,
         [Feature.Storms] = 0.5,
@@ -136,14 +136,18 @@ internal sealed record Swarm(ulong Seed)
         var faults = DrawFaults(run);
         // A stage of a move ends only while all nodes are well.
         var seconds = run.Members is null ? One("fault interval", 1.5, 2, 3) : One("fault interval", 1.5, 3, 8);
+        var emphasis = Requests.Count(request => Has(request.Kind)) switch { < 2 => 2, 2 => 1.5, _ => 1 };
+        // Nothing happens between storms, so such a run is shorter. A move needs its time.
+        var length = run is { HasStorms: true, Members: null, Lasting: false } ? run.Length / 2 : run.Length;
         return run with
         {
             IsConcentrated = true,
-            Emphasis = Requests.Count(request => Has(request.Kind)) switch { < 2 => 2, 2 => 1.5, _ => 1 },
+            Emphasis = emphasis * (run.HasStorms ? 3 : 1),
             Faults = faults,
-            FaultInterval = run.IsCalm ? run.FaultInterval : TimeSpan.FromSeconds(seconds),
+            // A storm is wasted on a ring without a majority.
+            FaultInterval = run.IsCalm ? run.FaultInterval : TimeSpan.FromSeconds(seconds * (run.HasStorms ? 2 : 1)),
             // Each rollback waits until all peers have seen data that is newer than its snapshot.
-            Length = run.Length * (faults.HasFlag(FaultKinds.Rollback) ? 1.5 : 1),
+            Length = length * (faults.HasFlag(FaultKinds.Rollback) ? 1.5 : 1),
         };
     }
 
