@@ -37,6 +37,8 @@ public sealed class QuorumCheckerTests
     private static readonly Operation Refused =
         Read with { Kind = OperationKind.Put, Outcome = KvHistory.Outcome.Refused, Version = null };
 
+    private static readonly string Ring = RingState.Of(Nodes).ToString();
+
     private readonly RingLedger _ledger;
     private readonly QuorumChecker _checker;
     private long _now = 1;
@@ -44,7 +46,7 @@ public sealed class QuorumCheckerTests
     public QuorumCheckerTests()
     {
         _ledger = new RingLedger(() => _now);
-        _ledger.Rings.OnAnswer(RingState.Of(Nodes).ToString());
+        _ledger.Rings.OnAnswer(Ring);
         _checker = new QuorumChecker(_ledger, new Tally());
     }
 
@@ -63,7 +65,19 @@ public sealed class QuorumCheckerTests
         _now = at;
         Store(Value, nodes, isShown: true);
         var notAdded = Refused with { Kind = OperationKind.Add, Status = 409 };
-        Assert.Equal(objections, _checker.OfWrites([notAdded, Refused with { Status = 503 }]).Count());
+        Assert.Equal(objections, _checker.OfDecisions([notAdded, Refused with { Status = 503 }]).Count());
+    }
+
+    [Fact]
+    public void Answers_under_different_placements_are_no_quorum()
+    {
+        var larger = RingState.Of([.. Nodes, "d:1"]).ToString();
+        _ledger.OnAnswer(Nodes[0], Ring, new ReadReplica(Key), new Held(Value));
+        _ledger.OnAnswer(Nodes[1], larger, new ReadReplica(Key), new Held(Value));
+        Assert.Single(_checker.OfDecisions([Read]));
+
+        _ledger.OnAnswer(Nodes[2], Ring, new ReadReplica(Key), new Held(Value));
+        Assert.Empty(_checker.OfDecisions([Read]));
     }
 
     [Theory, InlineData(2, 2, 0), InlineData(1, 2, 1), InlineData(2, 1, 1)]
@@ -97,7 +111,7 @@ public sealed class QuorumCheckerTests
         {
             _ledger.OnCommitted(node, entry);
             if (isShown)
-                _ledger.OnAnswer(node, new ReadReplica(entry.Key), new Held(entry));
+                _ledger.OnAnswer(node, Ring, new ReadReplica(entry.Key), new Held(entry));
         }
     }
 }

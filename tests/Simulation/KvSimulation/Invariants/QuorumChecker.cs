@@ -19,14 +19,13 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyC
         .Select(read => $"{read}, but no majority of the key's owners has shown that meanwhile");
 
     /// <summary>
-    /// A majority answers while a quorum write runs, if that is acknowledged, or refused for the key's state. Older
-    /// answers may have missed a write that ended before it began.
+    /// A quorum answers while a request runs, if that is acknowledged, or refused for the key's state. Older answers
+    /// may have missed a write, and so may answers that were given under different placements.
     /// </summary>
     /// <param name="operations">Those that end at tick 0 stand for what the disks held at the start.</param>
-    public IEnumerable<string> OfWrites(IEnumerable<Operation> operations) => operations
-        .Where(write => write is { IsWrite: true, IsDecided: true, IsQuorum: true, End: > 0 })
-        .Where(write => !MajorityAnswers(write))
-        .Select(write => $"{write}, but no majority of the key's owners has answered meanwhile");
+    public IEnumerable<string> OfDecisions(IEnumerable<Operation> operations) => operations
+        .Where(one => one is { IsDecided: true, IsQuorum: true, End: > 0 } && !QuorumAnswers(one))
+        .Select(one => $"{one}, but no quorum of the key's owners has answered meanwhile, under one placement");
 
     /// <summary>A journal holds the value of a refused put only in an attempt that was dead by its answer.</summary>
     /// <param name="operations">All of the run, with each key's share of the transactions.</param>
@@ -55,11 +54,19 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyC
             && MajorityShows(read, commit.Key, row => row.Version == commit.Version));
     }
 
-    private bool MajorityAnswers(Operation operation)
+    private bool QuorumAnswers(Operation operation)
     {
         var key = Key.Of(operation.Key);
-        var answers = ledger.AnswersDuring(key, operation).ToList();
-        return Placements(operation, key).Any(owners => 2 * CountAmong(owners, answers) > owners.Length);
+        var byRing = ledger.AnswersDuring(key, operation).Where(answer => answer.Ring is not null)
+            .ToLookup(answer => ledger.Rings.Read(answer.Ring!));
+        return byRing.Any(given => IsQuorum(
+            given.Key, [.. byRing.Where(other => other.Key.HasPlacesOf(given.Key)).SelectMany(other => other)]));
+
+        // During a catch-up, the answers must also overlap every majority of the former owners, as far as those live.
+        bool IsQuorum(HashRing ring, List<Sighting> answers) =>
+            Owners(ring, operation, key).Any(owners => 2 * CountAmong(owners, answers) > owners.Length)
+            && (ring.Former is null || Owners(ring.Former, operation, key).Any(owners => CountAmong(owners, answers)
+                >= Math.Min((owners.Length + 1) / 2, owners.Count(owner => !ring.IsDead(owner)))));
     }
 
     private IEnumerable<string> ObjectionsTo(Operation put)
@@ -95,7 +102,10 @@ internal sealed class QuorumChecker(RingLedger ledger, Tally reached, IReadOnlyC
 
     /// <summary>The key's owners in each ring that the operation may have used.</summary>
     private IEnumerable<RingMember[]> Placements(Operation operation, Key key) =>
-        from ring in ledger.Rings.During(operation)
+        ledger.Rings.During(operation).SelectMany(ring => Owners(ring, operation, key));
+
+    /// <summary>The key's owners, for each number of copies that the operation may have had.</summary>
+    private IEnumerable<RingMember[]> Owners(HashRing ring, Operation operation, Key key) =>
         from copies in DefaultsIn(ring).Append(operation.From).Distinct()
         select ring.Owners(key.Partition, copies).AsSpan().ToArray();
 

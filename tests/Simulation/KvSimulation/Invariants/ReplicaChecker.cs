@@ -87,9 +87,7 @@ internal sealed class ReplicaChecker
     {
         CatchUp();
         LedgerOf(request.Key).OnAnswer(request, reply);
-        _ring.OnAnswer(_node.Name, request, reply);
-        if (StoredRing is { } ring)
-            _ring.Rings.OnAnswer(ring);
+        _ring.OnAnswer(_node.Name, StoredRing, request, reply);
         if (reply is Promised)
             _promised.Add(request.Key);
         _reached.Add(reply switch

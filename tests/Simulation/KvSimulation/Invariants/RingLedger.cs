@@ -34,9 +34,12 @@ internal sealed class RingLedger(Func<long> ticks)
         }
     }
 
-    public void OnAnswer(string node, ReplicaRequest request, ReplicaReply reply)
+    /// <param name="ring">The text of the ring on the node's disk; null if it has none.</param>
+    public void OnAnswer(string node, string? ring, ReplicaRequest request, ReplicaReply reply)
     {
         var now = ticks();
+        if (ring is not null)
+            Rings.OnAnswer(ring);
         Sighting? shown = (request, reply) switch
         {
             (ReadReplica { IsOfVersion: false }, Held held) => Sighting.Of(now, node, held.Entry),
@@ -47,7 +50,7 @@ internal sealed class RingLedger(Func<long> ticks)
             _ => null,
         };
         if (reply is not ReplicaFailed)
-            Add(_answers, request.Key, new Sighting(now, node, Version.None));
+            Add(_answers, request.Key, new Sighting(now, node, Version.None) { Ring = ring });
         if (shown is { } sighting)
             Add(_shown, request.Key, sighting);
     }
@@ -89,6 +92,9 @@ internal sealed class RingLedger(Func<long> ticks)
 /// <param name="Version"><see cref="Version.None"/> = the key has no row.</param>
 internal readonly record struct Sighting(long At, string Node, Version Version)
 {
+    /// <summary>The text of the node's ring; null if it is not known.</summary>
+    public string? Ring { get; init; }
+
     public Version Tag { get; private init; }
 
     public Intent? Intent { get; private init; }

@@ -20,6 +20,6 @@ internal sealed class RingsInUse(Func<long> ticks)
             .Select(ring => Read(ring.Key)).Distinct(),
     ];
 
-    private HashRing Read(string text) =>
+    public HashRing Read(string text) =>
         _read.GetValueOrDefault(text) ?? (_read[text] = _last = HashRing.Of(RingText.Read(text), _last));
 }

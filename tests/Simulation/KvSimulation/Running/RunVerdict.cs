@@ -55,7 +55,7 @@ internal sealed class RunVerdict(
         return
         [
             .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
-            .. quorums.OfReads(history.Operations), .. quorums.OfWrites(history.Operations),
+            .. quorums.OfReads(history.Operations), .. quorums.OfDecisions(history.Operations),
             .. quorums.OfRefusals(unsynced.Excuse(operations), since: fleet?.Setbacks.LastOrDefault()?.At ?? 0),
         ];
     }
