@@ -171,19 +171,20 @@ internal sealed class PageRounds
 
     private void Ask(int source)
     {
-        var page = _orders.NextOf(source, _after) with
-        {
-            Ring = _plan.Replication.VersionOf(_plan.Ring),
-            Deadline = _until,
-        };
-        _asks[source] = _context.ActorOf(ReplicaAsk.Props(
-            new AskArguments(_plan.Sources[source], page, _round, source)
-            {
-                Ring = _plan.Ring,
-                Replication = _plan.Replication,
-                Server = _targets[source],
-            }));
+        _asks[source] = _context.ActorOf(ReplicaAsk.Props(NextPageOf(source)));
         _wait.Ask(source, Now, _plan.AllowanceOf(source, _round, Now));
+    }
+
+    private AskArguments NextPageOf(int source)
+    {
+        var version = _plan.Replication.VersionOf(_plan.Ring);
+        var page = _orders.NextOf(source, _after) with { Ring = version, Deadline = _until };
+        return new AskArguments(_plan.Sources[source], page, _round, source)
+        {
+            Ring = _plan.Ring,
+            Replication = _plan.Replication,
+            Server = _targets[source],
+        };
     }
 
     private void LeaveBehind(int source, TimeSpan now)
@@ -206,10 +207,8 @@ internal sealed class PageRounds
 
     private void Recheck(int source, bool isNew)
     {
-        if (!_plan.Own.Slow.IsUnresponsive(MemberOf(source).Ordinal))
-            return;
-        var page = _orders.NextOf(source, _after);
-        _plan.Own.Rechecker.Tell(new Rechecker.Recheck(_plan.Sources[source], page, isNew));
+        if (_plan.Own.Slow.IsUnresponsive(MemberOf(source).Ordinal))
+            _plan.Own.Rechecker.Tell(new Rechecker.Recheck(NextPageOf(source), isNew));
     }
 
     private void Recall(int source)

@@ -1,4 +1,3 @@
-using KvNode.Peers;
 using KvNode.Requests;
 
 namespace KvNode.Ranges;
@@ -59,8 +58,13 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
     private void Ask(Recheck wanted)
     {
         StopAsking(wanted.Member);
-        var page = wanted.Page with { Deadline = Now + Patience * timeout };
-        var ask = Context.ActorOf(ReplicaAsk.Props(new AskArguments(wanted.Peer, page, round: 0, wanted.Member)));
+        var page = wanted.Ask.Request with { Deadline = Now + Patience * timeout };
+        var ask = Context.ActorOf(ReplicaAsk.Props(new AskArguments(wanted.Ask.Peer, page, round: 0, wanted.Member)
+        {
+            // A member that cannot save the ring's version keeps ranges waiting too, however quickly it reads.
+            Ring = wanted.Ask.Ring,
+            Replication = wanted.Ask.Replication,
+        }));
         _checks[wanted.Member] = new Check(ask, IsRepeat: !wanted.IsNew, Due: Now + timeout);
         Timers.StartSingleTimer(wanted.Member, new Unanswered(wanted.Member), Patience * timeout);
     }
@@ -80,9 +84,9 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
 
     /// <summary>A range has gone without this page of an unresponsive member.</summary>
     /// <param name="IsNew">The member was not asked for the page.</param>
-    internal sealed record Recheck(Peer Peer, ScanPage Page, bool IsNew)
+    internal sealed record Recheck(AskArguments Ask, bool IsNew)
     {
-        public int Member => Peer.Member.Ordinal;
+        public int Member => Ask.Peer.Member.Ordinal;
     }
 
     /// <param name="IsRepeat">The open request is for a page that was asked for before.</param>

@@ -51,6 +51,18 @@ public sealed class HungSourceTests : RangeCoordinatorTest
         Assert.Empty(LeftOut());
     }
 
+    /// <summary>As with a full disk, which can be read, but takes no new version of the ring.</summary>
+    [Fact]
+    public void A_node_that_keeps_another_version_of_the_ring_is_not_waited_for_again()
+    {
+        var ring = Stage.Replication.Ring;
+        Assert.Equal(Stage.Replication.VersionOf(ring), Servers[Hung].ExpectMsg<ScanPage>().Ring);
+
+        Servers[Hung].Reply(new OtherRing(ring.Version + 1, ring.Id));
+
+        GoWithout("second");
+    }
+
     [Fact]
     public void The_node_is_rechecked_with_pages_that_it_cannot_have_cached_and_once_for_each_timeout()
     {
