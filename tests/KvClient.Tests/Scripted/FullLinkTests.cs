@@ -97,6 +97,18 @@ public sealed class FullLinkTests : IDisposable
         Assert.Equal(seconds, SecondsUntilGivenUp(hung[0].Request));
     }
 
+    /// <summary>As on a full link that its connections share unevenly.</summary>
+    [Fact]
+    public async Task An_overtaken_upload_keeps_its_time_while_others_overfill_the_window()
+    {
+        await Confirm(await Put("credit", 400_000), after: 0);
+        var uploads = await Upload(count: 5, size: 100_000);
+
+        await Confirm(uploads[1], after: 0);
+
+        Assert.Equal(15, SecondsUntilGivenUp(uploads[0].Request));
+    }
+
     [Fact]
     public async Task Hung_uploads_leave_the_window_once_a_later_one_is_confirmed()
     {

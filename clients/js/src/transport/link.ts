@@ -6,9 +6,9 @@ export class Upload {
 
   constructor(readonly queue: Queue, readonly bytes: number) {}
 
-  /** It is still in the window, which would no longer admit it. */
+  /** The window would no longer admit it. An overtaken one counts too: it may have a small share of a slow link. */
   get isOverfull(): boolean {
-    return !this.#hasLeft && this.queue.isFullWithout(this.bytes);
+    return this.queue.isFullWithout(this.bytes);
   }
 
   /** An upload that was overtaken leaves again when it ends, since its delivery may have made room for others. */

@@ -33,3 +33,13 @@ test('an upload that was overtaken admits others when it ends, and gives its roo
   expect(queue.load).toBe(200);
   expect(await waiting).toBe(queue);
 });
+
+test.each([[199, false], [200, true]])('beside %i bytes of others, an overtaken upload is overfull: %s', (load, is) => {
+  const queue = new Queue(() => 100);
+  const overtaken = new Upload(queue, 100);
+  queue.tryEnter(100);
+  overtaken.leave();
+  queue.tryEnter(load);
+
+  expect(overtaken.isOverfull).toBe(is);
+});

@@ -172,22 +172,24 @@ def test_only_an_upload_that_overfills_the_window_outlasts_its_attempt_while_the
     assert small.result(PATIENCE)
 
 
-def test_probes_give_an_upload_no_time_once_a_later_one_of_its_size_is_confirmed(connect, server, begin):
+@pytest.mark.parametrize("is_overfull", [False, True])
+def test_an_overtaken_upload_gets_time_only_while_others_overfill_the_window(connect, server, begin, is_overfull):
     kv = connect(server.url, attempt_timeout=3, timeout=600)
-    # As behind a balancer, where one backend hangs and another answers the probes.
-    hung, held = [], []
-    for size in (10_000, 10_001):
-        hung.append(begin(kv.put, "k", bytes(size)))
-        held.append(server.next("PUT"))
+    overtaken = begin(kv.put, "k", bytes(10_000))
+    held = server.next("PUT")
     later = begin(kv.put, "k", bytes(10_000))
     server.next("PUT").answer(201)
     assert later.result(PATIENCE)
-    kv._ring().nodes[0].uploads.enter("an upload that overfills the window", 2 * FLOOR)
-    with pytest.raises(OutcomeUnknownError):
-        hung[0].result(PATIENCE)
-    held[1].is_over.wait(0.5)
-    held[1].answer(201)
-    assert hung[1].result(PATIENCE)
+
+    if is_overfull:
+        kv._ring().nodes[0].uploads.enter("an upload that overfills the window", 2 * FLOOR)
+        assert not held.is_over.wait(3.5)
+        held.answer(201)
+        assert overtaken.result(PATIENCE)
+    else:
+        # As behind a balancer, where one backend hangs and another answers the probes.
+        with pytest.raises(OutcomeUnknownError):
+            overtaken.result(PATIENCE)
 
 
 def test_a_hung_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, server, begin):

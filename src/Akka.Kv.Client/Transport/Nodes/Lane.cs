@@ -75,8 +75,8 @@ internal sealed class Places(Lane? lane, int size, long takenAtEntry) : IDisposa
     /// <summary>The places that were taken once the call had entered, its own included.</summary>
     public long TakenAtEntry => takenAtEntry;
 
-    /// <summary>They are still held, but the lane would no longer give them.</summary>
-    public bool IsOverfull => Volatile.Read(ref _hasLeft) == 0 && lane?.IsFullWithout(size) == true;
+    /// <summary>The lane would no longer give them. An overtaken upload counts too: its link may be slow.</summary>
+    public bool IsOverfull => lane?.IsFullWithout(size) == true;
 
     /// <summary>An upload that was overtaken leaves again when it ends, as its delivery may have made room.</summary>
     public void Dispose() => lane?.Leave(Interlocked.Exchange(ref _hasLeft, 1) == 0 ? size : 0);

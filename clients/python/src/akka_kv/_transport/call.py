@@ -199,7 +199,7 @@ class Call:
             self._deadline,
             is_deadline_fixed=options.deadline is not None,
             follows_answer=options.is_urgent or not options.attempt_timeout,
-            probe_if_overfull=partial(ring.probe_if_overfull, node, self) if in_flight else None,
+            probe_if_overfull=partial(ring.probe_if_overfull, node, size) if in_flight else None,
             call=self,
         )
         try:

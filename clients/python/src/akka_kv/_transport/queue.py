@@ -70,12 +70,11 @@ class UploadQueue(Queue):
             self._window.delivered(delivery)
 
     def overtaken(self, call: object, by_size: int) -> None:
-        """An upload takes no more room once a later one of its size is confirmed, since the link is not at fault."""
+        """An upload takes no more room once a later one of its size is confirmed, since its node may hang."""
         with self._mutex:
             if self._admitted.get(call, math.inf) <= by_size:
                 self._admitted[call] = 0
 
-    def is_overfull(self, call: object) -> bool:
-        """Whether the call's upload takes room that the window would no longer give it."""
-        with self._mutex:
-            return 0 < self._admitted.get(call, 0) <= -self.room
+    def is_full_without(self, size: int) -> bool:
+        """Whether a running upload of this size would no longer be admitted, be it overtaken or not."""
+        return size <= -self.room

@@ -116,9 +116,9 @@ class Ring:
             else:
                 node.uploads.overtaken(extension.call, upload.size)
 
-    def probe_if_overfull(self, node: Node, call: object) -> bool:
+    def probe_if_overfull(self, node: Node, size: int) -> bool:
         """Whether the window would no longer admit a running upload. An answer shows in `Node.alive_at`."""
-        is_overfull = node.uploads.is_overfull(call)
+        is_overfull = node.uploads.is_full_without(size)
         if is_overfull and node.begin_check(monotonic(), self.settings.attempt_timeout):
             self.runtime.spawn(partial(self._check_alive, node))
         return is_overfull
