@@ -27,6 +27,8 @@ export class KeyvAkkaKv extends EventEmitter {
   readonly #ownsClient: boolean;
   readonly #prefix: string;
   readonly #callOptions: CacheCallOptions;
+  /** The latest running call that sets each key. */
+  readonly #setters = new Map<string, object>();
 
   /** @param client A client to share, or the options for one that `disconnect` closes. */
   constructor(client: Kv | KvOptions = {}, options: KeyvAkkaKvOptions = {}) {
@@ -73,10 +75,12 @@ export class KeyvAkkaKv extends EventEmitter {
   }
 
   async set(key: string, value: string, ttl?: number): Promise<void> {
+    const path = this.#folder + key;
+    using setter = this.#beginSet([path]);
     try {
-      await this.#kv.put(this.#folder + key, value, { ...this.#callOptions, ttl: toTtl(ttl) });
+      await this.#kv.put(path, value, { ...this.#callOptions, ttl: toTtl(ttl) });
     } catch (error) {
-      if (isTooLarge(error)) await this.#evict([this.#folder + key]);
+      if (isTooLarge(error)) await this.#evict([path], setter);
       throw error;
     }
   }
@@ -84,12 +88,13 @@ export class KeyvAkkaKv extends EventEmitter {
   /** Returns an array that says for each entry whether it was stored. Rejects if none was. */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- Keyv 5 returns this array, but types it as void.
   async setMany(entries: { key: string; value: string; ttl?: number }[]): Promise<any> {
+    using setter = this.#beginSet(entries.map(({ key }) => this.#folder + key));
     const results = await this.#kv.batch(
       entries.map(({ key, value, ttl }) => ({ op: 'put', key: this.#folder + key, value, ttl: toTtl(ttl) })),
       this.#callOptions,
     );
     const latest = [...new Map(results.map((result) => [result.key, result])).values()];
-    await this.#evict(latest.filter((each) => !each.ok && isTooLarge(each.error)).map(({ key }) => key));
+    await this.#evict(latest.filter((each) => !each.ok && isTooLarge(each.error)).map(({ key }) => key), setter);
     const stored = results.map((result) => result.ok);
     const failure = results.find((result) => !result.ok);
     // Keyv emits a rejection itself, and reports all entries as failed.
@@ -132,9 +137,23 @@ export class KeyvAkkaKv extends EventEmitter {
     return Promise.resolve();
   }
 
-  /** Deletes keys whose new values were too large, so that the old values are no longer served. */
-  async #evict(keys: string[]): Promise<void> {
-    const results = await this.#kv.batch(keys.map((key) => ({ op: 'delete', key })), this.#callOptions);
+  #beginSet(keys: string[]): Disposable {
+    const setter = {
+      [Symbol.dispose]: () => {
+        for (const key of keys) if (this.#setters.get(key) === setter) this.#setters.delete(key);
+      },
+    };
+    for (const key of keys) this.#setters.set(key, setter);
+    return setter;
+  }
+
+  /**
+   * Deletes keys whose new values were too large, so that the old values are no longer served. It spares those that a
+   * later call has set.
+   */
+  async #evict(keys: string[], setter: object): Promise<void> {
+    const outdated = keys.filter((key) => this.#setters.get(key) === setter);
+    const results = await this.#kv.batch(outdated.map((key) => ({ op: 'delete', key })), this.#callOptions);
     for (const result of results) {
       // A delete that is refused too, as for a forbidden key, tells nothing new.
       if (!result.ok && !(result.error instanceof KvRefusedError)) throw result.error;

@@ -53,6 +53,16 @@ test('a value that is too large removes the old one', async () => {
   expect(errors).toMatchObject([{ status: 413 }, { status: 413 }]);
 });
 
+test('a value that is too large does not remove that of a later set', async () => {
+  const shared = store();
+  const large = 'x'.repeat((1 << 20) + 1);
+
+  const refused = [shared.set('one', large), shared.setMany([{ key: 'many', value: large }])];
+  await Promise.allSettled([...refused, shared.set('one', 'later'), shared.set('many', 'later')]);
+
+  expect(await shared.getMany(['one', 'many'])).toEqual(['later', 'later']);
+});
+
 test('a value that is not text counts as missing, and spoils no other', async () => {
   const errors: unknown[] = [];
   const binary = store().on('error', (error) => errors.push(error));

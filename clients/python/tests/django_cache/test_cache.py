@@ -157,6 +157,16 @@ def test_set_many_removes_only_the_values_whose_successors_are_too_large(cache, 
     assert cache.get_many(["before", "large", "after"]) == {"before": "new", "after": "new"}
 
 
+def test_a_set_that_is_too_large_spares_the_value_of_a_later_one(new_cache, proxy):
+    cache = new_cache(proxy.url)
+    cache.set("key", "old")
+    proxy.faults = [lambda: cache.set("key", "later")]
+
+    with pytest.raises(RefusedError, match="too-large"):
+        cache.set("key", bytes(2**20))
+    assert cache.get("key") == "later"
+
+
 def test_an_add_that_is_too_large_keeps_the_value(cache):
     cache.set("key", "old")
 

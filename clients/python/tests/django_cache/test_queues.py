@@ -140,6 +140,21 @@ def test_a_call_does_not_wait_for_a_hung_one_that_had_no_conflict(cache, counter
     assert cache.get("key") == (2 if name == "incr" else 0)
 
 
+def test_a_touch_waits_for_an_increment_that_has_met_a_conflict(cache, counter, threads):
+    cache.set("key", 0)
+    go_on = threading.Event()
+    ring, key = counter.client._ring(), counter._ring_key("key", None)
+    increment = threads.submit(repeat_after_conflicts, ring, key, after_a_conflict(lambda: go_on.wait(PATIENCE)))
+    eventually(lambda: queued() == 1)
+
+    touch = threads.submit(counter.touch, "key")
+
+    eventually(lambda: queued() == 2)
+    go_on.set()
+    assert increment.result(PATIENCE)
+    assert touch.result(PATIENCE)
+
+
 @needs_fork
 def test_a_forked_process_does_not_wait_for_a_thread_of_its_parent(urls, prefix):
     source = """

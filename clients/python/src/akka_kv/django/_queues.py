@@ -5,9 +5,9 @@ fork or an exception from a signal handler could leave taken: single operations 
 """
 
 import contextlib
-import itertools
 import threading
 from collections.abc import Callable
+from typing import TypeVar
 
 from akka_kv import ConflictError, UnavailableError
 from akka_kv._clock import monotonic
@@ -15,6 +15,8 @@ from akka_kv._runners.threads import run
 from akka_kv._transport.retry import after_conflicts
 from akka_kv._transport.ring import Ring
 from akka_kv._transport.runtime import Signal
+
+T = TypeVar("T")
 
 # The share of `attempt_timeout` for which a queue waits for one attempt. The next call then runs beside it.
 _PATIENCE = 1 / 20
@@ -33,11 +35,11 @@ class _Turn(Signal):
 _queues: dict[tuple[Ring, str], list[_Turn]] = {}
 
 
-def repeat_after_conflicts(ring: Ring, key: str, attempt: Callable[[], object]) -> None:
+def repeat_after_conflicts(ring: Ring, key: str, attempt: Callable[[], T]) -> T:
     """Runs `attempt` until it raises no `ConflictError`. The client's timeout includes the waits for a turn."""
     call = _Call(ring, key)
     try:
-        call.run(attempt)
+        return call.run(attempt)
     finally:
         # Twice, since an exception from a signal handler can cut one short.
         try:
@@ -55,14 +57,16 @@ class _Call:
         self._queue: list[_Turn] = []
         self._turn = _Turn()
 
-    def run(self, attempt: Callable[[], object]) -> None:
+    def run(self, attempt: Callable[[], T]) -> T:
         if queue := _queues.get(self._name):
             self._queue = queue
             queue.append(self._turn)
             self._wait()
-        for conflicts in itertools.count(1):
-            if self._applies(attempt):
-                return
+        conflicts = 0
+        while True:
+            with contextlib.suppress(ConflictError):
+                return self._try(attempt)
+            conflicts += 1
             if _queues.get(self._name, [])[:1] == [self._turn]:
                 self._pause(after_conflicts(conflicts))
             else:
@@ -73,18 +77,17 @@ class _Call:
     def leave(self) -> None:
         self._remove(self._turn)
 
-    def _applies(self, attempt: Callable[[], object]) -> bool:
+    def _try(self, attempt: Callable[[], T]) -> T:
         self._turn.due = monotonic() + self._patience
         try:
-            attempt()
+            return attempt()
         except ConflictError:
-            return False
+            raise
         except Exception:
             # In an outage, or if the key is gone, the others must fail together, and not one after another.
             for turn in _queues.pop(self._name, []).copy():
                 turn.set()
             raise
-        return True
 
     def _pause(self, seconds: float) -> None:
         """Keeps the turn, since the other writer is not in this queue."""
@@ -111,7 +114,8 @@ class _Call:
             if now >= self._deadline:
                 raise UnavailableError(
                     f"The call has waited {self._ring.settings.timeout:g} s for this process's other calls for its "
-                    "key. Nothing was written. For a busy counter, use cache.client.add."
+                    "key. Nothing was written. For a busy counter, use cache.client.add, whose keys are apart from "
+                    "the cache's."
                 )
             if first.due is None:
                 first.due = now + self._patience

@@ -1,7 +1,7 @@
 """Writes that a hung node cannot start late. docs/design/clients.md has the argument."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from time import sleep
 
 from akka_kv import (
@@ -25,8 +25,19 @@ from akka_kv._transport.ring import Ring
 
 from ._queues import repeat_after_conflicts
 
-# The keys that each call of this process is writing without a condition. A forked process has another `Ring`.
-_under_way: dict[object, tuple[Ring, set[str]]] = {}
+
+@dataclass(frozen=True, eq=False)
+class _Write:
+    """A call of this process that is writing keys without a condition."""
+
+    ring: Ring
+    """A forked process has another one."""
+    keys: frozenset[str]
+    superseded: set[str] = field(default_factory=set)
+    """The keys that later calls have begun to write."""
+
+
+_under_way: set[_Write] = set()
 
 
 @dataclass(frozen=True)
@@ -51,15 +62,19 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete], removes_ou
     """The keys must differ. No operation may have a condition, since a repeat could fail on its own first attempt.
 
     Args:
-        removes_outdated: Deletes each key whose new value is too large, before that error is raised.
+        removes_outdated: Deletes each key whose new value is too large, before that error is raised. It spares
+            a key that a later call of this process has begun to write.
     """
-    call = object()
+    write = _Write(client._ring(), frozenset(operation.key for operation in operations))
     try:
-        _under_way[call] = (client._ring(), {operation.key for operation in operations})
+        for earlier in _writes_of(client):
+            earlier.superseded.update(earlier.keys & write.keys)
+        _under_way.add(write)
         results = _send_with_repeat(client, operations)
     finally:
-        _under_way.pop(call, None)
-    if removes_outdated and (outdated := [Delete(result.key) for result in results if _is_too_large(result)]):
+        _under_way.discard(write)
+    refused = [result.key for result in results if removes_outdated and _is_too_large(result)]
+    if outdated := [Delete(key) for key in refused if key not in write.superseded]:
         # A failure to delete comes first, since the caller must learn that an old value may still be served.
         results = _send_with_repeat(client, outdated) + results
     _raise_failure(results)
@@ -83,14 +98,8 @@ def delete(client: Kv, key: str) -> bool:
 
 
 def touch(client: Kv, key: str, ttl: float | None) -> bool:
-    """Returns whether the key has a value."""
-    if (entry := client.get(key)) is None:
-        return False
-    try:
-        client.put(key, entry.value, ttl=ttl, if_version=entry.version)
-    except ConflictError:
-        return _expire(client, key, ttl)
-    return True
+    """Returns whether the key has a value. It always wins a race, so it takes turns with increments that lost one."""
+    return repeat_after_conflicts(client._ring(), key, lambda: _touch(client, key, ttl))
 
 
 def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> None:
@@ -108,7 +117,7 @@ def replace(client: Kv, key: str, function: Callable[[Entry | None], bytes]) -> 
 def _delete_entry(client: Kv, entry: Entry) -> bool:
     # On a key that plain writes flood, one conditional write can hold up all writes for seconds. So none is sent if
     # this process is writing the key, or if a second read finds it changed.
-    if not _is_under_way(client, entry.key):
+    if not any(entry.key in write.keys for write in _writes_of(client)):
         if (latest := client.get(entry.key)) is None:
             return False
         if latest.version == entry.version:
@@ -123,8 +132,18 @@ def _delete_entry(client: Kv, entry: Entry) -> bool:
     return True
 
 
-def _is_under_way(client: Kv, key: str) -> bool:
-    return any(key in keys and ring is client._ring() for ring, keys in _under_way.copy().values())
+def _writes_of(client: Kv) -> list[_Write]:
+    return [write for write in _under_way.copy() if write.ring is client._ring()]
+
+
+def _touch(client: Kv, key: str, ttl: float | None) -> bool:
+    if (entry := client.get(key)) is None:
+        return False
+    try:
+        client.put(key, entry.value, ttl=ttl, if_version=entry.version)
+    except ConflictError:
+        return _expire(client, key, ttl)
+    return True
 
 
 def _expire(client: Kv, key: str, ttl: float | None) -> bool:
