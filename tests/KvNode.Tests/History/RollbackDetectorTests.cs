@@ -81,6 +81,15 @@ public sealed class RollbackDetectorTests
     }
 
     [Fact]
+    public void A_later_report_of_the_same_run_replaces_the_first()
+    {
+        _detector.Hear("b:1", new FolderProgress(5, 300, 1, 8), null);
+        _detector.Hear("b:1", new FolderProgress(5, 300, 1, 9), null);
+
+        Assert.Equal(9, _detector.SeenOf("b:1")?.Event);
+    }
+
+    [Fact]
     public void A_member_is_served_only_after_it_was_heard()
     {
         var (ring, health) = (HashRing.Of(_ring), NodeSettings.Read(ConfigLayers.Reference).Replication.Health);

@@ -46,6 +46,21 @@ public sealed class RangeAcrossMoveTests : RangeCoordinatorTest
         Assert.Equal(["k2 1"], Shown(Client.ExpectMsg<RangeChunk>(chunk => chunk.IsLast)));
     }
 
+    [Fact]
+    public void During_a_catch_up_a_scan_needs_a_majority_of_the_former_owners_too()
+    {
+        Servers["d:1"] = Stage.ProbeOf("d:1");
+        Stage.Peers.Follow(Stages["switched"]);
+        Start();
+
+        Answer("a:1", [], next: null);
+        Answer("d:1", [], next: null);
+        Fail("b:1", "down");
+        Fail("c:1", "down");
+
+        Client.ExpectMsg<NotEnoughReplicas>();
+    }
+
     [Theory]
     [InlineData("before", "copying", true, true)]
     [InlineData("copying", "cancelled", true, true)]

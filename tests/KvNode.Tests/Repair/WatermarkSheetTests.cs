@@ -32,6 +32,12 @@ public sealed class WatermarkSheetTests
     public void A_late_message_lowers_no_watermark() => Assert.Equal(Mark, _sheet.Raise(255, default).Marks[255]);
 
     [Theory]
+    [InlineData(5, true)]
+    [InlineData(6, false)]
+    public void A_refill_makes_up_only_for_its_own_loss(long loss, bool isWhole) =>
+        Assert.Equal(isWhole, (_sheet with { Refilled = _sheet.Refilled.SetItem(0, 5) }).IsWhole(loss, partition: 0));
+
+    [Theory]
     [InlineData("0 0 0 0\n")]
     [InlineData("more\n")]
     public void A_sheet_of_a_later_release_is_refused(string more) =>

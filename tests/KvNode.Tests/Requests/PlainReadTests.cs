@@ -47,6 +47,20 @@ public sealed class PlainReadTests : ActorTest
         Assert.IsType<Found>(_host.Reply);
     }
 
+    [Fact]
+    public void An_answer_from_before_a_move_does_not_count_after_it()
+    {
+        var read = Start(new Stage(this).Replication);
+        read.OnAnswer(new ReplicaAnswer(1, 0, NotAsked.Moved));
+
+        read.OnAnswer(new ReplicaAnswer(1, 1, new Held(null)));
+        read.OnAnswer(new ReplicaAnswer(_host.Round, 0, new Held(null)));
+        Assert.Null(_host.Reply);
+
+        read.OnAnswer(new ReplicaAnswer(_host.Round, 1, new Held(null)));
+        Assert.IsType<NotFound>(_host.Reply);
+    }
+
     private PlainRead StartWithSpent(double budget)
     {
         var usual = new Stage(this).Replication;
@@ -74,7 +88,14 @@ public sealed class PlainReadTests : ActorTest
 
         public ClientReply? Reply { get; private set; }
 
-        public void Ask(int round, int replica, ReplicaRequest request) => Asked.Add(replica);
+        /// <summary>That of the last request.</summary>
+        public int Round { get; private set; }
+
+        public void Ask(int round, int replica, ReplicaRequest request)
+        {
+            Round = round;
+            Asked.Add(replica);
+        }
 
         public void Answer(ClientReply reply) => Reply = reply;
 
