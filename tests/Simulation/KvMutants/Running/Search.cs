@@ -46,7 +46,7 @@ internal sealed class Search
             var said = await simulation.Run("exec", arguments, Patience);
             var ended = said.Count(line => line.StartsWith("seed ", StringComparison.Ordinal));
             if (ended == 0)
-                return (tried + 1, "the simulation has crashed, or has not ended");
+                return (mutant.Says == "" ? tried + 1 : null, "the simulation has crashed, or has not ended");
             tried += ended;
             var objections = said.SkipWhile(line => !line.Contains("OBJECTIONS", StringComparison.Ordinal)).Skip(1);
             if (objections.FirstOrDefault(line => line.Contains(mutant.Says, StringComparison.Ordinal)) is { } found)

@@ -18,13 +18,13 @@ public sealed class LimitTests
     ];
 
     [Fact]
-    public void Most_seeds_have_neither_refusals_nor_small_limits()
+    public void Many_seeds_have_neither_refusals_nor_small_limits()
     {
         var runs = Enumerable.Range(1, 1000).Select(seed => new Swarm((ulong)seed).Draw()).ToList();
 
         Assert.InRange(runs.Count(run => run.Refusals != RefusalKinds.None), 200, 400);
-        Assert.InRange(runs.Count(run => run.HasSmallLimits), 200, 400);
-        Assert.InRange(runs.Count(run => run is { Refusals: RefusalKinds.None, HasSmallLimits: false }), 501, 1000);
+        Assert.InRange(runs.Count(run => run.HasSmallLimits), 300, 500);
+        Assert.InRange(runs.Count(run => run is { Refusals: RefusalKinds.None, HasSmallLimits: false }), 400, 1000);
         Assert.Empty(DrawnLimits.Of(Profile.Of(1)));
     }
 

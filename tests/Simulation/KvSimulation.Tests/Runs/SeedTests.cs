@@ -48,6 +48,16 @@ public sealed class SeedTests
     }
 
     [SimulatedFact, Needs(Need.Time), InGate]
+    public void All_promises_are_kept_in_a_few_seeds_of_the_default_mix()
+    {
+        var runs = Enumerable.Range(1, 6).Select(seed => new Swarm((ulong)seed).Draw()).ToList();
+
+        runs.ForEach(options => Run(options));
+
+        Assert.Contains(runs, options => options.HasStorms);
+    }
+
+    [SimulatedFact, Needs(Need.Time), InGate]
     public void All_promises_are_kept_and_all_kinds_are_reached()
     {
         foreach (var options in Runs().TakeWhile(_ => _runs < FewestRuns || Missing().Any()))

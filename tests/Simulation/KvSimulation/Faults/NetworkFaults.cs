@@ -27,13 +27,19 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
         link.Reset();
         if (cluster.Latencies.Slows(from) || cluster.Latencies.Slows(to))
             link.Conditions = Slower(link.Conditions, cluster.Latencies.RoundTrip / 2);
-        foreach (var bad in active.OfType<BadLink>().Where(bad => Connects(bad.One, bad.Other, from, to)))
-            link.Conditions = Worse(link.Conditions, bad);
+        var troubles = active.OfType<BadLink>().Where(bad => Connects(bad.One, bad.Other, from, to)).ToList();
+        foreach (var bad in troubles)
+            link.Conditions = Worse(link.Conditions, bad) with { Only = TargetsOf(troubles) };
         foreach (var slow in active.OfType<Congestion>().Where(slow => Connects(slow.One, slow.Other, from, to)))
             link.Conditions = Worse(link.Conditions, slow);
         foreach (var limit in active.OfType<SizeLimit>().Where(limit => limit.Nodes.Intersect([from, to]).Any()))
             link.Conditions = Worse(link.Conditions, limit);
     }
+
+    /// <summary>Faults that overlap add up: each befalls the messages of all.</summary>
+    private static Func<RemoteMessage, bool>? TargetsOf(List<BadLink> bad) => bad.Exists(one => one.Only is null)
+        ? null
+        : frame => MessageTally.ContentsOf(frame).Exists(sent => bad.Exists(one => one.Only == sent.GetType()));
 
     private static LinkConditions Slower(LinkConditions conditions, TimeSpan by) =>
         conditions with { Delay = (conditions.Delay.Least + by, conditions.Delay.Most + by) };
@@ -45,7 +51,6 @@ internal sealed class NetworkFaults(SimulationWorld world, Cluster cluster)
         Duplication = Math.Max(conditions.Duplication, bad.Duplication),
         Reordering = Math.Max(conditions.Reordering, bad.Reordering),
         ReorderingDelay = bad.Reordering > 0 ? bad.LongestHold : conditions.ReorderingDelay,
-        Only = bad.Only is { } type ? frame => MessageTally.ContentsOf(frame).Exists(type.IsInstanceOfType) : null,
     };
 
     private static LinkConditions Worse(LinkConditions conditions, Congestion slow) => conditions with

@@ -38,10 +38,10 @@ internal sealed class KeyLedger
     public required bool KeepsPromises { get; init; }
 
     /// <summary>
-    /// Whether keys collide in the version cache. A replica may then confirm a number that is no version of the key,
-    /// which no read counts.
+    /// Whether a number may come from another key in the version cache, and is no version of this key on any replica.
+    /// A replica may confirm such a number, which no read counts.
     /// </summary>
-    public bool HasCollisions { get; init; }
+    public Func<Version, bool> IsCollision { get; init; } = _ => false;
 
     /// <summary>Whether the ring on the node's disk has this version. Promises given in it then still bind.</summary>
     public required Predicate<ulong> HasRing { get; init; }
@@ -166,7 +166,7 @@ internal sealed class KeyLedger
         Predicate<Row> fits = row => row.Version == version && !row.IsTombstone;
         if (_rows.TryAdvance(fits))
             _showings.Show(_rows.Current);
-        else if (!HasCollisions || _rows.HasHad(row => row.Version == version))
+        else if (!IsCollision(version))
             _complain($"confirms {version}, {WhyNot(fits)}");
     }
 

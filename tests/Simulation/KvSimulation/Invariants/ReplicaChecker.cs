@@ -43,7 +43,7 @@ internal sealed class ReplicaChecker
     /// <inheritdoc cref="KeyLedger.KeepsPromises"/>
     public required bool KeepsPromises { get; init; }
 
-    /// <inheritdoc cref="KeyLedger.HasCollisions"/>
+    /// <summary>Whether keys share a version, and collide in the version cache.</summary>
     public required bool HasCollisions { get; init; }
 
     /// <summary>Null if the node has a buffered table, whose buffer only its answers show.</summary>
@@ -132,7 +132,8 @@ internal sealed class ReplicaChecker
         return _ledgers[key] = new KeyLedger(first, what => Object(key, what))
         {
             KeepsPromises = KeepsPromises,
-            HasCollisions = HasCollisions,
+            IsCollision = version =>
+                HasCollisions && _ring.CommittedUntil(key, long.MaxValue).All(row => row.Version != version),
             HasRing = version => StoredRing is { } ring && RingText.Read(ring).Version == version,
             IsReadable = version => Table is null || Table.Rows.GetValueOrDefault(key)?.Version >= version,
         };

@@ -74,6 +74,7 @@ internal sealed class LeaseRun
         // A value without a tag comes from a transaction's check.
         .. _quorums.OfReads(operations.Where(read => read.Value is null || read.Version is not null)),
         .. _quorums.OfRefusals(operations),
+        .. _cluster.HealthWatch.Objections,
         .. _objections,
     ];
 
@@ -111,6 +112,7 @@ internal sealed class LeaseRun
             stories.SendInTime(machine.Number, RequireSuccess);
         _world.RunFor(Settling);
         Wait(() => client.IsIdle, "the last requests have not ended");
+        _cluster.HealthWatch.AwaitHealthy();
     }
 
     private void RequireSuccess(Operation last)

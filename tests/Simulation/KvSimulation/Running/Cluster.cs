@@ -101,8 +101,6 @@ internal sealed class Cluster : IService
 
     public WatchProgress WatchProgress { get; }
 
-    public bool MayShrink => _options.Members is not null;
-
     public Latencies Latencies => _options.Latencies;
 
     public Tally Reached { get; } = new();
@@ -152,6 +150,9 @@ internal sealed class Cluster : IService
 
         new OpenCalls(_world, this, _replies, machine, calls).Begin(answer);
     }
+
+    /// <summary>Whether the ring has shrunk below the <c>from</c> that clients give.</summary>
+    public bool IsTooSmall(HashRing ring) => ring.Members.Length < _options.Members?.From;
 
     public void Read(PlannedRange range, Action<RangeRead?> done)
     {

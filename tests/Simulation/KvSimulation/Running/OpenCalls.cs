@@ -51,7 +51,7 @@ internal sealed class OpenCalls(
                     CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
             }
         }
-        catch (RouteChecks.RefusedException refusal) when (refusal.IsOfReplicas && cluster.MayShrink)
+        catch (RouteChecks.RefusedException refusal) when (refusal.IsOfReplicas && cluster.IsTooSmall(ring))
         {
             var answer = new Answer(machine.Number, Outcome.Refused) { Status = 400, Reason = refusal.Message };
             _open.ForEach(open => world.After(cluster.Way(), () => open.Answer(answer)));
@@ -91,7 +91,7 @@ internal sealed class OpenCalls(
         }
 
         var spare = calls[0].Planned.Patience - calls[0].Planned.Timeout;
-        var wasMisdated = _isBatch && machine.ToldOffset - _assumedOffset > spare;
+        var wasMisdated = _isBatch && cluster.Health.HasWrongClocks && machine.ToldOffset - _assumedOffset > spare;
         world.After(
             cluster.Way(),
             () => open.Answer(ClientCalls.AnswerOf(machine.Number, reply) with { WasMisdated = wasMisdated }));
