@@ -63,7 +63,14 @@ public sealed class RarePathTests
             Transactions = true,
             Crowds = true,
             Ambushes = true,
-            Faults = seed % 2 == 0 ? FaultKinds.Pause : FaultKinds.Network,
+            // A pause makes a forward late, and the network repeats it. A node declines it while it stops, or has
+            // another ring.
+            Faults = (seed % 3) switch
+            {
+                0 => FaultKinds.Pause,
+                1 => FaultKinds.Network,
+                _ => FaultKinds.Stop | FaultKinds.Ring,
+            },
         });
 
     [SimulatedFact, Needs(Need.Time)]
