@@ -36,8 +36,20 @@ internal static class DiskSync
         var error = OperatingSystem.IsMacOS()
             ? SyncOnMacOS(() => ErrorOf(() => Control(file, FullSync)), () => ErrorOf(() => FSync(file)))
             : ErrorOf(() => FSync(file));
-        if (error != 0)
-            throw new IOException($"cannot sync {path}: {Marshal.GetPInvokeErrorMessage(error)}");
+        ThrowIfFailed(error, path);
+    }
+
+    /// <summary>
+    /// Syncs a file's content and length. On Linux that leaves out its times, which would cost a commit of the file
+    /// system; the other systems have no such call that also empties the drive's cache.
+    /// </summary>
+    /// <inheritdoc cref="Sync(SafeFileHandle, string)" path="/exception"/>
+    public static void SyncData(SafeFileHandle file, string path)
+    {
+        if (OperatingSystem.IsLinux())
+            ThrowIfFailed(ErrorOf(() => FDataSync(file)), path);
+        else
+            Sync(file, path);
     }
 
     /// <summary>Creates a folder and any missing parents, so that a loss of power cannot take them again.</summary>
@@ -105,6 +117,12 @@ internal static class DiskSync
     internal static int SyncOnMacOS(Func<int> fullSync, Func<int> fsync) =>
         fullSync() is var error && Unsupported.Contains(error) ? fsync() : error;
 
+    private static void ThrowIfFailed(int error, string path)
+    {
+        if (error != 0)
+            throw new IOException($"cannot sync {path}: {Marshal.GetPInvokeErrorMessage(error)}");
+    }
+
     /// <summary>Repeats a system call while signals interrupt it.</summary>
     /// <returns>Its <c>errno</c>; 0 = success.</returns>
     private static int ErrorOf(Func<int> call)
@@ -127,4 +145,7 @@ internal static class DiskSync
 
     [DllImport("libc", EntryPoint = "fsync", SetLastError = true)]
     private static extern int FSync(SafeFileHandle file);
+
+    [DllImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
+    private static extern int FDataSync(SafeFileHandle file);
 }

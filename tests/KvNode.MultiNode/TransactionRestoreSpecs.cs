@@ -32,7 +32,7 @@ public sealed class TransactionRestoreSpecs
         await restored.Nodes.AreReady();
 
         Assert.All(restored.Nodes, node => Assert.True(node.Host.Replication.Ring.Allows(RingLevel.Transactions)));
-        Assert.All(restored.Nodes, node => Assert.Equal("6", DataFolder.FormatOf(node.DataFolder)));
+        Assert.All(restored.Nodes, node => Assert.Equal("6", FolderFormat.Read(node.DataFolder).ToString()));
         await restored[0].AssertFilled(Keys);
         Assert.Equal(("before", "before"), await GetBoth(restored[0]));
         await PutBoth(restored[0], "after");

@@ -23,12 +23,23 @@ internal static class EntryFormat
     /// <summary>Writes a whole message: first its entries, then its other fields.</summary>
     public static byte[] Write(ReadOnlySpan<Entry> entries, IMessage otherFields)
     {
+        var bytes = GC.AllocateUninitializedArray<byte>(SizeOf(entries, otherFields));
+        Write(entries, otherFields, bytes);
+        return bytes;
+    }
+
+    public static int SizeOf(ReadOnlySpan<Entry> entries, IMessage otherFields)
+    {
         var size = otherFields.CalculateSize();
         foreach (var entry in entries)
             size = checked(size + SizeOfField(SizeOf(entry)));
+        return size;
+    }
 
-        var bytes = GC.AllocateUninitializedArray<byte>(size);
-        var rest = bytes.AsSpan();
+    /// <param name="message">Of exactly the message's size.</param>
+    public static void Write(ReadOnlySpan<Entry> entries, IMessage otherFields, Span<byte> message)
+    {
+        var rest = message;
         foreach (var entry in entries)
         {
             var fields = Reserve(ref rest, EntryTag, SizeOf(entry));
@@ -37,7 +48,6 @@ internal static class EntryFormat
         }
 
         otherFields.WriteTo(rest);
-        return bytes;
     }
 
     /// <exception cref="SerializationException">The bytes are no entry, or not the one that was written.</exception>

@@ -1,6 +1,7 @@
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Rocks;
 using KvPlatform;
 
@@ -48,14 +49,16 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
             share = share?.KeptUntil(FolderShare.Read(NodeAddress(), _source));
             marks = marks.Until(FolderWatermarks.Read(NodeAddress(), _source)).For(ReadBack());
             CeilingFile.Copy(_source.Clock, _target.Clock);
-            Checksum.OfCopied(dataFolder, target, FolderFiles.FormatName, progress);
+            // A backup has no journal, so releases without segments can restore it.
+            var format = FolderFormat.Read(dataFolder) with { HasSegments = false };
+            format.Write(_target.Format);
             var manifest = new BackupManifest(
                 BackupManifest.KnownFormat, now, NodeAddress(), _entries,
                 [.. Names().Select(name => Checksum.Of(target, name, progress))])
             {
                 Ring = lineage is { Ring: not 0 } ? $"{lineage.Ring:x16}" : null,
                 DeadNodes = lineage?.Dead ?? 0,
-                HasTransactions = DataFolder.FormatOf(target) == DataFolder.IntentFormat,
+                HasTransactions = format.Number == FolderFormat.Intents,
                 Members = share?.Members,
                 NewMembers = share?.NewMembers,
                 Places = share?.Places,
@@ -76,7 +79,7 @@ internal sealed class BackupRun(string dataFolder, string target, StorageSetting
 
     private void CopyState()
     {
-        foreach (var file in new[] { _source.Journal, _source.State, _source.Clock })
+        foreach (var file in new[] { FolderJournal.Of(_source).Path, _source.State, _source.Clock })
         {
             if (!Path.Exists(file))
                 throw new IOException($"{file} does not exist: check that the path is a node's data folder");

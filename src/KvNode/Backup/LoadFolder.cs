@@ -1,4 +1,3 @@
-using System.Text;
 using KvNode.Clock;
 using KvNode.Files;
 using KvNode.History;
@@ -31,7 +30,7 @@ internal sealed class LoadFolder : IDisposable
     {
         using var folder = DataFolder.Take(path);
         BusyFiles.Delete(DiskSync.DraftOf(folder.Files.Loading));
-        if (DataFolder.HoldsFormat(folder.Files.Loading) && !IsComplete(path))
+        if (FolderFormat.IsIn(folder.Files.Loading) && !IsComplete(path))
             Wipe(folder.Files);
     }
 
@@ -45,7 +44,7 @@ internal sealed class LoadFolder : IDisposable
             return;
         using var folder = DataFolder.Take(path);
         // A later release may mean something else by these files.
-        _ = DataFolder.FormatOf(path);
+        _ = FolderFormat.Read(path);
         var record = RestoreRecord.Read(new RestoreFile(files.Restore).Load());
         if (RingStartup.Read(new RingFile(files.Ring)) is not { } ring
             || SnapshotRules.StateOf(record, ring, address) != LoadState.Stale)
@@ -61,7 +60,7 @@ internal sealed class LoadFolder : IDisposable
     {
         try
         {
-            DiskSync.Replace(Files.Loading, Encoding.ASCII.GetBytes(DataFolder.BlobFormat));
+            new FolderFormat(FolderFormat.Blobs).Write(Files.Loading);
             Complete(fillState());
         }
         catch when (!IsComplete(Files.Folder))
@@ -82,9 +81,9 @@ internal sealed class LoadFolder : IDisposable
     {
         string[] others =
         [
-            files.Journal, $"{files.Journal}-wal", $"{files.Journal}-shm", $"{files.Journal}-journal", files.Clock,
-            files.Provisional, files.Ring, files.Repairs, files.History, files.Restore, files.Scrub, files.Address,
-            files.Reserve, files.Ballast, files.Hints, files.Scratch,
+            .. files.SqliteJournal, files.Segments, files.Clock, files.Provisional, files.Ring, files.Repairs,
+            files.History, files.Restore, files.Scrub, files.Address, files.Reserve, files.Ballast, files.Hints,
+            files.Scratch,
         ];
         var drafts = others.Concat([files.State, files.Format, files.Loading]).Select(DiskSync.DraftOf);
         string[][] steps = [[.. others, .. drafts], [files.State], [files.Loading]];

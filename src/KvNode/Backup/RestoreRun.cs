@@ -22,7 +22,7 @@ internal sealed class RestoreRun(
     {
         var manifest = BackupManifest.Read(backup);
         CheckSizes(manifest);
-        _ = DataFolder.FormatOf(backup);
+        _ = FolderFormat.Read(backup);
         using var folder = DataFolder.OpenEmpty(dataFolder);
         try
         {

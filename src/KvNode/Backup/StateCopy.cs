@@ -1,6 +1,8 @@
 using KvNode.Files;
 using KvNode.History;
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
+using KvNode.Storage.Journals;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Sqlite;
 using KvNode.Storage.Tables;
@@ -30,20 +32,17 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     /// <exception cref="OperationCanceledException">The copy is to end.</exception>
     public void Make(DirectoryInfo scratch)
     {
-        using var journal = new JournalReader(PrepareJournal(scratch));
+        var files = FolderJournal.Of(source);
+        using var journal =
+            files.Kind == JournalKind.Sqlite ? new SqliteSnapshot(PrepareSqlite(scratch)) : files.Snapshot();
+        if (FolderJournal.Of(source) != files)
+            throw new IOException($"the node has just changed the journal of {source.Folder}. Repeat the backup");
         var (opened, links) = OpenState(scratch);
         using var frozen = links;
         using var state = opened;
-        JournalOwner.CheckNames(source.Journal, journal.Names(), state);
+        JournalOwner.CheckNames(files.Path, journal.Names(), state);
         using var made = RocksTable.Open(SettingsOf(copy, settings));
-        var purged = new HashSet<Key>();
-        foreach (var (sequenceNr, group) in journal.Read(state.Mark, state.Place))
-        {
-            made.Apply(group.Entries, sequenceNr);
-            purged.UnionWith(group.Entries.Where(entry => entry.IsPurge).Select(entry => entry.Key));
-            progress.Report(FolderFiles.JournalName, sequenceNr, "events read");
-        }
-
+        var purged = Replay(journal, state, made);
         // A running node's write-ahead log grows for as long as a reader is open.
         journal.Dispose();
         try
@@ -60,11 +59,33 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     }
 
     /// <summary>
+    /// Applies the events that the state lacks. Promises are left out: a restored node counts as one that has lost its
+    /// data, and so its promises.
+    /// </summary>
+    /// <returns>The keys whose rows those events have removed.</returns>
+    private HashSet<Key> Replay(IJournalSnapshot journal, RocksTable state, RocksTable made)
+    {
+        var check = new RecoveryCheck(state.Mark, state.Place);
+        var purged = new HashSet<Key>();
+        foreach (var (sequenceNr, group) in journal.Events(state.Mark.Journal, after: state.Mark.SequenceNr))
+        {
+            check.TryAdvance(sequenceNr);
+            made.Apply([.. group.Entries.Where(entry => !entry.IsPromise)], sequenceNr);
+            purged.UnionWith(group.Entries.Where(entry => entry.IsPurge).Select(entry => entry.Key));
+            progress.Report("journal", sequenceNr, "events read");
+        }
+
+        // Throws if the state lacks events that were trimmed. A state that is ahead of the snapshot is fine.
+        _ = check.IsWhole(journal.Highest(state.Mark.Journal));
+        return purged;
+    }
+
+    /// <summary>
     /// Checks the write-ahead log of a killed node, because opening its journal would discard everything after any
     /// damage. A running node made this check when it started.
     /// </summary>
     /// <returns>The journal's path; that of a copy if the folder is read-only.</returns>
-    private string PrepareJournal(DirectoryInfo scratch)
+    private string PrepareSqlite(DirectoryInfo scratch)
     {
         using var writable = DataFolder.TryTake(source.Folder);
         using var readOnly = writable is null ? DataFolder.TryTakeReadOnly(source.Folder) : null;

@@ -75,6 +75,13 @@ internal static class CommandLine
     private static readonly Option<string> Zone =
         new("--zone") { Description = "rack or availability zone of this node [default: off]" };
 
+    private static readonly Option<string> Journal = new("--journal")
+    {
+        Description = "kind of journal; a data folder with the other kind is converted [default: the folder's own, or "
+            + "sqlite]",
+        HelpName = "sqlite|segments",
+    };
+
     private static readonly Option<string> SecureFiles = new("--secure")
     {
         Description = "folder with this node's certificates and access.conf; turns on TLS and API keys",
@@ -161,7 +168,7 @@ internal static class CommandLine
         var command = new Command("run", "Runs one node")
         {
             Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Zone, Stdin,
-            BindHost, BindPort, ClusterPort, ClusterBindPort, SecureFiles, PrintConfig,
+            BindHost, BindPort, ClusterPort, ClusterBindPort, Journal, SecureFiles, PrintConfig,
         };
         RestoreOptions.AddToRun(command);
         command.SetAction(parsed =>
@@ -181,7 +188,7 @@ internal static class CommandLine
     {
         var command = new Command("local", "Runs a local ring, one process per node, on consecutive ports")
         {
-            Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, SecureLocal,
+            Nodes, Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Journal, SecureLocal,
         };
         RestoreOptions.AddToLocal(command);
         command.SetAction(parsed => ProcessOutput.RunAsync(() => LocalCommand.RunAsync(
@@ -237,5 +244,7 @@ internal static class CommandLine
             yield return $"kv.ring.join={ConfigLayers.Quote(join)}";
         if (parsed.GetValue(Zone) is { } zone)
             yield return $"{RingSettings.ZoneKey}={ConfigLayers.Quote(zone)}";
+        if (parsed.GetValue(Journal) is { } journal)
+            yield return $"{StorageSettings.JournalKey}={ConfigLayers.Quote(journal)}";
     }
 }

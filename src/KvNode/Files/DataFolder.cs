@@ -9,33 +9,15 @@ namespace KvNode.Files;
 /// </summary>
 public sealed class DataFolder : IDisposable
 {
-    /// <summary>The format of a new folder.</summary>
-    private const string Format = "3";
-
-    /// <summary>Like <see cref="Format"/>, but the data may hold promises and lifted entries.</summary>
-    private const string TaggedFormat = "4";
-
-    /// <summary>Like <see cref="TaggedFormat"/>, but the state may have blob files.</summary>
-    internal const string BlobFormat = "5";
-
-    /// <summary>Like <see cref="BlobFormat"/>, but the data may hold intents and hidden keys.</summary>
-    internal const string IntentFormat = "6";
-
-    /// <summary>The first release's format, which is migrated at the start.</summary>
-    private const string Format2 = "2";
-
     /// <summary>A new ext4 volume has this folder, which only root may read.</summary>
     internal const string LostAndFound = "lost+found";
 
     /// <summary>Names that may exist in a folder that still counts as empty.</summary>
     internal static readonly string[] NoData = [FolderFiles.LockName, LostAndFound];
 
-    /// <summary>Each admits all that the earlier ones do.</summary>
-    private static readonly string[] Formats = [Format2, Format, TaggedFormat, BlobFormat, IntentFormat];
-
     private readonly FileStream _lock;
     private readonly Lock _formatting = new();
-    private volatile string _format = Format;
+    private volatile FolderFormat _format = new(FolderFormat.Plain);
 
     private DataFolder(FolderFiles files, FileStream folderLock)
     {
@@ -54,16 +36,16 @@ public sealed class DataFolder : IDisposable
     internal HeldFiles Held { get; } = new();
 
     /// <summary>Whether the folder is in the previous release's format.</summary>
-    internal bool IsFormat2 => _format == Format2;
+    internal bool IsFormat2 => _format.Number == FolderFormat.First;
 
     /// <summary>Whether the folder's format admits promises and lifted entries.</summary>
-    internal bool AllowsTags => IsAtLeast(TaggedFormat);
+    internal bool AllowsTags => _format.Number >= FolderFormat.Tags;
 
     /// <summary>Whether the folder's format admits blob files.</summary>
-    internal bool AllowsBlobs => IsAtLeast(BlobFormat);
+    internal bool AllowsBlobs => _format.Number >= FolderFormat.Blobs;
 
     /// <summary>Whether the folder's format admits intents and hidden keys.</summary>
-    internal bool AllowsIntents => IsAtLeast(IntentFormat);
+    internal bool AllowsIntents => _format.Number >= FolderFormat.Intents;
 
     /// <summary>The address of the node that last ran here; null if none has.</summary>
     internal string? Owner => File.Exists(Files.Address) ? BusyFiles.ReadText(Files.Address).Trim() : null;
@@ -77,8 +59,8 @@ public sealed class DataFolder : IDisposable
         try
         {
             if (!folder.Files.HasData && !File.Exists(folder.Files.Format))
-                folder.WriteFormat(Format);
-            folder._format = FormatOf(path);
+                folder.WriteFormat(new(FolderFormat.Plain));
+            folder._format = FolderFormat.Read(path);
             return folder;
         }
         catch
@@ -148,55 +130,39 @@ public sealed class DataFolder : IDisposable
 
     /// <summary>Marks the folder as having this release's format.</summary>
     /// <exception cref="IOException">The folder may still be marked with the previous format.</exception>
-    internal void Renew() => WriteFormat(Format);
+    internal void Renew() => WriteFormat(new(FolderFormat.Plain));
 
     /// <summary>Closes the folder to the releases that would take a promise or a lifted entry for damage.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
-    internal void AllowTags() => Raise(TaggedFormat);
+    internal void AllowTags() => Raise(FolderFormat.Tags);
 
     /// <summary>Closes the folder to the releases whose backups could silently miss a state with blob files.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
-    internal void AllowBlobs() => Raise(BlobFormat);
+    internal void AllowBlobs() => Raise(FolderFormat.Blobs);
 
     /// <summary>Closes the folder to the releases that would take an intent or a hidden key for damage.</summary>
     /// <exception cref="IOException">The folder may still have its earlier format.</exception>
-    internal void AllowIntents() => Raise(IntentFormat);
+    internal void AllowIntents() => Raise(FolderFormat.Intents);
+
+    /// <summary>Decides which of the folder's journals counts.</summary>
+    /// <exception cref="IOException">Either may count.</exception>
+    internal void UseSegments(bool hasSegments)
+    {
+        lock (_formatting)
+            WriteFormat(_format with { HasSegments = hasSegments });
+    }
 
     /// <summary>Checks the format without taking the lock, which another process may hold.</summary>
     /// <exception cref="IOException">The path is not a data folder of this release.</exception>
     internal static void CheckFormat(string path)
     {
-        if (FormatOf(path) == Format2)
+        if (FolderFormat.Read(path).Number == FolderFormat.First)
         {
             throw new IOException(
                 $"the data folder {path} was written by an older release: back it up with that release, or first start "
                 + "a node of this release to migrate it");
         }
     }
-
-    /// <summary>Reads the format without taking the lock, which another process may hold.</summary>
-    /// <exception cref="IOException">The path is not a data folder, or its format is unknown.</exception>
-    internal static string FormatOf(string path)
-    {
-        var file = new FolderFiles(path).Format;
-        if (!File.Exists(file))
-        {
-            throw new IOException(
-                $"{path} is not a complete data folder: it has no file '{FolderFiles.FormatName}'. If a restore was "
-                + "interrupted there, restore again into an empty folder");
-        }
-
-        var found = BusyFiles.ReadText(file).Trim();
-        return Formats.Contains(found)
-            ? found
-            : throw new IOException(
-                $"the data folder {path} has format {found}, but this release supports only formats {Format2} to "
-                + $"{IntentFormat}");
-    }
-
-    /// <summary>Whether the file exists, and names a format that this release supports.</summary>
-    internal static bool HoldsFormat(string file) =>
-        File.Exists(file) && Formats.Contains(BusyFiles.ReadText(file).Trim());
 
     /// <summary>Records the node's address, so that a copy of the data can be traced to its node.</summary>
     /// <exception cref="IOException">It cannot be written.</exception>
@@ -209,23 +175,21 @@ public sealed class DataFolder : IDisposable
 
     public void Dispose() => _lock.Dispose();
 
-    private void Raise(string format)
+    private void Raise(int number)
     {
         if (IsFormat2)
-            throw new IOException($"the data folder {Path} has not been migrated from format {Format2} yet");
+            throw new IOException($"the data folder {Path} has not been migrated from format {_format} yet");
         lock (_formatting)
         {
-            if (!IsAtLeast(format))
-                WriteFormat(format);
+            if (_format.Number < number)
+                WriteFormat(_format with { Number = number });
         }
     }
 
-    private bool IsAtLeast(string format) => Array.IndexOf(Formats, _format) >= Array.IndexOf(Formats, format);
-
-    private void WriteFormat(string format)
+    private void WriteFormat(FolderFormat format)
     {
         Held.ThrowIfLost();
-        DiskSync.Replace(Files.Format, Encoding.ASCII.GetBytes(format));
+        format.Write(Files.Format);
         _format = format;
     }
 

@@ -4,6 +4,7 @@ namespace KvNode.Files;
 internal sealed record FolderFiles(string Folder)
 {
     public const string JournalName = "journal.db";
+    public const string SegmentsName = "segments";
     public const string EntriesName = "entries.db";
     public const string StateName = "state";
     public const string ClockName = "clock";
@@ -24,10 +25,19 @@ internal sealed record FolderFiles(string Folder)
     public const string MigrationName = "takeover";
 
     /// <summary>Whether a node has stored data in the folder.</summary>
-    public bool HasData => new[] { Journal, Entries, State, Clock, Loading }.Any(Path.Exists);
+    public bool HasData => new[] { Journal, Segments, Entries, State, Clock, Loading }.Any(Path.Exists);
 
-    /// <summary>Events that are not in <see cref="State"/> yet.</summary>
+    /// <summary>Events that are not in <see cref="State"/> yet, unless the folder has <see cref="Segments"/>.</summary>
     public string Journal => At(JournalName);
+
+    /// <summary><see cref="Journal"/>, and the files that SQLite may keep beside it.</summary>
+    public string[] SqliteJournal => [Journal, $"{Journal}-wal", $"{Journal}-shm", $"{Journal}-journal"];
+
+    /// <summary>The folder of a journal in segment files.</summary>
+    public string Segments => At(SegmentsName);
+
+    /// <summary>Says which segment files hold which events.</summary>
+    public string SegmentIndex => Path.Combine(Segments, "index");
 
     /// <summary>The previous release's entry table, until it is migrated.</summary>
     public string Entries => At(EntriesName);

@@ -10,7 +10,7 @@ namespace KvNode.Files;
 /// <param name="identify">As <see cref="FileIdentity.Of"/>. It may block, so it is never called under a lock.</param>
 internal sealed class HeldFiles(Func<string, FileIdentity?> identify)
 {
-    private ImmutableList<(string Path, FileIdentity Identity)> _files = [];
+    private ImmutableList<HeldFile> _files = [];
     private volatile string? _loss;
 
     public HeldFiles()
@@ -20,13 +20,18 @@ internal sealed class HeldFiles(Func<string, FileIdentity?> identify)
 
     public bool IsEmpty => Volatile.Read(ref _files).IsEmpty;
 
-    /// <param name="path">The path of a file that has just been opened.</param>
+    /// <param name="path">The path of a file that has just been opened. One that is held already stays as it was.</param>
     /// <exception cref="IOException">It is gone already, or the disk has failed.</exception>
     public void Add(string path)
     {
         var identity = identify(path) ?? throw new IOException(Gone(path));
-        ImmutableInterlocked.Update(ref _files, files => files.Add((path, identity)));
+        ImmutableInterlocked.Update(
+            ref _files, files => files.Exists(file => file.Path == path) ? files : files.Add(new(path, identity)));
     }
+
+    /// <summary>Call it before the node itself deletes or replaces the file.</summary>
+    public void Remove(string path) =>
+        ImmutableInterlocked.Update(ref _files, files => files.RemoveAll(file => file.Path == path));
 
     /// <summary>A loss is final: the node may have written to another folder before the file came back.</summary>
     /// <returns>What has happened to the first file that its path no longer leads to; null if there is none.</returns>
@@ -48,7 +53,11 @@ internal sealed class HeldFiles(Func<string, FileIdentity?> identify)
     private static string Gone(string path) =>
         $"{path} is gone: it or its folder was deleted, moved, unmounted or mounted over";
 
-    private string? LossOf((string Path, FileIdentity Identity) file)
+    /// <summary>The node may have given the file up, and changed it, while it was looked at.</summary>
+    private string? LossOf(HeldFile file) =>
+        ChangeOf(file) is { } change && Volatile.Read(ref _files).Contains(file) ? change : null;
+
+    private string? ChangeOf(HeldFile file)
     {
         try
         {
@@ -63,5 +72,13 @@ internal sealed class HeldFiles(Func<string, FileIdentity?> identify)
             // A disk that cannot answer may still have the file. If it stays that way, commits fail and report it.
             return null;
         }
+    }
+
+    /// <summary>Not a record: a later file at the same path may get the same identity.</summary>
+    private sealed class HeldFile(string path, FileIdentity identity)
+    {
+        public string Path => path;
+
+        public FileIdentity Identity => identity;
     }
 }

@@ -5,37 +5,29 @@ using KvNode.Storage.Sqlite;
 namespace KvNode.History;
 
 /// <summary>
-/// Finds out whose events <c>journal.db</c> holds, so that the <see cref="StartChecks"/> can tell whether it belongs to
-/// the state next to it.
+/// Finds out whose events a folder's journal holds, so that the <see cref="StartChecks"/> can tell whether it belongs
+/// to the state next to it.
 /// </summary>
 internal static class JournalOwner
 {
     /// <summary>The connection's page cache, in bytes.</summary>
     private const long Cache = 1 << 20;
 
-    /// <returns>The persistence ids with <see cref="JournalName.Prefix"/> that have events in the file.</returns>
+    /// <returns>The persistence ids with <see cref="JournalName.Prefix"/> in <c>journal.db</c>.</returns>
     /// <exception cref="EntryTableException">It cannot be read.</exception>
     public static IReadOnlyList<string> Names(string path)
     {
-        using var file = new SqliteFile(path, Cache);
-        return Names(file);
+        using var journal = new SqliteSnapshot(path);
+        return journal.Names();
     }
 
-    /// <summary>
-    /// Checks that the journal file belongs to the state. Then deletes the events of the state's earlier journals,
-    /// which the state already holds.
-    /// </summary>
-    /// <param name="path">The journal file.</param>
-    /// <param name="isNew">Whether the file has just been created.</param>
-    /// <exception cref="EntryTableException">The journal and the state do not belong together.</exception>
-    public static void Check(string path, IDirectTable state, bool isNew)
+    /// <summary>Deletes the events of the state's earlier journals, which it holds, from <c>journal.db</c>.</summary>
+    /// <param name="names">Those that have passed <see cref="CheckNames"/>.</param>
+    /// <exception cref="EntryTableException">The file cannot be written.</exception>
+    public static void DeleteEarlier(string path, IEnumerable<string> names, IDirectTable state)
     {
-        var checkpoint = state.Mark;
-        CheckFile(path, state, isNew);
         using var file = new SqliteFile(path, Cache);
-        var names = Names(file);
-        CheckNames(path, names, state);
-        foreach (var name in names.Where(name => name != checkpoint.Journal))
+        foreach (var name in names.Where(name => name != state.Mark.Journal))
             Delete(file, name);
     }
 
@@ -49,19 +41,6 @@ internal static class JournalOwner
     {
         foreach (var name in names)
             StartGuard.Require(new JournalNameFacts(path, name, new TableName(state.Id, state.Place), state.Mark));
-    }
-
-    /// <inheritdoc cref="Names(string)"/>
-    public static IReadOnlyList<string> Names(SqliteFile file)
-    {
-        var names = new List<string>();
-        if (file.Text("SELECT name FROM sqlite_master WHERE name = 'journal'") is null)
-            return names;
-        using var query = file.Prepare(
-            $"SELECT DISTINCT persistence_id FROM journal WHERE persistence_id GLOB '{JournalName.Prefix}*'");
-        while (query.Step())
-            names.Add(query.Text(0));
-        return names;
     }
 
     private static void Delete(SqliteFile file, string name)

@@ -3,12 +3,6 @@ namespace KvNode.Hosting;
 /// <summary>Checks that all data is in the data folder; a database server has its own backup tools.</summary>
 internal static class BackupProvider
 {
-    private static readonly string[] Elsewhere =
-    [
-        "akka.persistence.journal.plugin", "akka.persistence.journal.sql.provider-name",
-        "akka.persistence.journal.sql.connection-string",
-    ];
-
     /// <inheritdoc cref="Check(NodeSettings)"/>
     public static void Check(NodeSettings settings, RestoreSource source)
     {
@@ -36,16 +30,11 @@ internal static class BackupProvider
             throw new SettingsException(
                 $"kv.storage.provider = {type}: cannot back up or restore a custom storage provider");
 
-        foreach (var key in Elsewhere)
+        if (JournalChoice.OwnJournalKey(settings) is { } key)
         {
-            var given = settings.Config.GetString(key, "");
-            var known = ConfigLayers.Reference.GetString(key, "");
-            if (given != known)
-            {
-                throw new SettingsException(
-                    $"{key} = {Secrets.Masked(key, given)}: the journal is outside the data folder, so backup and "
-                    + "restore cannot include it");
-            }
+            throw new SettingsException(
+                $"{key} = {Secrets.Masked(key, settings.Config.GetString(key, ""))}: the journal is outside the data "
+                + "folder, so backup and restore cannot include it");
         }
     }
 }

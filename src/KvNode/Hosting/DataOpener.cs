@@ -46,9 +46,12 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
     {
         // A node that is about to join gets the next ordinal.
         var ordinal = ring.Find(node.Remoting.Address)?.Ordinal ?? ring.Nodes.Length;
-        var store = await ReplicaStartup.RecoverAsync(
-            node, settings with { FlushHeadStart = FlushStagger.HeadStartOf(ordinal) }, table, storage.SyncJournal,
-            progress);
+        var flushes = settings with
+        {
+            FlushHeadStart = FlushStagger.HeadStartOf(ordinal),
+            MaxCommits = storage is FolderStorage { Segments: { } log } ? log.Sizes.Commits : settings.MaxCommits,
+        };
+        var store = await ReplicaStartup.RecoverAsync(node, flushes, table, storage.SyncJournal, progress);
         WatchFiles(table, progress);
         // Other storage keeps its entries on disks that the node cannot see.
         if (storage is FolderStorage files && table is RocksTable rocks)
@@ -66,7 +69,7 @@ internal sealed class DataOpener(NodeContext node, StorageSettings settings, INo
     {
         var folder = (storage as FolderStorage)?.Folder;
         var held = folder?.Held ?? new HeldFiles();
-        foreach (var file in (JournalSetup.DatabaseOf(node.System) as SqliteJournalDatabase)?.HoldFiles() ?? [])
+        foreach (var file in (JournalSetup.StoreOf(node.System) as SqliteJournalDatabase)?.HoldFiles() ?? [])
             held.Add(file);
         if (folder is not null && table is RocksTable)
             held.Add(folder.Files.StateLock);

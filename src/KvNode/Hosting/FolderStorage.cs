@@ -11,6 +11,7 @@ using KvNode.Storage.Journals;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Rocks;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Segments;
 using KvNode.Storage.Space;
 using KvNode.Storage.Stores;
 
@@ -25,7 +26,9 @@ internal sealed class FolderStorage : INodeStorage
     private readonly NodeSettings _settings;
     private readonly DataFolder _folder;
     private readonly FolderRing _ring;
+    private readonly FolderJournal _journal;
     private readonly bool _isJournalNew;
+    private readonly bool _isJournalChanged;
     private CeilingFile? _ceiling;
     private PostgresHistory? _tableHistory;
 
@@ -43,12 +46,23 @@ internal sealed class FolderStorage : INodeStorage
             DiskReserve.Release(_folder.Files.Reserve);
             if (!_folder.IsFormat2)
                 Format2Files.Remove(_folder.Files);
-            _isJournalNew = !File.Exists(_folder.Files.Journal);
-            if (!settings.Database.IsPostgres)
-                PrepareJournal();
+            var found = FolderJournal.Of(_folder.Files);
+            _journal = Choose(found);
+            _isJournalChanged = _journal != found;
+            _isJournalNew = !_journal.Exists;
+            if (_journal.Kind == JournalKind.Segments)
+            {
+                Segments = _journal.NewLog(Held, settings.Storage.Fsync);
+                Segments.Open();
+            }
+            else if (!settings.Database.IsPostgres)
+            {
+                PrepareSqlite();
+            }
         }
         catch
         {
+            Segments?.Dispose();
             _folder.Dispose();
             throw;
         }
@@ -61,6 +75,9 @@ internal sealed class FolderStorage : INodeStorage
 
     /// <summary>Null without PostgreSQL. It admits connections once the table is open.</summary>
     internal PostgresLock? SchemaLock { get; }
+
+    /// <summary>Null unless the folder's journal is in segment files.</summary>
+    internal SegmentLog? Segments { get; }
 
     /// <summary>Whether the folder holds database files of the previous release.</summary>
     internal bool HasFormat2Files => _folder.IsFormat2 && !_settings.Database.IsPostgres;
@@ -104,6 +121,9 @@ internal sealed class FolderStorage : INodeStorage
     {
         // All databases are open by now. Reserve space for the next start here, in case the node is killed.
         KeepReserve();
+        // A crash during a change of journal leaves the other one, which is now known not to be needed.
+        if (SchemaLock is null && Held.FindLoss() is null)
+            _journal.Other.Delete();
         return new HintFolder(_folder.Files.Hints) { Held = Held };
     }
 
@@ -124,6 +144,7 @@ internal sealed class FolderStorage : INodeStorage
 
     public void Dispose()
     {
+        Segments?.Dispose();
         _tableHistory?.Dispose();
         _ceiling?.Dispose();
         SchemaLock?.Dispose();
@@ -137,11 +158,27 @@ internal sealed class FolderStorage : INodeStorage
             DiskReserve.Keep(_folder.Files.Reserve);
     }
 
+    /// <summary>Changes the folder's journal if the settings ask for the other one.</summary>
+    private FolderJournal Choose(FolderJournal found)
+    {
+        if (found.Kind == JournalKind.Segments && JournalChoice.ObstacleToSegments(_settings) is { } obstacle)
+        {
+            throw new IOException(
+                $"the data folder {_folder.Path} has a journal of segments, which cannot be used with {obstacle}. "
+                + "Remove that setting, or start the node with another folder");
+        }
+
+        if (_settings.Storage.Journal is not { } wanted || wanted == found.Kind)
+            return found;
+        new JournalChange(_folder, found, _settings.Storage.Fsync).Run(OpenState);
+        return found.Other;
+    }
+
     /// <summary>
     /// A folder that has run is checked before it gets a new journal. The next start would take that for one that a
     /// crash has truncated, which asynchronous durability accepts.
     /// </summary>
-    private void PrepareJournal()
+    private void PrepareSqlite()
     {
         var files = _folder.Files;
         if (_isJournalNew && File.Exists(files.History) && Directory.Exists(files.State))
@@ -155,11 +192,16 @@ internal sealed class FolderStorage : INodeStorage
 
     private RocksTable OpenCheckedState()
     {
-        var journal = _folder.Files.Journal;
-        var state = OpenState(mustExist: JournalOwner.Names(journal).Count > 0);
+        if (_isJournalChanged)
+            Log.Info(StorageEvents.JournalChanged, _journal.Word);
+        var names = Segments is null ? JournalOwner.Names(_journal.Path) : Segments.Open();
+        var state = OpenState(mustExist: names.Count > 0);
         try
         {
-            JournalOwner.Check(journal, state, _isJournalNew);
+            JournalOwner.CheckFile(_journal.Path, state, _isJournalNew);
+            JournalOwner.CheckNames(_journal.Path, names, state);
+            if (Segments is null)
+                JournalOwner.DeleteEarlier(_journal.Path, names, state);
             return state;
         }
         catch

@@ -8,6 +8,7 @@ using KvNode.Remoting;
 using KvNode.Requests;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
+using KvNode.Storage.Segments;
 using Microsoft.Extensions.Logging;
 
 namespace KvNode;
@@ -114,9 +115,13 @@ public sealed class NodeHost : IAsyncDisposable
             var config = AkkaLayer.For(settings);
             if (AkkaLayer.JournalOfCustomStorage(settings) is { } journal)
                 JournalFile.Prepare(journal, settings.Storage.Fsync);
-            var schema = (storage as FolderStorage)?.SchemaLock;
+            var files = storage as FolderStorage;
+            if (files?.Segments is not null)
+                config = SegmentJournal.Choice.WithFallback(config);
             var remoting = RemotingStartup.SetupOf(config, RemotingStartup.TlsOf(config, access, time));
-            var setup = JournalSetup.AddTo(remoting, config, settings.Storage.Fsync, schema);
+            var setup = files?.Segments is { } segments
+                ? remoting.And(new JournalSetup(segments))
+                : JournalSetup.AddTo(remoting, config, settings.Storage.Fsync, files?.SchemaLock);
             var system = ActorSystem.Create("kv", access is null ? setup : setup.And(access));
             _ = NodeStop.Of(system);
             system.RegisterOnTermination(storage.Dispose);

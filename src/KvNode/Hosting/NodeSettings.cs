@@ -154,6 +154,7 @@ public sealed record NodeSettings
         };
         if (settings.DataFolder.Length == 0)
             reader.Fault(DataKey, $"{DataKey} is empty");
+        JournalChoice.Check(settings, reader);
         reader.ThrowIfFaulty();
         RingAddresses.Check(settings, reader);
         return settings.WithMemory(reader, limits);

@@ -26,6 +26,7 @@ using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Postgres;
 using KvNode.Storage.Scrub;
+using KvNode.Storage.Segments;
 using KvNode.Storage.Space;
 using KvNode.Storage.Trees;
 using KvNode.Transactions;
@@ -66,6 +67,7 @@ internal static class SupervisionTree
             Part.Of<JournalLog>("journal-log", Stops),
             Part.Of<StateFlusher>("flusher", Restarts)),
         Part.Of<SqlJournal>("journal-plugin", EndsNode),
+        Part.Of<SegmentJournal>("segments-plugin", EndsNode),
         Part.Of<JournalSyncer>("journal-syncer", RestartsSoon),
         Part.Of<Replicas>(
             "replicas", EndsNode,

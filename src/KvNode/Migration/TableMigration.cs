@@ -31,7 +31,7 @@ internal sealed class TableMigration(ActorSystem system, IEntryTable table, Stor
     /// reads the journals, so that they are not opened twice.</param>
     private async Task<IEntryTable> MoveAsync(bool isForeign)
     {
-        var fence = (JournalSetup.DatabaseOf(system) as PostgresJournalDatabase)?.SchemaLock;
+        var fence = (JournalSetup.StoreOf(system) as PostgresJournalDatabase)?.SchemaLock;
         var journals = isForeign ? system : Format2System.Start(system.Settings.Config, fence);
         try
         {

@@ -28,6 +28,7 @@ internal static class Variables
         ["KV_DEFAULT_FROM"] = "kv.replication.default-from",
         ["KV_ALLOWED_ORIGINS"] = "kv.http.allowed-origins",
         ["KV_DURABILITY"] = "kv.storage.durability",
+        ["KV_JOURNAL"] = "kv.storage.journal",
         ["KV_SIZING"] = "kv.storage.sizing",
         ["KV_POSTGRES"] = "kv.storage.postgres.connection-string",
         ["KV_POSTGRES_SCHEMA"] = "kv.storage.postgres.schema",

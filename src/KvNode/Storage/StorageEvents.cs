@@ -17,6 +17,9 @@ internal static class StorageEvents
     [LogEvent(2409)]
     public const string NotSalvaged = "the salvage of {state} cannot read {lost}";
 
+    [LogEvent(2410)]
+    public const string JournalChanged = "the data folder's journal is now {journal}";
+
     [LogEvent(2431)]
     public const string ReadMetDamage = "a read has met damage ({count} since the node started): {reason}";
 

@@ -1,14 +1,23 @@
 using KvNode.Storage;
+using KvNode.Storage.Journals;
 
 namespace KvNode.Settings;
 
 public sealed record StorageSettings
 {
+    internal const string JournalKey = "kv.storage.journal";
+
     /// <summary>Whether writes are synced before they are acknowledged, or only handed to the OS.</summary>
     public required bool Fsync { get; init; }
 
     /// <summary>Without <see cref="Fsync"/>, the time between two syncs of the journal.</summary>
     internal TimeSpan SyncInterval { get; init; } = TimeSpan.FromMilliseconds(500);
+
+    /// <summary>Null = the data folder keeps the journal that it has.</summary>
+    internal JournalKind? Journal { get; init; }
+
+    /// <summary>A flush is due after this many commits at the latest, since the journal has no room for more.</summary>
+    internal long MaxCommits { get; init; } = long.MaxValue;
 
     /// <summary>New values are refused below this many free bytes on the disk.</summary>
     internal long MinFreeSpace { get; init; }
@@ -109,6 +118,9 @@ public sealed record StorageSettings
         var settings = new StorageSettings
         {
             Fsync = reader.Choice("kv.storage.durability", ("fsync", true), ("async", false)),
+            Journal = reader.Text(JournalKey).Length == 0
+                ? null
+                : reader.Choice(JournalKey, ("sqlite", JournalKind.Sqlite), ("segments", JournalKind.Segments)),
             SyncInterval = reader.Duration("kv.storage.sync-interval", TimeSpan.FromMilliseconds(10)),
             MinFreeSpace = reader.LargeSize("kv.storage.min-free-space", 0, 1L << 50),
             GroupSize = reader.Size("kv.storage.group-size", 1024, int.MaxValue),

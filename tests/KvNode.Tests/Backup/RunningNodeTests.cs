@@ -55,7 +55,7 @@ public sealed class RunningNodeTests : BackupTest
         await using var restored = await Start(Restored);
         using var reader = ClientOf(restored);
         await Has(reader, 0, 10, value);
-        Assert.Equal("5", DataFolder.FormatOf(Restored));
+        Assert.Equal("5", FolderFormat.Read(Restored).ToString());
     }
 
     [Fact]

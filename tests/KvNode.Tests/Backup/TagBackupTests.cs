@@ -46,7 +46,7 @@ public sealed class TagBackupTests : BackupTest
         Backup();
         Restore();
 
-        Assert.Equal(format, DataFolder.FormatOf(Restored));
+        Assert.Equal(format, FolderFormat.Read(Restored).ToString());
         Assert.Equal(SmallFolder.Entries(Data), SmallFolder.Entries(Restored));
     }
 

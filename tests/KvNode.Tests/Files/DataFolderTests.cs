@@ -61,7 +61,7 @@ public sealed class DataFolderTests : IDisposable
         using var folder = DataFolder.Open(_root);
 
         Assert.Equal(
-            (isFormat2, allowsTags, format), (folder.IsFormat2, folder.AllowsTags, DataFolder.FormatOf(_root)));
+            (isFormat2, allowsTags, format), (folder.IsFormat2, folder.AllowsTags, FolderFormat.Read(_root).ToString()));
     }
 
     [Theory]
@@ -79,7 +79,7 @@ public sealed class DataFolderTests : IDisposable
 
         using var again = DataFolder.Open(_root);
 
-        Assert.Equal(("5", true), (DataFolder.FormatOf(_root), again.AllowsBlobs));
+        Assert.Equal(("5", true), (FolderFormat.Read(_root).ToString(), again.AllowsBlobs));
     }
 
     [Theory]
@@ -99,7 +99,7 @@ public sealed class DataFolderTests : IDisposable
 
         using var again = DataFolder.Open(_root);
 
-        Assert.Equal("6", DataFolder.FormatOf(_root));
+        Assert.Equal("6", FolderFormat.Read(_root).ToString());
         Assert.True(again is { AllowsTags: true, AllowsBlobs: true, AllowsIntents: true });
     }
 
@@ -115,7 +115,7 @@ public sealed class DataFolderTests : IDisposable
         folder.Renew();
         folder.AllowTags();
 
-        Assert.Equal("4", DataFolder.FormatOf(_root));
+        Assert.Equal("4", FolderFormat.Read(_root).ToString());
     }
 
     [Fact]

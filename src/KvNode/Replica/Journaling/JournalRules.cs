@@ -6,10 +6,11 @@ namespace KvNode.Replica.Journaling;
 /// </summary>
 /// <param name="flushAfter">The number of committed entries at which the state is flushed.</param>
 /// <param name="headStart">The share of that number, 0 to 1, by which the first flush comes early.</param>
-internal sealed class JournalRules(long flushAfter, double headStart)
+/// <param name="commitLimit">The most commits that the log has room for between two flushes.</param>
+internal sealed class JournalRules(long flushAfter, double headStart, long commitLimit = long.MaxValue)
 {
     /// <summary>A replay's duration depends more on its commits than on their entries.</summary>
-    private readonly long _maxCommits = MaxCommitsOf(flushAfter);
+    private readonly long _maxCommits = MaxCommitsOf(flushAfter, commitLimit);
 
     /// <summary>Refused replacements that may yet reach the log. Their keys must not be read meanwhile.</summary>
     private List<JournalRefusal> _unsure = [];
@@ -18,7 +19,7 @@ internal sealed class JournalRules(long flushAfter, double headStart)
     private bool _isTrimStale;
 
     private long _unflushed = (long)(flushAfter * headStart);
-    private long _commits = (long)(MaxCommitsOf(flushAfter) * headStart);
+    private long _commits = (long)(MaxCommitsOf(flushAfter, commitLimit) * headStart);
     private string? _failure;
 
     public JournalStage Stage { get; private set; } = JournalStage.Opening;
@@ -117,7 +118,7 @@ internal sealed class JournalRules(long flushAfter, double headStart)
             [.. staying.Select(promise => Entry.Promise(promise.Key, promise.Ballot))]);
     }
 
-    private static long MaxCommitsOf(long flushAfter) => Math.Max(50_000, flushAfter / 4);
+    private static long MaxCommitsOf(long flushAfter, long limit) => Math.Min(limit, Math.Max(50_000, flushAfter / 4));
 }
 
 internal enum JournalStage

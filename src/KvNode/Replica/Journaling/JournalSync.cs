@@ -5,7 +5,7 @@ namespace KvNode.Replica.Journaling;
 
 /// <summary>Syncs whichever journal the node has. Flushes, saves and the syncer take turns.</summary>
 /// <param name="syncCustomJournal">See <see cref="INodeStorage.SyncJournal"/>.</param>
-internal sealed class JournalSync(IJournalDatabase? database, Action syncCustomJournal)
+internal sealed class JournalSync(IJournalStore? store, Action syncCustomJournal)
 {
     private readonly Lock _turn = new();
 
@@ -22,7 +22,7 @@ internal sealed class JournalSync(IJournalDatabase? database, Action syncCustomJ
             try
             {
                 syncCustomJournal();
-                database?.Sync();
+                store?.Sync();
             }
             catch (SyncFailedException e)
             {
@@ -37,6 +37,6 @@ internal sealed class JournalSync(IJournalDatabase? database, Action syncCustomJ
     public bool RunAndCheck()
     {
         Run();
-        return database?.HasAllCommits() != false;
+        return store?.HasAllCommits() != false;
     }
 }

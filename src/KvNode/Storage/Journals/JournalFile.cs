@@ -1,3 +1,4 @@
+using KvMessages.Wire;
 using KvNode.Storage.Sqlite;
 using KvPlatform;
 using Microsoft.Data.Sqlite;
@@ -56,5 +57,34 @@ internal static class JournalFile
 
         foreach (var statement in Table)
             file.Execute(statement);
+    }
+
+    /// <summary>Creates the file with the rows that the plugin would have left. They are synced.</summary>
+    /// <param name="trimmed">The last deleted event. The plugin keeps its row, and goes on from its number.</param>
+    /// <exception cref="EntryTableException">The file is incomplete.</exception>
+    public static void Fill(
+        string path, string journal, long trimmed, IEnumerable<(long SequenceNr, EntryGroup Group)> events)
+    {
+        Prepare(path, isSynced: false);
+        using var file = new SqliteFile(path, Cache);
+        file.Execute("PRAGMA synchronous=FULL");
+        file.Execute("BEGIN");
+        using var insert = file.Prepare(
+            $"""
+            INSERT INTO journal
+                (created, persistence_id, deleted, sequence_number, manifest, message, identifier, writer_uuid)
+            VALUES (0, ?, ?, ?, ?, ?, {KvSerializer.Id}, 'segments')
+            """);
+        insert.Bind(1, journal);
+        foreach (var (number, group) in trimmed > 0 ? events.Prepend((trimmed, new EntryGroup([]))) : events)
+        {
+            insert.Bind(2, number == trimmed ? 1 : 0);
+            insert.Bind(3, number);
+            insert.Bind(4, MessageFormat.ManifestOf(group));
+            insert.Bind(5, GroupFormat.Write(group));
+            insert.Run();
+        }
+
+        file.Execute("COMMIT");
     }
 }

@@ -7,12 +7,12 @@ using KvNode.Storage.Sqlite;
 
 namespace KvNode.Storage.Journals;
 
-/// <summary>Gives an actor system its journal's database, with options for which the plugin has no keys.</summary>
-internal sealed class JournalSetup(IJournalDatabase database) : Setup
+/// <summary>Gives an actor system its journal's store, with options for which the plugin has no keys.</summary>
+internal sealed class JournalSetup(IJournalStore store) : Setup
 {
     public const string Plugin = "akka.persistence.journal.sql";
 
-    private IJournalDatabase Database => database;
+    private IJournalStore Store => store;
 
     /// <summary>Whether the journal is Akka.Persistence.Sql's, and not a plugin of the user's.</summary>
     public static bool IsSql(Config akka) =>
@@ -39,14 +39,13 @@ internal sealed class JournalSetup(IJournalDatabase database) : Setup
             setup.And(new DataOptionsSetup(found.Options)).And(new JournalSetup(found));
     }
 
-    /// <returns>Null if the database is neither SQLite nor PostgreSQL.</returns>
-    public static IJournalDatabase? DatabaseOf(ActorSystem system) =>
-        system.Settings.Setup.Get<JournalSetup>().Value?.Database;
+    /// <returns>Null if the journal is in neither segment files, SQLite nor PostgreSQL.</returns>
+    public static IJournalStore? StoreOf(ActorSystem system) => system.Settings.Setup.Get<JournalSetup>().Value?.Store;
 
     /// <summary>Closes the database's connections when the system ends. The plugin leaves them in their pool.</summary>
     public static void CloseWith(ActorSystem system)
     {
-        if (DatabaseOf(system) is { } found)
+        if (StoreOf(system) is IJournalDatabase found)
             system.RegisterOnTermination(found.Dispose);
     }
 }

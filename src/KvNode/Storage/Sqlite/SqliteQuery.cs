@@ -9,6 +9,8 @@ internal sealed class SqliteQuery(SqliteFile file, sqlite3_stmt handle) : IDispo
 
     public void Bind(int parameter, string value) => Check(raw.sqlite3_bind_text(handle, parameter, value));
 
+    public void Bind(int parameter, ReadOnlySpan<byte> value) => Check(raw.sqlite3_bind_blob(handle, parameter, value));
+
     /// <summary>Advances to the next row. At the end it resets the statement and returns false.</summary>
     /// <exception cref="EntryTableException">SQLite reports an error; the statement has been reset.</exception>
     public bool Step()
