@@ -36,7 +36,7 @@ public sealed class PeerLinkTests : ActorTest
         {
             Refusal = (_, _) => null,
         };
-        var maxFrame = () => MaxParcel + PeerLink.Overhead;
+        var maxFrame = () => MaxParcel + LinkOutbox.Overhead;
         var session = new LinkSession(MaxOnTheWay);
         _link = Sys.ActorOf(Props.Create(
             () => new PeerLink(remoting, "b:1", session, maxFrame, replicas, _memory, new NoParcelClock())));

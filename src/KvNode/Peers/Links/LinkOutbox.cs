@@ -1,0 +1,75 @@
+using System.Runtime.Serialization;
+using KvMessages.Wire;
+using KvNode.Lifecycle;
+using KvNode.Remoting;
+
+namespace KvNode.Peers.Links;
+
+/// <summary>Packs the messages of a <see cref="PeerLink"/> into parcels, and sends them to its peer.</summary>
+/// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
+/// <param name="link">The sender of the parcels.</param>
+internal sealed class LinkOutbox(
+    IRemoting remoting, string peer, LinkSession session, Func<int> maxFrame, IParcelClock ringTime, IActorRef link)
+{
+    /// <summary>Bytes of a remote message reserved for the envelope around the parcel.</summary>
+    public const int Overhead = 4 * 1024;
+
+    /// <summary>
+    /// A parcel is sent at this many bytes. A longer message travels alone, and does not hold up short ones.
+    /// </summary>
+    private const int FullAt = 32 * 1024;
+
+    private readonly ParcelWriter _parcel = new(remoting.Run);
+    private readonly LinkFlow _flow = session.Flow;
+
+    /// <summary>The peer's <see cref="ParcelRouter"/>.</summary>
+    public IActorRef Router { get; } = remoting.Resolve(peer, ParcelRouter.Name);
+
+    private int MaxParcel => maxFrame() - Overhead;
+
+    private string TooLarge => $"the message exceeds the limit of {MaxParcel} bytes: " + (
+        maxFrame() < remoting.MaxFrame
+            ? "raise kv.http.max-value-size on all nodes, or upgrade all of them to this release"
+            : $"raise or remove {FrameSize.Key} on all nodes");
+
+    /// <summary>Takes a request or an answer. A call of <see cref="Send"/> must follow soon.</summary>
+    /// <param name="now">The time of the clock that deadlines refer to.</param>
+    /// <returns>Why the message cannot be sent; null when it will be.</returns>
+    public string? Add(uint number, object message, TimeSpan now)
+    {
+        try
+        {
+            return TryPack(number, message, now) ? null : TooLarge;
+        }
+        catch (SerializationException e)
+        {
+            return e.Message;
+        }
+    }
+
+    /// <summary>Sends the parcel, unless it is empty and the peer needs no news of the flow.</summary>
+    public void Send()
+    {
+        if (!_parcel.IsEmpty || _flow.IsDue)
+        {
+            // Empty parcels count as 0 bytes, or the two nodes would acknowledge each other forever.
+            var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
+            Router.Tell(_parcel.Take(session.PeerRun, sent, _flow.Taken, ringTime.Told), link);
+        }
+    }
+
+    private bool TryPack(uint number, object message, TimeSpan now)
+    {
+        while (!_parcel.TryAdd(number, message, now, _parcel.IsEmpty ? MaxParcel : FullAt))
+        {
+            if (_parcel.IsEmpty)
+                return false;
+            Send();
+        }
+
+        // Send a full parcel now, or the next message would be serialized only to find that it does not fit.
+        if (_parcel.Size >= FullAt)
+            Send();
+        return true;
+    }
+}
