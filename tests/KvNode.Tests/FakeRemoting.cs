@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using KvMessages.Wire;
 using KvNode.Lifecycle;
 
 namespace KvNode.Tests;
@@ -23,11 +24,25 @@ internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
 
     public HashSet<string> Congested { get; init; } = [];
 
+    public bool TakesFrames { get; set; }
+
     public bool HasTraffic(string node, TimeSpan within) => Congested.Contains(node);
 
     public bool IsOneWay(string node) => OneWay.Contains(node);
 
     public IActorRef Resolve(string node, string name) => at(node);
+
+    public bool TrySend(string node, ValueFrame frame)
+    {
+        if (TakesFrames)
+            at(node).Tell(frame);
+        return TakesFrames;
+    }
+
+    public void DeliverFramesTo(IActorRef receiver)
+    {
+        // A test gives its frames to the link itself.
+    }
 
     public void Disconnect(string node) => Disconnected.Enqueue(node);
 }

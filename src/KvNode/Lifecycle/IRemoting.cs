@@ -1,3 +1,5 @@
+using KvMessages.Wire;
+
 namespace KvNode.Lifecycle;
 
 /// <summary>How a node reaches actors by name. Nodes are given as <c>host:port</c>.</summary>
@@ -37,6 +39,16 @@ internal interface IRemoting
     /// not tell, which it need only do while large messages travel.
     /// </summary>
     bool HasTraffic(string node, TimeSpan within);
+
+    /// <summary>
+    /// Queues a frame on the connection to a node, ahead of every message that is sent to that node later. Like a
+    /// message, the frame is lost with its connection.
+    /// </summary>
+    /// <returns>False unless there is a connection that takes such frames, and has room.</returns>
+    bool TrySend(string node, ValueFrame frame);
+
+    /// <summary>From now on, the actor gets a <see cref="FrameArrived"/> for each frame that a node sends.</summary>
+    void DeliverFramesTo(IActorRef receiver);
 
     /// <summary>Closes the connections with a node. The next message opens a new one.</summary>
     void Disconnect(string node);

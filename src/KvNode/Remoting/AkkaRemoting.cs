@@ -1,4 +1,5 @@
 using Akka.Remote;
+using KvMessages.Wire;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Sockets;
 using KvNode.Runtime;
@@ -30,6 +31,10 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
     public bool IsOneWay(string node) => _connected.IsOutboundOnly(NameOf(node));
 
     public bool HasTraffic(string node, TimeSpan within) => _connected.HasTraffic(NameOf(node), within);
+
+    public bool TrySend(string node, ValueFrame frame) => _connected.OutboundTo(NameOf(node))?.TrySend(frame) == true;
+
+    public void DeliverFramesTo(IActorRef receiver) => _connected.FrameReceiver = receiver;
 
     /// <remarks>A quarantine without the remote system's UID only closes the connections.</remarks>
     public void Disconnect(string node) =>

@@ -7,6 +7,7 @@ public sealed class HandshakeTests
 {
     private const string Greeting = "1219080112150A130A026B7612016118072208616B6B612E746370";
     private const string Target = "C23E066B7640623A38";
+    private const string TakesValueFrames = "C83E01";
     private const string UnknownField = "7801";
 
     [Fact]
@@ -16,7 +17,14 @@ public sealed class HandshakeTests
 
         Assert.Equal(Greeting, Convert.ToHexString(frame.Span));
         Assert.Equal(Greeting + Target, Convert.ToHexString(Handshake.WithTarget(frame, "kv@b:8").Span));
+        Assert.Equal(Greeting + TakesValueFrames, Convert.ToHexString(Handshake.WithValueFrames(frame).Span));
     }
+
+    [Theory]
+    [InlineData(Greeting, false)]
+    [InlineData(Greeting + TakesValueFrames, true)]
+    public void An_answer_says_whether_its_sender_takes_value_frames(string frame, bool takesThem) =>
+        Assert.Equal(takesThem, Parse(frame)!.TakesValueFrames);
 
     [Theory]
     [InlineData(Greeting, "")]

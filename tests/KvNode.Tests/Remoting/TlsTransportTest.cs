@@ -27,7 +27,7 @@ public abstract class TlsTransportTest : ActorTest
 
     /// <param name="claimed">The host that the caller claims to be.</param>
     private protected async Task<(End Caller, End Callee)> Connect(
-        IPeerTrust caller, IPeerTrust callee, string claimed = "127.0.0.1")
+        IPeerTrust? caller, IPeerTrust? callee, string claimed = "127.0.0.1")
     {
         var inbound = new Events<InboundAssociation>();
         var near = await Dial(caller, callee, claimed, inbound);
@@ -68,7 +68,7 @@ public abstract class TlsTransportTest : ActorTest
         return new End(connection);
     }
 
-    private SocketTransport Transport(IPeerTrust? trust)
+    private protected SocketTransport Transport(IPeerTrust? trust)
     {
         _transports.Add(new(
             Sys,

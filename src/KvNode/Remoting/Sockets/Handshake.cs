@@ -18,6 +18,9 @@ internal sealed record Handshake(string System, string Node, string Target)
 
     private static readonly MessageParser<HandshakeFrame> Parser = HandshakeFrame.Parser.WithDiscardUnknownFields(true);
 
+    /// <summary>In an answer: the caller may send value frames on this connection.</summary>
+    public bool TakesValueFrames { get; init; }
+
     public string Host => Node[..Node.LastIndexOf(':')];
 
     public string Sender => $"{System}@{Node}";
@@ -35,7 +38,7 @@ internal sealed record Handshake(string System, string Node, string Target)
             if (parsed.Instruction?.Info?.Origin is not { HasPort: true } origin)
                 return null;
             return NodeAddress.Parse($"{origin.Host}:{origin.Port}") is { } node
-                ? new(origin.System, node, parsed.Target)
+                ? new(origin.System, node, parsed.Target) { TakesValueFrames = parsed.TakesValueFrames }
                 : null;
         }
         catch (InvalidProtocolBufferException)
@@ -58,9 +61,9 @@ internal sealed record Handshake(string System, string Node, string Target)
         return new HandshakeFrame { Instruction = instruction }.ToByteString();
     }
 
-    /// <summary>Appends the field, so that the bytes which Akka.NET has written stay as they are.</summary>
-    public static ByteString WithTarget(ByteString frame, string target) =>
-        ByteString.CopyFrom([.. frame.Span, .. new HandshakeFrame { Target = target }.ToByteArray()]);
+    public static ByteString WithTarget(ByteString frame, string target) => Append(frame, new() { Target = target });
+
+    public static ByteString WithValueFrames(ByteString frame) => Append(frame, new() { TakesValueFrames = true });
 
     /// <summary>Reads one frame and not a byte more.</summary>
     /// <exception cref="IOException">The connection has ended, or speaks another protocol.</exception>
@@ -83,4 +86,8 @@ internal sealed record Handshake(string System, string Node, string Target)
         frame.CopyTo(bytes, sizeof(int));
         return stream.WriteAsync(bytes, cancellation);
     }
+
+    /// <summary>The bytes that Akka.NET has written stay as they are.</summary>
+    private static ByteString Append(ByteString frame, HandshakeFrame fields) =>
+        ByteString.CopyFrom([.. frame.Span, .. fields.ToByteArray()]);
 }

@@ -1,0 +1,56 @@
+using System.Buffers;
+using System.Buffers.Binary;
+using KvMessages.Peer;
+using KvMessages.Wire;
+
+namespace KvNode.Remoting.Sockets;
+
+/// <summary>
+/// A <see cref="ValueFrame"/> on a connection: <see cref="Marker"/>, the parcel's length, the value's length, the
+/// parcel, and the value. The numbers have 4 bytes each, and are little-endian.
+/// </summary>
+internal static class ValueFrameFormat
+{
+    /// <summary>
+    /// Stands in place of a frame's length, like a <see cref="Tls.TlsNotice"/>. An earlier release would close the
+    /// connection on it.
+    /// </summary>
+    public const int Marker = -200;
+
+    private const int HeaderSize = 3 * sizeof(int);
+
+    /// <summary>Writes all that precedes the value.</summary>
+    /// <returns>The number of bytes written.</returns>
+    public static int WriteStart(ValueFrame frame, IBufferWriter<byte> writer)
+    {
+        var header = writer.GetSpan(HeaderSize);
+        BinaryPrimitives.WriteInt32LittleEndian(header, Marker);
+        BinaryPrimitives.WriteInt32LittleEndian(header[sizeof(int)..], frame.Parcel.Bytes.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(header[(2 * sizeof(int))..], frame.Value.Length);
+        writer.Advance(HeaderSize);
+        writer.Write(frame.Parcel.Bytes.Span);
+        return HeaderSize + frame.Parcel.Bytes.Length;
+    }
+
+    /// <summary>Takes the frame off the start of <paramref name="rest"/>, which begins with the marker.</summary>
+    /// <param name="limit">The most bytes that parcel and value may have together.</param>
+    /// <returns>Null until the whole frame is there. Nothing is allocated before that.</returns>
+    /// <exception cref="InvalidDataException">A length is negative, or the frame exceeds the limit.</exception>
+    public static ValueFrame? Read(ref ReadOnlySequence<byte> rest, int limit)
+    {
+        var reader = new SequenceReader<byte>(rest);
+        reader.Advance(sizeof(int));
+        if (!reader.TryReadLittleEndian(out int parcelSize) || !reader.TryReadLittleEndian(out int valueSize))
+            return null;
+        if (parcelSize < 0 || valueSize < 0 || (long)parcelSize + valueSize > limit)
+            throw new InvalidDataException($"a frame of {parcelSize} + {valueSize} bytes exceeds the limit of {limit}");
+        if (reader.Remaining < parcelSize + valueSize)
+            return null;
+
+        var body = reader.UnreadSequence;
+        var value = GC.AllocateUninitializedArray<byte>(valueSize);
+        body.Slice(parcelSize, valueSize).CopyTo(value);
+        rest = body.Slice(parcelSize + valueSize);
+        return new ValueFrame(new Parcel(body.Slice(0, parcelSize).ToArray()), value);
+    }
+}
