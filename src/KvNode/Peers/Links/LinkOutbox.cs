@@ -5,7 +5,10 @@ using KvNode.Remoting;
 
 namespace KvNode.Peers.Links;
 
-/// <summary>Packs the messages of a <see cref="PeerLink"/> into parcels, and sends them to its peer.</summary>
+/// <summary>
+/// Sends the messages of a <see cref="PeerLink"/> to its peer. One with a large value goes as a
+/// <see cref="ValueFrame"/> if the connection takes that now. All others are packed, whole, into parcels.
+/// </summary>
 /// <param name="maxFrame">The largest message that the peer is known to take now, in bytes.</param>
 /// <param name="link">The sender of the parcels.</param>
 internal sealed class LinkOutbox(
@@ -39,7 +42,7 @@ internal sealed class LinkOutbox(
     {
         try
         {
-            return TryPack(number, message, now) ? null : TooLarge;
+            return TrySendFrame(number, message, now) || TryPack(number, message, now) ? null : TooLarge;
         }
         catch (SerializationException e)
         {
@@ -56,6 +59,20 @@ internal sealed class LinkOutbox(
             var sent = _flow.Send(_parcel.IsEmpty ? 0 : _parcel.Size);
             Router.Tell(_parcel.Take(session.PeerRun, sent, _flow.Taken, ringTime.Told), link);
         }
+    }
+
+    private bool TrySendFrame(uint number, object message, TimeSpan now)
+    {
+        if (ValueFrame.Split(message) is not var (rest, value))
+            return false;
+        var parcel = new ParcelWriter(remoting.Run);
+        if (!parcel.TryAdd(number, rest, now, MaxParcel - value.Length))
+            return false;
+        var frame = new ValueFrame(parcel.Take(session.PeerRun, sent: 0, taken: 0, ringTime.Told), value);
+        if (!remoting.TrySend(peer, frame))
+            return false;
+        _flow.SendFrame(frame.Size);
+        return true;
     }
 
     private bool TryPack(uint number, object message, TimeSpan now)

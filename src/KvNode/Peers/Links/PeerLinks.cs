@@ -22,7 +22,8 @@ internal sealed class PeerLinks(NodeContext node, long maxOnTheWay, Func<int> ma
     public void Serve(IActorRef replicas)
     {
         _replicas = replicas;
-        node.System.ActorOf(Props.Create(() => new ParcelRouter(To)).WithDispatcher(Dispatcher), ParcelRouter.Name);
+        var router = Props.Create(() => new ParcelRouter(To)).WithDispatcher(Dispatcher);
+        node.Remoting.DeliverFramesTo(node.System.ActorOf(router, ParcelRouter.Name));
     }
 
     /// <summary>The actor that takes requests for a node's replicas.</summary>
