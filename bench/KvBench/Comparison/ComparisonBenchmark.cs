@@ -23,15 +23,9 @@ internal sealed class ComparisonBenchmark(
         if (options.Includes(ComparisonOptions.Idle))
             await MeasureIdle();
         if (options.Includes(ComparisonOptions.Faults))
-            await MeasureFaults();
+            await KeepingResults(MeasureFaults);
         if (options.Includes(ComparisonOptions.Start))
-        {
-            var early = Puts with { Title = $"PUT, the first {FirstSeconds.TotalSeconds} s after a start" };
-            LoadRun[] runs = [.. (await BestRuns(Puts)).Select(run => run with { Load = early })];
-            await TakeTurns(runs, options.Rounds, TurnAfterStart);
-            _result.Rows.Add(Row.Of(runs));
-        }
-
+            await KeepingResults(MeasureStart);
         return _result;
     }
 
@@ -100,6 +94,30 @@ internal sealed class ComparisonBenchmark(
             await turn(run);
             Console.WriteLine($"{run.Load.Title}, {run.Ring.Name}: {run.Tally.Turns[^1].Rate:N0}/s");
         }
+    }
+
+    /// <summary>A store that does not recover from a fault or a restart must not cost the rows before it.</summary>
+    private async Task KeepingResults(Func<Task> measure)
+    {
+        try
+        {
+            await measure();
+        }
+        catch (Exception e) when (e is TimeoutException or InvalidOperationException or HttpRequestException)
+        {
+            Console.WriteLine(e.Message);
+            _result.Interruptions.Add(e.Message.Split('\n')[0]);
+            foreach (var ring in rings)
+                ring.Pause();
+        }
+    }
+
+    private async Task MeasureStart()
+    {
+        var early = Puts with { Title = $"PUT, the first {FirstSeconds.TotalSeconds} s after a start" };
+        LoadRun[] runs = [.. (await BestRuns(Puts)).Select(run => run with { Load = early })];
+        await TakeTurns(runs, options.Rounds, TurnAfterStart);
+        _result.Rows.Add(Row.Of(runs));
     }
 
     /// <summary>The orders of starting get equal shares of the rounds, rounded up.</summary>

@@ -18,7 +18,7 @@ internal static class ComparisonCommand
         var trials = options.OptionalNumber("--trials", "short turns for each way to ask a store [default: --rounds]");
         var warmUp = options.WarmUpLimit();
         var keys = options.Number("--keys", "keys with small values, and YCSB's records", 100_000, Workloads.BatchSize);
-        var newRings = Rings(options);
+        var newRings = Rings(options, comparesJournals: true);
         var chart = options.Add(new Option<string>("--chart"), "also draw a chart in this SVG file");
         return options.Runs(async () =>
         {
@@ -39,7 +39,8 @@ internal static class ComparisonCommand
     }
 
     /// <summary>Variants come with a control: a second ring like the first, which shows what chance does.</summary>
-    public static Func<List<Ring>> Rings(CommandOptions options)
+    /// <param name="comparesJournals">Whether a ring with segments joins etcd, unless there are variants.</param>
+    public static Func<List<Ring>> Rings(CommandOptions options, bool comparesJournals = false)
     {
         var nodes = options.Number("--nodes", "nodes in each ring", 3, least: 3);
         var build = options.Build();
@@ -61,7 +62,9 @@ internal static class ComparisonCommand
             if (wantsEtcd && !EtcdRing.IsInstalled)
                 Console.WriteLine("etcd is not installed, and is left out (Debian: apt-get install etcd-server)");
             if (others.Count > 0 || !EtcdRing.IsInstalled)
-                others.Add(new NodeRing("control", usual, ours));
+                others.Add(new NodeRing(NodeRing.Control, usual, ours));
+            else if (comparesJournals && ours == NodeRing.OwnBuild)
+                others.Add(new NodeRing("segments", usual with { Settings = ["kv.storage.journal=segments"] }, ours));
             if (wantsEtcd && EtcdRing.IsInstalled)
                 others.Insert(0, new EtcdRing(nodes()));
             return [new NodeRing(NodeRing.Product, usual, ours), .. others];

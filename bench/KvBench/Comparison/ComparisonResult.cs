@@ -5,6 +5,16 @@ internal sealed record ComparisonResult(IReadOnlyList<string> Rings)
 {
     public List<Row> Rows { get; } = [];
 
+    /// <summary>By index: the first ring beside each other one, and each variant beside etcd.</summary>
+    public IEnumerable<(int Ours, int Other)> Pairs => Enumerable.Range(1, Rings.Count - 1).Select(other => (0, other))
+        .Concat(
+            from variant in Enumerable.Range(2, Math.Max(0, Rings.Count - 2))
+            where Rings[1].StartsWith("etcd", StringComparison.Ordinal) && Rings[variant] != NodeRing.Control
+            select (variant, 1));
+
+    /// <summary>Why rows are missing.</summary>
+    public List<string> Interruptions { get; } = [];
+
     /// <summary>Each once, although it may appear in two rows.</summary>
     public List<LoadRun> Runs => [.. Rows.SelectMany(row => row.Runs ?? []).Distinct()];
 

@@ -1,6 +1,6 @@
 namespace KvBench.Comparison;
 
-/// <summary>The result in Markdown: our ring beside each other one, and then the details of every load.</summary>
+/// <summary>The result in Markdown: a table for each pair of rings, and then the details of every load.</summary>
 internal sealed class ComparisonTables(ComparisonResult result)
 {
     private const string Legend = """
@@ -20,7 +20,8 @@ internal sealed class ComparisonTables(ComparisonResult result)
     {
         string[] parts =
         [
-            .. Enumerable.Range(1, result.Rings.Count - 1).Select(Beside),
+            .. result.Pairs.Select(pair => Beside(pair.Ours, pair.Other)),
+            .. result.Interruptions.Select(reason => $"**Rows are missing**: {reason}\n"),
             ByOrder(),
             Legend + (result.Rows.Exists(row => row.Runs is null) ? FaultLegend : ""),
             Details("load", result.Runs), Details("trial", result.Trials),
@@ -101,17 +102,17 @@ internal sealed class ComparisonTables(ComparisonResult result)
         return table.Rows.Count == 0 ? "" : table.ToMarkDownString();
     }
 
-    private string Beside(int other)
+    private string Beside(int first, int other)
     {
         string[] costs = ["µs", "ratio of µs", "p99 ms", "failed", "sent to"];
-        var table = Markdown.Table(["", result.Rings[0], result.Rings[other], "ratio", .. costs]);
+        var table = Markdown.Table(["", result.Rings[first], result.Rings[other], "ratio", .. costs]);
         foreach (var row in result.Rows)
         {
-            var (ours, theirs) = (row.Samples[0], row.Samples[other]);
+            var (ours, theirs) = (row.Samples[first], row.Samples[other]);
             table.AddRow(
             [
                 row.Title, Figure(row, ours), Figure(row, theirs), Ratio(ours, theirs),
-                .. row.Runs is { } runs ? Costs(runs[0], runs[other]) : costs.Select(_ => ""),
+                .. row.Runs is { } runs ? Costs(runs[first], runs[other]) : costs.Select(_ => ""),
             ]);
         }
 

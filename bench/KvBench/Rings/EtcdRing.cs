@@ -1,7 +1,10 @@
+using CliWrap;
+using CliWrap.Buffered;
+
 namespace KvBench.Rings;
 
-/// <summary>A cluster of etcd with its default timers.</summary>
-internal sealed class EtcdRing(int size) : Ring("etcd", size)
+/// <summary>A cluster of etcd with its default timers. It is named with its version, as in "etcd 3.5.16".</summary>
+internal sealed class EtcdRing(int size) : Ring($"etcd {InstalledVersion()}", size)
 {
     private readonly TestFolder _folder = new();
     private readonly string[] _clients = FreeUrls(size);
@@ -81,6 +84,13 @@ internal sealed class EtcdRing(int size) : Ring("etcd", size)
             return new Answer($"{leads.Sum()} members say that they lead");
         Leader = Array.IndexOf(leads, 1.0);
         return Answer.Success;
+    }
+
+    /// <summary>The first line is like "etcd Version: 3.5.16".</summary>
+    private static string InstalledVersion()
+    {
+        var said = Task.Run(async () => await Cli.Wrap("etcd").WithArguments("--version").ExecuteBufferedAsync());
+        return said.GetAwaiter().GetResult().StandardOutput.Split('\n')[0].Split(' ')[^1].Trim();
     }
 
     private static string[] FreeUrls(int count) =>

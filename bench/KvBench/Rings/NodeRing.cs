@@ -9,6 +9,9 @@ internal sealed class NodeRing : Ring
 {
     public const string Product = "Akka.Kv";
 
+    /// <summary>The name of a second ring like the first.</summary>
+    public const string Control = "control";
+
     public static readonly string OwnBuild = Repository.PathOf("artifacts/KvNode/KvNode.dll");
 
     private static readonly IPAddress NeighbourAddress = IPAddress.Parse("127.0.0.2");

@@ -18,7 +18,7 @@ internal static class TransferCommand
         var turn = options.Seconds(3);
         var rounds = options.Rounds(3);
         var warmUp = options.WarmUpLimit();
-        var newRings = ComparisonCommand.Rings(options);
+        var newRings = ComparisonCommand.Rings(options, comparesJournals: true);
         return options.Runs(() =>
         {
             var rings = newRings();
