@@ -17,7 +17,7 @@ public sealed class DeployFileSpecs
         "--set=extraEnv[0].name=KV_LOG_FORMAT,extraEnv[0].value=json,imagePullSecrets[0].name=registry",
         "--set=secure.secret=keys,secure.tlsSecret=tls,secure.caSecret=roots,networkPolicy.enabled=true",
         "--set=snapshots.schedule=@daily,snapshots.place=s3://bucket/kv,snapshots.secret=saver",
-        "--set=zones.enabled=true,zones.fromNode=true,secure.httpsSecret=public",
+        "--set=zones.enabled=true,zones.fromNode=true,secure.httpsSecret=public,journal=segments",
     ];
 
     [Fact, Needs(Need.Helm)]
@@ -40,6 +40,7 @@ public sealed class DeployFileSpecs
         Assert.Equal("fast", chart.Set.Spec.VolumeClaimTemplates.Single().Spec.StorageClassName);
         Assert.Equal("ssd", chart.Pod.NodeSelector["disk"]);
         Assert.Equal("json", chart.Container.Env.Single(variable => variable.Name == "KV_LOG_FORMAT").Value);
+        Assert.Equal("segments", chart.Container.Env.Single(variable => variable.Name == "KV_JOURNAL").Value);
         var peers = chart.All<V1NetworkPolicy>("NetworkPolicy").Single().Spec.Ingress[1].FromProperty.Single();
         Assert.Equal(chart.Set.Spec.Template.Metadata.Labels, peers.PodSelector.MatchLabels);
     }

@@ -92,6 +92,10 @@ snapshots:
 networkPolicy:
   enabled: false
 
+# sqlite or segments: docs/operate/production.md. A change restarts the pods one at a time, and converts their volumes.
+# Empty = a volume keeps its journal, and a new one gets sqlite.
+journal: ""
+
 # HOCON for every node, as "kv.hints.window = 12h". Variables override it, those of the image and the chart too.
 config: ""
 

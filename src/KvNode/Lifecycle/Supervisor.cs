@@ -69,6 +69,9 @@ internal sealed class Supervisor : IExtension
         failed.System.Scheduler.Advanced.ScheduleOnce(streak.Pause, () => failed.Restart(cause));
     }
 
+    /// <summary>Ends the node because an actor has failed whose parent, one of Akka's, would restart it.</summary>
+    public void End(ActorBase actor, Exception cause) => End(_parts[actor.GetType()].Name, cause);
+
     /// <summary>Ends the node because something has failed that it cannot do without.</summary>
     public void End(string part, Exception cause)
     {

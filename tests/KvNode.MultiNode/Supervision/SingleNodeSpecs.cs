@@ -13,7 +13,8 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
     private readonly TestCluster _cluster = TestCluster.Empty();
     private readonly RecordingLog _log = new();
 
-    public static TheoryData<string> Vital => ["journal", "journal-plugin", "replicas", "stop-signal"];
+    public static TheoryData<string> Vital =>
+        ["journal", "journal-plugin", "segments-plugin", "replicas", "stop-signal"];
 
     /// <summary>The parts that have a test of their own below.</summary>
     internal static string[] Others => ["row-loader", "access", "folder", "postgres"];
@@ -36,7 +37,7 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
     [MemberData(nameof(Vital))]
     public async Task A_part_that_cannot_be_restarted_ends_the_node_which_has_lost_nothing(string part)
     {
-        await Start();
+        await Start(part == "segments-plugin" ? ["kv.storage.journal=segments"] : []);
         await Node.Fill(5);
         var actor = await Node.Find(part);
 

@@ -53,6 +53,20 @@ public sealed class FolderMonitorTests : IDisposable
             await IsRefused(Original, refusal);
     }
 
+    [Theory]
+    [InlineData("index", "has lost data")]
+    [InlineData("000001.seg", "is missing, but the journal has events in it")]
+    public async Task A_deleted_file_of_the_segments_stops_the_node(string file, string refusal)
+    {
+        await using (var node = await StartAndPut("key", "kv.storage.journal=segments"))
+        {
+            File.Delete(Path.Combine(Original, "segments", file));
+            await Ends(node);
+        }
+
+        await IsRefused(Original, refusal);
+    }
+
     [Fact]
     public async Task A_node_whose_log_is_deleted_stops_and_saves_what_the_log_held()
     {

@@ -64,6 +64,7 @@ public sealed class NodeSettingsTests
     [InlineData("kv.audit.write-prefixes=\"\"", "kv.audit.write-prefixes: use [\"\"] for all keys, or [] for none")]
     [InlineData("kv.log.level=chatty", "kv.log.level = chatty: must be debug or info or warning or error")]
     [InlineData("kv.storage.provider=postgres", "kv.storage.postgres.connection-string is missing")]
+    [InlineData("kv.storage.journal=files", "kv.storage.journal = files: must be sqlite or segments")]
     [InlineData("kv.storage.provider=oracle", "kv.storage.provider = oracle: must be sqlite or postgres")]
     [InlineData("kv={ storage.provider = postgres, node.remote-port = 0 }",
         "or name the schema")]

@@ -38,6 +38,7 @@ public sealed class CoreTests
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
         "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
         "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "PageWait", "ResolvedIntents", "Intent", "HiddenKeys",
+        "SegmentIndex", "SegmentScan", "SegmentSizes", "RecordFormat",
     ];
 
     [Theory]

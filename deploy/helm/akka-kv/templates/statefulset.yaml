@@ -84,6 +84,9 @@ spec:
               value: $(POD_NAME).{{ include "akka-kv.domain" . }}
             - name: KV_DEFAULT_FROM
               value: {{ .Values.copies | quote }}
+            {{- with .Values.journal }}
+            - {name: KV_JOURNAL, value: {{ quote . }}}
+            {{- end }}
             # .NET optimizes busy code at once, so a restarted node is fast sooner.
             - name: DOTNET_TC_CallCountingDelayMs
               value: "0"

@@ -67,8 +67,7 @@ internal sealed class SegmentJournal : AsyncWriteJournal
     /// <summary>Akka restarts the plugin, which then never answers the writes that were under way.</summary>
     protected override void PreRestart(Exception reason, object message)
     {
-        if (Supervisor.Of(Context.System) is { } supervisor)
-            supervisor.End(supervisor.PartOf((ICell)Context)!.Name, reason);
+        Supervisor.Of(Context.System)?.End(this, reason);
         base.PreRestart(reason, message);
     }
 

@@ -54,7 +54,7 @@ public sealed class SyncGateTests() : ActorTest(TestConfig.LocalInMemory), IMark
     public void No_save_follows_a_failed_sync_even_if_the_next_one_would_succeed()
     {
         var syncs = 0;
-        var sync = new JournalSync(database: null, () =>
+        var sync = new JournalSync(store: null, () =>
         {
             if (++syncs == 1)
                 throw new SyncFailedException("I/O error");

@@ -16,6 +16,8 @@ public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper outp
     [Theory, Needs(Need.Time)]
     [InlineData("journal.db", false)]
     [InlineData("journal.db-wal", true)]
+    [InlineData("segments/*.seg", true)]
+    [InlineData("segments/index", true)]
     [InlineData("state/*.sst", false)]
     [InlineData("state/MANIFEST-*", false)]
     [InlineData("state/CURRENT", true)]
@@ -26,6 +28,9 @@ public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper outp
     [InlineData("ring", true)]
     public async Task A_damaged_file_is_refused_or_served_without_a_wrong_answer(string pattern, bool killed)
     {
+        var whole = killed ? prepared.Killed : prepared.Merged;
+        if (pattern.StartsWith("segments", StringComparison.Ordinal))
+            whole = await prepared.KilledWithSegments();
         var chance = new Random(Seed);
         var outcomes = new Dictionary<string, int>();
         var wrong = new List<string>();
@@ -33,7 +38,7 @@ public sealed class DamageTests(PreparedFolders prepared, ITestOutputHelper outp
         {
             var folder = Directory.CreateTempSubdirectory("kv-damaged-").FullName;
             var files = new StoredFiles(folder);
-            new StoredFiles(killed ? prepared.Killed : prepared.Merged).CopyTo(folder);
+            new StoredFiles(whole).CopyTo(folder);
             var found = files.Find(pattern);
             var file = found[chance.Next(found.Count)];
             var injury = Injury.Random(files, file, chance);

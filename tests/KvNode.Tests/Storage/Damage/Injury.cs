@@ -15,11 +15,15 @@ internal sealed record Injury(string File, long Offset, int? Bit)
     /// <summary>At a random place; headers of pages and of the log's frames are hit more often than by size.</summary>
     public static Injury Random(StoredFiles folder, string file, Random chance)
     {
-        var length = new FileInfo(folder.Path(file)).Length;
-        var isLog = file.EndsWith("-wal", StringComparison.Ordinal);
+        var isWal = file.EndsWith("-wal", StringComparison.Ordinal);
+        var isLog = isWal || file.EndsWith(".seg", StringComparison.Ordinal);
+        // Most of a segment file has never been used.
+        var length = isLog
+            ? System.IO.File.ReadAllBytes(folder.Path(file)).AsSpan().TrimEnd((byte)0).Length
+            : new FileInfo(folder.Path(file)).Length;
         if (file.StartsWith("state", StringComparison.Ordinal) && chance.Next(6) == 0)
             return new Injury(file, -1, null);
-        var unit = isLog ? PageSize + FrameHeader : PageSize;
+        var unit = isWal ? PageSize + FrameHeader : PageSize;
         var offset = chance.Next(3) > 0
             ? chance.NextInt64(length)
             : Math.Min(length - 1, chance.NextInt64(Math.Max(1, length / unit)) * unit + chance.Next(48));

@@ -1,4 +1,6 @@
 using System.Net;
+using KvNode.Files;
+using KvNode.Storage.Journals;
 using KvTesting.Platform;
 
 namespace KvNode.Tests.Storage.Damage;
@@ -26,20 +28,25 @@ public sealed class PreparedFolders : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        var running = Path.Combine(_folder, "running");
-        await using var node = await Start(running, $"kv.storage.flush-after-events={Flushed}").WithoutProbes();
-        using var client = ClientOf(node);
-        await Put(client, Enumerable.Range(0, Flushed), key => ValueOf(key).Replace("round 2", "round 1"));
-        await Eventually.Holds(
-            () => new StoredFiles(running).Events() == 0, "all events are flushed, and trimmed from the journal");
-        await Put(client, Enumerable.Range(FirstOverwritten, Keys - FirstOverwritten), ValueOf);
-        // Nobody looks for what the last transaction has: damage there looks as if it had never ended.
-        await Put(client, [Keys], ValueOf);
-        await Put(client, [Keys + 1], ValueOf);
-        new StoredFiles(running).CopyTo(Killed);
-        new StoredFiles(running).CopyTo(Merged);
+        await Prepare(Killed, "sqlite", folder => new StoredFiles(folder).Events() == 0);
+        new StoredFiles(Killed).CopyTo(Merged);
         // The last one who closes a database merges its log.
         new StoredFiles(Merged).Events();
+    }
+
+    /// <summary>Made at the first call.</summary>
+    public async Task<string> KilledWithSegments()
+    {
+        var killed = Path.Combine(_folder, "segments");
+        if (!Directory.Exists(killed))
+            await Prepare(killed, "segments", IsTrimmed);
+        return killed;
+
+        static bool IsTrimmed(string folder)
+        {
+            using var journal = FolderJournal.Of(new FolderFiles(folder)).Snapshot();
+            return !journal.Events(journal.Names().Single(), after: 0).Any();
+        }
     }
 
     public Task DisposeAsync()
@@ -66,6 +73,21 @@ public sealed class PreparedFolders : IAsyncLifetime
     {
         BaseAddress = new Uri($"http://127.0.0.1:{node.HttpPort}"),
     };
+
+    private static async Task Prepare(string killed, string journal, Func<string, bool> isTrimmed)
+    {
+        var running = $"{killed}-running";
+        await using var node = await Start(
+            running, $"kv.storage.flush-after-events={Flushed}", $"kv.storage.journal={journal}").WithoutProbes();
+        using var client = ClientOf(node);
+        await Put(client, Enumerable.Range(0, Flushed), key => ValueOf(key).Replace("round 2", "round 1"));
+        await Eventually.Holds(() => isTrimmed(running), "all events are flushed, and trimmed from the journal");
+        await Put(client, Enumerable.Range(FirstOverwritten, Keys - FirstOverwritten), ValueOf);
+        // Nobody looks for what the last transaction has: damage there looks as if it had never ended.
+        await Put(client, [Keys], ValueOf);
+        await Put(client, [Keys + 1], ValueOf);
+        new StoredFiles(running).CopyTo(killed);
+    }
 
     private static string KeyOf(int number) => $"key{number:d4}";
 

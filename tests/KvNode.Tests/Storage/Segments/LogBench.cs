@@ -1,3 +1,4 @@
+using KvMessages;
 using KvNode.Storage.Segments;
 
 namespace KvNode.Tests.Storage.Segments;
