@@ -143,7 +143,7 @@ internal static class StartChecks
             _ => "its database is an older copy"),
         LostIf(
             f => f.End.IsBefore(f.History.Runs[^1].Reached),
-            f => "its journal is an older copy, or was truncated: it ends with "
+            f => "its journal (journal.db, segments, or the database) is an older copy, or was truncated: it ends with "
                 + $"{f.End}, but had reached {f.History.Runs[^1].Reached}"),
 
         // 7. Must the node declare a data loss? A loss found in step 6 is declared only here, where the ring can be

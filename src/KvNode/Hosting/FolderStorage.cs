@@ -161,13 +161,6 @@ internal sealed class FolderStorage : INodeStorage
     /// <summary>Changes the folder's journal if the settings ask for the other one.</summary>
     private FolderJournal Choose(FolderJournal found)
     {
-        if (found.Kind == JournalKind.Segments && JournalChoice.ObstacleToSegments(_settings) is { } obstacle)
-        {
-            throw new IOException(
-                $"the data folder {_folder.Path} has a journal of segments, which cannot be used with {obstacle}. "
-                + "Remove that setting, or start the node with another folder");
-        }
-
         if (_settings.Storage.Journal is not { } wanted || wanted == found.Kind)
             return found;
         new JournalChange(_folder, found, _settings.Storage.Fsync).Run(OpenState);

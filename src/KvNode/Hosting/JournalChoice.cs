@@ -1,3 +1,4 @@
+using KvNode.Files;
 using KvNode.Storage.Journals;
 
 namespace KvNode.Hosting;
@@ -15,8 +16,29 @@ internal static class JournalChoice
     public static string? OwnJournalKey(NodeSettings settings) =>
         Array.Find(OwnJournalKeys, key => IsChanged(settings, key));
 
+    public static void Check(NodeSettings settings, SettingsReader reader)
+    {
+        const string Key = StorageSettings.JournalKey;
+        if (settings.Storage.Journal == JournalKind.Segments && ObstacleToSegments(settings) is { } obstacle)
+            reader.Fault(Key, $"{Key} = segments cannot be used with {obstacle}. Remove one of the two settings");
+    }
+
+    /// <summary>Another journal would lack the events of the folder's segments.</summary>
+    /// <exception cref="IOException">The folder has segments, which the settings rule out.</exception>
+    public static void CheckFolder(NodeSettings settings)
+    {
+        var folder = settings.DataFolder;
+        if (ObstacleToSegments(settings) is { } obstacle && FolderFormat.IsIn(new FolderFiles(folder).Format)
+            && FolderFormat.Read(folder).HasSegments)
+        {
+            throw new IOException(
+                $"the data folder {folder} has a journal of segments, which cannot be used with {obstacle}. "
+                + "Remove that setting, or start the node with another folder");
+        }
+    }
+
     /// <returns>What the configuration has that rules segments out; null if nothing does.</returns>
-    public static string? ObstacleToSegments(NodeSettings settings)
+    private static string? ObstacleToSegments(NodeSettings settings)
     {
         const string ClassKey = $"{JournalSetup.Plugin}.class";
         if (settings.Database.IsPostgres)
@@ -25,13 +47,6 @@ internal static class JournalChoice
             return "a custom storage provider (kv.storage.provider)";
         var key = OwnJournalKey(settings) ?? (IsChanged(settings, ClassKey) ? ClassKey : null);
         return key is null ? null : $"a journal of your own ({key})";
-    }
-
-    public static void Check(NodeSettings settings, SettingsReader reader)
-    {
-        const string Key = StorageSettings.JournalKey;
-        if (settings.Storage.Journal == JournalKind.Segments && ObstacleToSegments(settings) is { } obstacle)
-            reader.Fault(Key, $"{Key} = segments cannot be used with {obstacle}. Remove one of the two settings");
     }
 
     private static bool IsChanged(NodeSettings settings, string key) =>

@@ -75,6 +75,7 @@ public sealed class NodeHost : IAsyncDisposable
     internal static async Task<NodeHost> StartWithAsync(
         NodeSettings settings, NodeAccess? access, ILoggerFactory loggers, TimeProvider time)
     {
+        JournalChoice.CheckFolder(settings);
         LoadFolder.DropIfStale(settings.DataFolder, settings.Address);
         var storage = NodeStorage.Open(settings);
         var system = CreateSystem(settings, loggers, storage, access, time);

@@ -17,7 +17,7 @@ public sealed class JournalChangeTests : BackupTest
 
     public static TheoryData<string[], string> Obstacles => new()
     {
-        { ["kv.storage.provider=postgres", "kv.storage.postgres.connection-string=\"Host=db\""], "postgres" },
+        { ["kv.storage={ provider = postgres, postgres { connection-string = \"Host=db\", schema = kv } }"], "postgres" },
         { [$"kv.storage.provider={ConfigLayers.Quote(typeof(OwnStorage).AssemblyQualifiedName!)}"], "custom storage" },
         { ["akka.persistence.journal.plugin=akka.persistence.journal.inmem"], "akka.persistence.journal.plugin" },
         { ["akka.persistence.journal.sql.connection-string=\"Data Source=own.db\""], "sql.connection-string" },

@@ -45,6 +45,6 @@ internal sealed class RecoveryCheck(JournalMark checkpoint, string place)
         + $"{_last}. {Cure}");
 
     private EntryTableException Lost(long sequenceNr) => new(
-        $"the journal is damaged: event {_last + 1} is missing, and the last event found "
-        + $"is {sequenceNr}; {place} has events up to {_before}. {Cure}");
+        $"the journal (journal.db, segments, or the database) is damaged: event {_last + 1} is missing, and the last "
+        + $"event found is {sequenceNr}; {place} has events up to {_before}. {Cure}");
 }

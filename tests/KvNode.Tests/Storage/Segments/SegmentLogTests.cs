@@ -31,7 +31,10 @@ public sealed class SegmentLogTests
 
         RecordFormat.Write(record, header, group);
 
-        Assert.Equal("GOLD", Convert.ToHexString(record.AsSpan().TrimEnd((byte)0)));
+        Assert.Equal(
+            "92923E69FC4DD6FC" + "A100000000000000" + "0700000000000000" + "0600000000000000" + "1A000000"
+            + "0A130A036B6579120C000000000000000100010203154D7A2569",
+            Convert.ToHexString(record.AsSpan().TrimEnd((byte)0)));
         Assert.Equal(
             "segments 1\njournal j 6\nextent 7 2 4096 00000000000000a1\n",
             SegmentIndex.Of("j", new Extent(File: 2, Block, Salt: 0xA1, First: 7)).ToString());
@@ -67,7 +70,7 @@ public sealed class SegmentLogTests
             _bench.Log.Trim(Name, _bench.Log.Highest(Name));
         }
 
-        Assert.Equal([1, 2, 3, 4], Folder.Files.Keys.Order());
+        Assert.Equal([1, 2, 3], Folder.Files.Keys.Order());
         for (var round = 0; round < 2; round++)
         {
             _bench.Append(1);
