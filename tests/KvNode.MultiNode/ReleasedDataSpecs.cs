@@ -161,7 +161,8 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
             () => _nodes.TrueForAll(node => node.Replication.Ring.Allows(RingLevel.Transactions)), "all have risen");
         await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
         _nodes.Clear();
-        Assert.All([1, 2, 3], node => Assert.Equal("6", FolderFormat.Read($"{_folder.Path}/{archive}/node{node}").ToString()));
+        Assert.All(
+            [1, 2, 3], node => Assert.Equal(6, FolderFormat.Read($"{_folder.Path}/{archive}/node{node}").Number));
         await startAll();
         Assert.Equal(expected, await ReadRing());
     }

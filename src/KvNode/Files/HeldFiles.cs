@@ -20,7 +20,7 @@ internal sealed class HeldFiles(Func<string, FileIdentity?> identify)
 
     public bool IsEmpty => Volatile.Read(ref _files).IsEmpty;
 
-    /// <param name="path">The path of a file that has just been opened. One that is held already stays as it was.</param>
+    /// <param name="path">Of a file that has just been opened. One that is held already stays as it was.</param>
     /// <exception cref="IOException">It is gone already, or the disk has failed.</exception>
     public void Add(string path)
     {

@@ -61,7 +61,8 @@ public sealed class DataFolderTests : IDisposable
         using var folder = DataFolder.Open(_root);
 
         Assert.Equal(
-            (isFormat2, allowsTags, format), (folder.IsFormat2, folder.AllowsTags, FolderFormat.Read(_root).ToString()));
+            (isFormat2, allowsTags, format),
+            (folder.IsFormat2, folder.AllowsTags, FolderFormat.Read(_root).ToString()));
     }
 
     [Theory]

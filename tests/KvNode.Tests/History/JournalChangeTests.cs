@@ -17,7 +17,7 @@ public sealed class JournalChangeTests : BackupTest
 
     public static TheoryData<string[], string> Obstacles => new()
     {
-        { ["kv.storage={ provider = postgres, postgres { connection-string = \"Host=db\", schema = kv } }"], "postgres" },
+        { ["kv.storage={provider=postgres, postgres {connection-string=\"Host=a\", schema=kv}}"], "postgres" },
         { [$"kv.storage.provider={ConfigLayers.Quote(typeof(OwnStorage).AssemblyQualifiedName!)}"], "custom storage" },
         { ["akka.persistence.journal.plugin=akka.persistence.journal.inmem"], "akka.persistence.journal.plugin" },
         { ["akka.persistence.journal.sql.connection-string=\"Data Source=own.db\""], "sql.connection-string" },
@@ -74,7 +74,7 @@ public sealed class JournalChangeTests : BackupTest
     {
         var sqlite = new FolderJournal(new FolderFiles(Directory.CreateDirectory(Data).FullName), JournalKind.Sqlite);
         var events = Enumerable.Range((int)trimmed + 1, count)
-            .Select(number => ((long)number, new EntryGroup([Entry.Promise(Key.Of("key"), new Version((ulong)number))])))
+            .Select(number => ((long)number, new EntryGroup([Entry.Promise(Key.Of("k"), new Version((ulong)number))])))
             .ToList();
 
         foreach (var files in new[] { sqlite, sqlite.Other })

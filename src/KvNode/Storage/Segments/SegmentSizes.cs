@@ -5,7 +5,7 @@ namespace KvNode.Storage.Segments;
 /// <param name="Commits">The commits after which the state is flushed, since even the smallest takes a block.</param>
 internal readonly record struct SegmentSizes(int File, long Commits)
 {
-    /// <summary>A commit waits while a new file is filled with zeros, and each change of file costs two syncs.</summary>
+    /// <summary>A commit waits while a new file is filled with zeros, and each change of file costs syncs.</summary>
     private const int MaxFile = 8 << 20;
 
     private const int MinFile = 256 << 10;

@@ -14,7 +14,7 @@ internal sealed class SegmentTail(bool isSynced) : IDisposable
     private long _written;
     private long _synced;
 
-    /// <summary>Without a sync for each commit, a failed one may have lost acknowledged writes. That is final.</summary>
+    /// <summary>With asynchronous durability, a failed sync may have lost acknowledged writes. That is final.</summary>
     private string? _loss;
 
     /// <summary>The number of the last event.</summary>

@@ -19,7 +19,7 @@ internal sealed class FragileFolder(Random chance) : ISegmentFolder
     /// <summary>The writes, syncs and other changes so far.</summary>
     public int Steps { get; private set; }
 
-    /// <summary>The step during which the power is cut. All later calls throw <see cref="PowerCutException"/>.</summary>
+    /// <summary>The step during which the power is cut. Later calls throw <see cref="PowerCutException"/>.</summary>
     public int CutAt { get; set; } = -1;
 
     /// <summary>Asked at each step.</summary>
