@@ -158,5 +158,6 @@ internal sealed class CrashScript(int seed, bool isSynced)
         Assert.All(events, one => Assert.True(_written[(int)one.Number - 1].SequenceEqual(one.Value)));
         _written.RemoveRange((int)highest, _written.Count - (int)highest);
         _durable = _acknowledged = highest;
+        _mayBeTrimmed = Math.Min(_mayBeTrimmed, highest);
     }
 }
