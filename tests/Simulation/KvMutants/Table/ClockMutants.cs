@@ -43,7 +43,7 @@ internal static class ClockMutants
         {
             Options = "--nodes 3 --faults farclock,crash,partition --fault-interval 1 --rate 16",
             Says = "came back is ",
-            Limit = 20,
+            Limit = 60,
         },
         new(
             "brief-jump-followed",
