@@ -32,7 +32,7 @@ internal sealed class OverloadChart(IReadOnlyList<OverloadRun> runs)
         var height = Top + Figures.Sum(figure => figure.Height + RowGap);
         var chart = Svg.Image($"Overload: {string.Join(", ", _rings)}", height);
         chart.Add(Legend(_rings, []));
-        var loads = runs.ToLookup(run => run.Load);
+        var loads = LoadsToDraw();
         var pitch = Svg.Width / loads.Count;
         var width = pitch - Left - PanelGap;
         foreach (var (column, load) in loads.Index())
@@ -56,6 +56,15 @@ internal sealed class OverloadChart(IReadOnlyList<OverloadRun> runs)
     {
         var power = Math.Pow(10, Math.Floor(Math.Log10(value)));
         return power * RoundNumbers.First(number => 1.01 * number * power >= value);
+    }
+
+    /// <summary>Those that the generator could offer to every ring; all, if there is no such load.</summary>
+    private List<IGrouping<string, OverloadRun>> LoadsToDraw()
+    {
+        var loads = runs.GroupBy(run => run.Load).ToList();
+        var compared = loads.FindAll(
+            load => _rings.TrueForAll(ring => load.Any(run => run.Ring == ring && run.GeneratorKeptUp)));
+        return compared.Count > 0 ? compared : loads;
     }
 
     private IEnumerable<XElement> Panel(IGrouping<string, OverloadRun> load, Figure figure, Point corner, int width)
