@@ -63,6 +63,7 @@ internal sealed class FolderStorage : INodeStorage
         catch
         {
             Segments?.Dispose();
+            KeepReserve();
             _folder.Dispose();
             throw;
         }

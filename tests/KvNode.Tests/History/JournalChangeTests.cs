@@ -64,6 +64,7 @@ public sealed class JournalChangeTests : BackupTest
 
         Assert.Contains("is an older copy", refusal.Message);
         Assert.Equal(format, FolderFormat.Read(Killed));
+        Assert.True(File.Exists(new FolderFiles(Killed).Reserve), "the next start has no space reserved");
     }
 
     [Theory]

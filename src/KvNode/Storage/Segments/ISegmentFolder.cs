@@ -5,6 +5,9 @@ internal interface ISegmentFolder
 {
     string Path { get; }
 
+    /// <summary>The free bytes of the disk, less those that a start must leave for the next one.</summary>
+    long Room { get; }
+
     /// <returns>Null if none was ever saved.</returns>
     SegmentIndex? LoadIndex();
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using KvNode.Files;
+using KvNode.Storage.Space;
 using KvPlatform;
 using Microsoft.Win32.SafeHandles;
 
@@ -15,6 +16,9 @@ internal sealed class SegmentFolder(FolderFiles files, HeldFiles? held) : ISegme
     private const FileShare Shared = FileShare.ReadWrite | FileShare.Delete;
 
     public string Path => files.Segments;
+
+    /// <summary>Twice the reserve: it is released during a start, and the state needs as much to open.</summary>
+    public long Room => DiskSpace.Of(Path).Free - 2 * DiskReserve.Size;
 
     public SegmentIndex? LoadIndex()
     {

@@ -18,7 +18,8 @@ internal sealed class SegmentPool(ISegmentFolder folder, int fileSize)
         var number = spares.Count > 0
             ? spares.MaxBy(file => lengths[file] == fileSize)
             : Create(lengths.Keys.DefaultIfEmpty().Max() + 1);
-        if (lengths.GetValueOrDefault(number) < fileSize)
+        // A nearly full disk must still take deletes, so there the file grows with its commits.
+        if (lengths.GetValueOrDefault(number) < fileSize && folder.Room >= fileSize)
             Fill(number);
         return number;
     }
@@ -55,8 +56,7 @@ internal sealed class SegmentPool(ISegmentFolder folder, int fileSize)
         }
         catch (IOException)
         {
-            // A nearly full disk must still take deletes, so the file grows with its commits instead. If the disk
-            // cannot take those either, they report it.
+            // The file grows with its commits instead. If the disk cannot take those either, they report it.
             file.Truncate(had);
         }
     }

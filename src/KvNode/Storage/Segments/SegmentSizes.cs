@@ -11,13 +11,17 @@ internal readonly record struct SegmentSizes(int File, long Commits)
     private const int MinFile = 256 << 10;
     private const int FilesInDisk = 256;
 
-    /// <summary>The padding of small commits takes a 32nd of a small disk, as SQLite's log does.</summary>
+    /// <summary>
+    /// On a full disk, deletes must leave half of the ballast for the flush that lets the journal be trimmed. By
+    /// default the ballast is a 16th of the disk, and at most 64 MiB.
+    /// </summary>
     private const int JournalsInDisk = 32;
 
+    private const int MaxCommits = (32 << 20) / RecordFormat.Block;
     private const int MinCommits = 1024;
 
     /// <param name="diskSize">In bytes.</param>
     public static SegmentSizes For(long diskSize) => new(
         (int)Math.Clamp(diskSize / FilesInDisk / MinFile * MinFile, MinFile, MaxFile),
-        Math.Max(MinCommits, diskSize / JournalsInDisk / RecordFormat.Block));
+        Math.Clamp(diskSize / JournalsInDisk / RecordFormat.Block, MinCommits, MaxCommits));
 }

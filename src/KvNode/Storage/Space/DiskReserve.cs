@@ -9,7 +9,7 @@ namespace KvNode.Storage.Space;
 internal static class DiskReserve
 {
     /// <summary>In bytes: 32 KiB for SQLite; for RocksDB some 50 KiB, and 250 bytes for each of its files.</summary>
-    private const int Size = 4 << 20;
+    public const int Size = 4 << 20;
 
     public static void Keep(string file)
     {

@@ -108,7 +108,7 @@ internal sealed class SpaceMonitor(NodeStatus status, SpaceGate gate, DataDisk d
         status.PutRefusal = reading.Refusal;
     }
 
-    /// <summary>Nothing is refused: the journal needs no new file, and health notices when the state does.</summary>
+    /// <summary>Nothing is refused: few commits need a new file, and health notices when one is lacking.</summary>
     private void ReportInodes(long freeBytes, long? freeInodes)
     {
         if (!_lacksInodes && DiskShortage.LacksInodes(freeBytes, freeInodes))

@@ -32,6 +32,8 @@ internal sealed class FragileFolder(Random chance) : ISegmentFolder
 
     public long Size => Files.Values.Sum(file => (long)file.Bytes.Length);
 
+    public long Room { get; set; } = long.MaxValue;
+
     /// <summary>Keeps any subset of the unsynced sectors.</summary>
     public void PowerOffAndOn()
     {
@@ -106,7 +108,7 @@ internal sealed class FragileFolder(Random chance) : ISegmentFolder
 
         public void Write(ReadOnlySpan<byte> bytes, long offset)
         {
-            var fits = (int)Math.Min(bytes.Length, Math.Max(0, Length - offset) + Math.Min(Room, bytes.Length));
+            var fits = (int)Math.Min(bytes.Length, Math.Max(0, Length - offset) + Math.Min(Free, bytes.Length));
             var copy = bytes[..fits].ToArray();
             folder.Step(
                 whole: () => file.Write(copy, (int)offset),
@@ -124,7 +126,7 @@ internal sealed class FragileFolder(Random chance) : ISegmentFolder
             // A file in memory has no handle to close.
         }
 
-        private long Room => Math.Max(0, folder.Capacity - folder.Size);
+        private long Free => Math.Max(0, folder.Capacity - folder.Size);
     }
 }
 

@@ -110,6 +110,16 @@ public sealed class SegmentLogTests
     }
 
     [Fact]
+    public void A_new_file_does_not_take_the_space_that_the_next_start_needs()
+    {
+        Folder.Room = FileSize - 1;
+
+        _bench.Append(2);
+
+        Assert.Equal(2 * Block, Folder.Size);
+    }
+
+    [Fact]
     public void Damage_fails_the_start_if_a_later_record_shows_that_the_event_was_synced()
     {
         _bench.Append(3);
@@ -208,7 +218,7 @@ public sealed class SegmentLogTests
     [Theory]
     [InlineData(16L << 20, 256 << 10, 1024)]
     [InlineData(1L << 30, 4 << 20, 8192)]
-    [InlineData(1L << 40, 8 << 20, 8 << 20)]
+    [InlineData(1L << 40, 8 << 20, 8192)]
     public void A_small_disk_gets_small_files_and_early_flushes(long disk, int file, long commits) =>
         Assert.Equal(new SegmentSizes(file, commits), SegmentSizes.For(disk));
 }
