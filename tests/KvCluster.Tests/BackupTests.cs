@@ -12,10 +12,10 @@ public sealed class BackupTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Fact]
-    public async Task A_backup_under_load_restores_all_that_was_acknowledged_before_it()
+    [Theory, EachJournal]
+    public async Task A_backup_under_load_restores_all_that_was_acknowledged_before_it(string journal)
     {
-        using var cluster = await Cluster.Start(1, Restless);
+        using var cluster = await Cluster.Start(1, [.. Restless, "--journal", journal]);
         var history = new History();
         await using var load = new LoadDriver([cluster[0].Url], history, quorum: (1, 1));
         await load.WaitForProgress(600, Limit);
@@ -30,10 +30,11 @@ public sealed class BackupTests : IDisposable
         await cluster[0].Kill();
         await load.Stop();
 
-        using var restored = new Node("restored", At("data"));
+        using var restored = new Node("restored", At("data")) { Journal = journal };
         restored.Launch(restored.Address, "--restore", At("backup"));
         await restored.WaitUntilReady();
-        Assert.Empty(await Objections(history, began, restored));
+        Assert.Empty(await RestoredHistory.Objections(history, began, restored));
+        Journals.AssertOnly(journal, restored.DataFolder);
         using var client = new RawClient(restored.Url);
         Assert.Equal(201, (int?)(await client.Put("after", "the restore")).Status);
         Assert.Equal("the restore", (await client.Get("after")).Body);
@@ -49,10 +50,11 @@ public sealed class BackupTests : IDisposable
         await Refused("is not a complete data folder", "backup", "--data", empty, "--to", At("other"));
     }
 
-    [Fact, Needs(Need.ShellTools, Need.Bubblewrap)]
-    public async Task A_backup_of_a_running_or_killed_node_writes_only_its_target_which_only_its_owner_can_read()
+    [Theory, EachJournal, Needs(Need.ShellTools, Need.Bubblewrap)]
+    public async Task A_backup_of_a_running_or_killed_node_writes_only_its_target_which_only_its_owner_can_read(
+        string journal)
     {
-        using var cluster = await Cluster.Start(1);
+        using var cluster = await Cluster.Start(1, "--journal", journal);
         using var shell = new Shell(cluster[0].Url);
         await shell.Run("akka-kv put k v && mkdir backups");
         var backup = "bwrap --ro-bind / / --dev /dev --bind backups \"$PWD/backups\" "
@@ -72,38 +74,6 @@ public sealed class BackupTests : IDisposable
 
         Assert.Equal(2, backup.ExitCode);
         Assert.Contains("--to", backup.Output, StringComparison.Ordinal);
-    }
-
-    /// <summary>What was acknowledged later than the backup began may be in it or not.</summary>
-    private static async Task<IReadOnlyList<string>> Objections(History history, long began, Node restored)
-    {
-        var seen = history.Operations
-            .Select(operation => operation.IsWrite && operation.End >= began
-                ? operation with { Outcome = Outcome.Unknown }
-                : operation)
-            .Where(operation => operation.IsWrite).ToList();
-        using var client = new RawClient(restored.Url);
-        foreach (var key in seen.Select(operation => operation.Key).Distinct().ToList())
-        {
-            var start = Clock.Now;
-            var answer = await client.Get(key);
-            Assert.True(answer.IsSuccess || (int?)answer.Status == 404, answer.ToString());
-            seen.Add(new Operation
-            {
-                Client = 0,
-                Node = 0,
-                Kind = OperationKind.Get,
-                Key = key,
-                Value = answer.IsSuccess ? answer.Body : null,
-                Ack = 1,
-                From = 1,
-                Outcome = answer.ReadOutcome,
-                Start = start,
-                End = Clock.Now,
-            });
-        }
-
-        return HistoryChecker.Objections(seen);
     }
 
     private static async Task Refused(string message, params string[] arguments)

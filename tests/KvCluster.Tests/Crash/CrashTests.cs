@@ -6,23 +6,30 @@ namespace KvCluster.Tests.Crash;
 /// kill -9 at any moment loses no acknowledged write: clients record what they were told, nodes are killed again and
 /// again, and the history is judged afterwards. <see cref="CrashSettings"/> says how to make the runs longer.
 /// </summary>
-[Needs(Need.Time), InGate]
+[Needs(Need.Time)]
 public sealed class CrashTests(ITestOutputHelper output)
 {
     /// <summary>Kills beyond the asked for, while some step was not hit.</summary>
     private const int MoreKills = 68;
 
-    [Fact]
-    public async Task A_node_killed_in_the_middle_of_every_step_loses_nothing_that_it_acknowledged()
+    [Theory, EachJournal, InGate]
+    public async Task A_node_killed_in_the_middle_of_every_step_loses_nothing_that_it_acknowledged(string journal)
     {
-        using var cluster = await Cluster.Start(1, CrashSettings.RestlessStorage);
+        using var cluster = await Cluster.Start(1, [.. CrashSettings.RestlessStorage, "--journal", journal]);
         await Kill(cluster, (1, 1), CrashSettings.Kills, CrashSteps.All);
+        Journals.AssertOnly(journal, cluster[0].DataFolder);
     }
 
+    [Fact, InGate]
+    public Task Three_nodes_killed_all_at_once_lose_nothing_that_they_acknowledged() => KillThree(Journals.Sqlite);
+
     [Fact]
-    public async Task Three_nodes_killed_all_at_once_lose_nothing_that_they_acknowledged()
+    public Task Three_nodes_with_segments_killed_all_at_once_lose_nothing_that_they_acknowledged() =>
+        KillThree(Journals.Segments);
+
+    private async Task KillThree(string journal)
     {
-        using var cluster = await Cluster.Start(3, CrashSettings.RestlessStorage);
+        using var cluster = await Cluster.Start(3, [.. CrashSettings.RestlessStorage, "--journal", journal]);
         await Kill(cluster, null, Math.Max(1, CrashSettings.Kills / 6), CrashSteps.None);
     }
 

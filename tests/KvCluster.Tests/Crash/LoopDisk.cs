@@ -27,11 +27,18 @@ internal sealed class LoopDisk : IDisposable
 
     private string Image => System.IO.Path.Combine(_folder.Path, "image");
 
-    /// <summary>From now on nothing reaches the image.</summary>
-    public void CutPower()
+    /// <summary>Ends these nodes, and mounts the image again without what was not synced.</summary>
+    public async Task CutPowerUnder(params IReadOnlyList<Node> running)
     {
+        // A node that still ran would see its disk fail, which no machine without power does.
+        foreach (var node in running)
+            node.Pause();
+        await Eventually.Holds(
+            () => running.All(node => LinuxProcess.Of(node.Process.Id).IsPaused), "the nodes are paused");
         EnsureMounted();
         Ext4.ShutDown(Path);
+        await Task.WhenAll(running.Select(node => node.Kill()));
+        Remount();
     }
 
     /// <summary>Turns read-only under its open files, as after an error, until <see cref="Remount"/>.</summary>

@@ -1,4 +1,4 @@
-using KvTesting.Platform;
+using KvCluster.Tests.Journal;
 
 namespace KvCluster.Tests.Crash;
 
@@ -6,19 +6,39 @@ namespace KvCluster.Tests.Crash;
 [Needs(Need.LoopDevices)]
 public sealed class PowerCutTests
 {
-    [Fact]
-    public async Task No_acknowledged_write_is_lost() => Assert.Empty(await ObjectionsAfterCuts(
-        LongRun.Number("KV_POWER_CUTS", 2), CrashSettings.RestlessStorage));
+    [Theory, EachJournal]
+    public async Task No_acknowledged_write_is_lost(string journal) => Assert.Empty(await ObjectionsAfterCuts(
+        journal, LongRun.Number("KV_POWER_CUTS", 2), CrashSettings.RestlessStorage));
 
     /// <summary>The control: a cut that lost nothing here would prove nothing above.</summary>
-    [Fact]
-    public async Task Asynchronous_durability_loses_writes() => Assert.NotEmpty(await ObjectionsAfterCuts(
-        1, "--set", "kv.storage.durability=async", "--set", "kv.storage.sync-interval=1h"));
+    [Theory, EachJournal]
+    public async Task Asynchronous_durability_loses_writes(string journal) => Assert.NotEmpty(await ObjectionsAfterCuts(
+        journal, 1, "--set", "kv.storage.durability=async", "--set", "kv.storage.sync-interval=1h"));
 
-    private static async Task<IReadOnlyList<string>> ObjectionsAfterCuts(int cuts, params string[] settings)
+    /// <summary>The killed node has not synced its last commits, which the next one shows to its clients.</summary>
+    [Theory, EachJournal, Needs(Need.Time)]
+    public async Task What_a_start_has_recovered_is_durable_even_with_asynchronous_durability(string journal)
     {
         using var disk = new LoopDisk();
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var lone = new LoneNode(
+            Path.Combine(disk.Path, "data"), "--set", "kv.storage.min-free-space=0",
+            "--set", "kv.storage.durability=async", "--set", "kv.storage.sync-interval=1h");
+        await lone.Start(journal);
+        await lone.Write();
+        await lone.Node.Kill();
+        await lone.Start(journal);
+
+        await disk.CutPowerUnder(lone.Node);
+
+        await lone.Start(journal);
+        await lone.AssertHoldsAll();
+    }
+
+    private static async Task<IReadOnlyList<string>> ObjectionsAfterCuts(
+        string journal, int cuts, params string[] settings)
+    {
+        using var disk = new LoopDisk();
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         var history = new History();
         await Start();
         for (var cut = 0; cut < cuts; cut++)
@@ -26,13 +46,8 @@ public sealed class PowerCutTests
             await using var load = new LoadDriver(
                 [node.Url], history, quorum: (1, 1), seed: cut, keysPerWorker: 32, prefix: $"{cut}-");
             await load.WaitForProgress(500, Eventually.Patience);
-            // A node that still ran would see its disk fail, which no machine without power does.
-            node.Pause();
-            await Eventually.Holds(() => LinuxProcess.Of(node.Process.Id).IsPaused, "the node is paused");
-            disk.CutPower();
-            await node.Kill();
+            await disk.CutPowerUnder(node);
             await load.Stop();
-            disk.Remount();
             await Start();
             await load.ReadAll();
         }

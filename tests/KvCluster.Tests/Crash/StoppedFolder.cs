@@ -15,10 +15,13 @@ internal sealed class StoppedFolder
 
     static StoppedFolder() => Batteries_V2.Init();
 
-    private StoppedFolder(string folder)
+    private StoppedFolder(string dataFolder, string copy)
     {
-        ReadJournal(Path.Combine(folder, "journal.db"));
-        _state = StoppedState.Of(Path.Combine(folder, "state"));
+        if (Journals.Of(dataFolder) == Journals.Segments)
+            _journal.AddRange(StoredExtent.EventsOf(dataFolder));
+        else
+            ReadSqlite(Path.Combine(copy, "journal.db"));
+        _state = StoppedState.Of(Path.Combine(copy, "state"));
         _values = [.. _journal.SelectMany(journaled => journaled.Values)];
     }
 
@@ -37,7 +40,7 @@ internal sealed class StoppedFolder
                 File.Copy(file, Path.Combine(state, Path.GetFileName(file)));
         }
 
-        return new StoppedFolder(copy.Path);
+        return new StoppedFolder(dataFolder, copy.Path);
     }
 
     /// <summary>In the middle of what a flush and the trimming after it were.</summary>
@@ -48,7 +51,7 @@ internal sealed class StoppedFolder
         {
             if (journaled.SequenceNr > _state.SequenceNr)
                 steps |= CrashSteps.BeforeFlush;
-            // The last event stays for ever: the journal knows its next number by it.
+            // In SQLite the last event stays for ever: the journal knows its next number by it.
             else if (journaled.SequenceNr < _journal[^1].SequenceNr)
                 steps |= CrashSteps.BeforeTrim;
         }
@@ -58,7 +61,7 @@ internal sealed class StoppedFolder
 
     public bool JournalHas(string value) => _values.Contains(value);
 
-    private void ReadJournal(string path)
+    private void ReadSqlite(string path)
     {
         // A node that was killed while it started may have made no tables yet.
         if (!File.Exists(path))

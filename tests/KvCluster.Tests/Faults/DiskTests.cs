@@ -11,11 +11,11 @@ public sealed class DiskTests
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    [Fact]
-    public async Task A_full_disk_refuses_writes_serves_reads_and_heals_when_there_is_space()
+    [Theory, EachJournal]
+    public async Task A_full_disk_refuses_writes_serves_reads_and_heals_when_there_is_space(string journal)
     {
         using var disk = new SmallDisk(64);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         Launch(node);
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);
@@ -38,11 +38,12 @@ public sealed class DiskTests
             Assert.Equal(HttpStatusCode.OK, (await client.Get(key)).Status);
     }
 
-    [Fact]
-    public async Task At_the_threshold_values_are_refused_and_deletes_make_room_even_after_the_last_byte_is_taken()
+    [Theory, EachJournal]
+    public async Task At_the_threshold_values_are_refused_and_deletes_make_room_even_after_the_last_byte_is_taken(
+        string journal)
     {
         using var disk = new SmallDisk(128);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         node.Launch($"127.0.0.1:{node.RemotePort}", "--set", "kv.storage.memtable-size=4MiB");
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);
@@ -71,12 +72,13 @@ public sealed class DiskTests
     }
 
     [Theory]
-    [InlineData(Signal.Terminate)]
-    [InlineData(Signal.Kill)]
-    public async Task A_node_with_data_starts_on_a_full_disk_serves_reads_and_heals_when_there_is_space(int end)
+    [EachJournal(Signal.Terminate)]
+    [EachJournal(Signal.Kill)]
+    public async Task A_node_with_data_starts_on_a_full_disk_serves_reads_and_heals_when_there_is_space(
+        string journal, int end)
     {
         using var disk = new SmallDisk(64);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         Launch(node);
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);
@@ -105,11 +107,11 @@ public sealed class DiskTests
         await node.Stop();
     }
 
-    [Fact]
-    public async Task A_full_disk_is_reported_and_leaves_the_node_ready_even_without_a_threshold()
+    [Theory, EachJournal]
+    public async Task A_full_disk_is_reported_and_leaves_the_node_ready_even_without_a_threshold(string journal)
     {
         using var disk = new SmallDisk(64);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         node.Launch(node.Address, [.. CrashSettings.RestlessStorage, "--set", "kv.storage.min-free-space=0"]);
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);
@@ -130,12 +132,12 @@ public sealed class DiskTests
             "the ring is healthy again", Limit);
     }
 
-    [Fact]
-    public async Task A_read_only_data_folder_is_refused_with_its_name()
+    [Theory, EachJournal]
+    public async Task A_read_only_data_folder_is_refused_with_its_name(string journal)
     {
         NodeErrors.Expect(7);
         using var disk = new SmallDisk(64);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         Launch(node);
         await node.WaitUntilReady();
         await node.Stop();
@@ -150,12 +152,12 @@ public sealed class DiskTests
         Assert.DoesNotContain("in use by another node", node.Process.Output);
     }
 
-    [Fact]
-    public async Task A_node_without_data_does_not_start_on_a_full_disk_and_says_so()
+    [Theory, EachJournal]
+    public async Task A_node_without_data_does_not_start_on_a_full_disk_and_says_so(string journal)
     {
         NodeErrors.Expect(7);
         using var disk = new SmallDisk(8);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         disk.Fill();
 
         Launch(node);

@@ -5,12 +5,12 @@ public sealed class InodeTests
 {
     private const string Cause = "the disk has run out of inodes";
 
-    [Fact]
-    public async Task A_disk_without_inodes_is_not_called_full_and_the_node_heals_when_it_has_some()
+    [Theory, EachJournal]
+    public async Task A_disk_without_inodes_is_not_called_full_and_the_node_heals_when_it_has_some(string journal)
     {
         NodeErrors.Expect(2481);
         using var disk = new SmallDisk(4096);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         node.Launch(node.Address, "--set", "kv.storage.memtable-size=4MiB");
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);
@@ -30,12 +30,12 @@ public sealed class InodeTests
         Assert.DoesNotContain("disk is full", node.Process.Output, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_start_without_inodes_says_so()
+    [Theory, EachJournal]
+    public async Task A_start_without_inodes_says_so(string journal)
     {
         NodeErrors.Expect(7);
         using var disk = new SmallDisk(4096);
-        using var node = new Node("node", Path.Combine(disk.Path, "data"));
+        using var node = new Node("node", Path.Combine(disk.Path, "data")) { Journal = journal };
         disk.UseUpInodes();
 
         node.Launch(node.Address);

@@ -12,19 +12,20 @@ public sealed class SyncTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(2);
 
-    [Fact]
-    public async Task A_journal_that_cannot_be_synced_acknowledges_nothing_and_goes_on_when_it_can()
+    [Theory, EachJournal]
+    public async Task A_journal_that_cannot_be_synced_acknowledges_nothing_and_goes_on_when_it_can(string journal)
     {
         // Each thread that syncs meets the fault three times. With many threads, that exceeds the 15 s after which a
         // node says that it cannot write.
         NodeErrors.Expect(2302, 2481);
-        using var cluster = await Cluster.Start(1, "--set", "kv.storage.restart-backoff-max=200ms");
+        using var cluster = await Cluster.Start(
+            1, "--journal", journal, "--set", "kv.storage.restart-backoff-max=200ms");
         var node = cluster[0];
         var history = new History();
         await using var load = new LoadDriver([node.Url], history, quorum: (1, 1));
         await load.WaitForProgress(50, Limit);
 
-        using (await SyncFault.Begin(node.Process.Id, Path.Combine(node.DataFolder, "journal.db-wal"), count: 3))
+        using (await SyncFault.Begin(node.Process.Id, Journals.CommitFiles(journal, node.DataFolder), count: 3))
         {
             await Eventually.Holds(
                 () => Task.FromResult(history.Operations.Count(operation =>
@@ -42,15 +43,16 @@ public sealed class SyncTests
         Assert.Empty(HistoryChecker.Objections(history.Operations));
     }
 
-    [Fact]
-    public async Task With_async_a_single_write_is_synced_and_a_failure_of_that_ends_the_node()
+    [Theory, EachJournal]
+    public async Task With_async_a_single_write_is_synced_and_a_failure_of_that_ends_the_node(string journal)
     {
         NodeErrors.Expect(5, 2405);
-        using var cluster = await Cluster.Start(1, "--set", "kv.storage.durability=async");
+        using var cluster = await Cluster.Start(1, "--journal", journal, "--set", "kv.storage.durability=async");
         var node = cluster[0];
         using var client = new RawClient(node.Url);
+        var file = Journals.CommitFiles(journal, node.DataFolder)[0];
 
-        using (await SyncFault.Begin(node.Process.Id, Path.Combine(node.DataFolder, "journal.db-wal"), count: 1))
+        using (await SyncFault.Begin(node.Process.Id, file, count: 1))
         {
             // The sync of the start's own event may end the node before it answers.
             await client.Put("k", "v", "ack=1&from=1");
@@ -58,16 +60,25 @@ public sealed class SyncTests
         }
 
         Assert.Equal(1, node.Process.ExitCode);
-        Assert.Contains($"cannot sync {Path.Combine(node.DataFolder, "journal.db-wal")}", node.Process.Output);
+        Assert.Contains($"cannot sync {file}", node.Process.Output);
     }
 
     [Theory]
     [InlineData(".sst")]
     [InlineData("MANIFEST")]
-    public async Task A_flush_that_cannot_sync_ends_the_node_which_goes_on_from_its_journal(string file)
+    public Task A_flush_that_cannot_sync_ends_the_node_which_goes_on_from_its_journal(string file) =>
+        FailFlush(Journals.Sqlite, file);
+
+    [Theory, Needs(Need.Time)]
+    [InlineData(".sst")]
+    [InlineData("MANIFEST")]
+    public Task A_flush_that_cannot_sync_ends_the_node_which_goes_on_from_its_segments(string file) =>
+        FailFlush(Journals.Segments, file);
+
+    private static async Task FailFlush(string journal, string file)
     {
         NodeErrors.Expect(5, 2302, 2405);
-        using var cluster = await Cluster.Start(1, CrashSettings.RestlessStorage);
+        using var cluster = await Cluster.Start(1, [.. CrashSettings.RestlessStorage, "--journal", journal]);
         var node = cluster[0];
         var history = new History();
         await using var load = new LoadDriver([node.Url], history, quorum: (1, 1));

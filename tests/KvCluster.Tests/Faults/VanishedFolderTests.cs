@@ -7,12 +7,13 @@ public sealed class VanishedFolderTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(1);
 
-    [Fact]
-    public async Task A_node_whose_folder_is_mounted_over_under_load_exits_and_has_kept_what_it_acknowledged()
+    [Theory, EachJournal]
+    public async Task A_node_whose_folder_is_mounted_over_under_load_exits_and_has_kept_what_it_acknowledged(
+        string journal)
     {
         NodeErrors.Expect(5, 2804);
         using var folder = new TestFolder();
-        using var node = new Node("node", folder.Path);
+        using var node = new Node("node", folder.Path) { Journal = journal };
         node.Launch(node.Address);
         await node.WaitUntilReady();
         using var client = new RawClient(node.Url);

@@ -34,6 +34,12 @@ public sealed class Node(string name, string dataFolder) : IDisposable
     /// <summary>The zone that the next launch names; null = none.</summary>
     public string? Zone { get; set; }
 
+    /// <summary>Which of the <see cref="Journals"/> the next launch names; null = none.</summary>
+    public string? Journal { get; set; }
+
+    /// <summary>A command that the next launch runs the node with. It must keep its process for the node.</summary>
+    public IReadOnlyList<string> Through { get; set; } = [];
+
     /// <summary>Whether it runs as in production, without the time limits and the tuning for tests.</summary>
     public bool UsesDefaults { get; set; }
 
@@ -56,14 +62,17 @@ public sealed class Node(string name, string dataFolder) : IDisposable
         _process?.Dispose();
         string[] zone = Zone is null ? [] : ["--zone", Zone];
         string[] ending = ProcessControl.HasSignals ? [] : ["--end-with-stdin"];
-        _process = new ChildProcess(
+        string[] journal = Journal is null ? [] : ["--journal", Journal];
+        string[] command =
         [
-            Binary, "run", .. ending,
+            .. Through, "dotnet", Binary, "run", .. ending, .. journal,
             "--http-port", HttpPort.ToString(CultureInfo.InvariantCulture),
             "--remote-port", RemotePort.ToString(CultureInfo.InvariantCulture),
             "--pbm-port", PbmPort.ToString(CultureInfo.InvariantCulture),
             "--data", DataFolder, "--peers", peers, .. zone, .. UsesDefaults ? [] : BusyMachine.Arguments, .. more,
-        ], Variables, isShortLived: !UsesDefaults, hasInput: !ProcessControl.HasSignals);
+        ];
+        _process = new ChildProcess(
+            command[1..], Variables, command[0], isShortLived: !UsesDefaults, hasInput: !ProcessControl.HasSignals);
     }
 
     /// <summary>Waits until the node says that it is ready; returns how long that took.</summary>
