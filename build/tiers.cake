@@ -60,7 +60,7 @@ static class Tiers
             + "nftables openssl promtool systemd"),
         ["long"] = new(
             Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !(Packages | Filter.Needs("Releases")),
-            "e2fsprogs gcc iproute2 libc6-dev nftables postgresql"),
+            "e2fsprogs gcc iproute2 libc6-dev nftables postgresql strace"),
         ["packages"] = new(
             Packages,
             $"curl js-client nodejs redis-tools typescript {PythonTools} "
