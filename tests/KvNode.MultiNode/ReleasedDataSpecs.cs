@@ -42,6 +42,9 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     private readonly TestFolder _folder = new();
     private readonly List<NodeHost> _nodes = [];
 
+    /// <summary>The value of <c>kv.storage.journal</c>.</summary>
+    private string _journal = Journals.Sqlite;
+
     [Theory]
     [InlineData("stopped", "a", 30)]
     [InlineData("killed", "abc", 0)]
@@ -72,12 +75,38 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 
+    [Fact, Needs(Need.Time), InGate]
+    public Task Killed_nodes_of_the_latest_release_change_to_segments_whole() =>
+        AssertWholeWithSegments("b0f8ac7", "killed", "abc", 0);
+
+    [Theory, Needs(Need.Time)]
+    [InlineData("f1ccff8", "stopped", "a", 30)]
+    [InlineData("f1ccff8", "killed", "abc", 0)]
+    [InlineData("7476095", "stopped", "a", 30)]
+    [InlineData("7476095", "killed", "abc", 0)]
+    [InlineData("378cccb", "stopped", "a", 30)]
+    [InlineData("378cccb", "killed", "abc", 0)]
+    [InlineData("1a02457", "killed", "abc", 0)]
+    [InlineData("b0f8ac7", "stopped", "a", 30)]
+    [InlineData("b0f8ac7", "backup", "a", 30)]
+    [InlineData("b0f8ac7", "founded", "a", 30)]
+    public Task Each_released_format_changes_to_segments_whole(
+        string commit, string archive, string letters, int days) =>
+        AssertWholeWithSegments(commit, archive, letters, days);
+
     public Task InitializeAsync() => Task.CompletedTask;
 
     public async Task DisposeAsync()
     {
         await Task.WhenAll(_nodes.Select(node => node.StopAsync()));
         _folder.Dispose();
+    }
+
+    private async Task AssertWholeWithSegments(string commit, string archive, string letters, int days)
+    {
+        _journal = Journals.Segments;
+        await AssertWhole(commit, archive, letters, days);
+        Assert.All([0, 1, 2], node => Journals.AssertOnly(Journals.Segments, DataOf(archive, node)));
     }
 
     /// <param name="days">Hints are still delivered on the first day; after 30, all is older than gc-grace.</param>
@@ -182,10 +211,14 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         await TarFile.ExtractToDirectoryAsync(tar, _folder.Path, overwriteFiles: false);
     }
 
+    private string ExtractedOf(string archive, int node) => Path.Combine(_folder.Path, archive, $"node{node + 1}");
+
+    private string DataOf(string archive, int node) =>
+        ExtractedOf(archive, node) + (archive == "backup" ? "-restored" : "");
+
     private async Task Start(string archive, int node, bool hasZones, TimeProvider time)
     {
-        var stored = Path.Combine(_folder.Path, archive, $"node{node + 1}");
-        var data = archive == "backup" ? stored + "-restored" : stored;
+        var (stored, data) = (ExtractedOf(archive, node), DataOf(archive, node));
         var settings = NodeSettings.Read(ConfigLayers.Load(
             [],
             [
@@ -195,7 +228,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 $"{Tcp}.transport-class=\"{typeof(DetourTransport).AssemblyQualifiedName}\"",
                 .. _ports.Select(port => $"{Tcp}.detours.{port.Named}={port.Free}"),
                 "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.pbm.enabled=off", "kv.repair.interval=off",
-                .. BusyMachine.Settings,
+                $"kv.storage.journal={_journal}", .. BusyMachine.Settings,
                 .. Repairs.Quick, .. hasZones ? [$"kv.node.zone={"abc"[node]}"] : Array.Empty<string>(),
             ]));
         if (data != stored)
