@@ -73,6 +73,10 @@ internal sealed class LoopDisk : IDisposable
     public void Remount()
     {
         Run("umount", Path);
+        // A mount namespace that another test has made meanwhile keeps the failed file system alive on its image. A
+        // mount of that image would get it again, or be damaged by its last writes.
+        Run("cp", "--sparse=always", Image, $"{Image}.new");
+        File.Move($"{Image}.new", Image, overwrite: true);
         Mount();
     }
 
