@@ -54,6 +54,10 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
         json.WriteStartObject();
         if (change is WatchDelete delete)
             json.WriteString("key"u8, delete.Key.Utf8.Span);
+        if (change is WatchDelete { IsExpiry: true })
+            json.WriteBoolean("expired"u8, true);
+        if (change is WatchSynced { At: { } at })
+            json.WriteNumber("at"u8, at);
         json.WriteEndObject();
     }
 }

@@ -17,8 +17,19 @@ public sealed record WatchReset : WatchEvent;
 public sealed record WatchPut(Entry Entry) : WatchEvent;
 
 /// <summary>A quorum read found no value. The client may never have had one.</summary>
-public sealed record WatchDelete(Key Key) : WatchEvent;
+public sealed record WatchDelete(Key Key) : WatchEvent
+{
+    /// <summary>The read found an expired value. False proves nothing, since a tombstone tells no cause.</summary>
+    internal bool IsExpiry { get; init; }
+}
 
 /// <summary>The client's copy is complete.</summary>
 /// <param name="Token">Resumes the stream from here on any node. Base64url.</param>
-public sealed record WatchSynced(string Token) : WatchEvent;
+public sealed record WatchSynced(string Token) : WatchEvent
+{
+    /// <summary>
+    /// The copy reflects every write that a majority acknowledged before this ring time, in milliseconds since the Unix
+    /// epoch; null = unknown.
+    /// </summary>
+    internal long? At { get; init; }
+}

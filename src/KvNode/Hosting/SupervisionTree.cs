@@ -79,6 +79,7 @@ internal static class SupervisionTree
         Part.Of<PromiseCloser>("promise-closer", RestartsSoon),
         Part.Of<Finisher>("finisher", Restarts),
         Part.Of<Sweeper>("sweeper", Restarts),
+        Part.Of<ExpiryReporter>("expiries", Restarts),
         Part.Of<Scrubber>("scrubber", Restarts),
         Part.Of<IndexBuilder>("index-builder", Restarts),
         Part.Of<SpaceMonitor>("space", Restarts),

@@ -66,4 +66,8 @@ internal static class ReplicaEvents
 
     [LogEvent(2421)]
     public const string SweepFailed = "cannot sweep expired values; retrying in {interval}: {reason}";
+
+    [LogEvent(2422)]
+    public const string ExpiryScanFailed =
+        "cannot look for expired values, so watches may hear of them late; retrying: {reason}";
 }

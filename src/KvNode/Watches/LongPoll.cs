@@ -76,7 +76,7 @@ internal sealed class LongPoll : Watch
         return Delivery.Done;
     }
 
-    /// <summary>No log reports an expiry before the sweep. The ring's time may jump, so no sleep is long.</summary>
+    /// <summary>The logs report an expiry only with a delay. Ring time may jump, so no sleep is long.</summary>
     private void WatchExpiry()
     {
         if (_expiresAt - Host.ExpiryTime is not { } left)

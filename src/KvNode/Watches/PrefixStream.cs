@@ -8,8 +8,8 @@ namespace KvNode.Watches;
 /// </summary>
 /// <remarks>
 /// A lift keeps the value's tag, so it at most repeats a put. An intent on an absent key makes the stream read that
-/// key, since the transaction may have committed. An expiry reaches the stream as the sweep's tombstone. After a switch
-/// or a loss of data the stream catches up, and after a move it trusts no guarantor.
+/// key, since the transaction may have committed. An expiry is reported as a tombstone: at once, and again by the
+/// sweep. After a switch or a loss of data the stream catches up, and after a move it trusts no guarantor.
 /// </remarks>
 internal sealed class PrefixStream : Watch
 {
@@ -145,7 +145,9 @@ internal sealed class PrefixStream : Watch
             return Delivery.Needless;
         if (_recent.Of(key) is not { } told || told.Tag != value?.Tag)
         {
-            WatchEvent item = value is null ? new WatchDelete(key) : new WatchPut(value);
+            WatchEvent item = value is null
+                ? new WatchDelete(key) { IsExpiry = outcome.IsExpired }
+                : new WatchPut(value);
             if (_outbox.IsFull)
                 return Delivery.ClientBusy;
             // A few small events always have room, so that the stream goes on however short memory is.
@@ -214,6 +216,8 @@ internal sealed class PrefixStream : Watch
         else if (_outbox.LastMark is WatchSynced && _logsInToken.IsSupersetOf(logs))
             return;
         _logsInToken = [.. logs];
-        _outbox.Add(new WatchSynced(_tokens!.Write(token, Host.Ring)));
+        // Ring time may have stepped back since the polls began.
+        var at = reached.At > Host.RingTime ? Host.RingTime : reached.At;
+        _outbox.Add(new WatchSynced(_tokens!.Write(token, Host.Ring)) { At = at });
     }
 }

@@ -30,7 +30,12 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication replication, M
     {
         var timeout = replication.Settings.Deadline;
         var lease = memory.Lease();
-        var get = new GetEntity(read.Key, default, timeout) { Given = new(Ack: 0, From: 0), Memory = lease };
+        var get = new GetEntity(read.Key, default, timeout)
+        {
+            Given = new(Ack: 0, From: 0),
+            Memory = lease,
+            LiveAt = read.IgnoresHeldJump ? replication.Clock.Expiry.Held : null,
+        };
         var plan = new ReadPlan(get, hub.Self, replication, replication.Ring, read);
         // The coordinator answers at its own deadline, unless it has crashed.
         _open[_actors.Spawn(Props.CreateBy(plan), held: lease)] = (Now + 2 * timeout, message => then(

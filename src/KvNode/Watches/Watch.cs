@@ -146,7 +146,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         while (HasCome(_pausedUntil) && Keys.Reading < window && Keys.Take() is { } dirty)
         {
             var keys = Keys;
-            var read = dirty.NextRead(Sources);
+            var read = dirty.NextRead(Sources) with { IgnoresHeldJump = only is null };
             var began = host.Now;
             host.Read(read, outcome =>
             {

@@ -1,6 +1,6 @@
 namespace KvNode.Replica.Journaling;
 
-/// <summary>The latest commits of this node, without their values. The oldest go when it is full.</summary>
+/// <summary>The latest commits and expiries of this node, without values. The oldest go when it is full.</summary>
 /// <param name="id">Differs from that of every other log, and from 0.</param>
 /// <param name="capacity">In bytes.</param>
 internal sealed class ChangeLog(ulong id, int capacity)
@@ -18,6 +18,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
     /// <summary>The slots at the list's start that are no longer in use.</summary>
     private int _dropped;
+
+    public ulong Id => id;
 
     /// <summary>The number of changes so far.</summary>
     public long End { get; private set; }

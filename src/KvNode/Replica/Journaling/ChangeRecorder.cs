@@ -10,6 +10,9 @@ namespace KvNode.Replica.Journaling;
 /// </summary>
 internal sealed class ChangeRecorder
 {
+    /// <summary>Longer than the pause between two polls of a node that has watches.</summary>
+    private static readonly TimeSpan PollPause = TimeSpan.FromSeconds(2);
+
     private readonly NodeContext _node;
     private readonly StorageSettings _settings;
     private readonly Dictionary<Address, HeldPoll> _held = [];
@@ -17,6 +20,9 @@ internal sealed class ChangeRecorder
     private bool _isSuspended;
     private long _askedAt;
     private int _logs;
+
+    /// <summary>The last notice, and a timestamp of when it was published.</summary>
+    private (LogPolled Notice, long At)? _published;
 
     public ChangeRecorder(NodeContext node, StorageSettings settings)
     {
@@ -55,6 +61,9 @@ internal sealed class ChangeRecorder
                 if (Take(read, sender))
                     timers.StartSingleTimer(sender.Path.Address, new HoldOver(sender.Path.Address), read.Hold);
                 return true;
+            case ValuesExpired expired:
+                Record(expired.Tombstones);
+                return true;
             case HoldOver over:
                 Release(over.Node);
                 return true;
@@ -71,6 +80,7 @@ internal sealed class ChangeRecorder
     public bool Take(ReadChanges request, IActorRef asker)
     {
         var reply = Read(request);
+        AskForExpiries(request.Hold);
         if (request.Hold <= TimeSpan.Zero || reply is not Changes { Entries.Count: 0, IsGap: false, HasMore: false })
         {
             asker.Tell(reply, ActorRefs.NoSender);
@@ -115,6 +125,19 @@ internal sealed class ChangeRecorder
     }
 
     public void Resume() => _isSuspended = false;
+
+    /// <summary>Keeps the scan for expiries running until the next poll, with one notice for many polls.</summary>
+    private void AskForExpiries(TimeSpan hold)
+    {
+        if (_log is null)
+            return;
+        var needed = hold + PollPause;
+        if (_published is var (last, at) && last.Log == _log.Id && last.For - _node.Time.GetElapsedTime(at) >= needed)
+            return;
+        var notice = new LogPolled(_log.Id, 2 * needed);
+        _published = (notice, _node.Time.GetTimestamp());
+        _node.System.EventStream.Publish(notice);
+    }
 
     private ulong NewId() => ChangeLog.IdOf(XxHash64.Hash(Encoding.UTF8.GetBytes(
         $"{_node.Remoting.Address} {_node.Remoting.Run} {_node.Time.GetUtcNow().UtcTicks} {++_logs}")));

@@ -45,7 +45,7 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
     public Version ExpectedHere =>
         Quorum.Ack > 1 && Replicas[0] == Replication.Peers.Self ? Replication.CachedVersion(Request.Key) : Version.None;
 
-    public long ExpiryTime => Replication.Clock.Expiry.Now;
+    public long ExpiryTime => Request.LiveAt ?? Replication.Clock.Expiry.Now;
 
     public TimeSpan OwnMedian => Replication.Peers.Self.ReadMedian;
 
@@ -74,8 +74,26 @@ internal sealed class ReadPlan : IReadPlan, IActorProducer<ReadCoordinator>
 /// <summary>A quorum read that begins with a given replica, and answers with a <see cref="ReadOutcome"/>.</summary>
 /// <param name="First">The replica's ordinal; null = any.</param>
 /// <param name="Insists">No hedge replaces that replica: the read waits until it has answered or failed.</param>
-internal sealed record DirectedRead(Key Key, int? First, bool Insists);
+internal sealed record DirectedRead(Key Key, int? First, bool Insists)
+{
+    /// <summary>
+    /// Whether expiry goes by <see cref="Clock.ExpiryClock.Held"/>. A stream's reads need that: if a jump of the clocks
+    /// is undone, nothing reports the values that return.
+    /// </summary>
+    public bool IgnoresHeldJump { get; init; }
+}
 
-/// <param name="Newest">The entry behind the reply, even if it is a tombstone or has expired.</param>
+/// <param name="Newest">The entry behind the reply. An expired value counts as the tombstone that will replace it.
+/// </param>
 /// <param name="Heard">The ordinals of the replicas that held nothing newer.</param>
-internal sealed record ReadOutcome(ClientReply Reply, Change? Newest, IReadOnlyList<int> Heard);
+internal sealed record ReadOutcome(ClientReply Reply, Change? Newest, IReadOnlyList<int> Heard)
+{
+    /// <summary>Whether the newest entry was a value that had expired.</summary>
+    public bool IsExpired { get; private init; }
+
+    /// <param name="newest">The newest entry that the read has met; null = none.</param>
+    public static ReadOutcome Of(ClientReply reply, Entry? newest, IReadOnlyList<int> heard) =>
+        reply is NotFound && newest is { IsTombstone: false }
+            ? new(reply, Change.Of(newest.Expire()), heard) { IsExpired = true }
+            : new(reply, newest is null ? null : Change.Of(newest), heard);
+}

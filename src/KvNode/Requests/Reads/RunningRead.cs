@@ -79,8 +79,8 @@ internal sealed class RunningRead : IRunningRequest, IReadHost
             reply => replyTo.Tell(heard is null ? reply : heard with { Reply = reply }, self));
     }
 
-    private ReadOutcome OutcomeOf(ClientReply reply) => new(
-        reply, _read.Newest is { } newest ? Change.Of(newest) : null,
+    private ReadOutcome OutcomeOf(ClientReply reply) => ReadOutcome.Of(
+        reply, _read.Newest,
         [.. _plan.Replicas.Where((_, replica) => _read.HasHeard(replica)).Select(peer => peer.Member.Ordinal)]);
 
     private sealed record HedgeDue;
