@@ -39,14 +39,18 @@ internal sealed class Backfill(BackfillContext stream, ClientCopy copy, bool isC
     {
         if (_listing is { IsUseful: false })
             EndListing();
-        if (_isFetching || stream.Keys.FoundBytes > 0 || MustReset)
+        if (_isFetching || MustReset)
             return;
         if (HasBacklog && !IsFillingCopy)
         {
-            FetchLogs();
+            // Rounds of a single page would be too short to overtake busy writers.
+            if (stream.Keys.FoundBytes == 0 || stream.HasRoomForPage)
+                FetchLogs();
             return;
         }
 
+        if (stream.Keys.FoundBytes > 0)
+            return;
         _listing ??= TryBeginListing();
         if (_listing is { IsDone: false })
             FetchPage(_listing);

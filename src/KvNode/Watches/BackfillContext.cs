@@ -15,6 +15,9 @@ internal sealed record BackfillContext(
     /// <summary>Whether the rest of a page has to be fetched again later.</summary>
     public bool IsFull => Keys.FoundBytes >= Host.Allowance;
 
+    /// <summary>Whether the next round is so short that a further page of the logs will probably fit.</summary>
+    public bool HasRoomForPage => Keys.Found < Limits.Watch.MaxWaitingKeys && 2 * Keys.FoundBytes < Host.Allowance;
+
     /// <summary>Charges the keys at once, since many streams may share the page.</summary>
     public void Fetch(
         Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>

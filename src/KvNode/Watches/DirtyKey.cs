@@ -53,6 +53,11 @@ internal sealed class DirtyKey(Key key)
                 newest = report;
         }
 
+        // If every majority includes a node that has reported the entry, the fastest replicas will do.
+        var quorum = sources.Feeds.Quorum;
+        var reporters = _reports.Count(report => report.Change == newest.Change && Binds(report, sources));
+        if (reporters > quorum.From - quorum.Ack)
+            return new DirectedRead(key, First: null, Insists: false);
         return new DirectedRead(key, newest.Node, Insists: newest.Node is not null && newest.Node == _bypassed);
     }
 

@@ -18,6 +18,8 @@ internal sealed class DirtyKeys
 
     public long WaitingBytes => _waiting.Bytes;
 
+    public int Found => _found.Keys.Count;
+
     public long FoundBytes => _found.Bytes;
 
     public long Bytes => WaitingBytes + FoundBytes + _roundBytes;
@@ -26,7 +28,9 @@ internal sealed class DirtyKeys
 
     public int Reading { get; private set; }
 
-    public bool IsRoundOver => _round.Count == 0 && Reading == 0;
+    public bool HasUnread => _round.Count > 0;
+
+    public bool IsRoundOver => !HasUnread && Reading == 0;
 
     public DirtyKey Add(Key key) => _waiting.Add(key);
 
@@ -38,7 +42,12 @@ internal sealed class DirtyKeys
     /// <summary>Only once the last round is over.</summary>
     public void BeginRound(bool takesWaiting)
     {
-        if (takesWaiting)
+        if (takesWaiting && Found == 0)
+        {
+            _found = _waiting;
+            DropWaiting();
+        }
+        else if (takesWaiting)
         {
             foreach (var (key, dirty) in _waiting.Keys)
                 _found.Add(key).Add(dirty);
@@ -50,13 +59,11 @@ internal sealed class DirtyKeys
         _found = new KeySet();
     }
 
-    /// <summary>The next key of the round, which must come back through <see cref="Return"/>; null = none.</summary>
-    public DirtyKey? Take()
+    /// <summary>The next key of the round, which must come back through <see cref="Return"/>.</summary>
+    public DirtyKey Take()
     {
-        if (!_round.TryDequeue(out var dirty))
-            return null;
         Reading++;
-        return dirty;
+        return _round.Dequeue();
     }
 
     public void Return(DirtyKey dirty, bool isSettled)

@@ -25,7 +25,8 @@ internal interface IWatchHost
     /// <inheritdoc cref="StreamMemory.Allowance"/>
     long Allowance { get; }
 
-    void Read(DirectedRead read, Action<ReadOutcome> then);
+    /// <param name="isExtra">Whether a <see cref="ReadCredit"/> pays for it. Such reads delay no other watch's.</param>
+    void Read(DirectedRead read, bool isExtra, Action<ReadOutcome> then);
 
     /// <summary>Asks several nodes at once. One that gives no answer has a <see cref="ReplicaFailed"/>.</summary>
     void Fetch(Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then);
@@ -52,6 +53,13 @@ internal sealed record WatchLimits(WatchSettings Watch, RangeSettings Range, Rep
 
     /// <summary>A watch is not charged for up to so many bytes.</summary>
     public int SmallValue { get; init; } = MemoryBudget.SmallValue;
+
+    /// <summary>
+    /// The node's limit for the reads that a <see cref="ReadCredit"/> pays for. On a saturated node a read takes as
+    /// long as a write, so a stream needs as many under way as the writers have. Half of what a peer takes is left to
+    /// the clients' reads.
+    /// </summary>
+    public int MaxExtraReads => Math.Max(1, Replication.Health.MaxInFlight / 2);
 
     public Unavailable Refusal(string reason) => new(reason, Replication.RetryAfter);
 }

@@ -4,8 +4,6 @@ namespace KvNode.Watches;
 /// <param name="capacity">In bytes. The last event may exceed it.</param>
 internal sealed class Outbox(int capacity)
 {
-    private const int MaxWindow = 32;
-
     /// <summary>Each event counts twice, since the response holds its text.</summary>
     private const long Copies = 2;
 
@@ -38,7 +36,7 @@ internal sealed class Outbox(int capacity)
         _waiting += size;
         LastMark = item is WatchReset or WatchSynced ? item : null;
         if (size > 0)
-            Window = Math.Clamp(capacity / size, 1, Math.Min(Window + 1, MaxWindow));
+            Window = Math.Clamp(capacity / size, 1, Window + 1);
     }
 
     public void Ask() => (IsAsked, _sent) = (true, 0);

@@ -111,7 +111,7 @@ internal sealed class PrefixStream : Watch
         }
         else if (!_outbox.IsFull)
         {
-            ReadRound(_outbox.Window);
+            ReadRound(Math.Min(_outbox.Window, ReadCredit.OrdinaryReads + Limits.MaxExtraReads));
         }
     }
 
@@ -159,7 +159,7 @@ internal sealed class PrefixStream : Watch
                 _copy!.Add(value);
         }
 
-        _recent.Add(key, outcome.Newest, value?.Tag);
+        _recent.Add(key, outcome.Newest, value?.Tag, isBusy: Credit.IsAmple);
         return Delivery.Done;
     }
 
@@ -199,6 +199,8 @@ internal sealed class PrefixStream : Watch
         if (((Keys.IsEmpty ? present : null) ?? _checkpoint) is { } reached && Sources.HaveMissedNothingOf(reached))
             Sync(reached);
         _checkpoint = Keys.IsEmpty ? null : present;
+        if (Keys.IsEmpty && present is not null)
+            Credit.Clear();
         AwaitsPoll = present is null || backfill.AwaitsPoll;
         Keys.BeginRound(takesWaiting);
         foreach (var source in takesWaiting ? Sources.All : [])

@@ -9,6 +9,9 @@ internal sealed class RecentReads
     private const int Overhead = 160;
     private const int GenerationBytes = 24 * 1024;
 
+    /// <summary>On a saturated ring, the last replica reports a write thousands of writes after the first.</summary>
+    private const int BusyGenerationBytes = 1024 * 1024;
+
     private Dictionary<Key, (Change? Newest, Version? Tag)> _young = [];
     private Dictionary<Key, (Change? Newest, Version? Tag)> _old = [];
     private int _youngBytes;
@@ -22,9 +25,10 @@ internal sealed class RecentReads
 
     public bool IsNews(Change change) => change.Supersedes(Of(change.Key)?.Newest);
 
-    public void Add(Key key, Change? newest, Version? tag)
+    /// <param name="isBusy">Whether the stream is following many writes.</param>
+    public void Add(Key key, Change? newest, Version? tag, bool isBusy)
     {
-        if (_youngBytes >= GenerationBytes)
+        if (_youngBytes >= (isBusy ? BusyGenerationBytes : GenerationBytes))
             Age();
         _youngBytes += _young.ContainsKey(key) ? 0 : key.Utf8.Length + Overhead;
         _young[key] = (newest, tag);

@@ -2,8 +2,8 @@ using KvNode.Requests;
 
 namespace KvNode.Watches;
 
-/// <summary>The open requests of the <see cref="WatchHub"/>. Each has an actor, and calls back exactly once.</summary>
-internal sealed class ReplicaCalls(IActorContext hub, Replication replication, MemoryBudget memory)
+/// <summary>The open polls and pages of the <see cref="WatchHub"/>. Each has an actor, and calls back once.</summary>
+internal sealed class ReplicaCalls(IActorContext hub, Replication replication)
 {
     private readonly RequestParent _actors = new(hub);
     private readonly Dictionary<IActorRef, (TimeSpan Until, Action<object?> Then)> _open = [];
@@ -24,23 +24,6 @@ internal sealed class ReplicaCalls(IActorContext hub, Replication replication, M
             ReplicaAnswer answer => answer.Reply,
             _ => new ReplicaFailed(Deadline.Explain(timeout)),
         }));
-    }
-
-    public void Read(DirectedRead read, Action<ReadOutcome> then)
-    {
-        var timeout = replication.Settings.Deadline;
-        var lease = memory.Lease();
-        var get = new GetEntity(read.Key, default, timeout)
-        {
-            Given = new(Ack: 0, From: 0),
-            Memory = lease,
-            LiveAt = read.IgnoresHeldJump ? replication.Clock.Expiry.Held : null,
-        };
-        var plan = new ReadPlan(get, hub.Self, replication, replication.Ring, read);
-        // The coordinator answers at its own deadline, unless it has crashed.
-        _open[_actors.Spawn(Props.CreateBy(plan), held: lease)] = (Now + 2 * timeout, message => then(
-            message as ReadOutcome
-            ?? new ReadOutcome(new Unavailable(Deadline.Explain(timeout), replication.Settings.RetryAfter), null, [])));
     }
 
     /// <param name="answer">Null = none has come in time.</param>

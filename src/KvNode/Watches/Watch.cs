@@ -27,6 +27,8 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     /// <summary>Whether to call <see cref="Advance"/> after every interval and poll, even an empty one.</summary>
     public bool AwaitsPoll { get; protected set; }
 
+    public ReadCredit Credit { get; } = new();
+
     protected IWatchHost Host => host;
 
     protected WatchLimits Limits => limits;
@@ -143,12 +145,16 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
     /// <param name="window">The most reads to have open.</param>
     protected void ReadRound(int window)
     {
-        while (HasCome(_pausedUntil) && Keys.Reading < window && Keys.Take() is { } dirty)
+        while (HasCome(_pausedUntil) && Keys.Reading < window && Keys.HasUnread)
         {
+            var isExtra = Keys.Reading >= ReadCredit.OrdinaryReads;
+            if (isExtra && !Credit.TrySpend())
+                return;
             var keys = Keys;
+            var dirty = keys.Take();
             var read = dirty.NextRead(Sources) with { IgnoresHeldJump = only is null };
             var began = host.Now;
-            host.Read(read, outcome =>
+            host.Read(read, isExtra, outcome =>
             {
                 // A read from before the watch started over could arrive after a newer one.
                 if (keys == Keys)

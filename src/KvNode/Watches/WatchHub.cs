@@ -17,6 +17,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     private readonly NodeStatus _status;
     private readonly WatchLimits _limits;
     private readonly ReplicaCalls _calls;
+    private readonly QuorumReads _reads;
     private readonly Dictionary<WatchRequest, WatchSession> _sessions = new(ReferenceEqualityComparer.Instance);
     private bool _isStopping;
 
@@ -26,9 +27,10 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
         Replication = replication;
         _limits = limits;
         Metrics = metrics;
-        _calls = new ReplicaCalls(Context, replication, node.ClientMemory);
+        _calls = new ReplicaCalls(Context, replication);
+        _reads = new QuorumReads(Context, replication, node.ClientMemory);
         Memory = new StreamMemory(node.ClientMemory);
-        Poller = new WatchPoller(replication, _calls, limits, metrics, Context.GetLogger());
+        Poller = new WatchPoller(replication, _calls, _reads, limits, metrics, Context.GetLogger());
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -68,11 +70,15 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
             case CancelWatch cancel:
                 _sessions.GetValueOrDefault(cancel.Request)?.Close(last: null);
                 break;
-            case ReplicaAnswer or ReadOutcome:
+            case QuorumReads.OutcomesArrived:
+                _reads.TakeOutcomes();
+                break;
+            case ReplicaAnswer:
                 _calls.Complete(Sender, message);
                 break;
             case Tick:
                 _calls.FailOverdue();
+                _reads.FailOverdue();
                 Poller.Watches.WakeDue(Now);
                 if (_sessions.Count > 0 && _status.WhyRefused(_sessions.Keys.First()) is { } reason)
                     EndAll(reason);
@@ -93,6 +99,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     protected override void PostStop()
     {
         _calls.Stop();
+        _reads.Stop();
         foreach (var session in _sessions.Values.ToList())
             session.Close(_limits.Refusal("this node's watches have stopped"));
     }
@@ -124,13 +131,15 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     {
         Poller.Watches.Advance();
         Poller.Reads.Run();
+        Poller.ExtraReads.Run();
+        _reads.Send();
         Poller.Pages.Run();
         if (_sessions.Count > 0)
             Poller.Poll(hasIntervalPassed);
         else
             Poller.Rest();
 
-        if (_sessions.Count + _calls.Count == 0)
+        if (_sessions.Count + _calls.Count + _reads.Count == 0)
             Timers.Cancel(Name);
         else if (!Timers.IsTimerActive(Name))
             Timers.StartPeriodicTimer(Name, new Tick(), _limits.Watch.Interval);

@@ -21,7 +21,8 @@ internal sealed class WatchPoller
     private ChangeFeeds? _feeds;
 
     public WatchPoller(
-        Replication replication, ReplicaCalls calls, WatchLimits limits, WatchMetrics metrics, ILoggingAdapter log)
+        Replication replication, ReplicaCalls calls, QuorumReads reads, WatchLimits limits, WatchMetrics metrics,
+        ILoggingAdapter log)
     {
         _replication = replication;
         _calls = calls;
@@ -29,16 +30,22 @@ internal sealed class WatchPoller
         Ring = replication.Ring;
         _heartbeat = limits.Watch.Heartbeat;
         Pages = new(limits.Watch.MaxListings, (page, then) => Fetch(page, limits.Range.PageTimeout, then));
-        Reads = new(limits.Watch.MaxReads, (read, then) =>
+        Reads = new(limits.Watch.MaxReads, Read);
+        ExtraReads = new(limits.MaxExtraReads, Read);
+
+        void Read(DirectedRead read, Action<ReadOutcome> then)
         {
             metrics.CountRead();
-            calls.Read(read, then);
-        });
+            reads.Add(read, then);
+        }
     }
 
     public WatchTable Watches { get; } = new();
 
     public CallQueue<DirectedRead, ReadOutcome> Reads { get; }
+
+    /// <summary>The reads that a <see cref="ReadCredit"/> pays for.</summary>
+    public CallQueue<DirectedRead, ReadOutcome> ExtraReads { get; }
 
     public CallQueue<PageCall, Dictionary<RingMember, ReplicaReply>> Pages { get; }
 

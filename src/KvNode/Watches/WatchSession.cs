@@ -51,8 +51,8 @@ internal sealed class WatchSession : IWatchHost
         _hub.Poller.Watches.Wake(Watch);
     }
 
-    public void Read(DirectedRead read, Action<ReadOutcome> then) =>
-        _hub.Poller.Reads.Add(read, () => _isOpen, AndWake(then));
+    public void Read(DirectedRead read, bool isExtra, Action<ReadOutcome> then) =>
+        (isExtra ? _hub.Poller.ExtraReads : _hub.Poller.Reads).Add(read, () => _isOpen, AndWake(then));
 
     public void Fetch(
         Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>

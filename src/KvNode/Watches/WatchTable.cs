@@ -10,6 +10,7 @@ internal sealed class WatchTable
 
     private readonly HashSet<Watch> _awaitingPoll = [];
     private readonly HashSet<Watch> _awake = [];
+    private readonly List<Watch> _matching = [];
     private long _added;
 
     public ChangeFilter Filter => _index.Filter;
@@ -53,11 +54,15 @@ internal sealed class WatchTable
         _awake.UnionWith(_awaitingPoll);
         foreach (var change in page?.Entries.Where(change => feeds.Owns(node, change.Key)) ?? [])
         {
-            foreach (var watch in _index.Matching(change.Key))
+            _matching.AddRange(_index.Matching(change.Key));
+            foreach (var watch in _matching)
             {
+                watch.Credit.Earn(_matching.Count);
                 if (watch.Report(node, change))
                     Wake(watch);
             }
+
+            _matching.Clear();
         }
     }
 

@@ -54,6 +54,9 @@ internal sealed class ModelHost : IWatchHost
 
     public List<string> Tokens { get; } = [];
 
+    /// <summary>The reads that a <see cref="ReadCredit"/> has paid for.</summary>
+    public int ExtraReads { get; private set; }
+
     public bool IsClosed { get; private set; }
 
     public ClientReply? Last { get; private set; }
@@ -93,7 +96,11 @@ internal sealed class ModelHost : IWatchHost
         _table.Advance();
     }
 
-    public void Read(DirectedRead read, Action<ReadOutcome> then) => Call(() => _ring.Read(read, RingTime), then);
+    public void Read(DirectedRead read, bool isExtra, Action<ReadOutcome> then)
+    {
+        ExtraReads += isExtra ? 1 : 0;
+        Call(() => _ring.Read(read, RingTime), then);
+    }
 
     public void Fetch(
         Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>

@@ -11,7 +11,9 @@ internal sealed class ChangeLog(ulong id, int capacity)
     /// <summary>With <see cref="PageBytes"/>, bounds the time for which one reader holds up the journal.</summary>
     public const int PageScan = 4096;
 
-    private const int PageBytes = 32 * 1024;
+    /// <summary>A poll takes as long as a write, so a page must hold more keys than writers have under way.</summary>
+    private const int PageBytes = 128 * 1024;
+
     private const int WireOverhead = 12;
 
     private readonly List<Change> _changes = [];

@@ -6,7 +6,7 @@ namespace KvNode.Requests;
 /// <summary>
 /// Runs many reads and writes in one actor, with one <see cref="NodeAsk"/> for each node and one timer. Each request
 /// has the same core as when it runs alone, and is answered and ended on its own. The requests are those of a client's
-/// batch, or the steps of a transaction, which arrive one by one.
+/// batch, the reads of watches, or the steps of a transaction, which arrive one by one.
 /// </summary>
 internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
 {

@@ -46,6 +46,9 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
 
     public Replication Replication { get; }
 
+    /// <summary>For the reads of watches, one for each request; null otherwise.</summary>
+    public IReadOnlyList<DirectedRead>? Directed { get; init; }
+
     public int Count => _requests.Count;
 
     /// <summary>The requests that are not released.</summary>
@@ -68,7 +71,8 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     {
         var one = _requests[index]!.Value;
         return one.Request is GetEntity get
-            ? new RunningRead(new ReadPlan(get, one.ReplyTo, Replication, Replication.Ring), coordinator)
+            ? new RunningRead(
+                new ReadPlan(get, one.ReplyTo, Replication, Replication.Ring, Directed?[index]), coordinator)
             : _prepareWrite(one, coordinator);
     }
 
