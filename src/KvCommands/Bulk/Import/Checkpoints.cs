@@ -32,7 +32,7 @@ internal sealed class Checkpoints(
     /// <summary>Passes over what an earlier run has done, or forgets that run.</summary>
     /// <returns>The number of records passed over.</returns>
     /// <exception cref="CommandFailure">That run cannot be continued, or not yet.</exception>
-    public async Task<long> BeginAsync(IEnumerator<Item> items, bool resume)
+    public async Task<long> BeginAsync(IAsyncEnumerator<Item> items, bool resume)
     {
         var saved = file?.Load();
         if (settings.AssumeStopped && !settings.IsDryRun)
@@ -51,7 +51,7 @@ internal sealed class Checkpoints(
         if (saved is { InDoubt: true } && ring.IsSameRingAs(saved.Ring) && !settings.IsDryRun)
             await _latePuts.RuleOutAsync(saved.Ring.Nodes);
         if (saved is not null && resume)
-            PassOver(items, saved.Done);
+            await PassOverAsync(items, saved.Done);
 
         // On disk before the first put, since the process may be killed while a node holds that.
         _state = new(
@@ -171,9 +171,9 @@ internal sealed class Checkpoints(
         }
     }
 
-    private void PassOver(IEnumerator<Item> items, ImportPosition done)
+    private async Task PassOverAsync(IAsyncEnumerator<Item> items, ImportPosition done)
     {
-        while (_records < done.Records && items.MoveNext())
+        while (_records < done.Records && await items.MoveNextAsync())
             Add(items.Current);
         if (Mark() != done)
         {

@@ -23,12 +23,16 @@ internal sealed class Importer(
             + (checkpoints.CanResume ? settings.Wording.HowToResume : settings.Wording.HowToRepeat)
         : null;
 
+    /// <inheritdoc cref="RunAsync(IAsyncEnumerable{Item}, bool, Func{double?})"/>
+    public Task<Tally> RunAsync(IEnumerable<Item> input, bool resume, Func<double?> share) =>
+        RunAsync(input.ToAsyncEnumerable(), resume, share);
+
     /// <param name="share">How much of the input is read, from 0 to 1; null if that is unknown.</param>
     /// <exception cref="InvalidDataException">A line is bad. All lines before it are written.</exception>
     /// <exception cref="KvException">The ring has failed or refused.</exception>
-    public async Task<Tally> RunAsync(IEnumerable<Item> input, bool resume, Func<double?> share)
+    public async Task<Tally> RunAsync(IAsyncEnumerable<Item> input, bool resume, Func<double?> share)
     {
-        using var items = input.Select(_blanking.Observe).GetEnumerator();
+        await using var items = input.Select(_blanking.Observe).GetAsyncEnumerator();
         _tally.Earlier = await checkpoints.BeginAsync(items, resume);
         try
         {
@@ -36,7 +40,7 @@ internal sealed class Importer(
             ImportBatch batch;
             do
             {
-                badInput = Fill(batch = new(settings, time), items);
+                badInput = await FillAsync(batch = new(settings, time), items);
                 await StartAsync(batch);
                 progress.Show(_tally.Done, share());
             }
@@ -61,11 +65,11 @@ internal sealed class Importer(
     }
 
     /// <returns>Why the input ends here, if that is not its proper end.</returns>
-    private InvalidDataException? Fill(ImportBatch batch, IEnumerator<Item> items)
+    private async Task<InvalidDataException?> FillAsync(ImportBatch batch, IAsyncEnumerator<Item> items)
     {
         try
         {
-            while (!batch.IsFull && items.MoveNext())
+            while (!batch.IsFull && await items.MoveNextAsync())
             {
                 if (items.Current.Problem is not null)
                     Reject(items.Current);
