@@ -2,6 +2,7 @@ using System.CommandLine.Help;
 using KvCommands.Bulk.Export;
 using KvCommands.Bulk.Import;
 using KvCommands.Completion;
+using KvCommands.Copies;
 using KvCommands.Locks;
 using KvCommands.Prefixes;
 using KvCommands.Snapshots;
@@ -35,7 +36,7 @@ internal static class ClientCommands
         GetCommand.Create(), WriteCommands.Put(), DeleteCommand.Create(), IncrementCommand.Create(),
         WriteCommands.Expire(), TransactionCommand.Create(), ListCommand.Create(), UsageCommand.Create(),
         WatchCommand.Create(), LockCommand.Create(), GuardCommand.Create(), StatusCommand.Create(),
-        ExportCommand.Create(), ImportCommand.Create(), SnapshotCommand.Create(),
+        ExportCommand.Create(), ImportCommand.Create(), CopyCommand.Create(), SnapshotCommand.Create(),
         CompletionCommands.Script(), CompletionCommands.Complete(),
     ];
 }

@@ -72,7 +72,7 @@ internal sealed class View : IAsyncDisposable
         catch (KvException e)
         {
             var isOpen = e.ProblemType != ClosedProblem;
-            _note($"The save's view could not be renewed. {e.Message}{(isOpen ? " Trying again." : "")}");
+            _note($"The listing's view could not be renewed. {e.Message}{(isOpen ? " Trying again." : "")}");
             return isOpen;
         }
     }
@@ -93,7 +93,7 @@ internal sealed class View : IAsyncDisposable
     }
 
     private void NoteLeftOpen(string why) =>
-        _note($"The save's view could not be closed, and will expire within two minutes. {why}");
+        _note($"The listing's view could not be closed, and will expire within two minutes. {why}");
 
     /// <summary>Not by the client's timeouts, with which one node that hangs could outlive the view.</summary>
     private Task SendAsync(HttpMethod method, TimeSpan limit, CancellationToken cancellationToken) =>

@@ -91,15 +91,30 @@ internal sealed class BulkCommand(
         return WithProgressAsync(parsed, runner, () => command?.Aftermath(), async progress =>
         {
             var options = runner.ClientOptionsIn(parsed);
-            // A node that hangs must leave time for the others.
-            options.AttemptTimeout = options.Timeout / 3;
-            options.FollowNewRing = false;
-            using var client = CommandRunner.Connect(options);
-            if (parsed.GetValue(runner.Timeout) is null)
-                WaitWhileBusy(client, progress.Note);
+            using var client = Connect(options, RingNaming.Usual, parsed.GetValue(runner.Timeout), progress);
             using var probe = RingProbe.For(options);
             await run(command = new(parsed, options.Timeout, client, probe, progress));
         });
+    }
+
+    /// <summary>Connects to a second ring, with the same patience.</summary>
+    /// <exception cref="CommandFailure">The client rejects the options.</exception>
+    public KvClient Connect(KvClientOptions options, RingNaming ring)
+    {
+        options.Timeout = Timeout;
+        return Connect(options, ring, Parsed.GetValue(Runner.Timeout), Progress);
+    }
+
+    private static KvClient Connect(
+        KvClientOptions options, RingNaming ring, TimeSpan? givenTimeout, Progress progress)
+    {
+        // A node that hangs must leave time for the others.
+        options.AttemptTimeout = options.Timeout / 3;
+        options.FollowNewRing = false;
+        var client = CommandRunner.Connect(options, ring);
+        if (givenTimeout is null)
+            WaitWhileBusy(client, progress.Note);
+        return client;
     }
 
     private static async Task<int> WithProgressAsync(

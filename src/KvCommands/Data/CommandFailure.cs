@@ -7,10 +7,6 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
 {
     public int Code { get; } = code;
 
-    private static string ApiKeyAdvice => Environment.GetEnvironmentVariable("KV_LOCK") is null
-        ? " Check KV_API_KEY."
-        : " Check KV_API_KEY, which 'akka-kv lock' passes on only with --keep-api-key.";
-
     public static CommandFailure Usage(string message) => new(ExitCode.BadUsage, message);
 
     /// <summary>Makes something of the user's options.</summary>
@@ -27,16 +23,34 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
         }
     }
 
+    /// <param name="ring">How the user has named the ring that failed; null for the usual way.</param>
     /// <returns>The exit code, and what to add to the failure's message.</returns>
-    public static (int Code, string Advice) Judge(Exception failure, string adviceIfUnknown = "") => failure switch
+    public static (int Code, string Advice) Judge(
+        Exception failure, string adviceIfUnknown = "", RingNaming? ring = null)
     {
-        CommandFailure known => (known.Code, ""),
-        KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, adviceIfUnknown),
-        KvUnavailableException { StatusCode: null } =>
-            (ExitCode.Unreachable, " Check that the ring runs, and that --url or KV_URL names it."),
-        KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, ApiKeyAdvice),
-        KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
-        KvUnavailableException => (ExitCode.Unreachable, ""),
-        _ => (ExitCode.Failure, ""),
-    };
+        var (url, apiKey) = ring ?? RingNaming.Usual;
+        return failure switch
+        {
+            CommandFailure known => (known.Code, ""),
+            KvOutcomeUnknownException => (ExitCode.OutcomeUnknown, adviceIfUnknown),
+            KvUnavailableException { StatusCode: null } =>
+                (ExitCode.Unreachable, $" Check that the ring runs, and that {url} names it."),
+            KvException { StatusCode: HttpStatusCode.Unauthorized } => (ExitCode.AccessDenied, AdviceOn(apiKey)),
+            KvException { StatusCode: HttpStatusCode.Forbidden } => (ExitCode.AccessDenied, ""),
+            KvUnavailableException => (ExitCode.Unreachable, ""),
+            _ => (ExitCode.Failure, ""),
+        };
+    }
+
+    /// <summary>For a command with two rings, whose user must learn which one has failed.</summary>
+    /// <param name="lead">A sentence that says so.</param>
+    public static CommandFailure Of(KvException failure, string lead, RingNaming ring)
+    {
+        var (code, advice) = Judge(failure, ring: ring);
+        return new(code, $"{lead} {failure.Message}{advice}", failure);
+    }
+
+    private static string AdviceOn(string apiKey) => Environment.GetEnvironmentVariable("KV_LOCK") is null
+        ? $" Check {apiKey}."
+        : $" Check {apiKey}, which 'akka-kv lock' passes on only with --keep-api-key.";
 }

@@ -32,12 +32,12 @@ internal sealed class CommandRunner(TimeSpan defaultTimeout, string timeoutHelp)
         return options;
     }
 
-    /// <summary>Every command connects here, and only once.</summary>
+    /// <summary>Every command connects here, once for each ring.</summary>
     /// <exception cref="CommandFailure">The client rejects the options.</exception>
-    public static KvClient Connect(KvClientOptions options)
+    public static KvClient Connect(KvClientOptions options, RingNaming? ring = null)
     {
         var client = CommandFailure.FromOptions(() => new KvClient(options));
-        Warnings.Note(PlainHttpWarning.For(options));
+        Warnings.Note(PlainHttpWarning.For(options, ring ?? RingNaming.Usual));
         return client;
     }
 

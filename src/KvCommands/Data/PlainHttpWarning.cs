@@ -5,7 +5,7 @@ internal static class PlainHttpWarning
 {
     /// <param name="options">Options that a client has accepted. It sends its API key to no other URLs.</param>
     /// <returns>One warning for all such URLs; null if there is none.</returns>
-    public static string? For(KvClientOptions options)
+    public static string? For(KvClientOptions options, RingNaming ring)
     {
         if (string.IsNullOrEmpty(options.ApiKey))
             return null;
@@ -13,7 +13,8 @@ internal static class PlainHttpWarning
             .Select(node => $"http://{node.Authority}").Distinct(StringComparer.Ordinal).ToList();
         return exposed.Count == 0
             ? null
-            : $"The API key is sent unencrypted to {string.Join(", ", exposed)}. Use https://, or unset KV_API_KEY "
-                + "if the ring is not secured. Replace the API key if others can read this traffic.";
+            : $"The API key is sent unencrypted to {string.Join(", ", exposed)}. Use https://, or unset "
+                + $"{ring.ApiKeyVariable} if the ring is not secured. "
+                + "Replace the API key if others can read this traffic.";
     }
 }

@@ -12,13 +12,13 @@ internal sealed class PrefixOperand(string description)
     /// <summary>After an unset variable without quotes, the parser takes the next option for the prefix.</summary>
     /// <param name="arguments">As they were given: the parser does not tell <c>--prefix=-a</c> from two.</param>
     /// <exception cref="CommandFailure">That may have happened.</exception>
-    public static void RequireGiven(string prefix, IEnumerable<string> arguments)
+    public static void RequireGiven(string prefix, IEnumerable<string> arguments, string option = "--prefix")
     {
-        if (prefix.StartsWith('-') && !arguments.Contains($"--prefix={prefix}", StringComparer.Ordinal))
+        if (prefix.StartsWith('-') && !arguments.Contains($"{option}={prefix}", StringComparer.Ordinal))
         {
             throw CommandFailure.Usage(
                 $"The prefix is missing: '{prefix}' looks like an option. Is a variable unset? "
-                + "Join a prefix that begins with '-' to its option, as in --prefix=-old/.");
+                + $"Join a prefix that begins with '-' to its option, as in {option}=-old/.");
         }
     }
 

@@ -24,12 +24,13 @@ internal static class RingOptions
     {
         var options = new KvClientOptions
         {
-            ApiKey = Variable("KV_API_KEY"),
+            ApiKey = Variable(RingNaming.Usual.ApiKeyVariable),
             CertificateAuthorityFile = parsed.GetValue(Ca) ?? Variable("KV_CA"),
         };
         return options.WithNodes(parsed.GetValue(Url) is [_, ..] given ? given : [Variable("KV_URL") ?? DefaultUrl]);
     }
 
-    private static string? Variable(string name) =>
+    /// <returns>Null if it is unset or empty.</returns>
+    public static string? Variable(string name) =>
         TypedText.Meant(Environment.GetEnvironmentVariable(name) ?? "") is { Length: > 0 } text ? text : null;
 }

@@ -39,7 +39,7 @@ internal static class LockCommand
     private static readonly Option<bool> NoWait = DataCommand.Flag("--no-wait", "give up at once if the lock is taken");
 
     private static readonly Option<bool> KeepApiKey =
-        DataCommand.Flag("--keep-api-key", "let the command have $KV_API_KEY");
+        DataCommand.Flag("--keep-api-key", "let the command have $KV_API_KEY and $KV_TO_API_KEY");
 
     public static Command Create()
     {

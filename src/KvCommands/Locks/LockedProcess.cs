@@ -21,7 +21,7 @@ internal sealed class LockedProcess : IDisposable
         start.Environment[TokenVariable] = token;
         start.Environment["KV_FENCE"] = FenceOf(lease);
         if (!settings.KeepsApiKey)
-            start.Environment.Remove("KV_API_KEY");
+            RingNaming.RemoveApiKeys(start.Environment);
         WarnOfDamage(start.Environment);
 
         _process = Start(start);

@@ -51,13 +51,24 @@ internal static class RestoreCommand
         return new(given.Tokens.Select(token => Operands.CheckKey(token.Value)));
     }
 
+    /// <exception cref="CommandFailure">Both options are given.</exception>
+    public static ExistingKeys ExistingIn(ParseResult parsed, Option<bool> overwrite, Option<bool> noOverwrite) =>
+        (parsed.GetValue(noOverwrite), parsed.GetValue(overwrite)) switch
+        {
+            (true, true) => throw CommandFailure.Usage("Give either --overwrite or --no-overwrite, not both."),
+            (true, _) => ExistingKeys.Keep,
+            (_, true) => ExistingKeys.Overwrite,
+            _ => ExistingKeys.Refuse,
+        };
+
     private static async Task RunAsync(BulkCommand command)
     {
         var parsed = command.Parsed;
         var progress = command.Progress;
         var prefix = Operands.CheckLength(parsed.GetValue(Prefix) ?? "", "The prefix");
+        var existing = ExistingIn(parsed, Overwrite, NoOverwrite);
         var settings = new RestoreSettings(
-            prefix, ExistingIn(parsed), parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
+            prefix, existing, parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
         {
             Timeout = command.Timeout,
             AllowLowerTokens = parsed.GetValue(AllowLowerTokens),
@@ -79,15 +90,6 @@ internal static class RestoreCommand
         foreach (var line in settings.IsDryRun ? tally.DescribeDryRun() : tally.Describe("Restored"))
             progress.Note(line);
     }
-
-    private static ExistingKeys ExistingIn(ParseResult parsed) =>
-        (parsed.GetValue(NoOverwrite), parsed.GetValue(Overwrite)) switch
-        {
-            (true, true) => throw CommandFailure.Usage("Give either --overwrite or --no-overwrite, not both."),
-            (true, _) => ExistingKeys.Keep,
-            (_, true) => ExistingKeys.Overwrite,
-            _ => ExistingKeys.Refuse,
-        };
 
     /// <returns>Null if the default would lie in the store, which a restore leaves untouched.</returns>
     private static StateFile<ImportState>? StateOf(ParseResult parsed, ISnapshotStore store, string name)

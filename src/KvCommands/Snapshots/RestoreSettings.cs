@@ -19,7 +19,7 @@ internal sealed record RestoreSettings(
     public bool IsDryRun => DryRunOutput is not null;
 }
 
-/// <summary>How a restore treats a ring that has keys under its prefix, or one of its named keys.</summary>
+/// <summary>How a restore or a copy treats a ring that has keys under its prefix, or one of its named keys.</summary>
 internal enum ExistingKeys
 {
     Refuse,

@@ -2,7 +2,7 @@ using System.Net;
 
 namespace KvCommands.Snapshots;
 
-/// <summary>What a save or a restore finds out about the ring before it moves an entry.</summary>
+/// <summary>What a save, a restore or a copy finds out about the ring before it moves an entry.</summary>
 /// <param name="timeout">How long to ask again for an answer that is missing.</param>
 internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan timeout, TimeProvider time)
 {
@@ -42,6 +42,18 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
 
         static bool IsDenied(NodeAnswer answer) =>
             answer.Status is HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized;
+    }
+
+    /// <summary>The identity of the ring that the client keeps to. Only older releases need a role to tell it.</summary>
+    /// <returns>Null if the ring has none yet, or does not tell.</returns>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task<string?> ToldIdentityAsync()
+    {
+        // The client learns it from any answer, and this request needs no grant.
+        await new RingTime(client, time).RefreshAsync();
+        return client.Ring.Identity.Name
+            ?? (await AskUntilAsync(answer => answer.Ring is not null))
+                .Select(answer => answer.Ring).FirstOrDefault(identity => identity is not null);
     }
 
     /// <summary>Finds the node whose next version would be the lowest.</summary>

@@ -100,6 +100,7 @@ internal sealed class SnapshotRestorer(
         {
             Timeout = settings.Timeout,
             Snapshot = id,
+            HasUniqueKeys = true,
             Keys = settings.Keys?.Sorted,
             DryRunOutput = settings.DryRunOutput,
             Wording = new(

@@ -49,6 +49,24 @@ internal sealed class WholeListing(
         }
     }
 
+    /// <summary>For a reader that cannot discard what it has read, so the listing never starts over.</summary>
+    /// <exception cref="ViewNowNeeded">At the end: the entries may hold part of a transaction.</exception>
+    /// <exception cref="KvException">The ring has failed or refused, or has closed the view.</exception>
+    public async IAsyncEnumerable<KvEntry> ReadOnceAsync()
+    {
+        await OpenAsync();
+        try
+        {
+            await foreach (var entry in ReadAsync(_view))
+                yield return entry;
+        }
+        finally
+        {
+            if (_view is { } view)
+                await view.DisposeAsync();
+        }
+    }
+
     /// <summary>Closes the view from another thread, before a signal ends the process.</summary>
     public void Interrupt()
     {
@@ -92,5 +110,6 @@ internal sealed class WholeListing(
         }
     }
 
-    private sealed class ViewNowNeeded : Exception;
+    /// <summary>The ring has written its first transaction during a listing without a view.</summary>
+    public sealed class ViewNowNeeded : Exception;
 }

@@ -22,7 +22,7 @@ internal sealed class Overview : SynchronousCommandLineAction
     private static readonly (string Title, string[] Names)[] Groups =
     [
         ("Read and write", ["get", "put", "delete", "list", "increment", "expire", "transaction", "watch", "lock"]),
-        ("Copy and back up", ["export", "import", "snapshot", "backup"]),
+        ("Copy and back up", ["copy", "export", "import", "snapshot", "backup"]),
         ("Run a ring", ["local", "run", "status", "usage", "secure"]),
         ("Set up a shell", ["completion"]),
     ];

@@ -78,10 +78,11 @@ public sealed class LockTests(SharedRing ring) : IDisposable
 
         Assert.Equal("[][a b][$HOME *][@x][--help]\nin given none\ny\nsecret\n137", await shell.Run(
             """
-            export KV_API_KEY=secret
+            export KV_API_KEY=secret KV_TO_API_KEY=other
             akka-kv lock given --ttl 10m -- printf '[%s]' '' 'a b' '$HOME *' @x --help; echo
             echo in |
-              akka-kv lock given --ttl 10m -- sh -c 'read x; echo $x $KV_LOCK ${KV_API_KEY-none} >&2; yes | head -1'
+              akka-kv lock given --ttl 10m -- \
+                sh -c 'read x; echo $x $KV_LOCK ${KV_API_KEY-none} $KV_TO_API_KEY >&2; yes | head -1'
             akka-kv lock given --ttl 10m --keep-api-key -- sh -c 'echo $KV_API_KEY; kill -9 $$'; echo $?
             """));
     }

@@ -113,7 +113,9 @@ internal sealed class FakeRing : HttpMessageHandler
         if (RefusedAfter is not null && string.CompareOrdinal(after, RefusedAfter) >= 0)
             return Answer(403, Problem(403));
         var version = ListedVersion;
-        var entries = Values.Where(entry => string.CompareOrdinal(entry.Key, after) > 0).Take(1000)
+        var prefix = HttpUtility.ParseQueryString(query)["prefix"] ?? "";
+        var entries = Values.Where(entry => string.CompareOrdinal(entry.Key, after) > 0)
+            .Where(entry => entry.Key.StartsWith(prefix, StringComparison.Ordinal)).Take(1000)
             .Select(entry => new
             {
                 key = entry.Key,

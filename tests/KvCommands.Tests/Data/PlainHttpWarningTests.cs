@@ -23,5 +23,5 @@ public sealed class PlainHttpWarningTests
         Assert.Null(Warning(urls, apiKey));
 
     private static string? Warning(string urls, string? apiKey = "sesame") =>
-        PlainHttpWarning.For(new KvClientOptions { ApiKey = apiKey }.WithNodes(urls));
+        PlainHttpWarning.For(new KvClientOptions { ApiKey = apiKey }.WithNodes(urls), RingNaming.Usual);
 }

@@ -41,8 +41,7 @@ internal sealed class DryRun(
     {
         if (item.IsExpiredAt(now))
             return Effect.SkipExpired;
-        // A snapshot has each key once, so none needs to be remembered.
-        if (!isInRing && (settings.Snapshot is not null || _created.Add(HashOf(item.Key))))
+        if (!isInRing && (settings.HasUniqueKeys || _created.Add(HashOf(item.Key))))
             return Effect.Create;
         return settings.NoOverwrite ? Effect.SkipPresent : Effect.Overwrite;
     }

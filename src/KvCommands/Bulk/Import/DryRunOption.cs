@@ -1,6 +1,6 @@
 namespace KvCommands.Bulk.Import;
 
-/// <summary><c>--dry-run</c> of an import or a restore.</summary>
+/// <summary><c>--dry-run</c> of an import, a restore or a copy.</summary>
 internal static class DryRunOption
 {
     public static Option<bool> Flag { get; } =

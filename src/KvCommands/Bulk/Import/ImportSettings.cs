@@ -17,6 +17,9 @@ internal sealed record ImportSettings(
     /// <summary>An input without values may replace those in the ring with empty ones.</summary>
     public bool AllowBlanking { get; init; }
 
+    /// <summary>The input has each key once, so a dry run need not remember any.</summary>
+    public bool HasUniqueKeys { get; init; }
+
     public ImportWording Wording { get; init; } = ImportWording.Default;
 
     /// <summary>The id of the snapshot that is restored; null for any other input.</summary>

@@ -1,0 +1,107 @@
+using KvCommands.Bulk.Import;
+using KvCommands.Snapshots;
+
+namespace KvCommands.Copies;
+
+/// <summary>Checks the source and the destination, and only then imports the one's listing into the other.</summary>
+internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Progress progress, TimeProvider time)
+{
+    private readonly CopySource _source = new(from, to.Prefix, settings, progress, time);
+    private readonly RingChecks _destination = new(to.Client, to.Probe, settings.Timeout, time);
+    private Importer? _importer;
+
+    /// <summary>What an early end leaves behind, for the user.</summary>
+    public string Aftermath => _importer?.Aftermath ?? "Nothing was written.";
+
+    private bool HasOwnClient => !ReferenceEquals(from.Client, to.Client);
+
+    /// <exception cref="CommandFailure">The copy is refused, or a ring has failed.</exception>
+    /// <exception cref="InvalidDataException">The destination has refused a value as too large.</exception>
+    public async Task<Tally> RunAsync()
+    {
+        try
+        {
+            await RequireNoOverlapAsync();
+            if (settings.Existing == ExistingKeys.Refuse)
+                await RequireEmptyAsync();
+            return await ImportAsync(await _source.CheckKeysAsync());
+        }
+        catch (KvException e)
+        {
+            var naming = HasOwnClient ? RingNaming.Destination : RingNaming.Usual;
+            throw CommandFailure.Of(e, "Cannot use the destination.", naming);
+        }
+    }
+
+    /// <inheritdoc cref="WholeListing.Interrupt"/>
+    public void Interrupt() => _source.Interrupt();
+
+    /// <summary>Such a copy would read its own writes, or overwrite keys that it has yet to read.</summary>
+    private async Task RequireNoOverlapAsync()
+    {
+        if (!from.Prefix.StartsWith(to.Prefix, StringComparison.Ordinal)
+            && !to.Prefix.StartsWith(from.Prefix, StringComparison.Ordinal))
+            return;
+        var overlap = from.Prefix == to.Prefix
+            ? $"The source and the destination both have the prefix {Cells.Quote(from.Prefix)}"
+            : $"The prefixes {Cells.Quote(from.Prefix)} and {Cells.Quote(to.Prefix)} overlap";
+        const string Remedy = "Give a --to-prefix that does not overlap, or name another ring with --to-url.";
+        if (!HasOwnClient)
+            throw CommandFailure.Usage($"{overlap}. {Remedy}");
+
+        // URLs prove nothing: one ring has many.
+        var source = await _source.IdentityAsync() ?? throw Unidentified("source");
+        var destination = await _destination.ToldIdentityAsync() ?? throw Unidentified("destination");
+        if (source == destination)
+            throw CommandFailure.Usage($"{overlap}, and --to-url leads to the source's own ring, {source}. {Remedy}");
+
+        CommandFailure Unidentified(string end) => new(
+            ExitCode.Failure,
+            $"{overlap}, and they may be in one ring: the {end} has not told its ring's identity. A new ring has none "
+            + "until all its initial members have started. Older releases tell it only to an API key with the role "
+            + "monitor.");
+    }
+
+    private async Task RequireEmptyAsync()
+    {
+        if (await _destination.FirstKeyAsync(to.Prefix) is not { } key)
+            return;
+        throw new CommandFailure(
+            ExitCode.Failure,
+            $"The destination already has keys{(to.Prefix == "" ? "" : $" under {Cells.Quote(to.Prefix)}")}, such as "
+            + $"{Cells.Quote(key)}. Add --no-overwrite to copy only missing keys, or --overwrite to also replace "
+            + "existing values.");
+    }
+
+    /// <param name="total">Null if the keys were not counted.</param>
+    private async Task<Tally> ImportAsync(long? total)
+    {
+        var import = ImportOf(settings);
+        using var checkpoints = new Checkpoints(file: null, import, to.Probe, progress.Note, time);
+        _importer = new(to.Client, import, checkpoints, progress, new RingTime(to.Client, time));
+        progress.Begin(import.IsDryRun ? "Comparing" : "Copying");
+        var tally = await _importer.RunAsync(
+            _source.ReadAsync(), resume: false, () => total > 0 ? (double)_source.Count / total : null);
+        if (tally.Done == 0 && from.Prefix != "")
+            progress.Warn($"The source has no keys under {Cells.Quote(from.Prefix)}.");
+        return tally;
+    }
+
+    private static ImportSettings ImportOf(CopySettings copy) =>
+        new(NoOverwrite: copy.Existing == ExistingKeys.Keep, AssumeStopped: copy.AssumeStopped)
+        {
+            Timeout = copy.Timeout,
+            // A listing leaves out no value, so an empty one is meant.
+            AllowBlanking = true,
+            HasUniqueKeys = true,
+            DryRunOutput = copy.DryRunOutput,
+            Wording = new(
+                "copy",
+                HowToResume: "",
+                HowToRepeat: copy.Existing == ExistingKeys.Refuse
+                    ? " To finish it, repeat the command with --overwrite, before any client writes the new keys."
+                    : " To finish it, repeat the command.",
+                item => $"The destination refused the key '{item.Key}'. {item.Problem} "
+                    + "Raise kv.http.max-value-size on its nodes."),
+        };
+}

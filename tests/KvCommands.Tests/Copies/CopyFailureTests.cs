@@ -1,0 +1,76 @@
+using static KvCommands.Tests.Snapshots.FakeViews;
+
+namespace KvCommands.Tests.Copies;
+
+public sealed class CopyFailureTests : CopyTest
+{
+    [Fact]
+    public async Task An_interrupted_copy_says_how_to_finish_it()
+    {
+        Source.RefusedAfter = "a/1500";
+
+        Assert.StartsWith("Cannot read the source.", await Fails(4, Copy()));
+        Assert.Matches(@"incomplete, after 1.024 entries written\. .* with --overwrite", Aftermath);
+
+        (Source.RefusedAfter, Source.Values["a/0000"]) = (null, "changed");
+        await Copy(settings: new(ExistingKeys.Overwrite));
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Fact]
+    public async Task A_refusal_names_the_ring_and_its_own_variable()
+    {
+        Target.Fault = (_, _) => 401;
+        Assert.Matches("^Cannot use the destination.*Check KV_TO_API_KEY", await Fails(4, Copy()));
+
+        Views.Fault = _ => Problem(401, "unauthorized");
+        Assert.Matches("^Cannot read the source.*Check KV_API_KEY", await Fails(4, Copy()));
+    }
+
+    [Fact]
+    public async Task A_value_that_is_too_large_for_the_destination_is_named()
+    {
+        Target.Fault = (key, _) => key == "b/0003" ? 413 : null;
+
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Copy(to: "b/"));
+
+        Assert.Matches("'b/0003'.*max-value-size", failure.Message);
+    }
+
+    [Theory]
+    [InlineData(null)]
+    [InlineData(403)]
+    public async Task The_source_is_read_through_one_view_which_is_closed_whatever_happens(int? fault)
+    {
+        (Views.AreNeeded, Target.Fault) = (true, (_, _) => fault);
+
+        var failure = await Record.ExceptionAsync(() => Copy());
+
+        Assert.Equal(fault is null, failure is null);
+        Assert.Equal(["open", "close 1"], Views.Calls);
+    }
+
+    [Fact]
+    public async Task A_view_that_the_ring_closes_ends_the_copy()
+    {
+        Views.AreNeeded = true;
+        Views.Fault = call => call == "page 1" && Source.PageQueries.Exists(query => query.Contains("view="))
+            ? Problem(410, "view-closed")
+            : null;
+
+        Assert.Contains("closed the listing's view", await Fails(1, Copy()));
+    }
+
+    [Fact]
+    public async Task A_first_transaction_during_the_copy_is_no_success()
+    {
+        Views.Fault = call =>
+        {
+            Views.AreNeeded |= call == "page 0";
+            return null;
+        };
+
+        Assert.Contains("first transaction", await Fails(1, Copy()));
+        Assert.Empty(Views.Open);
+    }
+}
