@@ -131,8 +131,8 @@ class Session {
   }
 
   async #follow() {
-    for await (const { type, key, entry } of this.#watch) {
-      if (type !== 'disconnected') this.#report({ event: type, key, value: entry?.text() });
+    for await (const { type, key, entry, expired, at } of this.#watch) {
+      if (type !== 'disconnected') this.#report({ event: type, key, value: entry?.text(), expired, at: at?.getTime() });
     }
   }
 

@@ -159,9 +159,9 @@ class Session:
                     case akka_kv.Stored(entry):
                         self.report("put", key=entry.key, value=entry.text())
                     case akka_kv.Deleted(key):
-                        self.report("delete", key=key)
+                        self.report("delete", key=key, expired=event.expired)
                     case akka_kv.Synced():
-                        self.report("synced")
+                        self.report("synced", at=event.at and round(event.at.timestamp() * 1000))
         except Exception as error:
             self.report("failed", error=failure_of(error)["error"])
 

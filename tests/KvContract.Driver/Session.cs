@@ -87,10 +87,12 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
             {
                 if (change is KvChange.Put(var entry))
                     Report("put", entry.Key, entry.AsText());
-                else if (change is KvChange.Delete(var key))
-                    Report("delete", key);
+                else if (change is KvChange.Delete(var key) delete)
+                    print(new { opening.Client, Event = "delete", Key = key, Expired = delete.IsExpired });
+                else if (change is KvChange.Synced synced)
+                    print(new { opening.Client, Event = "synced", At = synced.At?.ToUnixTimeMilliseconds() });
                 else
-                    Report(change is KvChange.Reset ? "reset" : "synced");
+                    Report("reset");
             }
         }
         catch (OperationCanceledException)

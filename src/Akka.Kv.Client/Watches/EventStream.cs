@@ -64,11 +64,18 @@ internal sealed class EventStream : IAsyncDisposable
     {
         "reset" => new KvChange.Reset(),
         "put" => new KvChange.Put(EntryIn(data).ToEntry()),
-        "delete" => new KvChange.Delete(EntryIn(data).Key),
-        "synced" => new KvChange.Synced(),
+        "delete" => DeleteOf(EntryIn(data)),
+        "synced" => new KvChange.Synced { At = TimeIn(data) },
         "end" => Problem.Parse(data),
         _ => null,
     };
+
+    private static KvChange.Delete DeleteOf(WireEntry entry) => new(entry.Key) { IsExpired = entry.Expired };
+
+    private static DateTimeOffset? TimeIn(ReadOnlySpan<byte> data) =>
+        JsonSerializer.Deserialize(data, Wire.Default.WireSynced)?.At is > 0 and var at
+            ? Expiry.FromUnixMilliseconds(at)
+            : null;
 
     private static WireEntry EntryIn(ReadOnlySpan<byte> data) =>
         JsonSerializer.Deserialize(data, Wire.Default.WireEntry) ?? throw new InvalidDataException("An entry is null");

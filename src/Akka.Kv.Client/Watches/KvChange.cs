@@ -1,6 +1,7 @@
 namespace Akka.Kv.Client;
 
 /// <summary>One step towards a copy of a watched prefix.</summary>
+/// <remarks><see cref="Delete.IsExpired"/> and <see cref="Synced.At"/> count for neither equality nor text.</remarks>
 public abstract record KvChange
 {
     private KvChange()
@@ -14,10 +15,39 @@ public abstract record KvChange
     /// <param name="Entry">The key's current entry.</param>
     public sealed record Put(KvEntry Entry) : KvChange;
 
-    /// <summary>Remove the key, if the copy has it. For an expired value this may come minutes late.</summary>
+    /// <summary>Remove the key, if the copy has it.</summary>
     /// <param name="Key">The key that has no value any more.</param>
-    public sealed record Delete(string Key) : KvChange;
+    public sealed record Delete(string Key) : KvChange
+    {
+        /// <summary>True if the value has expired. False proves nothing, since a node does not always know.</summary>
+        public bool IsExpired { get; init; }
+
+        /// <summary>Compares only the keys.</summary>
+        public bool Equals(Delete? other) => other is not null && Key == other.Key;
+
+        /// <inheritdoc/>
+        public override int GetHashCode() => HashCode.Combine(base.GetHashCode(), Key);
+
+        /// <inheritdoc/>
+        public override string ToString() => $"{nameof(Delete)} {{ {nameof(Key)} = {Key} }}";
+    }
 
     /// <summary>The copy is complete: use it. It follows each round of changes.</summary>
-    public sealed record Synced : KvChange;
+    public sealed record Synced : KvChange
+    {
+        /// <summary>
+        /// The ring time before which every write that a majority acknowledged has been delivered; null if the node's
+        /// release does not tell. Heartbeats are hidden, so no later time is told while nothing changes.
+        /// </summary>
+        public DateTimeOffset? At { get; init; }
+
+        /// <summary>True for any other <see cref="Synced"/>.</summary>
+        public bool Equals(Synced? other) => other is not null;
+
+        /// <inheritdoc/>
+        public override int GetHashCode() => base.GetHashCode();
+
+        /// <inheritdoc/>
+        public override string ToString() => $"{nameof(Synced)} {{ }}";
+    }
 }

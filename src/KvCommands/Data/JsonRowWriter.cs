@@ -23,6 +23,10 @@ internal sealed class JsonRowWriter(Stream output, Func<byte[], string?> asText,
             _json.WriteString("version", version.ToString());
         if (row.ExpiresAt is { } expiresAt)
             _json.WriteString("expiresAt", asTime(expiresAt));
+        if (row.IsExpired)
+            _json.WriteBoolean("expired", true);
+        if (row.At is { } at)
+            _json.WriteString("at", asTime(at));
         _json.WriteEndObject();
         _json.Flush();
         _json.Reset();

@@ -10,6 +10,12 @@ internal sealed record Row(
 
     public bool IsFolder { get; init; }
 
+    /// <summary>The event deletes a value that is known to have expired.</summary>
+    public bool IsExpired { get; init; }
+
+    /// <summary>The ring time up to which a watch is synced.</summary>
+    public DateTimeOffset? At { get; init; }
+
     public static Row Of(KvEntry entry) => new(entry.Key, entry.Version, entry.ExpiresAt, entry.Value);
 
     public static Row Of(KvKeyInfo entry) => new(entry.Key, entry.Version, entry.ExpiresAt);

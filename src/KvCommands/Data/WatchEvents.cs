@@ -28,15 +28,15 @@ internal static class WatchEvents
                         yield return Put(entry);
                     printed[entry.Key] = entry.Version;
                     break;
-                case KvChange.Delete(var key) when printed.Remove(key):
-                    yield return Delete(key);
+                case KvChange.Delete(var key) delete when printed.Remove(key):
+                    yield return Delete(key) with { IsExpired = delete.IsExpired };
                     break;
-                case KvChange.Synced:
+                case KvChange.Synced synced:
                     foreach (var key in unconfirmed.Where(printed.Remove))
                         yield return Delete(key);
                     unconfirmed.Clear();
                     if (!isSynced)
-                        yield return new(Key: null) { Event = "synced" };
+                        yield return new(Key: null) { Event = "synced", At = synced.At };
                     isSynced = true;
                     break;
             }

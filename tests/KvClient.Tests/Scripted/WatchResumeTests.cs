@@ -26,6 +26,25 @@ public sealed class WatchResumeTests
     }
 
     [Fact]
+    public async Task An_expiry_and_the_synced_time_are_told_and_change_no_comparison()
+    {
+        using var node = new ScriptedNode(Reply.Events(
+            Synced("one") + "event: delete\ndata: {\"key\":\"a\",\"expired\":true}\n\n" + Delete
+            + "event: synced\ndata: {\"at\":1800000000123}\n\n"));
+        using var kv = Clients.Of(node);
+
+        var changes = await kv.WatchPrefixAsync("").Take(4).ToListAsync();
+
+        Assert.Equal([true, false], changes.OfType<KvChange.Delete>().Select(delete => delete.IsExpired));
+        Assert.Equal(
+            [null, DateTimeOffset.FromUnixTimeMilliseconds(1_800_000_000_123)],
+            changes.OfType<KvChange.Synced>().Select(synced => synced.At));
+        Assert.Equal([new KvChange.Synced(), new KvChange.Delete("a")], changes.Distinct());
+        Assert.Equal(["Synced { }", "Delete { Key = a }"], changes.Select(change => $"{change}").Distinct());
+        Assert.NotEqual(new KvChange.Delete("b"), changes[1]);
+    }
+
+    [Fact]
     public async Task A_stream_that_loses_its_role_ends_with_the_refusal()
     {
         using var node = new ScriptedNode(Reply.Events(Reset + Synced("one") + End(403, "forbidden")));

@@ -79,7 +79,22 @@ public sealed class WatchCommandTests(SharedRing ring) : IDisposable
             var value = Convert.ToBase64String([(byte)('0' + entry.Number)]);
             return Event("put", $$"""{"key":"{{entry.Key}}","version":"{{entry.Number:x16}}","value":"{{value}}"}""");
         }
-
-        static string Event(string type, string data) => $"event: {type}\ndata: {data}\n\n";
     }
+
+    [Fact]
+    public async Task Json_tells_of_an_expiry_and_of_the_synced_time()
+    {
+        var events = Event("put", """{"key":"a","version":"0000000000000001","value":""}""")
+            + Event("synced", """{"at":1800000000123}""") + Event("delete", """{"key":"a","expired":true}""");
+        await using var server = new ScriptedServer(ScriptedServer.Answer(200, "text/event-stream", events));
+
+        Assert.EndsWith(
+            """
+            {"event":"synced","at":"2027-01-15T08:00:00.123Z"}
+            {"event":"delete","key":"a","expired":true}
+            """,
+            await _shell.Run($"akka-kv watch --prefix '' --json --url {server.Url} 2>/dev/null | head -3"));
+    }
+
+    private static string Event(string type, string data) => $"event: {type}\ndata: {data}\n\n";
 }

@@ -29,6 +29,7 @@ internal static class RuleRows
         ["watch: it resumes after a cut"] = (scene, _) => WatchRules.Cut(scene),
         ["watch: it leaves a silent node"] = (scene, _) => WatchRules.SilentNode(scene),
         ["watch: it ends at once when stopped"] = (scene, _) => WatchRules.Stopped(scene),
+        ["watch: it passes on expired and at, and hides heartbeats"] = (scene, _) => WatchRules.Details(scene),
         ["cache: a miss is not an error"] = (scene, _) => CacheRules.Miss(scene),
         ["cache: an error is not a miss"] = (scene, _) => CacheRules.Error(scene),
         ["cache: a value that is too large removes the old one"] = (scene, _) => CacheRules.TooLarge(scene),

@@ -59,6 +59,30 @@ internal static class WatchRules
         Assert.DoesNotContain(client.Events, message => (string?)message["event"] == "failed");
     }
 
+    /// <summary>The proxy writes the events itself, since no one node sends all these forms.</summary>
+    public static async Task Details(Scene scene)
+    {
+        (string Type, string Data)[] events =
+        [
+            ("reset", "{}"), ("synced", """{"at":1800000000123}"""), ("synced", """{"at":1800000005000}"""),
+            ("delete", """{"key":"a","expired":true}"""), ("delete", """{"key":"b"}"""), ("synced", "{}"),
+        ];
+        var text = string.Concat(events.Select(each => $"event: {each.Type}\ndata: {each.Data}\n\n"));
+        var client = await scene.Open();
+        var lines = 0;
+        client.Traffic.InterceptOnce(exchange => exchange.IsStream, exchange => exchange.Stream(
+            _ => lines++ == 0 ? exchange.SendLine(text) : Task.FromResult(true)));
+
+        await client.Do(new { op = "watch", prefix = scene.Prefix });
+
+        await Eventually.Holds(() => client.Events.Count() >= 5, "five events");
+        Assert.Equal(
+            ["reset", "synced 1800000000123", "delete a expired", "delete b", "synced"],
+            client.Events.Select(message =>
+                $"{message["event"]} {message["key"]}{(long?)message["at"]}".TrimEnd()
+                + ((bool?)message["expired"] == true ? " expired" : "")));
+    }
+
     /// <summary>A silent proxy answers no request, and drops the lines of its open streams.</summary>
     private static Task PassUnless(Exchange exchange, Func<bool> isSilent) =>
         isSilent() ? exchange.Hang()

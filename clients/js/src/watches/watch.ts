@@ -1,4 +1,4 @@
-import { checkText, decodeEntry, type WireEntry } from '../encoding.js';
+import { checkText, decodeEntry, decodeExpiry, type WireEntry } from '../encoding.js';
 import type { Entry } from '../entry.js';
 import { KvUnavailableError } from '../errors.js';
 import { AbortScope } from '../transport/abort-scope.js';
@@ -7,13 +7,26 @@ import type { Ring } from '../transport/ring.js';
 import type { ServerEvent } from './event-parser.js';
 import { connect, type Position } from './stream.js';
 
+/** `expired` and `at` are not enumerable, so comparisons, copies and JSON leave them out. */
 export type WatchEvent =
   /** Start an empty copy: a `put` for each key follows. */
   | { type: 'reset' }
   | { type: 'put'; key: string; entry: Entry }
-  | { type: 'delete'; key: string }
+  | {
+      type: 'delete';
+      key: string;
+      /** True if the value has expired. False proves nothing, since a node does not always know. */
+      readonly expired?: boolean;
+    }
   /** The copy is complete and current. */
-  | { type: 'synced' }
+  | {
+      type: 'synced';
+      /**
+       * The ring time before which every write that a majority acknowledged has been delivered. Older nodes do not
+       * tell it. Heartbeats are hidden, so no later time is told while nothing changes.
+       */
+      readonly at?: Date | undefined;
+    }
   /** The copy may be stale until the next `synced`. The watch reconnects by itself. */
   | { type: 'disconnected'; error: KvUnavailableError };
 
@@ -77,8 +90,13 @@ async function* follow(ring: Ring, prefix: string, signal: AbortSignal): AsyncGe
 
 /** Returns `undefined` for an event of a later release. */
 function decodeEvent({ event: type, data = '' }: ServerEvent): WatchEvent | undefined {
-  if (type === 'reset' || type === 'synced') return { type };
+  if (type === 'reset') return { type };
+  if (type === 'synced') {
+    const { at } = JSON.parse(data) as { at?: number };
+    return Object.defineProperty({ type }, 'at', { value: decodeExpiry(at) });
+  }
   if (type !== 'put' && type !== 'delete') return undefined;
-  const wire = JSON.parse(data) as WireEntry;
-  return type === 'put' ? { type, key: wire.key, entry: decodeEntry(wire) } : { type, key: wire.key };
+  const wire = JSON.parse(data) as WireEntry & { expired?: boolean };
+  if (type === 'put') return { type, key: wire.key, entry: decodeEntry(wire) };
+  return Object.defineProperty({ type, key: wire.key }, 'expired', { value: wire.expired === true });
 }

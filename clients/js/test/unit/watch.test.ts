@@ -1,3 +1,4 @@
+import { deepStrictEqual } from 'node:assert';
 import { Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
@@ -18,6 +19,19 @@ test('events may be cut at any byte', () => {
   const bytes = Buffer.from('retry: 1\n\n: comment\r\nevent: delete\r\ndata: {"key":"é:\u2028"}\r\n\r\nevent: put\n');
   const parsed = [...bytes].flatMap((byte) => [...parser.push(Uint8Array.of(byte))]);
   expect(parsed).toEqual([{ event: 'delete', data: '{"key":"é:\u2028"}' }]);
+});
+
+test('expired and at are told, and change no comparison', async () => {
+  const deletes = 'event: delete\ndata: {"key":"a","expired":true}\n\nevent: delete\ndata: {"key":"a"}\n\n';
+  const node = await fakeNode(events(`${SYNCED}${deletes}event: synced\ndata: {"at":1800000000123}\n\n`));
+  using kv = new Kv({ urls: node.url });
+  const seen = await take(kv.watch(), 4);
+  const told = seen.map((event) => (event.type === 'delete' ? event.expired : event.type === 'synced' && event.at));
+  expect(told).toEqual([undefined, true, false, new Date(1_800_000_000_123)]);
+  const deleted: WatchEvent = { type: 'delete', key: 'a' };
+  const plain: WatchEvent[] = [{ type: 'synced' }, deleted, deleted, { type: 'synced' }];
+  expect(seen).toStrictEqual(plain);
+  deepStrictEqual(seen, plain);
 });
 
 test('a watch outlasts an outage that is longer than a call may take', async () => {

@@ -1,5 +1,9 @@
 import asyncio
+import copy
+import pickle
 import zlib
+from dataclasses import astuple
+from datetime import datetime, timezone
 
 import pytest
 from support.styles import PATIENCE, PATIENT
@@ -48,6 +52,24 @@ def test_an_outage_is_told_once_and_so_is_its_end(connect, server, begin):
     resumed.emit("synced")
     resumed.emit("delete", {"key": "k"})
     assert events.result(PATIENCE) == [Disconnected, Synced, Deleted]
+
+
+def test_expired_and_at_are_told_and_change_no_comparison(connect, server, begin):
+    watch = connect(server.url).watch()
+    stream = synced(watch, server, begin)
+    stream.emit("delete", {"key": "k", "expired": True})
+    stream.emit("delete", {"key": "k"})
+    stream.emit("synced", {"at": 1_800_000_000_123})
+    events = begin(lambda: [next(watch) for _ in range(3)]).result(PATIENCE)
+    at = datetime(2027, 1, 15, 8, 0, 0, 123_000, timezone.utc)
+    for expired, deleted, current in events, copy.deepcopy(events), pickle.loads(pickle.dumps(events)):
+        assert (expired.expired, deleted.expired, current.at) == (True, False, at)
+    plain = [Deleted("k"), Deleted("k"), Synced()]
+    assert events == plain
+    for view in hash, repr, astuple:
+        assert list(map(view, events)) == list(map(view, plain))
+    assert (Deleted.__match_args__, Synced.__match_args__) == (("key",), ())
+    assert (Deleted("k").expired, Synced().at) == (False, None)
 
 
 def test_a_reset_forgets_the_last_id(connect, server, begin):

@@ -12,6 +12,7 @@ namespace Akka.Kv.Client.Transport.Messages;
 [JsonSerializable(typeof(WirePage))]
 [JsonSerializable(typeof(WireResults))]
 [JsonSerializable(typeof(WireShare))]
+[JsonSerializable(typeof(WireSynced))]
 [JsonSerializable(typeof(WireView))]
 internal sealed partial class Wire : JsonSerializerContext
 {
@@ -28,7 +29,8 @@ internal sealed partial class Wire : JsonSerializerContext
 }
 
 internal sealed record WireEntry(
-    string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null, int? Size = null)
+    string Key, string? Version = null, byte[]? Value = null, long? ExpiresAt = null, int? Size = null,
+    bool Expired = false)
 {
     public KvEntry ToEntry() => new(
         Key, Value ?? throw new InvalidDataException("An entry has no value"), Wire.VersionOf(Version),
@@ -41,6 +43,8 @@ internal sealed record WireEntry(
 }
 
 internal sealed record WirePage(WireEntry[] Entries, string? Next = null, string[]? Folders = null);
+
+internal sealed record WireSynced(long? At = null);
 
 internal sealed record WireView(string View);
 

@@ -1,11 +1,31 @@
 """The events of a watch, and their wire format."""
 
 import json
-from dataclasses import dataclass
-from typing import TypeAlias
+from dataclasses import astuple, dataclass
+from datetime import datetime
+from typing import Any, TypeAlias, TypeVar, cast
 
-from .._entry import Entry, decode_entry
+from .._entry import Entry, decode_entry, decode_expiry
 from .._errors import UnavailableError
+
+
+class _WithDetail:
+    """Holds what a node tells beside an event. As no field, it changes no constructor, `==`, pattern or `astuple`."""
+
+    __slots__ = ("_detail",)
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """A dataclass would copy and pickle only its fields."""
+        return _build, (type(self), astuple(cast(Any, self)), getattr(self, "_detail", None))
+
+
+_Event = TypeVar("_Event", bound=_WithDetail)
+
+
+def _build(kind: type[_Event], fields: tuple[object, ...], detail: object) -> _Event:
+    event = kind(*fields)
+    object.__setattr__(event, "_detail", detail)
+    return event
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,15 +41,28 @@ class Stored:
 
 
 @dataclass(frozen=True, slots=True)
-class Deleted:
+class Deleted(_WithDetail):
     """A key was deleted or has expired. Your copy may not have it."""
 
     key: str
 
+    @property
+    def expired(self) -> bool:
+        """True if the value has expired. False proves nothing, since a node does not always know."""
+        return getattr(self, "_detail", None) is True
+
 
 @dataclass(frozen=True, slots=True)
-class Synced:
+class Synced(_WithDetail):
     """The copy is complete and current."""
+
+    @property
+    def at(self) -> datetime | None:
+        """The ring time before which every write that a majority acknowledged has been delivered.
+
+        None from older nodes. Heartbeats are hidden, so no later time is told while nothing changes.
+        """
+        return getattr(self, "_detail", None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,9 +106,10 @@ def decode_event(fields: Fields) -> WatchEvent | None:
         case b"reset":
             return Reset()
         case b"synced":
-            return Synced()
+            return _build(Synced, (), decode_expiry(json.loads(fields[b"data"]).get("at")))
         case b"put":
             return Stored(decode_entry(json.loads(fields[b"data"])))
         case b"delete":
-            return Deleted(json.loads(fields[b"data"])["key"])
+            wire = json.loads(fields[b"data"])
+            return _build(Deleted, (wire["key"],), wire.get("expired"))
     return None
