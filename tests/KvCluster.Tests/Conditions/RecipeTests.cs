@@ -26,7 +26,7 @@ public sealed class RecipeTests(SharedRing ring)
     public async Task Each_example_prints_what_the_page_says()
     {
         Assert.All(Page.Blocks, block => Assert.Contains(block[0], (string[])["bash", "text"]));
-        Assert.Equal(5, Page.Blocks.Count(block => block[0] == "text"));
+        Assert.Equal(6, Page.Blocks.Count(block => block[0] == "text"));
 
         Assert.Equal(Page.All("text"), await RecipePage.Run(ring, Page.All("bash")));
     }
