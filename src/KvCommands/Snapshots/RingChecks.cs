@@ -44,7 +44,7 @@ internal sealed class RingChecks(KvClient client, RingProbe probe, TimeSpan time
             answer.Status is HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized;
     }
 
-    /// <summary>The identity of the ring that the client keeps to. Only older releases need a role to tell it.</summary>
+    /// <summary>The identity of the client's ring. Only older releases need the role monitor to tell it.</summary>
     /// <returns>Null if the ring has none yet, or does not tell.</returns>
     /// <exception cref="KvException">The ring has failed or refused.</exception>
     public async Task<string?> ToldIdentityAsync()

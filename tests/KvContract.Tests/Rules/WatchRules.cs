@@ -75,7 +75,7 @@ internal static class WatchRules
 
         await client.Do(new { op = "watch", prefix = scene.Prefix });
 
-        await Eventually.Holds(() => client.Events.Count() >= 5, "five events");
+        await Eventually.Holds(() => client.Events.Count >= 5, "five events");
         Assert.Equal(
             ["reset", "synced 1800000000123", "delete a expired", "delete b", "synced"],
             client.Events.Select(message =>
