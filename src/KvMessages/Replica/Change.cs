@@ -9,6 +9,10 @@ public readonly record struct Change(Key Key, Version Version, bool IsTombstone)
     /// </summary>
     internal bool StaysAbsent { get; init; }
 
+    /// <summary>A value has expired, and nothing was committed: this is the tombstone that the sweep will write.
+    /// </summary>
+    internal bool IsExpiry { get; init; }
+
     public static Change Of(Entry entry) => new(entry.Key, entry.Version, entry.IsTombstone);
 
     /// <summary>The tombstone of an expired value has that value's version.</summary>

@@ -42,6 +42,8 @@ internal static class ChangeFormat
         {
             if (change.StaysAbsent)
                 proto.StayAbsent.Add((uint)proto.Versions.Count);
+            if (change.IsExpiry)
+                proto.Expiries.Add((uint)proto.Versions.Count);
             keys.Write(change.Key.Utf8.Span);
             proto.KeyLengths.Add((uint)change.Key.Utf8.Length);
             proto.Versions.Add(change.Version.Value);
@@ -66,13 +68,8 @@ internal static class ChangeFormat
             keys = keys[key.Utf8.Length..];
         }
 
-        foreach (var position in proto.StayAbsent)
-        {
-            if (position >= changes.Length)
-                throw new SerializationException($"stay_absent names change {position} of {changes.Length}");
-            changes[position] = changes[position] with { StaysAbsent = true };
-        }
-
+        Mark(changes, "stay_absent", proto.StayAbsent, static change => change with { StaysAbsent = true });
+        Mark(changes, "expiries", proto.Expiries, static change => change with { IsExpiry = true });
         if (proto.Log == 0)
             throw new SerializationException("a page of changes names no log");
         return new Changes(changes, new(proto.Log, proto.Position))
@@ -81,6 +78,16 @@ internal static class ChangeFormat
             HasMore = proto.HasMore,
             HeldFor = proto.HasHeldMs ? TimeSpan.FromMilliseconds(proto.HeldMs) : null,
         };
+    }
+
+    private static void Mark(Change[] changes, string field, IEnumerable<uint> positions, Func<Change, Change> mark)
+    {
+        foreach (var position in positions)
+        {
+            if (position >= changes.Length)
+                throw new SerializationException($"{field} names change {position} of {changes.Length}");
+            changes[position] = mark(changes[position]);
+        }
     }
 
     private static uint[] Sorted(IEnumerable<uint> field)

@@ -3,8 +3,8 @@ namespace KvNode.Watches;
 /// <summary>
 /// The extra reads that a stream has earned. Writers may have a thousand writes under way, and a stream with only its
 /// ordinary reads falls behind them. So each reported commit pays for one extra read, which the watches of its key
-/// divide among themselves. Admission limits the commits, and thereby these reads. A listing earns none, and a
-/// thousand streams together earn no more than one stream does.
+/// divide among themselves. Admission limits the commits, and thereby these reads. Listings and expiries pass no
+/// admission, and earn none. A thousand streams together earn no more than one stream does.
 /// </summary>
 internal sealed class ReadCredit
 {

@@ -57,7 +57,8 @@ internal sealed class WatchTable
             _matching.AddRange(_index.Matching(change.Key));
             foreach (var watch in _matching)
             {
-                watch.Credit.Earn(_matching.Count);
+                if (!change.IsExpiry)
+                    watch.Credit.Earn(_matching.Count);
                 if (watch.Report(node, change))
                     Wake(watch);
             }

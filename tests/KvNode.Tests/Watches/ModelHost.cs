@@ -16,10 +16,11 @@ internal sealed class ModelHost : IWatchHost
     private readonly Watch _watch;
     private bool _mustAsk;
 
-    public ModelHost(ModelRing ring, WatchRequest request, TimeSpan now = default)
+    public ModelHost(ModelRing ring, WatchRequest request, TimeSpan now = default, int maxWaitingKeys = 10)
     {
         (_ring, Now, Feeds) = (ring, now, new ChangeFeeds(ring.Ring, Quorum.Majority(3)));
-        var limits = new WatchLimits(Defaults.Watch with { MaxWaitingKeys = 10 }, Defaults.Range, Defaults.Replication)
+        var settings = Defaults.Watch with { MaxWaitingKeys = maxWaitingKeys };
+        var limits = new WatchLimits(settings, Defaults.Range, Defaults.Replication)
         {
             Grace = () => ring.Grace,
             IsDurable = ring.IsDurable,
@@ -33,7 +34,10 @@ internal sealed class ModelHost : IWatchHost
 
     public long RingTime => (long)Now.TotalMilliseconds;
 
-    public long ExpiryTime => RingTime;
+    public long ExpiryTime => RingTime + HeldJump;
+
+    /// <summary>How far all clocks have jumped ahead, in milliseconds.</summary>
+    public long HeldJump { get; set; }
 
     public HashRing Ring => _ring.Ring;
 
@@ -54,8 +58,13 @@ internal sealed class ModelHost : IWatchHost
 
     public List<string> Tokens { get; } = [];
 
+    /// <summary>All events so far.</summary>
+    public List<WatchEvent> Sent { get; } = [];
+
     /// <summary>The reads that a <see cref="ReadCredit"/> has paid for.</summary>
     public int ExtraReads { get; private set; }
+
+    public int MostOpenCalls { get; private set; }
 
     public bool IsClosed { get; private set; }
 
@@ -99,7 +108,8 @@ internal sealed class ModelHost : IWatchHost
     public void Read(DirectedRead read, bool isExtra, Action<ReadOutcome> then)
     {
         ExtraReads += isExtra ? 1 : 0;
-        Call(() => _ring.Read(read, RingTime), then);
+        MostOpenCalls = Math.Max(MostOpenCalls, _calls.Count + 1);
+        Call(() => _ring.Read(read, read.IgnoresHeldJump ? RingTime : ExpiryTime), then);
     }
 
     public void Fetch(
@@ -119,6 +129,7 @@ internal sealed class ModelHost : IWatchHost
     {
         Assert.False(_mustAsk, "events came without a demand");
         _mustAsk = true;
+        Sent.AddRange(events);
         Tokens.AddRange(events.OfType<WatchSynced>().Select(synced => synced.Token));
         _events.AddRange(events.Select(item => item switch
         {

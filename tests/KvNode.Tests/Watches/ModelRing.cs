@@ -73,6 +73,14 @@ internal sealed class ModelRing
         }
     }
 
+    /// <summary>The owners log the expiry of their values, and store nothing.</summary>
+    /// <param name="nodes">None = all owners.</param>
+    public void ReportExpiry(string key, params int[] nodes)
+    {
+        foreach (var node in nodes.Length > 0 ? nodes : OwnersOf(Key.Of(key)))
+            _logs[node].Append([_rows[node][Key.Of(key)].Expire()], areExpiries: true);
+    }
+
     public ReplicaReply Ask(int node, ReplicaRequest request) => request switch
     {
         _ when Down.TryGetValue(node, out var failure) => failure,
@@ -91,7 +99,7 @@ internal sealed class ModelRing
         if (heard.Select(node => _rows[node].GetValueOrDefault(read.Key)).Aggregate(Entry.Merge) is not { } newest)
             return new(new NotFound(2, 3), null, heard);
         Commit(newest, heard);
-        return new(newest.IsLiveAt(now) ? new Found(newest, 2, 3) : new NotFound(2, 3), Change.Of(newest), heard);
+        return ReadOutcome.Of(newest.IsLiveAt(now) ? new Found(newest, 2, 3) : new NotFound(2, 3), newest, heard);
     }
 
     private ScannedPage Scan(int node, ScanPage scan)

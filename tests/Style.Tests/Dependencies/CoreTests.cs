@@ -36,7 +36,7 @@ public sealed class CoreTests
         "StepCheck",
         "ChangeLog", "ChangeFilter", "ChangeFeed", "ChangeFeeds", "WatchSources", "DirtyKey", "DirtyKeys", "Watch",
         "LongPoll", "PrefixStream", "ListingBackfill", "LogBackfill", "ResumeToken", "WatchTable", "CallQueue",
-        "WatchSource", "Backfill", "ClientCopy", "KeyShares", "PageQuota", "BlobUsage",
+        "WatchSource", "Backfill", "ClientCopy", "ReadCredit", "ExpiryScan", "KeyShares", "PageQuota", "BlobUsage",
         "FolderRule", "PageDraft", "MergeSource", "RangeMerge", "PageWait", "ResolvedIntents", "Intent", "HiddenKeys",
     ];
 

@@ -34,12 +34,14 @@ internal sealed class ChangeLog(ulong id, int capacity)
     public static bool IsOfEarlierRelease(ulong log) => ulong.IsOddInteger(log);
 
     /// <param name="stayAbsent">Those of the entries for which <see cref="Change.StaysAbsent"/> holds.</param>
-    public void Append(IReadOnlyList<Entry> committed, IReadOnlySet<Entry>? stayAbsent = null)
+    /// <param name="areExpiries">Whether <see cref="Change.IsExpiry"/> holds for all of them.</param>
+    public void Append(IReadOnlyList<Entry> committed, IReadOnlySet<Entry>? stayAbsent = null, bool areExpiries = false)
     {
         // None changes what a client reads: a purge removes a tombstone, or a row that its node does not own.
         foreach (var entry in committed.Where(static one => !one.IsPromise && !one.IsPurge && !one.Key.IsHidden))
         {
-            _changes.Add(Change.Of(entry) with { StaysAbsent = stayAbsent?.Contains(entry) == true });
+            var staysAbsent = stayAbsent?.Contains(entry) == true;
+            _changes.Add(Change.Of(entry) with { StaysAbsent = staysAbsent, IsExpiry = areExpiries });
             Bytes += entry.Key.Utf8.Length + Overhead;
             End++;
         }

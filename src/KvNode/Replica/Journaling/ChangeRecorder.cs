@@ -33,7 +33,9 @@ internal sealed class ChangeRecorder
     }
 
     /// <param name="writes">The writes that have brought the entries, and know more of them.</param>
-    public void Record(IReadOnlyList<Entry> committed, IReadOnlyList<JournalWrite>? writes = null)
+    /// <param name="areExpiries">Whether the entries are those of <see cref="ValuesExpired"/>.</param>
+    public void Record(
+        IReadOnlyList<Entry> committed, IReadOnlyList<JournalWrite>? writes = null, bool areExpiries = false)
     {
         if (_log is null)
             return;
@@ -44,7 +46,8 @@ internal sealed class ChangeRecorder
         }
 
         var seen = _log.End;
-        _log.Append(committed, writes?.Where(write => write.StaysAbsent).Select(write => write.Entry).ToHashSet());
+        var stayAbsent = writes?.Where(write => write.StaysAbsent).Select(write => write.Entry).ToHashSet();
+        _log.Append(committed, stayAbsent, areExpiries);
         foreach (var (node, poll) in _held)
         {
             if (!_log.IsQuiet(poll.Request.Filter, poll.Request.After, seen))
@@ -62,7 +65,7 @@ internal sealed class ChangeRecorder
                     timers.StartSingleTimer(sender.Path.Address, new HoldOver(sender.Path.Address), read.Hold);
                 return true;
             case ValuesExpired expired:
-                Record(expired.Tombstones);
+                Record(expired.Tombstones, areExpiries: true);
                 return true;
             case HoldOver over:
                 Release(over.Node);

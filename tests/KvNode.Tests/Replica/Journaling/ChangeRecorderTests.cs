@@ -65,6 +65,36 @@ public sealed class ChangeRecorderTests : ActorTest
         next.ExpectMsg<ReplicaFailed>();
     }
 
+    [Fact]
+    public void An_expiry_ends_a_held_poll_and_is_marked()
+    {
+        var (recorder, _) = Holding(new ManualTime());
+        var tombstone = Samples.Put("k", 1, expiresAt: 5).Expire();
+
+        Assert.True(recorder.TryReceive(new ValuesExpired([tombstone]), TestActor, timers: null!));
+
+        Assert.Equal([Change.Of(tombstone) with { IsExpiry = true }], ExpectMsg<Changes>().Entries);
+    }
+
+    [Fact]
+    public void Only_polls_ask_for_expiries_and_each_notice_outlasts_the_next_poll()
+    {
+        var time = new ManualTime();
+        var recorder = new ChangeRecorder(TestNode.In(Sys) with { Time = time }, Samples.Settings);
+        Sys.EventStream.Subscribe(TestActor, typeof(LogPolled));
+
+        recorder.Record([Samples.Put("k", 1)]);
+        TestActor.Tell("no poll so far");
+        for (var poll = 0; poll < 50; poll++, time.Milliseconds += 50)
+            recorder.Take(new ReadChanges(ChangeFilter.Of(KeyPrefix.Empty), default), ActorRefs.Nobody);
+        TestActor.Tell("2.5 s of polls");
+
+        ExpectMsg("no poll so far");
+        Assert.Equal(TimeSpan.FromSeconds(4), ExpectMsg<LogPolled>().For);
+        ExpectMsg<LogPolled>();
+        ExpectMsg("2.5 s of polls");
+    }
+
     private (ChangeRecorder Recorder, ReadChanges Poll) Holding(ManualTime time)
     {
         var recorder = new ChangeRecorder(TestNode.In(Sys) with { Time = time }, Samples.Settings);
