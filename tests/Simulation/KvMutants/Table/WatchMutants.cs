@@ -1,6 +1,6 @@
 namespace KvMutants.Table;
 
-/// <summary>Bugs by which a watcher misses a change.</summary>
+/// <summary>Bugs by which a watcher misses a change, or is told something untrue.</summary>
 internal static class WatchMutants
 {
     private const string Folder = "src/KvNode/Watches/";
@@ -98,6 +98,32 @@ internal static class WatchMutants
             new Edit(Folder + "ClientCopy.cs", "Harmed().Count() >", "Harmed().Count() - 99 >"))
         {
             Test = "BackfillTests.Lost_disks_reset_only_if_they_are_a_majority",
+        },
+        new(
+            "synced-dated-when-sent",
+            "A synced claims the time of its sending, not that of the polls behind it",
+            new Edit(Folder + "PrefixStream.cs", "{ At = at }", "{ At = Math.Max(at ?? 0, Host.RingTime) }"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults none",
+            Limit = 10,
+        },
+        new(
+            "expiry-told-early",
+            "A stream takes a value for expired a second before its time",
+            new Edit(Folder + "QuorumReads.cs", "Expiry.Held : null", "Expiry.Held + 1000 : null"))
+        {
+            HasWatches = true,
+            Options = "--nodes 3 --faults none --expiry true",
+            Limit = 10,
+        },
+        new(
+            "stream-follows-a-wrong-jump",
+            "A stream deletes the values that a brief jump of all clocks hides",
+            new Edit(Folder + "Watch.cs", "IgnoresHeldJump = only is null", "IgnoresHeldJump = false"))
+        {
+            Options = "--health --nodes 3 --faults clock",
+            Limit = 10,
         },
     ];
 }

@@ -12,6 +12,7 @@ public sealed class AllClocksJumpAheadTests
 
         Assert.All(run.History.Operations, request => Assert.True(request.IsDecided, request.ToString()));
         Assert.Contains(run.History.Operations, read => read is { IsWrite: false, Value: null });
+        Assert.NotEqual(0, run.Reached["watch: put"]);
         Assert.Equal(1, run.Reached["ring time: requests follow a jump"]);
         Assert.Equal(1, run.Reached["ring time: requests return with the clocks"]);
     });
@@ -35,9 +36,11 @@ public sealed class AllClocksJumpAheadTests
             Length = first.At + first.For + TimeSpan.FromSeconds(12),
             Set = ["kv.cluster.enabled = off", "kv.storage.sweep-interval = 2s"],
         };
-        var values = ClockJumpPlanner.IsBriefJump(first) ? new ClockJumpPlanner(options).PlanValues(first, 0) : [];
+        var planner = new ClockJumpPlanner(options);
+        PlanElement[] load =
+            ClockJumpPlanner.IsBriefJump(first) ? [.. planner.PlanValues(first, 0), .. planner.PlanStreams(first)] : [];
 
-        var run = SimulationRun.Of(new Plan(options, [.. values, .. faults]));
+        var run = SimulationRun.Of(new Plan(options, [.. load, .. faults]));
 
         Assert.Empty(run.Objections);
         Assert.Equal(1, run.Reached[$"ring time: {situation}"]);

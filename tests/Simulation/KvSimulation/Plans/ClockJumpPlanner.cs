@@ -54,4 +54,13 @@ internal sealed class ClockJumpPlanner(RunOptions options)
             };
         }
     }
+
+    /// <summary>Two streams of those values: one is open when the jump comes, and one begins during it.</summary>
+    public IEnumerable<PlannedWatch> PlanStreams(PlannedFault jump)
+    {
+        TimeSpan[] starts = [jump.At / 2, jump.At + _chance.Between(TimeSpan.Zero, jump.For / 2)];
+        return starts.Select((at, index) => new PlannedWatch(
+            ++_number, at, WatchPlanner.FirstClient + index, _chance.Next(options.Nodes), BriefPlanner.KeyPrefix,
+            For: jump.At + jump.For + ReadsAfter - at, options.Timeout));
+    }
 }

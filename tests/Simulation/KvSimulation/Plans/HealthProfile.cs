@@ -87,7 +87,8 @@ internal static class HealthProfile
         options = options with { Clients = load.Clients };
         if (faults.Find(ClockJumpPlanner.IsBriefJump) is { } jump)
         {
-            elements.AddRange(new ClockJumpPlanner(options).PlanValues(jump, firstClient: load.Clients));
+            var planner = new ClockJumpPlanner(options);
+            elements.AddRange([.. planner.PlanValues(jump, firstClient: load.Clients), .. planner.PlanStreams(jump)]);
             options = options with
             {
                 Clients = load.Clients + BriefPlanner.Keys,

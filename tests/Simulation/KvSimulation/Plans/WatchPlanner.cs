@@ -8,10 +8,10 @@ namespace KvSimulation.Plans;
 /// </summary>
 internal sealed class WatchPlanner(RunOptions options) : OperationPlanner(options, "watches", FirstNumber, rate: 0.5)
 {
-    private const int FirstNumber = 5_000_000;
-
     /// <summary>Above the numbers of all other clients.</summary>
-    private const int FirstClient = 1000;
+    public const int FirstClient = 1000;
+
+    private const int FirstNumber = 5_000_000;
 
     private int _number = FirstNumber;
 

@@ -80,12 +80,14 @@ internal sealed class ClockErrors(
 
     /// <summary>The most that the ring's time may have been until now.</summary>
     /// <param name="countsFar">Whether the node cannot know that a clock is far ahead.</param>
-    public long Latest(bool countsFar)
+    public long Latest(bool countsFar) => LatestHeld(countsFar || world.Now < _allAheadUntil);
+
+    /// <summary>Likewise, but without a brief jump of all clocks, which streams must ignore.</summary>
+    public long LatestHeld(bool countsFar)
     {
         Note();
         // A clock that is far ahead still chooses among the times that the readings of the others allow.
         var choice = _any.Most > _near.Most ? _longestDelay : TimeSpan.Zero;
-        countsFar |= world.Now < _allAheadUntil;
         return At(world.Now + (countsFar ? _any : _near).Most + _drift + Rounding + choice);
     }
 

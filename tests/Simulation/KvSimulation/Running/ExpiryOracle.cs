@@ -42,6 +42,14 @@ internal sealed class ExpiryOracle(SimulationWorld world, ClockErrors errors, No
         return start => new ClockReadings(errors.Earliest(start, countsFar: true), errors.Latest(countsFar: isAlone));
     }
 
+    /// <summary>Likewise for a stream, which takes no value for expired because of a brief jump of all clocks.
+    /// </summary>
+    public Func<TimeSpan, ClockReadings> ObserveStream(Machine machine)
+    {
+        var isAlone = IsAlone(machine);
+        return start => new ClockReadings(errors.Earliest(start, countsFar: true), errors.LatestHeld(isAlone));
+    }
+
     private static Increment IncrementOf(Call call, Answer asPut) =>
         new(call.Planned.By, asPut.ExpiresAt, asPut.ExpirySlack);
 

@@ -16,7 +16,9 @@ internal sealed class OpenWatch(
     private readonly SimulatedProcess _process = machine.Hardware.Process;
     private readonly IActorRef _front = machine.Node!.Front;
     private readonly TimeSpan _start = world.Now;
-    private readonly Func<TimeSpan, ClockReadings> _clocks = cluster.Expiry.ObserveReads(machine);
+    private readonly Func<TimeSpan, ClockReadings> _clocks =
+        request is WatchPrefix ? cluster.Expiry.ObserveStream(machine) : cluster.Expiry.ObserveReads(machine);
+
     private readonly PlannedWatch _planned = watcher.Planned;
     private WorldEvent? _patience;
     private TimeSpan _askedAt;
@@ -116,7 +118,7 @@ internal sealed class OpenWatch(
                 Note("put", NoticeKind.Change, _start, put.Entry.Key, put.Entry);
                 break;
             case WatchDelete delete:
-                Note("delete", NoticeKind.Change, _start, delete.Key);
+                Note(delete.IsExpiry ? "expiry" : "delete", NoticeKind.Change, _start, delete.Key);
                 break;
             case WatchSynced synced:
                 if (_syncedAt is null)
@@ -126,7 +128,8 @@ internal sealed class OpenWatch(
                 cluster.WatchProgress.Synced(_planned, machine, _start);
                 var since = DueAt(_syncedAt ?? _start);
                 (watcher.Token, _syncedAt) = ((synced.Token, machine.Number, _askedAt), _askedAt);
-                Note(watcher.Planned.Pause > TimeSpan.Zero ? "slow reader synced" : "synced", NoticeKind.Synced, since);
+                var reached = watcher.Planned.Pause > TimeSpan.Zero ? "slow reader synced" : "synced";
+                Note(reached, NoticeKind.Synced, since, claimed: ClaimOf(synced));
                 break;
         }
     }
@@ -153,9 +156,27 @@ internal sealed class OpenWatch(
         return due > _start && due > _process.GoesOnSince ? due : _start;
     }
 
-    private void Note(string reached, NoticeKind kind, TimeSpan since, Key? key = null, Entry? found = null)
+    /// <summary>The earliest true time at which ring time can have been the event's <c>at</c>.</summary>
+    private TimeSpan ClaimOf(WatchSynced synced)
+    {
+        var latest = _clocks(world.Now).Latest;
+        if (synced.At is { } at && at <= latest)
+            return world.Now - TimeSpan.FromMilliseconds(latest - at + 1);
+        cluster.Answers.Object($"{watcher} was synced at '{synced.At}', while ring time was at most {latest}");
+        return TimeSpan.Zero;
+    }
+
+    /// <param name="claimed">The node itself says that the notice reflects all writes before this time.</param>
+    private void Note(
+        string reached, NoticeKind kind, TimeSpan since, Key? key = null, Entry? found = null, TimeSpan? claimed = null)
     {
         cluster.Reached.Add($"watch: {reached}{(since > _start ? " past the timeout" : "")}");
+        if (claimed > since)
+        {
+            cluster.Reached.Add("watch: judged by its own time");
+            since = claimed.Value;
+        }
+
         if (key is { IsHidden: true })
             cluster.Answers.Object($"{watcher} was told of {key}");
         watcher.Take(new WatchNotice
