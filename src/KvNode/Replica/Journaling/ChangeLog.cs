@@ -14,6 +14,10 @@ internal sealed class ChangeLog(ulong id, int capacity)
     /// <summary>A poll takes as long as a write, so a page must hold more keys than writers have under way.</summary>
     private const int PageBytes = 128 * 1024;
 
+    /// <summary>The polling node hands a page to all its watches in one turn, during which none hears a reply.
+    /// </summary>
+    private const int PageChanges = 2048;
+
     private const int WireOverhead = 12;
 
     private readonly List<Change> _changes = [];
@@ -85,7 +89,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
         var page = new List<Change>();
         var position = after.Position;
-        for (var bytes = 0; position < Math.Min(End, after.Position + PageScan) && bytes < PageBytes; position++)
+        var end = Math.Min(End, after.Position + PageScan);
+        for (var bytes = 0; position < end && bytes < PageBytes && page.Count < PageChanges; position++)
         {
             var change = _changes[(int)(position - first)];
             if (!filter.Passes(change.Key))

@@ -39,16 +39,17 @@ public sealed class ChangeLogTests
     }
 
     [Theory]
-    [InlineData("k", 5000)]
-    [InlineData("other", 0)]
-    public void A_page_is_bounded_whether_or_not_its_changes_match(string key, int matches)
+    [InlineData("k", 1, 2048, 2048)]
+    [InlineData("k", 116, 1024, 1024)]
+    [InlineData("other", 5, 0, ChangeLog.PageScan)]
+    public void A_page_is_bounded_whether_or_not_its_changes_match(string key, int length, int matches, long next)
     {
-        var log = new ChangeLog(7, capacity: 1 << 20);
-        log.Append([.. Enumerable.Range(1, 5000).Select(version => Put(key, version))]);
+        var log = new ChangeLog(7, capacity: 2 << 20);
+        log.Append([.. Enumerable.Range(1, 5000).Select(version => Put(key.PadRight(length), version))]);
 
         var first = log.Read(Filter, new ChangeCursor(7, 0));
-        var second = log.Read(Filter, first.Next);
-        Assert.Equal((true, false), (first.HasMore, second.HasMore));
-        Assert.Equal(matches, first.Entries.Count + second.Entries.Count);
+        var last = log.Read(Filter, new ChangeCursor(7, 4500));
+        Assert.Equal((true, false), (first.HasMore, last.HasMore));
+        Assert.Equal((matches, next), (first.Entries.Count, first.Next.Position));
     }
 }
