@@ -9,6 +9,8 @@ public sealed class WatchSpecs : IAsyncLifetime
     private static readonly string[] Settings =
         [.. Repairs.Quick, "kv.watch.interval=10ms", "kv.watch.heartbeat=100ms"];
 
+    private static readonly string[] NoSweep = ["kv.storage.sweep-interval=1h"];
+
     private readonly TestCluster _cluster = TestCluster.Empty();
     private readonly Watcher _watcher = new("w/");
 
@@ -71,10 +73,7 @@ public sealed class WatchSpecs : IAsyncLifetime
     [Fact, Needs(Need.Postgres)]
     public async Task On_PostgreSQL_watches_see_plain_and_conditional_writes_and_the_sweep()
     {
-        await Start(
-            1, "kv.storage.provider=postgres", $"kv.storage.postgres.schema=kv_{Guid.NewGuid():n}",
-            $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
-            "kv.storage.sweep-interval=100ms", "kv.clock.max-drift=200ms");
+        await Start(1, [.. OnPostgres(), "kv.storage.sweep-interval=100ms", "kv.clock.max-drift=200ms"]);
         var old = await First.Client.Poll("w/a", seen: null);
         var poll = First.Client.Poll("w/a", old.Version);
         Assert.Equal(HttpStatusCode.NotModified, (await First.Client.Poll("w/a", old.Version, wait: 50)).Status);
@@ -87,6 +86,51 @@ public sealed class WatchSpecs : IAsyncLifetime
         await _watcher.Reaches("");
     }
 
+    [Fact, Needs(Need.Time), InGate]
+    public async Task With_five_nodes_and_three_copies_a_stream_hears_of_expiries_without_the_sweep()
+    {
+        await Start(5, [.. NoSweep, "kv.replication.default-from=3"]);
+
+        await ExpectExpiries();
+    }
+
+    [Fact, Needs(Need.Postgres)]
+    public async Task On_PostgreSQL_a_stream_hears_of_expiries_without_the_sweep()
+    {
+        // Many of the values reach the database before they expire.
+        await Start(1, [.. OnPostgres(), .. NoSweep, "kv.storage.flush-interval=100ms"]);
+
+        await ExpectExpiries();
+    }
+
+    private static string[] OnPostgres() =>
+    [
+        "kv.storage.provider=postgres", $"kv.storage.postgres.schema=kv_{Guid.NewGuid():n}",
+        $"kv.storage.postgres.connection-string={ConfigLayers.Quote(PostgresServer.Shared.ConnectionString)}",
+    ];
+
+    /// <summary>Of twenty keys, some have no copy on the stream's node if the ring has more nodes than copies.
+    /// </summary>
+    private async Task ExpectExpiries()
+    {
+        await Put("w/renewed", "1", "ttl=3s");
+        await Put("w/renewed", "2", "ttl=1h");
+        var keys = Enumerable.Range(10, 20).Select(number => $"w/{number}").ToList();
+        await Task.WhenAll(keys.Select(key => Put(key, "1", "ttl=3s")));
+
+        var due = keys.Select(key => $$"""{"key":"{{key}}","expired":true}""").ToHashSet();
+        for (var missing = due.ToHashSet(); missing.Count > 0;)
+        {
+            var delete = await _watcher.Until("delete");
+            // On a very busy machine the renewal may come too late, and is then a new value.
+            if (!delete.Contains("w/renewed", StringComparison.Ordinal))
+                Assert.Contains(delete, due);
+            missing.Remove(delete);
+        }
+
+        await _watcher.Reaches("w/a=1 w/renewed=2");
+    }
+
     /// <summary>Returns when the watcher has its first copy from the first node.</summary>
     private async Task Start(int nodes, params string[] more)
     {
@@ -95,8 +139,8 @@ public sealed class WatchSpecs : IAsyncLifetime
         foreach (var node in ring)
         {
             await Eventually.Holds(
-                () => node.Client.Put("w/a", "1", $"ack={nodes}"), put => put.IsSuccess, "all nodes are connected",
-                Repairs.Patience);
+                () => node.Client.Put("w/a", "1", $"ack={nodes}&from={nodes}"), put => put.IsSuccess,
+                "all nodes are connected", Repairs.Patience);
         }
 
         await _watcher.Connect(First.Url);

@@ -28,6 +28,20 @@ public sealed class EventStreamTests
     }
 
     [Fact]
+    public async Task Only_an_expiry_says_expired_and_a_sync_has_its_time_in_milliseconds()
+    {
+        var delete = new WatchDelete(Key.Of("k"));
+        await using var listener = await Listener.StartAsync();
+        Script(listener, [delete, delete with { IsExpiry = true }, new WatchSynced("T") { At = 1_800_000_000_123 }]);
+
+        var events = await ReadAsync(listener, Target);
+
+        Assert.Equal(
+            ["""{"key":"k"}""", """{"key":"k","expired":true}""", """{"at":1800000000123}"""],
+            events[..3].Select(item => item.Data.ToJsonString()));
+    }
+
+    [Fact]
     public async Task A_proxy_that_speaks_HTTP_1_0_gets_unbuffered_events_without_chunks()
     {
         await using var listener = await Listener.StartAsync();

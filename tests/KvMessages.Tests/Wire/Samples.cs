@@ -136,11 +136,9 @@ internal static class Samples
             HasMore = true,
         },
         ["Changes.absent"] = new Changes(
-            [
-                new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true) { StaysAbsent = true },
-                new(Key.Of("c"), Version, true) { IsExpiry = true },
-            ],
-            new(7, 302)),
+            [new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true) { StaysAbsent = true }], new(7, 302)),
+        ["Changes.expiry"] = new Changes(
+            [new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true) { IsExpiry = true }], new(7, 302)),
         ["Changes.gap"] = new Changes([], new(9, 0)) { IsGap = true },
         ["Roots"] = new Roots([new(new TreeRoot(Ring, 3, 2, 1), Mark, true), default], 1_024, Version, HasMoved: true),
         ["Roots.clients"] = new Roots([], 3, Version.None, HasMoved: false) { Clients = new RequestTally(300, 0) },

@@ -46,6 +46,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["flusher"] = spec => spec.Flushes(),
         ["promise-closer"] = spec => spec.ClosesPromises(),
         ["sweeper"] = spec => spec.Removes(key => spec.Node.Client.Put(key, "v", $"{All}&ttl=1")),
+        ["expiries"] = spec => spec.ReportsExpiries(),
         ["tombstones"] = spec => spec.Removes(key => spec.Node.Client.Delete(key, All)),
         ["scrubber"] = spec => spec.Logs("scrub"),
         ["space"] = spec => spec.MeasuresSpace(),
@@ -103,6 +104,14 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     {
         await Writes();
         await Succeeds(() => Node.Client.Poll(Plain, seen: null));
+    }
+
+    /// <summary>Only polls wake it. This ring sweeps so soon that a <c>delete</c> would prove nothing.</summary>
+    private async Task ReportsExpiries()
+    {
+        using var watcher = new Watcher("expiring/");
+        await watcher.Connect(Node.Url);
+        await IsWokenByItsTimer("expiries");
     }
 
     private async Task IsWokenByItsTimer(string part) => await (await Node.Find(part)).Throw(awaitsTimer: true);
