@@ -96,7 +96,7 @@ async function keepCurrent(trail, signal) {
     }
 }
 
-/** A watch reports an expiry only minutes later, and any folder may hold nothing but keys that expire. */
+/** Older nodes report an expiry minutes late, and any folder may hold nothing but keys that expire. */
 const needsPolling = () => failure || watchState !== 'live' || page.rows.some(row => row.expiresAt || row.isFolder);
 
 async function load(trail, signal) {
