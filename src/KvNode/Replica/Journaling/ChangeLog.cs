@@ -1,6 +1,6 @@
 namespace KvNode.Replica.Journaling;
 
-/// <summary>The latest commits of this node, without their values. The oldest go when it is full.</summary>
+/// <summary>The latest commits and expiries of this node, without values. The oldest go when it is full.</summary>
 /// <param name="id">Differs from that of every other log, and from 0.</param>
 /// <param name="capacity">In bytes.</param>
 internal sealed class ChangeLog(ulong id, int capacity)
@@ -11,13 +11,21 @@ internal sealed class ChangeLog(ulong id, int capacity)
     /// <summary>With <see cref="PageBytes"/>, bounds the time for which one reader holds up the journal.</summary>
     public const int PageScan = 4096;
 
-    private const int PageBytes = 32 * 1024;
+    /// <summary>A poll takes as long as a write, so a page must hold more keys than writers have under way.</summary>
+    private const int PageBytes = 128 * 1024;
+
+    /// <summary>The polling node hands a page to all its watches in one turn, during which none hears a reply.
+    /// </summary>
+    private const int PageChanges = 2048;
+
     private const int WireOverhead = 12;
 
     private readonly List<Change> _changes = [];
 
     /// <summary>The slots at the list's start that are no longer in use.</summary>
     private int _dropped;
+
+    public ulong Id => id;
 
     /// <summary>The number of changes so far.</summary>
     public long End { get; private set; }
@@ -30,12 +38,14 @@ internal sealed class ChangeLog(ulong id, int capacity)
     public static bool IsOfEarlierRelease(ulong log) => ulong.IsOddInteger(log);
 
     /// <param name="stayAbsent">Those of the entries for which <see cref="Change.StaysAbsent"/> holds.</param>
-    public void Append(IReadOnlyList<Entry> committed, IReadOnlySet<Entry>? stayAbsent = null)
+    /// <param name="areExpiries">Whether <see cref="Change.IsExpiry"/> holds for all of them.</param>
+    public void Append(IReadOnlyList<Entry> committed, IReadOnlySet<Entry>? stayAbsent = null, bool areExpiries = false)
     {
         // None changes what a client reads: a purge removes a tombstone, or a row that its node does not own.
         foreach (var entry in committed.Where(static one => !one.IsPromise && !one.IsPurge && !one.Key.IsHidden))
         {
-            _changes.Add(Change.Of(entry) with { StaysAbsent = stayAbsent?.Contains(entry) == true });
+            var staysAbsent = stayAbsent?.Contains(entry) == true;
+            _changes.Add(Change.Of(entry) with { StaysAbsent = staysAbsent, IsExpiry = areExpiries });
             Bytes += entry.Key.Utf8.Length + Overhead;
             End++;
         }
@@ -79,7 +89,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
         var page = new List<Change>();
         var position = after.Position;
-        for (var bytes = 0; position < Math.Min(End, after.Position + PageScan) && bytes < PageBytes; position++)
+        var end = Math.Min(End, after.Position + PageScan);
+        for (var bytes = 0; position < end && bytes < PageBytes && page.Count < PageChanges; position++)
         {
             var change = _changes[(int)(position - first)];
             if (!filter.Passes(change.Key))
