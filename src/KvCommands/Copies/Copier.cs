@@ -69,8 +69,8 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
         throw new CommandFailure(
             ExitCode.Failure,
             $"The destination already has keys{(to.Prefix == "" ? "" : $" under {Cells.Quote(to.Prefix)}")}, such as "
-            + $"{Cells.Quote(key)}. Add --no-overwrite to copy only missing keys, or --overwrite to also replace "
-            + "existing values.");
+            + $"{Cells.Quote(key)}. Add --overwrite to replace their values, or --no-overwrite to copy only missing "
+            + "keys. After the latter, do not delete the source: it has the only copy of the skipped values.");
     }
 
     /// <param name="total">Null if the keys were not counted.</param>

@@ -47,6 +47,8 @@ internal sealed class CommandFailure(int code, string message, Exception? cause 
     public static CommandFailure Of(KvException failure, string lead, RingNaming ring)
     {
         var (code, advice) = Judge(failure, ring: ring);
+        if (failure.StatusCode == HttpStatusCode.Forbidden)
+            advice = $" Check the roles of {ring.ApiKeyVariable}.";
         return new(code, $"{lead} {failure.Message}{advice}", failure);
     }
 

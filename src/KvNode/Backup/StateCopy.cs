@@ -32,6 +32,8 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
     /// <exception cref="OperationCanceledException">The copy is to end.</exception>
     public void Make(DirectoryInfo scratch)
     {
+        // First, since a running node's history only ever records what its journal already has.
+        var history = HistoryText.Read(new HistoryFile(source.History).Load());
         var files = FolderJournal.Of(source);
         using var journal =
             files.Kind == JournalKind.Sqlite ? new SqliteSnapshot(PrepareSqlite(scratch)) : files.Snapshot();
@@ -43,6 +45,14 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
         JournalOwner.CheckNames(files.Path, journal.Names(), state);
         using var made = RocksTable.Open(SettingsOf(copy, settings));
         var purged = Replay(journal, state, made);
+        if (JournalOwner.LacksEvents(history, state, journal.Highest(state.Mark.Journal)))
+        {
+            throw new IOException(
+                $"the data folder {source.Folder} lacks writes that its node has acknowledged: the journal or the "
+                + "state was lost, or is an older copy. Put the original files back. To back up what is left, move the "
+                + $"file '{FolderFiles.HistoryName}' aside");
+        }
+
         // A running node's write-ahead log grows for as long as a reader is open.
         journal.Dispose();
         try

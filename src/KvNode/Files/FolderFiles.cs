@@ -30,8 +30,11 @@ internal sealed record FolderFiles(string Folder)
     /// <summary>Events that are not in <see cref="State"/> yet, unless the folder has <see cref="Segments"/>.</summary>
     public string Journal => At(JournalName);
 
+    /// <summary>SQLite's write-ahead log.</summary>
+    public string JournalLog => $"{Journal}-wal";
+
     /// <summary><see cref="Journal"/>, and the files that SQLite may keep beside it.</summary>
-    public string[] SqliteJournal => [Journal, $"{Journal}-wal", $"{Journal}-shm", $"{Journal}-journal"];
+    public string[] SqliteJournal => [Journal, JournalLog, $"{Journal}-shm", $"{Journal}-journal"];
 
     /// <summary>The folder of a journal in segment files.</summary>
     public string Segments => At(SegmentsName);

@@ -25,7 +25,7 @@ internal sealed class JournalChange(DataFolder folder, FolderJournal old, bool i
         TableOrigin.CheckFiles(folder.Path);
         // SQLite would drop what follows damage in its log.
         if (old is { Kind: JournalKind.Sqlite, Exists: true })
-            JournalFile.Prepare(old.Path, isSynced);
+            old.PrepareSqlite(isSynced);
         using (var events = old.Exists ? old.Snapshot() : null)
         {
             var journal = Check(events, openState);
@@ -52,9 +52,7 @@ internal sealed class JournalChange(DataFolder folder, FolderJournal old, bool i
         var highest = events?.Highest(journal) ?? 0;
         if (!check.IsWhole(highest) && isSynced)
             throw check.TooOld(highest);
-        var end = new JournalPosition(JournalName.NumberOf(journal, state.Id), Math.Max(highest, flushed));
-        var history = HistoryText.Read(new HistoryFile(folder.Files.History).Load());
-        if (history.Runs is [.., var run] && (history.Table != state.Id || end.IsBefore(run.Reached)))
+        if (JournalOwner.LacksEvents(HistoryText.Read(new HistoryFile(folder.Files.History).Load()), state, highest))
             throw Refusal("the journal or the state was lost, or is an older copy");
         return journal;
     }

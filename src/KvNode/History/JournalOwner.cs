@@ -1,3 +1,4 @@
+using KvNode.Replica.Journaling;
 using KvNode.Storage;
 using KvNode.Storage.Journals;
 using KvNode.Storage.Sqlite;
@@ -41,6 +42,15 @@ internal static class JournalOwner
     {
         foreach (var name in names)
             StartGuard.Require(new JournalNameFacts(path, name, new TableName(state.Id, state.Place), state.Mark));
+    }
+
+    /// <summary>Whether the history shows events that neither the state nor its journal has.</summary>
+    /// <param name="highest">The last event of the state's journal.</param>
+    public static bool LacksEvents(FolderHistory history, IDirectTable state, long highest)
+    {
+        var end = new JournalPosition(
+            JournalName.NumberOf(state.Mark.Journal, state.Id), Math.Max(highest, state.Mark.SequenceNr));
+        return history.Runs is [.., var run] && (history.Table != state.Id || end.IsBefore(run.Reached));
     }
 
     private static void Delete(SqliteFile file, string name)

@@ -179,9 +179,12 @@ internal sealed class FolderStorage : INodeStorage
         {
             using var state = OpenState(mustExist: false);
             JournalOwner.CheckFile(files.Journal, state, isNew: true);
+            // SQLite would delete a log that has no database.
+            if (new FileInfo(files.JournalLog) is { Exists: true, Length: > 0 })
+                throw new IOException($"{files.Journal} is missing, but its log is there. {Remedies.PutBack}");
         }
 
-        JournalFile.Prepare(files.Journal, _settings.Storage.Fsync);
+        _journal.PrepareSqlite(_settings.Storage.Fsync);
     }
 
     private RocksTable OpenCheckedState()

@@ -47,7 +47,8 @@ public sealed class JournalChangeTests : IDisposable
         // More than the 4 MiB that a node reserves for its next start.
         await lone.Write(count: 30, size: 200_000);
         await lone.Node.Kill();
-        // A start merges SQLite's log into its database, which alone would use up that reserve.
+        disk.Fill();
+        // SQLite's log is merged with the help of the ballast, which would then leave room for the change.
         await lone.Start(journal);
         await lone.Node.Kill();
         disk.Fill();

@@ -35,7 +35,7 @@ public sealed class FolderMonitorTests : IDisposable
 
     [Theory]
     [InlineData("*", null)]
-    [InlineData("journal.db", "has lost data")]
+    [InlineData("journal.db", "journal.db is missing")]
     [InlineData("state", "is missing or has no CURRENT file")]
     public async Task Deleted_files_stop_the_node_and_are_not_made_again(string pattern, string? refusal)
     {

@@ -1,7 +1,9 @@
 using KvMessages;
+using KvNode.Backup;
 using KvNode.Files;
 using KvNode.Storage.Journals;
 using KvNode.Tests.Backup;
+using KvNode.Tests.Storage;
 using KvNode.Tests.Storage.Damage;
 using ReleasedStorage;
 
@@ -48,7 +50,7 @@ public sealed class JournalChangeTests : BackupTest
     [Theory]
     [InlineData(Sqlite, Segments)]
     [InlineData(Segments, Sqlite)]
-    public async Task An_older_copy_is_not_converted_so_the_right_files_can_be_put_back(string from, string to)
+    public async Task An_older_copy_is_neither_converted_nor_backed_up(string from, string to)
     {
         await FillAndKill(from);
         await using (var node = await Start(Data))
@@ -65,6 +67,8 @@ public sealed class JournalChangeTests : BackupTest
         Assert.Contains("is an older copy", refusal.Message);
         Assert.Equal(format, FolderFormat.Read(Killed));
         Assert.True(File.Exists(new FolderFiles(Killed).Reserve), "the next start has no space reserved");
+        var backup = new BackupRun(Killed, Target, Samples.Settings, Progress());
+        Assert.Contains("lacks writes", Assert.ThrowsAny<IOException>(() => backup.Take(default)).Message);
     }
 
     [Theory]

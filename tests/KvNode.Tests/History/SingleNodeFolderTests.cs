@@ -45,6 +45,25 @@ public sealed class SingleNodeFolderTests : IDisposable
         await IsRefused(Folder, "its entries were deleted or replaced");
     }
 
+    [Fact]
+    public async Task A_start_without_the_journal_leaves_its_log_so_that_the_file_can_be_put_back()
+    {
+        await using (var killed = await PreparedFolders.Start(Folder, "kv.peers.history-interval=1h"))
+        {
+            using var writer = PreparedFolders.ClientOf(killed);
+            await PreparedFolders.PutAll(writer);
+            new StoredFiles(Folder).CopyTo(Copy);
+        }
+
+        var (journal, aside) = (Path.Combine(Copy, "journal.db"), Path.Combine(_root, "aside"));
+        File.Move(journal, aside);
+        var refusal = await Assert.ThrowsAnyAsync<IOException>(() => PreparedFolders.Start(Copy));
+        Assert.Contains("journal.db is missing", refusal.Message);
+        File.Move(aside, journal);
+
+        Assert.Equal(DamagedNode.NothingLost, await DamagedNode.Outcome(Copy, "journal.db"));
+    }
+
     private static async Task IsRefused(string folder, string reason, params string[] more)
     {
         var refusal = await Assert.ThrowsAnyAsync<IOException>(() => PreparedFolders.Start(folder, more));

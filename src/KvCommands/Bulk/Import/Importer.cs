@@ -19,7 +19,8 @@ internal sealed class Importer(
 
     /// <summary>What an early end leaves behind, for the user; null if nothing was sent.</summary>
     public string? Aftermath => _hasBegun
-        ? $"The {settings.Wording.Noun} is incomplete, after {Progress.Entries(_tally.Written)} written."
+        ? $"The {settings.Wording.Noun} is incomplete, after {Progress.Entries(_tally.Written)} written. "
+            + "Those that were under way may be written too."
             + (checkpoints.CanResume ? settings.Wording.HowToResume : settings.Wording.HowToRepeat)
         : null;
 

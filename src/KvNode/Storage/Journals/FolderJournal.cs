@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using KvNode.Files;
 using KvNode.Storage.Segments;
+using KvNode.Storage.Space;
 using KvNode.Storage.Sqlite;
 using KvPlatform;
 
@@ -29,6 +30,15 @@ internal sealed record FolderJournal(FolderFiles Files, JournalKind Kind)
     /// <exception cref="EntryTableException">It is damaged, or cannot be read.</exception>
     public IJournalSnapshot Snapshot() =>
         IsSegments ? SegmentSnapshot.Of(new SegmentFolder(Files, held: null)) : new SqliteSnapshot(Files.Journal);
+
+    /// <inheritdoc cref="JournalFile.Prepare"/>
+    public void PrepareSqlite(bool isSynced)
+    {
+        TryMakeRoomForLog();
+        JournalFile.Prepare(Files.Journal, isSynced);
+        if (TryMakeRoomForLog())
+            JournalFile.Prepare(Files.Journal, isSynced);
+    }
 
     /// <summary>Creates the folder of the segments if necessary, and reads nothing yet.</summary>
     /// <param name="isSynced">Whether each commit is durable at once.</param>
@@ -75,5 +85,17 @@ internal sealed record FolderJournal(FolderFiles Files, JournalKind Kind)
         else
             return;
         DiskSync.SyncFolder(Files.Folder);
+    }
+
+    /// <summary>
+    /// On a full disk, an attempt to merge a killed node's log may use up the reserve. The ballast then lends the rest,
+    /// which is free again once the log is merged.
+    /// </summary>
+    private bool TryMakeRoomForLog()
+    {
+        if (!File.Exists(Files.JournalLog) || DiskSpace.Of(Files.Folder).Free >= DiskReserve.Size / 4)
+            return false;
+        BusyFiles.Delete(Files.Ballast);
+        return true;
     }
 }
