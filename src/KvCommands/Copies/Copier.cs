@@ -1,3 +1,4 @@
+using Akka.Kv.Client.Batches;
 using KvCommands.Bulk.Import;
 using KvCommands.Snapshots;
 
@@ -24,7 +25,10 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
             await RequireNoOverlapAsync();
             if (settings.Existing == ExistingKeys.Refuse)
                 await RequireEmptyAsync();
-            return await ImportAsync(await _source.CheckKeysAsync());
+            await RequireSteadyClocksAsync();
+            var tally = await ImportAsync(await _source.CheckKeysAsync());
+            await RequireSteadyClocksAsync();
+            return tally;
         }
         catch (KvException e)
         {
@@ -62,6 +66,14 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
             + "monitor.");
     }
 
+    /// <summary>A copy would skip values that return if a jump is undone, and a rename would lose them.</summary>
+    private async Task RequireSteadyClocksAsync()
+    {
+        RequireNoJump("source", await _source.TimeAsync());
+        if (HasOwnClient)
+            RequireNoJump("destination", await TimeInquiry.AskAsync(to.Client.Ring));
+    }
+
     private async Task RequireEmptyAsync()
     {
         if (await _destination.FirstKeyAsync(to.Prefix) is not { } key)
@@ -87,21 +99,41 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
         return tally;
     }
 
-    private static ImportSettings ImportOf(CopySettings copy) =>
-        new(NoOverwrite: copy.Existing == ExistingKeys.Keep, AssumeStopped: copy.AssumeStopped)
+    private static void RequireNoJump(string ring, ToldTime? time)
+    {
+        // A node reads the two times one after the other.
+        if (time is not null && time.Now - time.Held > TimeSpan.FromSeconds(1))
         {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"The clocks of the {ring} have just jumped ahead, so values may only seem to have expired. Correct "
+                + "the clocks, or wait 5 minutes if they are right.");
+        }
+    }
+
+    private static ImportSettings ImportOf(CopySettings copy)
+    {
+        var import = new ImportSettings(NoOverwrite: copy.Existing == ExistingKeys.Keep)
+        {
+            AssumeStopped = copy.AssumeStopped,
             Timeout = copy.Timeout,
             // A listing leaves out no value, so an empty one is meant.
             AllowBlanking = true,
             HasUniqueKeys = true,
             DryRunOutput = copy.DryRunOutput,
+        };
+        var repeat = copy.Existing == ExistingKeys.Refuse
+            ? " To finish it, repeat the command with --overwrite, before any client writes the new keys."
+            : " To finish it, repeat the command.";
+        return import with
+        {
             Wording = new(
                 "copy",
                 HowToResume: "",
-                HowToRepeat: copy.Existing == ExistingKeys.Refuse
-                    ? " To finish it, repeat the command with --overwrite, before any client writes the new keys."
-                    : " To finish it, repeat the command.",
+                HowToRepeat: $"{repeat} For {import.LongestBatch.TotalSeconds:0.#} s from now, a late put of this run "
+                    + "may still replace a client's write.",
                 item => $"The destination refused the key '{item.Key}'. {item.Problem} "
                     + "Raise kv.http.max-value-size on its nodes."),
         };
+    }
 }

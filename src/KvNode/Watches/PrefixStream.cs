@@ -31,6 +31,9 @@ internal sealed class PrefixStream : Watch
     /// <summary>From when this round began; null = its end will not complete the client's copy.</summary>
     private Checkpoint? _checkpoint;
 
+    /// <summary>The latest expiry for which the stream has left a value out, in Unix milliseconds.</summary>
+    private long _lastExpiry = long.MinValue;
+
     private TimeSpan _sentAt;
 
     /// <summary>When the client must get a reply; or, while it is reading one, must ask again.</summary>
@@ -98,6 +101,13 @@ internal sealed class PrefixStream : Watch
 
     protected override void Work()
     {
+        // Ring time has stepped back, and no log reports the values that are live again.
+        if (Host.RingTime < _lastExpiry)
+        {
+            _lastExpiry = long.MinValue;
+            Resume(_copy is null ? null : []);
+        }
+
         if (!AwaitMajority() || !_outbox.IsAsked)
             return;
         var backfill = _backfill!;
@@ -139,6 +149,7 @@ internal sealed class PrefixStream : Watch
     {
         var key = dirty.Key;
         var value = (outcome.Reply as Found)?.Entry;
+        _lastExpiry = Math.Max(_lastExpiry, outcome.ExpiredAt ?? long.MinValue);
         // A deletion has reports of its own. An expiry may not: a replica that has missed a transaction's new value
         // takes the tombstone of that value for the removal of the intent.
         if (value is null && !dirty.MayBeDeleted && !_copy!.MayHaveExpiringValues)
@@ -146,7 +157,7 @@ internal sealed class PrefixStream : Watch
         if (_recent.Of(key) is not { } told || told.Tag != value?.Tag)
         {
             WatchEvent item = value is null
-                ? new WatchDelete(key) { IsExpiry = outcome.IsExpired }
+                ? new WatchDelete(key) { IsExpiry = outcome.ExpiredAt is not null }
                 : new WatchPut(value);
             if (_outbox.IsFull)
                 return Delivery.ClientBusy;

@@ -1,3 +1,4 @@
+using KvCommands.Tests.Snapshots;
 using static KvCommands.Tests.Snapshots.FakeViews;
 
 namespace KvCommands.Tests.Copies;
@@ -15,6 +16,18 @@ public sealed class CopyFailureTests : CopyTest
         (Source.RefusedAfter, Source.Values["a/0000"]) = (null, "changed");
         await Copy(settings: new(ExistingKeys.Overwrite));
         Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Theory]
+    [InlineData("source")]
+    [InlineData("destination")]
+    public async Task A_ring_whose_clocks_have_just_jumped_is_refused(string end)
+    {
+        var ring = end == "source" ? Source : Target;
+        (ring.RingTime, ring.HeldTime) = (Samples.Now.AddDays(2), Samples.Now);
+
+        Assert.StartsWith($"The clocks of the {end} have just jumped", await Fails(1, Copy()));
+        Assert.Empty(Target.Values);
     }
 
     [Fact]

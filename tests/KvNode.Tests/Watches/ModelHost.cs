@@ -32,7 +32,10 @@ internal sealed class ModelHost : IWatchHost
 
     public TimeSpan Now { get; private set; }
 
-    public long RingTime => (long)Now.TotalMilliseconds;
+    public long RingTime => (long)Now.TotalMilliseconds + ShortJump;
+
+    /// <summary>A jump of the clocks that is too short to be held, in milliseconds.</summary>
+    public long ShortJump { get; set; }
 
     public long ExpiryTime => RingTime + HeldJump;
 

@@ -77,6 +77,21 @@ public sealed class StreamExpiryTests
     }
 
     [Fact]
+    public void A_delete_is_taken_back_when_ring_time_returns_to_before_the_expiry()
+    {
+        _ring.Commit(Put("k", 2, expiresAt: 50_000));
+        _host.Run();
+        _host.ShortJump = 55_000;
+        _ring.ReportExpiry("k");
+        Assert.Equal("-k synced", _host.Run());
+
+        _host.ShortJump = 0;
+
+        // An idle stream notices at its next heartbeat.
+        Assert.StartsWith("k=2 synced", _host.Run(6), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_sync_is_dated_by_the_polls_before_its_round()
     {
         var polledAt = _host.RingTime;

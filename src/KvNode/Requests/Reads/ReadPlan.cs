@@ -88,12 +88,12 @@ internal sealed record DirectedRead(Key Key, int? First, bool Insists)
 /// <param name="Heard">The ordinals of the replicas that held nothing newer.</param>
 internal sealed record ReadOutcome(ClientReply Reply, Change? Newest, IReadOnlyList<int> Heard)
 {
-    /// <summary>Whether the newest entry was a value that had expired.</summary>
-    public bool IsExpired { get; private init; }
+    /// <summary>When the newest entry expired, if it was such a value; in Unix milliseconds.</summary>
+    public long? ExpiredAt { get; private init; }
 
     /// <param name="newest">The newest entry that the read has met; null = none.</param>
     public static ReadOutcome Of(ClientReply reply, Entry? newest, IReadOnlyList<int> heard) =>
         reply is NotFound && newest is { IsTombstone: false }
-            ? new(reply, Change.Of(newest.Expire()), heard) { IsExpired = true }
+            ? new(reply, Change.Of(newest.Expire()), heard) { ExpiredAt = newest.ExpiresAt }
             : new(reply, newest is null ? null : Change.Of(newest), heard);
 }
