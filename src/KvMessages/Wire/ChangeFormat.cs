@@ -44,6 +44,8 @@ internal static class ChangeFormat
                 proto.StayAbsent.Add((uint)proto.Versions.Count);
             if (change.IsExpiry)
                 proto.Expiries.Add((uint)proto.Versions.Count);
+            if (change.IsSmall)
+                proto.Small.Add((uint)proto.Versions.Count);
             keys.Write(change.Key.Utf8.Span);
             proto.KeyLengths.Add((uint)change.Key.Utf8.Length);
             proto.Versions.Add(change.Version.Value);
@@ -70,6 +72,7 @@ internal static class ChangeFormat
 
         Mark(changes, "stay_absent", proto.StayAbsent, static change => change with { StaysAbsent = true });
         Mark(changes, "expiries", proto.Expiries, static change => change with { IsExpiry = true });
+        Mark(changes, "small", proto.Small, static change => change with { IsSmall = true });
         if (proto.Log == 0)
             throw new SerializationException("a page of changes names no log");
         return new Changes(changes, new(proto.Log, proto.Position))

@@ -19,6 +19,9 @@ internal sealed class DirtyKey(Key key)
     /// <summary>Whether any report, even a settled or replaced one, was more than a repeated absence.</summary>
     public bool MayBeDeleted { get; private set; }
 
+    /// <summary>Whether there are reports, and all are of small values.</summary>
+    public bool IsSmall => _reports.Count > 0 && _reports.TrueForAll(static report => report.Change.IsSmall);
+
     /// <summary>When the first of a series of failed reads began; null = the last one did not fail.</summary>
     public TimeSpan? FailingSince { get; set; }
 

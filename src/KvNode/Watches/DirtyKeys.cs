@@ -30,6 +30,10 @@ internal sealed class DirtyKeys
 
     public bool HasUnread => _round.Count > 0;
 
+    /// <summary>Whether the round's next key has a small value, also by the reports that have come since.</summary>
+    public bool IsNextSmall => _round.Peek() is { IsSmall: true } next
+        && _waiting.Keys.GetValueOrDefault(next.Key)?.IsSmall != false;
+
     public bool IsRoundOver => !HasUnread && Reading == 0;
 
     public DirtyKey Add(Key key) => _waiting.Add(key);

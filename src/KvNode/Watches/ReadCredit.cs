@@ -4,7 +4,8 @@ namespace KvNode.Watches;
 /// The extra reads that a stream has earned. Writers may have a thousand writes under way, and a stream with only its
 /// ordinary reads falls behind them. So each reported commit pays for one extra read, which the watches of its key
 /// divide among themselves. Admission limits the commits, and thereby these reads. Listings and expiries pass no
-/// admission, and earn none. A thousand streams together earn no more than one stream does.
+/// admission, and earn none. A thousand streams together earn no more than one stream does. Credit counts no bytes,
+/// so it is spent only on values that were reported as small.
 /// </summary>
 internal sealed class ReadCredit
 {

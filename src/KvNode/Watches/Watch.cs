@@ -148,7 +148,7 @@ internal abstract class Watch(IWatchHost host, WatchLimits limits, Key? only, Ti
         while (HasCome(_pausedUntil) && Keys.Reading < window && Keys.HasUnread)
         {
             var isExtra = Keys.Reading >= ReadCredit.OrdinaryReads;
-            if (isExtra && !Credit.TrySpend())
+            if (isExtra && !(Keys.IsNextSmall && Credit.TrySpend()))
                 return;
             var keys = Keys;
             var dirty = keys.Take();

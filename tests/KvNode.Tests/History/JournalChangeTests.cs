@@ -119,6 +119,18 @@ public sealed class JournalChangeTests : BackupTest
     }
 
     [Fact]
+    public async Task Files_that_are_not_the_journals_stay_in_a_folder_of_its_name()
+    {
+        await FillAndKill(Segments);
+        var foreign = Path.Combine(Killed, "segments", "customers.csv");
+        await File.WriteAllTextAsync(foreign, "mine");
+
+        await using var node = await Start(Killed, Sqlite);
+
+        Assert.Equal([foreign], Directory.GetFiles(Path.Combine(Killed, "segments")));
+    }
+
+    [Fact]
     public async Task The_backup_of_segments_has_a_released_format_and_all_entries()
     {
         await using (var node = await Start(Data, Segments))

@@ -24,6 +24,18 @@ public sealed class BacklogTests
     }
 
     [Fact]
+    public void Large_values_get_no_extra_reads_whatever_the_small_ones_before_them_have_earned()
+    {
+        var host = Open();
+        host.Run();
+        for (var i = 0; i < Keys; i++)
+            _ring.Commit(Put($"k{i}", i + 1, size: i < Keys / 2 ? 1 : 5000));
+
+        Assert.Equal(Keys, host.Run(2).Split().Count(item => item[0] == 'k'));
+        Assert.InRange(host.ExtraReads, 1, Keys / 2 - ReadCredit.OrdinaryReads);
+    }
+
+    [Fact]
     public void A_listing_gets_no_extra_reads()
     {
         Write();

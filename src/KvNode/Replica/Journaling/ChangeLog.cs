@@ -18,6 +18,9 @@ internal sealed class ChangeLog(ulong id, int capacity)
     /// </summary>
     private const int PageChanges = 2048;
 
+    /// <summary>In bytes. A stream may read a thousand such values at once.</summary>
+    private const int SmallValue = 4096;
+
     private const int WireOverhead = 12;
 
     private readonly List<Change> _changes = [];
@@ -44,8 +47,12 @@ internal sealed class ChangeLog(ulong id, int capacity)
         // None changes what a client reads: a purge removes a tombstone, or a row that its node does not own.
         foreach (var entry in committed.Where(static one => !one.IsPromise && !one.IsPurge && !one.Key.IsHidden))
         {
-            var staysAbsent = stayAbsent?.Contains(entry) == true;
-            _changes.Add(Change.Of(entry) with { StaysAbsent = staysAbsent, IsExpiry = areExpiries });
+            _changes.Add(Change.Of(entry) with
+            {
+                StaysAbsent = stayAbsent?.Contains(entry) == true,
+                IsExpiry = areExpiries,
+                IsSmall = entry.Value.Length <= SmallValue,
+            });
             Bytes += entry.Key.Utf8.Length + Overhead;
             End++;
         }

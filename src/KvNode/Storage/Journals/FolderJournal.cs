@@ -79,7 +79,7 @@ internal sealed record FolderJournal(FolderFiles Files, JournalKind Kind)
     public void Delete()
     {
         if (IsSegments && Directory.Exists(Files.Segments))
-            BusyFiles.DeleteFolder(Files.Segments);
+            new SegmentFolder(Files, held: null).DeleteAll();
         else if (!IsSegments && Files.SqliteJournal.Any(File.Exists))
             Array.ForEach(Files.SqliteJournal, BusyFiles.Delete);
         else

@@ -82,6 +82,18 @@ internal sealed class SegmentFolder(FolderFiles files, HeldFiles? held) : ISegme
 
     public void Sync() => DiskSync.SyncFolder(Path);
 
+    /// <summary>Durably, except for the folder itself. Other files stay, and so then does the folder.</summary>
+    public void DeleteAll()
+    {
+        BusyFiles.Delete(files.SegmentIndex);
+        BusyFiles.Delete(DiskSync.DraftOf(files.SegmentIndex));
+        foreach (var file in List().Keys)
+            Delete(file);
+        Sync();
+        if (!Directory.EnumerateFileSystemEntries(Path).Any())
+            BusyFiles.DeleteFolder(Path);
+    }
+
     private static string NameOf(int file) => string.Create(CultureInfo.InvariantCulture, $"{file:d6}{Extension}");
 
     private string PathOf(int file) => System.IO.Path.Combine(Path, NameOf(file));
