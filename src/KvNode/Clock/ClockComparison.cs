@@ -60,6 +60,12 @@ internal sealed record ClockComparison
     /// <summary>The local wall clock minus the monotonic clock; null before the first poll.</summary>
     public long? Own { get; init; }
 
+    /// <summary>
+    /// When the next poll is overdue, by the monotonic clock. Past that, either the node was stalled, or that clock has
+    /// leapt ahead and made every offset wrong by the leap. Only new readings can tell which.
+    /// </summary>
+    public long LapsesAt { get; init; } = long.MaxValue;
+
     /// <summary>Whether the <see cref="StepCheck"/> waits for the peers.</summary>
     public bool AwaitsStepCheck { get; init; }
 

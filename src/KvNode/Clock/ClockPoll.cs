@@ -16,6 +16,9 @@ internal sealed record ClockPoll(int Members, long Steady, long Own, IReadOnlyLi
     /// <summary>The id of this node's ring.</summary>
     public ulong Ring { get; init; }
 
+    /// <inheritdoc cref="ClockComparison.LapsesAt"/>
+    public long LapsesAt { get; init; } = long.MaxValue;
+
     public IEnumerable<PeerClock> Heard => Peers.Where(peer => peer.IsHeard);
 
     /// <summary>

@@ -32,13 +32,20 @@ internal readonly struct ExpiryClock(HybridClock clock)
     public long Latest => LatestBy(clock.Comparison);
 
     /// <summary>
-    /// <see cref="Now"/>, for a peer; null unless a majority confirms it. What was only heard is never passed on, so a
-    /// wrong time cannot circulate. A ring of one tells nothing, since no other clock checks its own.
+    /// The time that a majority confirms, for a peer; null if there is none. <see cref="Now"/> may also rest on the
+    /// local clocks alone. What was only heard is never passed on, so a wrong time cannot circulate. A ring of one
+    /// tells nothing, since no other clock checks its own.
     /// </summary>
-    public long? Told =>
-        clock.Comparison is { Confirmed: not null } comparison && comparison.Unheld != RingTime.Own && !IsInDoubt
-            ? NowBy(comparison)
-            : null;
+    public long? Told
+    {
+        get
+        {
+            var comparison = clock.Comparison;
+            if (comparison.Confirmed is not { } confirmed || comparison.Unheld == RingTime.Own || IsInDoubt)
+                return null;
+            return UnlessLapsed(comparison, Math.Max(clock.Read(confirmed).RingTime, UnheldBy(comparison)));
+        }
+    }
 
     /// <summary>
     /// Whether the wall clock has just stepped, and the <see cref="StepCheck"/> is not over. Asking starts it.
@@ -68,7 +75,7 @@ internal readonly struct ExpiryClock(HybridClock clock)
                 return null;
             // Other nodes may be behind, and must not miss a value that they still take for live.
             var now = Math.Min(clock.Read(comparison.AtLeast).RingTime, clock.Read(confirmed).RingTime);
-            return now - clock.MaxDrift;
+            return UnlessLapsed(comparison, now - clock.MaxDrift);
         }
     }
 
@@ -95,10 +102,16 @@ internal readonly struct ExpiryClock(HybridClock clock)
     private long LatestBy(ClockComparison comparison) =>
         Math.Max(NowBy(comparison), clock.Heard.Offset + clock.Steady ?? 0);
 
-    private long NowBy(ClockComparison comparison)
+    /// <param name="time">Is read before this check, since the monotonic clock may leap at any moment.</param>
+    private long? UnlessLapsed(ClockComparison comparison, long time) =>
+        clock.Steady <= comparison.LapsesAt ? time : null;
+
+    private long NowBy(ClockComparison comparison) => Math.Max(HeldBy(comparison), UnheldBy(comparison));
+
+    private long UnheldBy(ClockComparison comparison)
     {
         var (wall, steady) = (clock.WallClock(), clock.Steady);
-        return Math.Max(HeldBy(comparison), steady + comparison.Unheld.With(wall - steady));
+        return steady + comparison.Unheld.With(wall - steady);
     }
 
     /// <summary>The measurements bound the ring's time from both sides; between them the local clock decides.</summary>

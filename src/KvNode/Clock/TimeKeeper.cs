@@ -75,6 +75,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
             Unheld = walls.Unheld,
             LatestPossible = new[] { result.LatestPossible, SharedByMinority(walls, poll) }.Max(),
             Own = poll.Own,
+            LapsesAt = poll.LapsesAt,
             AwaitsStepCheck = UncheckedSince is not null,
         };
         return Judge(result, walls, poll);

@@ -24,6 +24,9 @@ internal sealed class ClockMonitor
     /// <summary>A voter has answered, with its time if its release tells it, or the ring had no other voter.</summary>
     private bool _isAnswered;
 
+    /// <summary>When a comparison had last lapsed, as of the last poll.</summary>
+    private long _lapsedAt = long.MinValue;
+
     private ClockVerdict _verdict = ClockVerdict.Agrees;
     private ClockVerdict? _refused;
 
@@ -118,6 +121,9 @@ internal sealed class ClockMonitor
         {
             _roundTrips[peer] = TimeSpan.FromMilliseconds(now - asked);
             isNews |= !_readings.TryGetValue(peer, out var former);
+            // A round trip that spans a leap of the monotonic clock would seem to confirm the former reading.
+            if (!isNews && asked <= LastLapse(now))
+                return;
             var clock = ClockIn(alive, asked, now) with { SentAt = echoed ?? asked };
             var reading = clock.Reading;
             var before = isNews ? clock.Reading : former.Clock.Reading;
@@ -139,17 +145,21 @@ internal sealed class ClockMonitor
         var (wall, now) = (WallClock, _clock.Steady);
         var known = voters.FindAll(_readings.ContainsKey).ConvertAll(peer => ClockOf(peer, now));
         _isAnswered |= voters.Count == 0;
+        _lapsedAt = LastLapse(now);
         _clock.Follow(new ClockPoll(voters.Count + 1, now, wall - now, known)
         {
             HasVote = IsVoter(_peers.Self, ring),
             IsAnswered = _isAnswered,
             Ring = ring.Id,
+            LapsesAt = now + (long)_silentAfter.TotalMilliseconds,
         });
         var comparison = _clock.Comparison;
         Tell(comparison, _clock.Refusal);
         if (comparison.Confirmed is not null)
             TellLead(comparison.Lead);
     }
+
+    private long LastLapse(long now) => _clock.Comparison.LapsesAt is var at && now > at ? at : _lapsedAt;
 
     private static PeerClock ClockIn(PeerAlive alive, long asked, long now)
     {

@@ -25,5 +25,19 @@ internal static class ExpiryMutants
             Options = "--nodes 3 --faults farclock --fault-interval 1 --clients 2 --rate 12",
             Limit = 10,
         },
+        new(
+            "comparison-never-lapses",
+            "A node whose monotonic clock has leapt ahead sweeps by that clock, and tells its time to the peers",
+            new Edit(Clock, "<= comparison.LapsesAt", "<= Math.Max(comparison.LapsesAt, time)"))
+        {
+            Test = "LeapingClockTests.Nothing_is_swept_until_a_peer_has_been_read_again",
+        },
+        new(
+            "answer-counts-across-a-leap",
+            "An answer that was under way during a leap of the monotonic clock confirms the former reading",
+            new Edit("src/KvNode/Peers/ClockMonitor.cs", "asked <= LastLapse(now)", "asked < Math.Min(0, _lapsedAt)"))
+        {
+            Test = "LeapingClockTests.Answers_that_were_under_way_confirm_nothing_and_start_no_floor",
+        },
     ];
 }
