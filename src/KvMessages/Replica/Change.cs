@@ -24,7 +24,7 @@ public readonly record struct Change(Key Key, Version Version, bool IsTombstone)
         || (Version == known.Version && IsTombstone && !known.IsTombstone);
 
     public bool Equals(Change other) => (Key, Version, IsTombstone, StaysAbsent, IsExpiry)
-        == (other.Key, other.Version, other.IsTombstone, other.StaysAbsent, other.IsExpiry);
+        .Equals((other.Key, other.Version, other.IsTombstone, other.StaysAbsent, other.IsExpiry));
 
     public override int GetHashCode() => HashCode.Combine(Key, Version, IsTombstone);
 }
