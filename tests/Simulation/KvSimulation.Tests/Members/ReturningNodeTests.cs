@@ -17,7 +17,7 @@ public sealed class ReturningNodeTests
         foreach (var (peer, own) in ring.Machines.Zip(keys.Chunk(HintsEach)))
             Array.ForEach(Array.ConvertAll(own, key => peer.Ask(Put(key))), reply => ring.Await<Written>(reply));
         ring.World.RunFor(TimeSpan.FromSeconds(1));
-        var (sent, answered, mostInFlight) = (0, 0, 0);
+        var (sent, answered, refused, mostInFlight) = (0, 0, 0, 0);
         ring.World.Network.Sent = new MessageTally(new Tally(), Count).Sent;
 
         ring.Machines[Peers].Start();
@@ -30,7 +30,9 @@ public sealed class ReturningNodeTests
         {
             sent += message is WriteReplica ? 1 : 0;
             answered += message is Journaled ? 1 : 0;
-            mostInFlight = Math.Max(mostInFlight, sent - answered);
+            // A node that is still starting refuses a batch, which is then sent again.
+            refused += message is ReplicaFailed ? 1 : 0;
+            mostInFlight = Math.Max(mostInFlight, sent - answered - refused);
         }
     }
 
