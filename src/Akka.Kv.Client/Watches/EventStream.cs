@@ -73,7 +73,7 @@ internal sealed class EventStream : IAsyncDisposable
     private static KvChange.Delete DeleteOf(WireEntry entry) => new(entry.Key) { IsExpired = entry.Expired };
 
     private static DateTimeOffset? TimeIn(ReadOnlySpan<byte> data) =>
-        JsonSerializer.Deserialize(data, Wire.Default.WireSynced)?.At is > 0 and var at
+        !data.IsEmpty && JsonSerializer.Deserialize(data, Wire.Default.WireSynced)?.At is > 0 and var at
             ? Expiry.FromUnixMilliseconds(at)
             : null;
 

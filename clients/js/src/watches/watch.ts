@@ -92,7 +92,7 @@ async function* follow(ring: Ring, prefix: string, signal: AbortSignal): AsyncGe
 function decodeEvent({ event: type, data = '' }: ServerEvent): WatchEvent | undefined {
   if (type === 'reset') return { type };
   if (type === 'synced') {
-    const { at } = JSON.parse(data) as { at?: number };
+    const { at } = JSON.parse(data || '{}') as { at?: number };
     return Object.defineProperty({ type }, 'at', { value: decodeExpiry(at) });
   }
   if (type !== 'put' && type !== 'delete') return undefined;

@@ -48,7 +48,12 @@ test('uploads do not wait behind those to a node that hangs', async () => {
 test('uploads that wait for a node that hangs end as not applied', async () => {
   const node = await fakeNode(hang);
   using kv = new Kv({ urls: node.url, timeout: 200, attemptTimeout: 600_000 });
-  const outcomes = await Promise.all(range(50).map(() => kv.put('large', 'x'.repeat(SIZE)).catch(String)));
+  // All get one deadline. A call that began later would have time left when its turn comes.
+  const now = performance.now();
+  const frozen = vi.spyOn(performance, 'now').mockReturnValue(now);
+  const puts = range(50).map(() => kv.put('large', 'x'.repeat(SIZE)).catch(String));
+  frozen.mockRestore();
+  const outcomes = await Promise.all(puts);
   expect(outcomes.every((outcome) => /^Kv(Unavailable|OutcomeUnknown)Error/.test(outcome))).toBe(true);
   expect(outcomes.at(-1)).toContain('KvUnavailableError: The time ran out before the request could be sent.');
 });

@@ -106,7 +106,7 @@ def decode_event(fields: Fields) -> WatchEvent | None:
         case b"reset":
             return Reset()
         case b"synced":
-            return _build(Synced, (), decode_expiry(json.loads(fields[b"data"]).get("at")))
+            return _build(Synced, (), decode_expiry(json.loads(fields.get(b"data") or b"{}").get("at")))
         case b"put":
             return Stored(decode_entry(json.loads(fields[b"data"])))
         case b"delete":
