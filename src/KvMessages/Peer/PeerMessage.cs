@@ -69,6 +69,9 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// <summary>True until a majority of clocks has agreed in the sender's run.</summary>
     internal bool IsGuessing { get; init; }
 
+    /// <summary>Whether the sender can judge expiry with each <see cref="Jump"/>. Older releases cannot.</summary>
+    internal bool FollowsJumps { get; init; }
+
     /// <summary>
     /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line; null = its release
     /// announces none.

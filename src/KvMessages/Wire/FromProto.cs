@@ -99,6 +99,7 @@ internal static class FromProto
         Lead = proto.HasLeadMs ? proto.LeadMs : null,
         Jump = proto.JumpMs,
         IsGuessing = proto.IsGuessing,
+        FollowsJumps = proto.FollowsJumps,
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,

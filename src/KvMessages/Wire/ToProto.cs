@@ -151,6 +151,7 @@ internal static class ToProto
             proto.LeadMs = lead;
         proto.JumpMs = alive.Jump;
         proto.IsGuessing = alive.IsGuessing;
+        proto.FollowsJumps = alive.FollowsJumps;
         if (alive.Settings is { } settings)
             proto.Settings = settings;
         if (alive.AskedAt is { } askedAt)

@@ -54,7 +54,10 @@ internal sealed record ClockComparison
     /// </summary>
     public long Lead { get; init; }
 
-    /// <summary>The time that the wall clocks of a majority have reached, including any jump that is held.</summary>
+    /// <summary>
+    /// The time that the wall clocks of a majority have reached. It includes any jump that is held, unless a peer's
+    /// release leaves that out.
+    /// </summary>
     public required RingTime Unheld { get; init; }
 
     /// <summary>The local wall clock minus the monotonic clock; null before the first poll.</summary>

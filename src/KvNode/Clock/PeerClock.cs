@@ -18,6 +18,9 @@ internal sealed record PeerClock(string Node, ClockReading Reading, bool IsHeard
     /// <summary>The milliseconds of a jump ahead that the node's <see cref="JumpHold"/> ignores so far.</summary>
     public long Jump { get; init; }
 
+    /// <summary>False if the node's release sets and judges expiry without the jumps that are held.</summary>
+    public bool FollowsJumps { get; init; } = true;
+
     /// <summary>True if no majority has agreed in the node's run, so that its ring time may be wrong.</summary>
     public bool IsGuessing { get; init; }
 

@@ -72,7 +72,8 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
         result = result with
         {
             Lead = lead,
-            Unheld = walls.Unheld,
+            // What an older node writes by the held time would expire at once by the other.
+            Unheld = poll.Peers.All(peer => peer.FollowsJumps) ? walls.Unheld : vote.Unheld,
             LatestPossible = new[] { result.LatestPossible, SharedByMinority(walls, poll) }.Max(),
             Own = poll.Own,
             LapsesAt = poll.LapsesAt,

@@ -171,6 +171,7 @@ internal sealed class ClockMonitor
             Floor = lead is null or 0 ? null : alive.Time - (now + 1),
             KnowsFloor = lead is not null,
             Jump = alive.Jump,
+            FollowsJumps = alive.FollowsJumps,
             IsGuessing = alive.IsGuessing,
             AskedAt = asked,
         };
@@ -207,6 +208,7 @@ internal sealed class ClockMonitor
             Time = time,
             Lead = time - held,
             Jump = wall - held,
+            FollowsJumps = true,
             RingTime = keeper.Told + now,
             IsGuessing = !keeper.WasAgreed,
         };

@@ -29,7 +29,7 @@ public sealed class ForwardFormatTests
         Assert.All<object>([forward, answer], message =>
         {
             var bytes = MessageFormat.Write(message);
-            Samples.AssertSame(message, MessageFormat.Read(bytes, MessageFormat.ManifestOf(message)));
+            MessageAssert.Same(message, MessageFormat.Read(bytes, MessageFormat.ManifestOf(message)));
             Assert.InRange(bytes.Length, 1, ForwardTransaction.SizeOf(operations));
         });
     }

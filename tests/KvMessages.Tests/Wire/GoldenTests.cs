@@ -28,7 +28,7 @@ public sealed class GoldenTests
     public void A_golden_file_is_read_as_its_message(string name)
     {
         var (manifest, bytes) = Parse(File.ReadAllLines(Path.Combine(Folder, name + ".hex")));
-        Samples.AssertSame(Samples.All[name], MessageFormat.Read(bytes, manifest));
+        MessageAssert.Same(Samples.All[name], MessageFormat.Read(bytes, manifest));
     }
 
     [Fact]

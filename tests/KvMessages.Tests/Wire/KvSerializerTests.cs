@@ -19,7 +19,7 @@ public sealed class KvSerializerTests(KvSerializerTests.Node node) : IClassFixtu
         var bytes = _serialization.Serialize(message);
         var back = _serialization.Deserialize(bytes, serializer.Identifier, serializer.Manifest(message));
         // What is left of a deadline depends on the clock.
-        Samples.AssertSame(message, back is ReplicaRequest request ? WithDeadlineOf(request, message) : back);
+        MessageAssert.Same(message, back is ReplicaRequest request ? WithDeadlineOf(request, message) : back);
     }
 
     [Fact]

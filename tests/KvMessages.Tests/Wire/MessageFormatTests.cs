@@ -62,7 +62,7 @@ public sealed class MessageFormatTests
     [Theory]
     [MemberData(nameof(Names))]
     public void Every_message_comes_out_as_it_went_in(string name) =>
-        Samples.AssertSame(Samples.All[name], RoundTrip(Samples.All[name]));
+        MessageAssert.Same(Samples.All[name], RoundTrip(Samples.All[name]));
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -83,8 +83,8 @@ public sealed class MessageFormatTests
             return;
         var bytes = MessageFormat.Write(message);
         var manifest = MessageFormat.ManifestOf(message);
-        Samples.AssertSame(message, MessageFormat.Read([.. bytes, .. FieldsOfTheFuture], manifest));
-        Samples.AssertSame(message, MessageFormat.Read([.. FieldsOfTheFuture, .. bytes], manifest));
+        MessageAssert.Same(message, MessageFormat.Read([.. bytes, .. FieldsOfTheFuture], manifest));
+        MessageAssert.Same(message, MessageFormat.Read([.. FieldsOfTheFuture, .. bytes], manifest));
     }
 
     [Fact]
@@ -105,7 +105,7 @@ public sealed class MessageFormatTests
             new EntryGroup([lifted]),
         ];
 
-        Assert.All(messages, message => Samples.AssertSame(message, RoundTrip(message)));
+        Assert.All(messages, message => MessageAssert.Same(message, RoundTrip(message)));
     }
 
     [Theory]
@@ -189,8 +189,8 @@ public sealed class MessageFormatTests
     public void The_limit_on_fields_does_not_count_entries()
     {
         var entries = Enumerable.Repeat(Entry.Tombstone(Key.Of("k"), new Version(1)), 5_000).ToList();
-        Samples.AssertSame(new EntryGroup(entries), RoundTrip(new EntryGroup(entries)));
-        Samples.AssertSame(new ScannedPage(entries, null), RoundTrip(new ScannedPage(entries, null)));
+        MessageAssert.Same(new EntryGroup(entries), RoundTrip(new EntryGroup(entries)));
+        MessageAssert.Same(new ScannedPage(entries, null), RoundTrip(new ScannedPage(entries, null)));
     }
 
     [Fact]
@@ -207,7 +207,7 @@ public sealed class MessageFormatTests
 
         static void Fits(TreeReply reply, int bytes)
         {
-            Samples.AssertSame(reply, RoundTrip(reply));
+            MessageAssert.Same(reply, RoundTrip(reply));
             Assert.InRange(MessageFormat.Write(reply).Length, 1, bytes);
         }
     }

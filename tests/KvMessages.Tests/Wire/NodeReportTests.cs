@@ -14,7 +14,7 @@ public sealed class NodeReportTests
 
     [Fact]
     public void Extra_fields_of_a_later_release_are_skipped() =>
-        Samples.AssertSame(Report, Read(json => json["mood"] = new JsonArray("good", 5)));
+        MessageAssert.Same(Report, Read(json => json["mood"] = new JsonArray("good", 5)));
 
     [Fact]
     public void A_report_that_lacks_its_node_is_refused_with_a_reason() => Assert.Contains(

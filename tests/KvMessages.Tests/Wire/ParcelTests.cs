@@ -18,7 +18,7 @@ public sealed class ParcelTests
             Assert.True(reader.Next());
             Assert.Equal((uint)number, reader.Number);
             Assert.Equal(Messages[number] is ReplicaRequest, reader.IsQuestion);
-            Samples.AssertSame(Messages[number], reader.Message());
+            MessageAssert.Same(Messages[number], reader.Message());
         }
 
         Assert.False(reader.Next());

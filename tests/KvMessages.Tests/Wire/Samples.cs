@@ -1,4 +1,3 @@
-using System.Text.Json;
 using KvMessages.Admin;
 using KvMessages.Peer;
 using KvMessages.Repair;
@@ -139,6 +138,8 @@ internal static class Samples
             [new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true) { StaysAbsent = true }], new(7, 302)),
         ["Changes.expiry"] = new Changes(
             [new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, true) { IsExpiry = true }], new(7, 302)),
+        ["Changes.small"] = new Changes(
+            [new(Key.Of("b"), Version, false), new(Key.Of("ä"), Version, false) { IsSmall = true }], new(7, 302)),
         ["Changes.gap"] = new Changes([], new(9, 0)) { IsGap = true },
         ["Roots"] = new Roots([new(new TreeRoot(Ring, 3, 2, 1), Mark, true), default], 1_024, Version, HasMoved: true),
         ["Roots.clients"] = new Roots([], 3, Version.None, HasMoved: false) { Clients = new RequestTally(300, 0) },
@@ -194,6 +195,7 @@ internal static class Samples
         ["PeerAlive.ring-time"] = new PeerAlive("127.0.0.1:4053", 1) { AskedAt = 0, Time = 1, RingTime = 3_600_001 },
         ["PeerAlive.lead"] = new PeerAlive("a:1", 1) { Lead = 0 },
         ["PeerAlive.jump"] = new PeerAlive("a:1", 1) { Jump = 3_600_000, IsGuessing = true },
+        ["PeerAlive.follows"] = new PeerAlive("a:1", 1) { FollowsJumps = true },
         ["PeerAlive.sent"] = new PeerAlive("a:1", 1) { SentAt = 0 },
         ["PeerAlive.forwards"] = new PeerAlive("a:1", 1) { ForwardClock = TimeSpan.Zero },
         ["PeerAlive.latency"] = new PeerAlive("a:1", 1) { Latency = TimeSpan.FromMilliseconds(100) },
@@ -229,62 +231,6 @@ internal static class Samples
 
     public static TheoryData<string> Names => [.. All.Keys];
 
-    /// <summary>Equality that looks into lists, which a record compares by reference, and at tags.</summary>
-    public static void AssertSame(object expected, object actual)
-    {
-        Assert.Equal(
-            EntriesOf(expected).Select(entry => (entry.Tag, entry.Intent)),
-            EntriesOf(actual).Select(entry => (entry.Tag, entry.Intent)));
-        Assert.Equal((expected as ReplicaFailed)?.Kind, (actual as ReplicaFailed)?.Kind);
-        if (expected is Promised promised)
-        {
-            Assert.Equal(promised.ShownAs, Assert.IsType<Promised>(actual).ShownAs);
-            Assert.Equal(promised, (Promised)actual with { ShownAs = promised.ShownAs });
-        }
-        else if (expected is ScannedPage page)
-        {
-            Assert.Equal(page.Entries, Assert.IsType<ScannedPage>(actual).Entries);
-            Assert.Equal(page.Next, ((ScannedPage)actual).Next);
-        }
-        else if (expected is EntryGroup group)
-            Assert.Equal(group.Entries, Assert.IsType<EntryGroup>(actual).Entries);
-        else if (expected is Changes changes && actual is Changes taken)
-        {
-            Assert.Equal(changes.Entries, taken.Entries);
-            Assert.Equal(changes, taken with { Entries = changes.Entries });
-        }
-        else if (expected is TreeRequest or TreeReply)
-            Assert.Equal(JsonSerializer.Serialize(expected), JsonSerializer.Serialize(actual));
-        else if (expected is ReadChanges poll && actual is ReadChanges read)
-        {
-            Assert.Equal(poll.Filter.Lengths, read.Filter.Lengths);
-            Assert.Equal(poll.Filter.Hashes, read.Filter.Hashes);
-            Assert.Equal(poll, read with { Filter = poll.Filter });
-        }
-        else if (expected is ForwardTransaction forward)
-            ForwardSamples.AssertSame(forward, Assert.IsType<ForwardTransaction>(actual));
-        else if (expected is ForwardAnswered answer)
-            ForwardSamples.AssertSame(answer, Assert.IsType<ForwardAnswered>(actual));
-        else if (expected is Parcel parcel)
-            Assert.Equal(parcel.Bytes.ToArray(), Assert.IsType<Parcel>(actual).Bytes.ToArray());
-        else if (expected is NodeReport report)
-            Assert.Equal(Text(report), Text(Assert.IsType<NodeReport>(actual)));
-        else
-            Assert.Equal(expected, actual);
-    }
-
-    private static IReadOnlyList<Entry> EntriesOf(object message) => message switch
-    {
-        Entry entry => [entry],
-        WriteReplica write => [write.Entry],
-        RepairReplica repair => [repair.Entry],
-        Held { Entry: { } entry } => [entry],
-        Promised { Entry: { } entry } => [entry],
-        ScannedPage page => page.Entries,
-        EntryGroup group => group.Entries,
-        _ => [],
-    };
-
     private static Parcel ParcelOf(params ReadOnlySpan<(uint Number, object Message)> messages)
     {
         var writer = new ParcelWriter(run: 7);
@@ -292,7 +238,4 @@ internal static class Samples
             Assert.True(writer.TryAdd(number, message, TimeSpan.Zero, int.MaxValue));
         return writer.Take(askedBy: 9, sent: 1_000, taken: 500);
     }
-
-    private static string Text(NodeReport report) =>
-        JsonSerializer.Serialize(report, AdminJson.Default.NodeReport) + JsonSerializer.Serialize(report.Load);
 }

@@ -58,6 +58,22 @@ public sealed class HeldClockTests : IDisposable
         Assert.Equal((True, True + 5), (_clock.Expiry.Now, _clock.Expiry.After(5)));
     }
 
+    [Theory]
+    [InlineData(0L)]
+    [InlineData(Day)]
+    public void Expiry_waits_for_the_hold_beside_a_node_that_does(long jumpOfOlder)
+    {
+        Poll(0, 0);
+        var right = True - _clock.Steady;
+        var jumped = new PeerClock("peer", new ClockReading(right, right), true) { Jump = Day };
+
+        _time.Set(Day);
+        _clock.Follow(new ClockPoll(
+            3, _clock.Steady, right + Day, [jumped, jumped with { Jump = jumpOfOlder, FollowsJumps = false }]));
+
+        Assert.Equal((True, True + 5, True), (_clock.Expiry.Now, _clock.Expiry.After(5), _clock.Expiry.Told));
+    }
+
     [Fact]
     public void A_ring_of_one_follows_before_any_poll()
     {

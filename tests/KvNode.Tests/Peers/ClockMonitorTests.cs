@@ -204,5 +204,11 @@ public sealed class ClockMonitorTests : ActorTest
     private PeerHello Ask(string node) => _monitor.Ask(_peers.FindOther(node)!, Hello, Alive);
 
     private void Answer(string node, long ahead) => _monitor.Hear(
-        new PeerAlive(node, 1) { AskedAt = Ask(node).AskedAt, Time = _time.Milliseconds + ahead, Lead = 0 });
+        new PeerAlive(node, 1)
+        {
+            AskedAt = Ask(node).AskedAt,
+            Time = _time.Milliseconds + ahead,
+            Lead = 0,
+            FollowsJumps = true,
+        });
 }
