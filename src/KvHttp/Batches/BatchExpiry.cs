@@ -10,7 +10,6 @@ internal static class BatchExpiry
 {
     public const string Header = "Kv-Not-After";
     public const string TimeHeader = "Kv-Time";
-    public const string HeldTimeHeader = "Kv-Held-Time";
 
     /// <returns>Unix milliseconds; null if the header is malformed.</returns>
     public static long? In(IHeaderDictionary headers) => !headers.TryGetValue(Header, out var text) ? long.MaxValue
@@ -26,8 +25,4 @@ internal static class BatchExpiry
     /// <summary>Lets the client state the next expiry in ring time. A proxy may replace <c>Date</c>.</summary>
     public static void TellTime(HttpResponse response, TimeProvider time) =>
         response.Headers[TimeHeader] = time.GetUtcNow().ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture);
-
-    /// <summary>Tells the time that versions go by, for a client that is about to do what cannot be undone.</summary>
-    public static void TellHeldTime(HttpResponse response, long time) =>
-        response.Headers[HeldTimeHeader] = time.ToString(CultureInfo.InvariantCulture);
 }

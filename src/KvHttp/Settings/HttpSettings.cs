@@ -178,5 +178,8 @@ public sealed record HttpSettings
     /// </summary>
     internal Func<long>? HeldTime { get; init; }
 
+    /// <summary>Whether values may only seem to have expired, since a jump is held. Called from any thread.</summary>
+    internal Func<bool> IsJumpHeld { get; init; } = () => false;
+
     public TimeProvider TimeProvider { get; init; } = TimeProvider.System;
 }

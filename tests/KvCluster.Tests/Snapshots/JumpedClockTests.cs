@@ -53,6 +53,19 @@ public sealed class JumpedClockTests : IDisposable
         Assert.Equal(404, (int?)(await client.Get("brief")).Status);
     }
 
+    [Fact, Needs(Need.SlowDisks)]
+    public async Task A_miss_warns_of_the_jump_while_it_is_held()
+    {
+        await _cluster.StartStopped();
+        using var http = new HttpClient { BaseAddress = new Uri($"{_cluster[0].Url}") };
+        await Jump();
+
+        Assert.Equal((true, true), await Warnings(http));
+        _clocks.Correct();
+
+        Assert.Equal((false, false), await Warnings(http));
+    }
+
     public void Dispose()
     {
         _kv.Dispose();
@@ -65,6 +78,15 @@ public sealed class JumpedClockTests : IDisposable
     {
         using var client = new RawClient(node.Url);
         await Eventually.Holds(async () => (await client.Put("k", "v")).IsSuccess, "the ring takes a write");
+    }
+
+    private static async Task<(bool OfRead, bool OfBatch)> Warnings(HttpClient http)
+    {
+        using var read = await http.GetAsync("/v0/entity?id=missing");
+        using var body = new StringContent(
+            """{"operations":[{"op":"delete","key":"missing","ifMatch":"*"}]}""", null, "application/json");
+        using var batch = await http.PostAsync("/v0/batch", body);
+        return (read.Headers.Contains("Kv-Held-Time"), batch.Headers.Contains("Kv-Held-Time"));
     }
 
     private async Task SaveFromRingOneDayAhead()

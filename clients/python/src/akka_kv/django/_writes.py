@@ -82,7 +82,10 @@ def write_with_repeat(client: Kv, operations: Sequence[Put | Delete], removes_ou
 
 def delete(client: Kv, key: str) -> bool:
     """Returns whether the key had a value, or False if it is gone after an unconfirmed attempt."""
-    if (entry := client.get(key)) is None:
+    entry, may_return = run(lambda: send(client._ring(), entity.inspect(key)))
+    if entry is None:
+        if may_return:
+            _send_once(client, Delete(key))
         return False
     try:
         return _delete_entry(client, entry)
