@@ -13,7 +13,7 @@ internal sealed class DataLosses(Cluster cluster)
     /// <summary>The machines whose data may be destroyed now.</summary>
     public IEnumerable<Machine> Candidates() => cluster.Rings.Merged.Present
         .All(node => node.Status == RingStatus.Joining || cluster.Rings.IsWhole(cluster.MachineAt(node.Address)))
-        ? Witnessed()
+        ? Witnessed().Where(machine => !cluster.Rings.AloneKnowsOfARemoval(machine))
         : [];
 
     /// <summary>The machines whose loss the ring would notice, and could make up for if the others are whole.</summary>

@@ -37,6 +37,17 @@ internal sealed class StoredRings(IReadOnlyList<Machine> machines)
 
     public void PutBack(Machine machine) => _setAside.Remove(machine);
 
+    /// <summary>
+    /// Whether no other disk says that a dead node's copies have been made up for. To the other nodes, the loss of this
+    /// disk would be a second one.
+    /// </summary>
+    public bool AloneKnowsOfARemoval(Machine machine)
+    {
+        RingState[] others = [.. machines.Where(other => other != machine).Select(Of).OfType<RingState>()];
+        return others.Length > 0 && others.Aggregate((one, other) => one.Merge(other)).Present
+            .Any(node => node.IsDead && Merged.Find(node.Address)?.IsDead != true);
+    }
+
     /// <summary>Whether the node holds nothing that a move has taken from it.</summary>
     public bool HasShed(Machine machine) => MarksOf(machine, Merged).CleanedAt == Merged.Changes;
 
