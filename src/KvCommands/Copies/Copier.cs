@@ -28,6 +28,7 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
             await RequireSteadyClocksAsync();
             var tally = await ImportAsync(await _source.CheckKeysAsync());
             await RequireSteadyClocksAsync();
+            RequireAllNodes();
             return tally;
         }
         catch (KvException e)
@@ -72,6 +73,18 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
         RequireNoJump("source", await _source.TimeAsync());
         if (HasOwnClient)
             RequireNoJump("destination", await TimeInquiry.AskAsync(to.Client.Ring));
+    }
+
+    /// <summary>After a mere warning, a rename would go on to delete the keys that only such a node has.</summary>
+    private void RequireAllNodes()
+    {
+        if (_source.LeftOut.Count == 0)
+            return;
+        throw new CommandFailure(
+            ExitCode.Failure,
+            $"The source left out {string.Join(" and ", _source.LeftOut)} for being down or too slow. Every write that "
+            + "a quorum acknowledged was read, but writes with a lower ack may be missing. If you make such writes, "
+            + "keep the source until a repeat has reached all nodes.");
     }
 
     private async Task RequireEmptyAsync()

@@ -21,6 +21,9 @@ internal sealed class CopySource(
     /// <summary>The entries that were read so far.</summary>
     public long Count { get; private set; }
 
+    /// <summary>The nodes that the finished listing went on without.</summary>
+    public IReadOnlyList<string> LeftOut { get; private set; } = [];
+
     /// <inheritdoc cref="RingChecks.ToldIdentityAsync"/>
     public Task<string?> IdentityAsync() => AskAsync(new ValueTask<string?>(_ring.ToldIdentityAsync())).AsTask();
 
@@ -56,7 +59,7 @@ internal sealed class CopySource(
             yield return new(new(Line: ++Count), Rename(entry.Key), entry.Value, entry.ExpiresAt);
         }
 
-        progress.Warn(leftOut.ListingWarning);
+        LeftOut = leftOut.Nodes;
     }
 
     /// <inheritdoc cref="WholeListing.Interrupt"/>

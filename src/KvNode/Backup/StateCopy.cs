@@ -50,7 +50,7 @@ internal sealed class StateCopy(FolderFiles source, string copy, StorageSettings
             throw new IOException(
                 $"the data folder {source.Folder} lacks writes that its node has acknowledged: the journal or the "
                 + "state was lost, or is an older copy. Put the original files back. To back up what is left, move the "
-                + $"file '{FolderFiles.HistoryName}' aside");
+                + $"file '{FolderFiles.HistoryName}' aside, and put it back before you start the node");
         }
 
         // A running node's write-ahead log grows for as long as a reader is open.

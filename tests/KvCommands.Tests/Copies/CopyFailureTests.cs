@@ -31,6 +31,15 @@ public sealed class CopyFailureTests : CopyTest
     }
 
     [Fact]
+    public async Task A_copy_without_a_node_of_the_source_writes_what_it_has_read_but_fails()
+    {
+        Source.PageHeaders["Kv-Left-Out"] = "c:1";
+
+        Assert.StartsWith("The source left out c:1 for", await Fails(1, Copy()));
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Fact]
     public async Task A_refusal_names_the_ring_and_its_own_variable()
     {
         Target.Fault = (_, _) => 401;
