@@ -58,7 +58,7 @@ internal sealed class DeletionRoute
         var prefix = KeyPrefix.Of(query.Prefix);
         var quorum = Quorum.Majority(delete.Quorum.From);
         var listing = ListingRequest.Of(prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);
-        return listing with { WaitsForAll = true, IgnoresJump = true };
+        return listing with { WaitsForAll = true };
     }
 
     /// <summary>A condition or a body may be meant to spare keys, so neither is ignored.</summary>

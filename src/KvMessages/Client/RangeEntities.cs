@@ -20,14 +20,12 @@ public sealed record RangeEntities(Key Start, Key? End, long Limit, bool IsClust
     /// <summary>What the wait for admission has left of the first chunk's timeout; null = all of it.</summary>
     internal TimeSpan? FirstTimeout { get; init; }
 
-    /// <summary>True: a node is left out only if it is down, fails or times out, and never for being slow.</summary>
-    internal bool WaitsForAll { get; init; }
-
     /// <summary>
-    /// Whether it also lists the values that have expired only by a recent jump of the clocks. They return if the jump
-    /// is undone, so a deletion must not miss them.
+    /// True for an export, a snapshot or a deletion, which must miss nothing. A node is then left out only if it is
+    /// down, fails or times out, and never for being slow. Values that have expired only by a recent jump of the clocks
+    /// are listed, since they return if the jump is undone.
     /// </summary>
-    internal bool IgnoresJump { get; init; }
+    internal bool WaitsForAll { get; init; }
 }
 
 /// <summary>Makes a range one page of a listing, which may end early: see <see cref="RangeChunk.Next"/>.</summary>

@@ -54,6 +54,18 @@ public sealed class JumpedClockTests : IDisposable
     }
 
     [Fact, Needs(Need.SlowDisks)]
+    public async Task An_export_includes_the_values_that_the_jump_hides()
+    {
+        await _cluster.StartStopped();
+        await Jump();
+        var file = Path.Combine(_place.Path, "export.jsonl");
+
+        await _kv.Succeed("export", file);
+
+        Assert.Contains("brief", await File.ReadAllTextAsync(file));
+    }
+
+    [Fact, Needs(Need.SlowDisks)]
     public async Task A_miss_warns_of_the_jump_while_it_is_held()
     {
         await _cluster.StartStopped();
