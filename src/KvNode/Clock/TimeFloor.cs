@@ -22,10 +22,6 @@ internal sealed class TimeFloor(long maxDrift)
 
     private long? _lastConfirmed;
     private long _slewed;
-    private long _lapsesAt = long.MaxValue;
-
-    /// <summary>The monotonic clock may have leapt ahead, and the floor with it.</summary>
-    private bool _isUnchecked;
 
     /// <summary>
     /// The latest time that a majority has reached, since the Unix epoch. It does not advance by itself, so a
@@ -36,9 +32,6 @@ internal sealed class TimeFloor(long maxDrift)
     /// <summary>Null while the wall clocks tell the time.</summary>
     public long? Offset { get; private set; }
 
-    /// <summary>The floor to tell peers. They never lower theirs, so it must not contain a leap.</summary>
-    public long? ToldAt(long steady) => _isUnchecked || steady > _lapsesAt ? null : Offset;
-
     /// <summary>Raises <see cref="ReachedUnixMs"/>.</summary>
     public void Reach(long time) => ReachedUnixMs = Math.Max(ReachedUnixMs, time);
 
@@ -47,7 +40,6 @@ internal sealed class TimeFloor(long maxDrift)
     {
         var confirmed = comparison.Confirmed?.With(poll.Own);
         Slew(poll.Steady, comparison.AtLeast.With(poll.Own));
-        CheckAfterLapse(poll, isMajorityHeard: confirmed is not null);
         Offset = poll.Peers.Select(peer => peer.Floor).Append(Offset ?? StartAfterStep(poll)).Max();
         // A majority of an older release would refuse every version that is stamped by the floor.
         if (confirmed >= Offset || poll.Heard.Count(peer => !peer.KnowsFloor) > poll.Members / 2)
@@ -74,23 +66,6 @@ internal sealed class TimeFloor(long maxDrift)
             AtLeast = raised.AtLeast with { Floor = floor },
             Confirmed = ofMajority is { } time ? raised.Confirmed?.NotBefore(time) : raised.Confirmed,
         };
-    }
-
-    /// <summary>
-    /// After a lapse, the floor of a peer that has kept running replaces this one. Without such a peer, the nodes have
-    /// stalled together, and each keeps its own.
-    /// </summary>
-    private void CheckAfterLapse(ClockPoll poll, bool isMajorityHeard)
-    {
-        _isUnchecked |= Offset is not null && poll.Steady > _lapsesAt;
-        _lapsesAt = poll.LapsesAt;
-        if (!_isUnchecked)
-            return;
-        var theirs = poll.Peers.Max(peer => peer.Floor);
-        // That peer may have been paused, so that its floor is behind.
-        if (theirs is { } floor)
-            Offset = Math.Max(floor, ReachedUnixMs - poll.Steady);
-        _isUnchecked = theirs is null && !isMajorityHeard;
     }
 
     /// <summary>Moves the floor towards the time of the wall clocks, if it is ahead of that.</summary>

@@ -49,9 +49,6 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
     /// <summary>Whether a majority of clocks has agreed in this run.</summary>
     public bool WasAgreed => _agreed is not null;
 
-    /// <inheritdoc cref="TimeFloor.ToldAt"/>
-    public long? FloorToldAt(long steady) => _floor.ToldAt(steady);
-
     /// <param name="lastVersion">The time of the node's last version, in milliseconds since the Unix epoch.</param>
     public ClockComparison Apply(ClockPoll poll, long lastVersion)
     {

@@ -201,7 +201,7 @@ internal sealed class ClockMonitor
         var (wall, now) = (WallClock, _clock.Steady);
         var held = _clock.Held(wall, now);
         var keeper = _clock.Keeper;
-        var time = keeper.FloorToldAt(now) + now ?? held;
+        var time = keeper.Floor + now ?? held;
         return alive with
         {
             AskedAt = askedAt,

@@ -18,9 +18,6 @@ public sealed class LeapingClockTests : ActorTest
     /// <summary>How far the wall clock is ahead of the true time.</summary>
     private long _error;
 
-    /// <summary>How far the peers' wall clocks have stepped back.</summary>
-    private long _step;
-
     public LeapingClockTests()
     {
         var settings = new ClockSettings(TimeSpan.FromMilliseconds(Drift), TimeSpan.FromSeconds(3));
@@ -94,36 +91,6 @@ public sealed class LeapingClockTests : ActorTest
         Assert.Equal((True, True), (_clock.Now, _clock.Expiry.Now));
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void A_floor_that_has_leapt_is_told_to_nobody_and_gives_way_to_that_of_a_peer(bool withWallClock)
-    {
-        AllStepBack();
-
-        Leap(Hour, withWallClock);
-
-        Assert.Equal(0, Tell().Lead);
-        _monitor.Poll();
-        Assert.Equal(0, Tell().Lead);
-        Read("b:1");
-        Assert.InRange(Tell().Time, True - 10, True);
-        Assert.InRange(_clock.Keeper.Saved!.Time, True - 10, True);
-    }
-
-    [Fact]
-    public void Nodes_that_have_stalled_together_keep_their_floors()
-    {
-        AllStepBack();
-        _time.Milliseconds += 5_000;
-        _monitor.Poll();
-
-        _monitor.Hear(AnswerOf("b:1") with { Time = True - _step, Lead = 0 });
-        _monitor.Poll();
-
-        Assert.InRange(Tell().Time, True - 10, True);
-    }
-
     [Fact]
     public void A_slow_answer_counts_if_the_polls_have_gone_on()
     {
@@ -149,16 +116,6 @@ public sealed class LeapingClockTests : ActorTest
             _time.Set(-by);
     }
 
-    private void AllStepBack()
-    {
-        _time.Set(-Hour);
-        (_error, _step) = (-Hour, Hour);
-        Read("b:1", "c:1");
-        Assert.NotNull(_clock.Keeper.Floor);
-    }
-
-    private PeerAlive Tell() => _monitor.Answer(new PeerAlive("a:1", 77), new PeerHello("b:1", 1) { AskedAt = 0 });
-
     private void Read(params string[] nodes)
     {
         _time.Milliseconds++;
@@ -170,6 +127,6 @@ public sealed class LeapingClockTests : ActorTest
     private PeerAlive AnswerOf(string node)
     {
         var hello = _monitor.Ask(_peers.FindOther(node)!, new PeerHello("a:1", 77), new PeerAlive("a:1", 77));
-        return new PeerAlive(node, 1) { AskedAt = hello.AskedAt, Time = True, Lead = _step, FollowsJumps = true };
+        return new PeerAlive(node, 1) { AskedAt = hello.AskedAt, Time = True, Lead = 0 };
     }
 }
