@@ -26,11 +26,11 @@ internal readonly struct ExpiryClock(HybridClock clock)
     public long Held => HeldBy(clock.Comparison);
 
     /// <summary>
-    /// Whether <see cref="Now"/> includes a jump that may be undone, so that values may return. Only jumps above
+    /// Whether <see cref="Latest"/> includes a jump that may be undone, so that values may return. Only jumps above
     /// <c>max-drift</c> are held; half of that leaves room for the error of the readings.
     /// </summary>
     public bool IsJumpHeld => clock.Comparison is var comparison
-        && UnheldBy(comparison) - HeldBy(comparison) > clock.MaxDrift / 2;
+        && LatestBy(comparison) - HeldBy(comparison) > clock.MaxDrift / 2;
 
     /// <summary>
     /// The latest ring time that this node or a peer knows. Writes go by it: for a time to live, a deadline, and the

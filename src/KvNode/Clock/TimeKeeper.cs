@@ -73,7 +73,7 @@ internal sealed class TimeKeeper(long maxDrift, long restored, ReachedTime? save
         {
             Lead = lead,
             // What an older node writes by the held time would expire at once by the other.
-            Unheld = poll.Peers.All(peer => peer.FollowsJumps) ? walls.Unheld : vote.Unheld,
+            Unheld = poll.Peers.All(peer => peer.FollowsJumps) ? walls.Unheld : walls.Unheld.NotAfter(time),
             LatestPossible = new[] { result.LatestPossible, SharedByMinority(walls, poll) }.Max(),
             Own = poll.Own,
             LapsesAt = poll.LapsesAt,

@@ -59,17 +59,19 @@ public sealed class HeldClockTests : IDisposable
     }
 
     [Theory]
-    [InlineData(0L)]
-    [InlineData(Day)]
-    public void Expiry_waits_for_the_hold_beside_a_node_that_does(long jumpOfOlder)
+    [InlineData(0L, false)]
+    [InlineData(Day, false)]
+    [InlineData(Day, true)]
+    public void Expiry_waits_for_the_hold_beside_a_node_that_does(long jumpOfOlder, bool hasOtherHoldEnded)
     {
         Poll(0, 0);
         var right = True - _clock.Steady;
         var jumped = new PeerClock("peer", new ClockReading(right, right), true) { Jump = Day };
+        var older = jumped with { Jump = jumpOfOlder, FollowsJumps = false };
 
         _time.Set(Day);
-        _clock.Follow(new ClockPoll(
-            3, _clock.Steady, right + Day, [jumped, jumped with { Jump = jumpOfOlder, FollowsJumps = false }]));
+        _clock.Follow(
+            new ClockPoll(3, _clock.Steady, right + Day, [hasOtherHoldEnded ? jumped.Unheld() : jumped, older]));
 
         Assert.Equal((True, True + 5, True), (_clock.Expiry.Now, _clock.Expiry.After(5), _clock.Expiry.Told));
     }
