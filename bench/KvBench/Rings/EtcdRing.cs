@@ -108,7 +108,9 @@ internal sealed class EtcdRing(int size) : Ring($"etcd {InstalledVersion()}", si
         "--quota-backend-bytes", "8589934592",
         // Compactions run between the turns, where no request needs their pauses.
         "--experimental-compaction-batch-limit", "100000",
-        // They leave many free pages, which the default list is slow to search.
-        "--experimental-backend-bbolt-freelist-type", "map",
+        // They leave many free pages, which the default list of 3.4 is slow to search. 3.5 has a map, and no such flag.
+        .. Name.StartsWith("etcd 3.4.", StringComparison.Ordinal)
+            ? new[] { "--experimental-backend-bbolt-freelist-type", "map" }
+            : [],
     ];
 }

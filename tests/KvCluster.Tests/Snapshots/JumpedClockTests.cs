@@ -34,6 +34,9 @@ public sealed class JumpedClockTests : IDisposable
         await _cluster.StartStopped();
 
         await Jump();
+        // A restore needs a ring without keys, and this one would return with the clock.
+        using var client = new RawClient(_cluster[0].Url);
+        Assert.True((await client.Delete("brief")).IsSuccess);
         var (exitCode, said) = await _kv.Run("snapshot restore", _place.Path);
 
         Assert.Contains("fencing tokens would go backwards", said);
