@@ -86,7 +86,7 @@ internal sealed class RingAgreement(
 
     private string? WhyMemberElsewhere(string[] members)
     {
-        var callers = _foreign.Where(one => IsRecent(one.Value) && one.Value.Ring.Find(self) is not null).ToList();
+        var callers = _foreign.Where(one => IsRecent(one.Value) && CountsOnThisNode(one.Value.Ring)).ToList();
         var names = Names(callers.Select(one => one.Key));
         if (members is [var only] && only == self && callers.Count > 1)
             return $"this node has a ring of its own, but is a member of the ring of {names}. To join them, {Remedy}";
@@ -97,6 +97,10 @@ internal sealed class RingAgreement(
                 + "move this node's data folder aside, and start it with --join. Keep the folder if you need its data"
             : null;
     }
+
+    /// <summary>A ring keeps the record of a cancelled join for a while, but has never used that node.</summary>
+    private bool CountsOnThisNode(RingState other) =>
+        other.Find(self) is not (null or { Status: RingStatus.Joining, IsWanted: false });
 
     /// <summary>
     /// A report from outside the ring expires, because its sender may have dropped this node since. A member's report

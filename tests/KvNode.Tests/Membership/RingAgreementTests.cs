@@ -92,6 +92,22 @@ public sealed class RingAgreementTests
         Assert.Null(agreement.WhyApart(ring));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lone_node_that_a_ring_has_invited_serves_once_that_is_cancelled(bool isCancelled)
+    {
+        var inviting = RingState.Of("b:1", "c:1").Started().Copying(new TakeIn("a:1"));
+        var other = isCancelled ? inviting.Copying(new TakeOut("a:1")) : inviting;
+        var agreement = Agreement();
+
+        agreement.RecordOtherRing("b:1", other);
+        agreement.RecordOtherRing("c:1", other);
+
+        Assert.NotNull(other.Find("a:1"));
+        Assert.Equal(isCancelled, agreement.WhyApart(RingState.Of("a:1")) is null);
+    }
+
     [Fact]
     public void Strangers_never_stop_a_node_that_shares_its_ring()
     {
