@@ -6,9 +6,10 @@ namespace KvCluster.Tests.Clients;
 internal static class ProgramSteps
 {
     /// <summary>Unlike <see cref="OneShot.Succeed"/> it shows both streams, since linters report to either.</summary>
-    public static async Task MustPass(this Command command)
+    /// <param name="minutes">After which the command counts as hung.</param>
+    public static async Task MustPass(this Command command, int minutes = 4)
     {
-        var result = await command.TryAsync(TimeSpan.FromMinutes(4));
+        var result = await command.TryAsync(TimeSpan.FromMinutes(minutes));
         Assert.True(result.IsSuccess, $"{command} has failed:\n{result.StandardOutput}{result.StandardError}");
     }
 

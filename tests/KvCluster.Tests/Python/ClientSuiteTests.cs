@@ -32,8 +32,9 @@ public sealed class ClientSuiteTests(SharedRing ring)
     {
         var report = Repository.PathOf("artifacts/test-results/python.xml");
         var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
+        // Hundreds of tests, which need four minutes while the packages are built beside them.
         return Run(Programs.Python, "-m", "pytest", "-q", $"--junitxml={report}")
-            .WithEnvironmentVariables(variables).MustPass();
+            .WithEnvironmentVariables(variables).MustPass(minutes: 10);
     }
 
     private static Command Run(string program, params string[] arguments) =>
