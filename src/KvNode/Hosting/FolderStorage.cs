@@ -32,10 +32,12 @@ internal sealed class FolderStorage : INodeStorage
     private CeilingFile? _ceiling;
     private PostgresHistory? _tableHistory;
 
+    /// <param name="log">For the checks that open the state here, which salvages a damaged one.</param>
     /// <exception cref="IOException">The folder is unusable, or another node uses it.</exception>
-    public FolderStorage(NodeSettings settings)
+    public FolderStorage(NodeSettings settings, ILoggingAdapter log)
     {
         _settings = settings;
+        Log = log;
         if (settings.Database is { IsPostgres: true } database)
             SchemaLock = new PostgresLock(new(database.ConnectionString, database.Schema), LockTimeout);
         _folder = DataFolder.Open(settings.DataFolder);
@@ -69,8 +71,8 @@ internal sealed class FolderStorage : INodeStorage
         }
     }
 
-    /// <summary>The actor system's log, once the system exists.</summary>
-    internal ILoggingAdapter Log { get; set; } = NoLogger.Instance;
+    /// <summary>Becomes the actor system's log once the system exists.</summary>
+    internal ILoggingAdapter Log { get; set; }
 
     internal DataFolder Folder => _folder;
 

@@ -77,7 +77,7 @@ public sealed class NodeHost : IAsyncDisposable
     {
         JournalChoice.CheckFolder(settings);
         LoadFolder.DropIfStale(settings.DataFolder, settings.Address);
-        var storage = NodeStorage.Open(settings);
+        var storage = NodeStorage.Open(settings, loggers);
         var system = CreateSystem(settings, loggers, storage, access, time);
         try
         {

@@ -1,7 +1,9 @@
 using System.Reflection;
 using System.Runtime.ExceptionServices;
+using KvNode.Logging;
 using KvNode.Storage;
 using KvPlatform;
+using Microsoft.Extensions.Logging;
 
 namespace KvNode.Hosting;
 
@@ -9,8 +11,10 @@ namespace KvNode.Hosting;
 internal static class NodeStorage
 {
     /// <exception cref="IOException">It cannot be opened, or another node uses it.</exception>
-    public static INodeStorage Open(NodeSettings settings) =>
-        settings.Database.Class is { } type ? Make(type, settings) : new FolderStorage(settings);
+    public static INodeStorage Open(NodeSettings settings, ILoggerFactory loggers) =>
+        settings.Database.Class is { } type
+            ? Make(type, settings)
+            : new FolderStorage(settings, new DirectLog(loggers, typeof(FolderStorage)));
 
     /// <returns>Null unless the storage needs RocksDB, and that cannot run here.</returns>
     public static string? WhyUnsupported(NodeSettings settings) =>

@@ -77,23 +77,11 @@ public sealed class HostLogger : UntypedActor
         _early.Clear();
     }
 
-    private static LogLevel LevelOf(LogEvent logged) => logged.LogLevel() switch
-    {
-        Akka.Event.LogLevel.DebugLevel => LogLevel.Debug,
-        Akka.Event.LogLevel.InfoLevel => LogLevel.Information,
-        Akka.Event.LogLevel.WarningLevel => LogLevel.Warning,
-        _ => LogLevel.Error,
-    };
-
     private void Write(LogEvent logged)
     {
         var isNews = !_cluster.IsRoutine(logged) && _remoting.TryAdmit(logged);
-        var level = isNews ? LevelOf(logged) : LogLevel.Debug;
-        var logger = LoggerOf(CategoryOf(logged));
-        if (!logger.IsEnabled(level))
-            return;
-        var id = LogEvents.IdOf(logged);
-        logger.Log(level, id, new LoggedMessage(logged, id), logged.Cause, static (state, _) => state.ToString());
+        var level = isNews ? LoggedMessage.LevelOf(logged) : LogLevel.Debug;
+        LoggedMessage.Write(LoggerOf(CategoryOf(logged)), level, logged);
     }
 
     /// <summary>The source's class, or else the first word of its name, as in "remoting (akka://kv)".</summary>

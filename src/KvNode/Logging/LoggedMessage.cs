@@ -1,6 +1,7 @@
 using System.Collections;
 using Akka.Event;
 using Microsoft.Extensions.Logging;
+using LogLevel = Microsoft.Extensions.Logging.LogLevel;
 
 namespace KvNode.Logging;
 
@@ -16,6 +17,22 @@ internal sealed class LoggedMessage(LogEvent logged, EventId id) : IReadOnlyList
     public int Count => _fields.Length;
 
     public KeyValuePair<string, object?> this[int index] => _fields[index];
+
+    public static LogLevel LevelOf(LogEvent logged) => logged.LogLevel() switch
+    {
+        Akka.Event.LogLevel.DebugLevel => LogLevel.Debug,
+        Akka.Event.LogLevel.InfoLevel => LogLevel.Information,
+        Akka.Event.LogLevel.WarningLevel => LogLevel.Warning,
+        _ => LogLevel.Error,
+    };
+
+    public static void Write(ILogger logger, LogLevel level, LogEvent logged)
+    {
+        if (!logger.IsEnabled(level))
+            return;
+        var id = LogEvents.IdOf(logged);
+        logger.Log(level, id, new LoggedMessage(logged, id), logged.Cause, static (state, _) => state.ToString());
+    }
 
     public IEnumerator<KeyValuePair<string, object?>> GetEnumerator() => _fields.AsEnumerable().GetEnumerator();
 

@@ -37,6 +37,23 @@ public sealed class JournalChangeTests : IDisposable
         await lone.AssertHoldsAll();
     }
 
+    [Fact, Needs(Need.Time)]
+    public async Task A_salvage_during_the_change_names_the_keys_that_it_cannot_read()
+    {
+        NodeErrors.Expect(2406, 2431, 2442, 2443);
+        using var lone = new LoneNode(_folder.Path, "--set", "kv.storage.compression=off");
+        await lone.Start(Sqlite);
+        await lone.Write(count: 50, size: 1000);
+        await lone.Node.Stop();
+        var table = new DirectoryInfo(Path.Combine(lone.Folder, "state")).GetFiles("*.sst").MaxBy(file => file.Length)!;
+        using (var damaged = File.OpenHandle(table.FullName, access: FileAccess.Write))
+            RandomAccess.Write(damaged, "damage"u8, table.Length / 2);
+
+        await lone.Start(Segments);
+
+        await Shell.Says(lone.Node.Process, "cannot read the key '1-");
+    }
+
     [Theory, EachJournal, Needs(Need.Mounts)]
     public async Task Without_space_nothing_changes_and_with_space_the_change_succeeds(string journal)
     {
