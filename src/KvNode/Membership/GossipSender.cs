@@ -39,6 +39,19 @@ internal sealed class GossipSender(
     public void TellAll(RingMessage message) => TellNext(peers.Others.Length, message);
 
     /// <summary>
+    /// Tells the nodes whose join this ring cancels. They are no peers any more, so no other gossip would reach them,
+    /// and one with data of its own refuses requests for as long as it believes that it is invited.
+    /// </summary>
+    public void TellCancelled(RingState before, RingState ring)
+    {
+        foreach (var joiner in before.Present.Where(one => one.IsJoiner && one.Address != start.Self.Address))
+        {
+            if (ring.Find(joiner.Address) is null or { Status: RingStatus.Joining, IsWanted: false })
+                GossiperOf(joiner.Address).Tell(News(ring), gossiper);
+        }
+    }
+
+    /// <summary>
     /// Sends the ring to a peer whose requests carry another version. Thousands of requests may be waiting, but one
     /// message for each retry pause is enough.
     /// </summary>

@@ -269,6 +269,7 @@ internal sealed class RingGossiper(
     {
         foreach (var difference in RingDifference.Between(_rules.Saved, ring))
             _log.Info(MembershipEvents.RingChanged, difference);
+        _gossipSender.TellCancelled(_rules.Saved, ring);
         _rules.OnSaved(ring);
         // A node whose ordinal has changed keeps the old placement until it restarts. With the new placement, it would
         // look up its data losses under the old ordinal, and answer as if it had none.

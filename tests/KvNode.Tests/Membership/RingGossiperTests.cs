@@ -18,13 +18,19 @@ public sealed class RingGossiperTests : ActorTest
     private readonly NodeContext _node;
     private readonly TestProbe _b;
     private readonly TestProbe _c;
+    private readonly TestProbe _joiner;
 
     public RingGossiperTests()
         : base(TestConfig.Local)
     {
-        (_b, _c) = (CreateTestProbe(), CreateTestProbe());
+        (_b, _c, _joiner) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
         var ring = HashRing.Of(_ring);
-        _node = TestNode.In(Sys, new FakeRemoting(peer => peer == "b:1" ? _b.Ref : _c.Ref));
+        _node = TestNode.In(Sys, new FakeRemoting(peer => peer switch
+        {
+            "b:1" => _b.Ref,
+            "d:1" => _joiner.Ref,
+            _ => _c.Ref,
+        }));
         _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
     }
@@ -76,6 +82,19 @@ public sealed class RingGossiperTests : ActorTest
         Assert.Equal(news.ToString(), ((RingNews)_c.FishForMessage(message => message is RingNews)).State);
         // Who has sent it knows all of it.
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+    }
+
+    [Fact]
+    public void A_node_whose_join_is_cancelled_hears_of_that()
+    {
+        var gossiper = Start("kv.ring.gossip-interval=1h");
+        var inviting = new TakeIn("d:1").ApplyTo(_ring, _ring.Nodes[1], now: 5);
+        var cancelled = new CancelMove().ApplyTo(inviting, _ring.Nodes[1], now: 6);
+
+        gossiper.Tell(new RingNews("b:1", inviting.ToString()), TestActor);
+        gossiper.Tell(new RingNews("b:1", cancelled.ToString()), TestActor);
+
+        _joiner.FishForMessage(message => message is RingNews news && news.State == cancelled.ToString());
     }
 
     [Fact]
