@@ -45,4 +45,11 @@ internal static class TimeInquiry
 /// <summary>A node's answer to a <see cref="TimeInquiry"/>.</summary>
 /// <param name="Now">The time by which expiry and deadlines are judged.</param>
 /// <param name="Held">The time that versions go by. It ignores a jump of the clocks until the jump has lasted.</param>
-internal sealed record ToldTime(DateTimeOffset Now, DateTimeOffset Held);
+internal sealed record ToldTime(DateTimeOffset Now, DateTimeOffset Held)
+{
+    /// <summary>Half the default of <c>kv.clock.max-drift</c>, above which a jump is held.</summary>
+    private static readonly TimeSpan LeastJump = TimeSpan.FromSeconds(30);
+
+    /// <summary>Whether <see cref="Now"/> includes a jump of the clocks that may still be undone.</summary>
+    public bool IsJumpHeld => Now - Held > LeastJump;
+}

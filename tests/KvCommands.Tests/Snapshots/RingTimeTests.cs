@@ -55,17 +55,34 @@ public sealed class RingTimeTests : SnapshotTest
         Assert.Empty(Target.Puts);
     }
 
-    [Fact]
-    public async Task A_restore_during_a_hold_counts_the_time_left_from_the_new_time()
+    [Theory]
+    [InlineData(120, 60)]
+    [InlineData(1, 179)]
+    public async Task A_restore_waits_until_a_jump_has_lasted_or_is_undone(int finalMinutes, int minutesLeft)
     {
         Source.Expiries["k0001"] = Ahead.AddHours(3).ToUnixTimeMilliseconds();
         await Save();
         Target.HeldTime = Ahead.AddMinutes(1);
         Target.RingTime = Target.Date = Ahead.AddHours(2);
 
-        await Restore();
+        var restore = Restore();
+        await Eventually.Holds(() => Said.ToString().Contains("have just jumped ahead"), "the restore waits");
+        Assert.Empty(Target.Puts);
+        Target.RingTime = Target.HeldTime = Ahead.AddMinutes(finalMinutes);
+        Time.Advance(TimeSpan.FromSeconds(1));
 
-        Assert.Equal(3_600_000, Target.Puts.Single(put => put.Key == "k0001").Ttl);
+        await restore;
+        Assert.Equal(minutesLeft * 60_000, Target.Puts.Single(put => put.Key == "k0001").Ttl);
+    }
+
+    [Fact]
+    public async Task Entries_that_never_expire_are_restored_during_a_jump()
+    {
+        await Save();
+        Target.HeldTime = Ahead.AddMinutes(1);
+        Target.RingTime = Target.Date = Ahead.AddHours(2);
+
+        Assert.Equal(3000, (await Restore()).Written);
     }
 
     [Theory]

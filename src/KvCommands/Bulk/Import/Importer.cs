@@ -108,12 +108,18 @@ internal sealed class Importer(
                 + "First make sure that every node is either ready or stopped.");
         }
 
-        // The first reading keeps this machine's clock out of the batches' deadlines.
-        if ((batch.HasEntries && !_hasBegun && _dryRun is null)
-            || batch.Entries.Exists(item => item.ExpiresAt is not null))
+        if (batch.Entries.Exists(item => item.ExpiresAt is not null))
         {
-            await time.RefreshAsync();
+            // By a wrong jump, live entries would be skipped, and others would get too short a life.
+            await time.AwaitReadingAsync(() => progress.Note(
+                "The ring's clocks have just jumped ahead, so it is unclear which entries have expired. Waiting until "
+                + "the clocks are corrected, or the jump has lasted for 5 minutes."));
             WarnOfLead(batch);
+        }
+        else if (batch.HasEntries && !_hasBegun && _dryRun is null)
+        {
+            // The first reading keeps this machine's clock out of the batches' deadlines.
+            await time.RefreshAsync();
         }
 
         await _blanking.RequireHarmlessAsync(batch.Keys);
