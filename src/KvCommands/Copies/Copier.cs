@@ -10,9 +10,10 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
     private readonly CopySource _source = new(from, to.Prefix, settings, progress, time);
     private readonly RingChecks _destination = new(to.Client, to.Probe, settings.Timeout, time);
     private Importer? _importer;
+    private string? _outcome;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
-    public string Aftermath => _importer?.Aftermath ?? "Nothing was written.";
+    public string Aftermath => _outcome ?? _importer?.Aftermath ?? "Nothing was written.";
 
     private bool HasOwnClient => !ReferenceEquals(from.Client, to.Client);
 
@@ -28,7 +29,7 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
             await RequireSteadyClocksAsync();
             var tally = await ImportAsync(await _source.CheckKeysAsync());
             await RequireSteadyClocksAsync();
-            RequireAllNodes();
+            RequireAllNodes(tally);
             return tally;
         }
         catch (KvException e)
@@ -76,10 +77,18 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
     }
 
     /// <summary>After a mere warning, a rename would go on to delete the keys that only such a node has.</summary>
-    private void RequireAllNodes()
+    private void RequireAllNodes(Tally tally)
     {
         if (_source.LeftOut.Count == 0)
             return;
+        if (settings.DryRunOutput is null)
+        {
+            _outcome = $"All that was read is copied, with {Progress.Entries(tally.Written)} written."
+                + (settings.Existing == ExistingKeys.Refuse
+                    ? " A repeat needs --overwrite, so make it before any client writes the new keys."
+                    : "");
+        }
+
         throw new CommandFailure(
             ExitCode.Failure,
             $"The source left out {string.Join(" and ", _source.LeftOut)} for being down or too slow. Every write that "
@@ -114,8 +123,7 @@ internal sealed class Copier(CopyEnd from, CopyEnd to, CopySettings settings, Pr
 
     private static void RequireNoJump(string ring, ToldTime? time)
     {
-        // A node reads the two times one after the other.
-        if (time is not null && time.Now - time.Held > TimeSpan.FromSeconds(1))
+        if (time is { IsJumpHeld: true })
         {
             throw new CommandFailure(
                 ExitCode.Failure,
