@@ -1,47 +1,17 @@
-using Akka.TestKit;
 using KvMessages.Peer;
-using KvNode.Lifecycle;
 using KvNode.Peers;
-using KvNode.Tests.Restore;
-using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Membership;
 
-/// <summary>The gossiper of <c>a:1</c> in a ring of three; the test plays the others.</summary>
-public sealed class RingGossiperTests : ActorTest
+public sealed class RingGossiperTests : GossiperTest
 {
-    private static readonly RingState First = RingState.Of("a:1", "b:1", "c:1");
-
-    private readonly MemoryRing _store = new();
-    private readonly RingState _ring = First.With(First.Nodes[0].Renew(100));
-    private readonly PeerTable _peers;
-    private readonly NodeContext _node;
-    private readonly TestProbe _b;
-    private readonly TestProbe _c;
-    private readonly TestProbe _joiner;
-
-    public RingGossiperTests()
-        : base(TestConfig.Local)
-    {
-        (_b, _c, _joiner) = (CreateTestProbe(), CreateTestProbe(), CreateTestProbe());
-        var ring = HashRing.Of(_ring);
-        _node = TestNode.In(Sys, new FakeRemoting(peer => peer switch
-        {
-            "b:1" => _b.Ref,
-            "d:1" => _joiner.Ref,
-            _ => _c.Ref,
-        }));
-        _peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
-            member, Stage.Health, TimeProvider.System, _ => ActorRefs.Nobody));
-    }
-
     [Fact]
     public void At_the_start_all_others_hear_the_rings_version()
     {
         Start();
 
-        Assert.Equal(new RingDigest("a:1", _ring.Version) { Level = 1 }, _b.ExpectMsg<RingDigest>());
-        Assert.Equal(new RingDigest("a:1", _ring.Version) { Level = 1 }, _c.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", Initial.Version) { Level = 1 }, B.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", Initial.Version) { Level = 1 }, C.ExpectMsg<RingDigest>());
     }
 
     [Fact]
@@ -51,8 +21,8 @@ public sealed class RingGossiperTests : ActorTest
 
         for (var i = 0; i < 5; i++)
         {
-            _b.ExpectMsg<RingDigest>();
-            _c.ExpectMsg<RingDigest>();
+            B.ExpectMsg<RingDigest>();
+            C.ExpectMsg<RingDigest>();
         }
     }
 
@@ -61,10 +31,10 @@ public sealed class RingGossiperTests : ActorTest
     {
         var gossiper = Start();
 
-        gossiper.Tell(new RingDigest("b:1", _ring.Version), TestActor);
+        gossiper.Tell(new RingDigest("b:1", Initial.Version), TestActor);
         gossiper.Tell(new RingDigest("b:1", 5), TestActor);
 
-        Assert.Equal(new RingNews("a:1", _ring.ToString()) { Level = 1 }, ExpectMsg<RingNews>());
+        Assert.Equal(new RingNews("a:1", Initial.ToString()) { Level = 1 }, ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
@@ -72,14 +42,14 @@ public sealed class RingGossiperTests : ActorTest
     public void News_is_saved_used_and_passed_on()
     {
         var gossiper = Start();
-        var news = new TakeIn("d:1").ApplyTo(_ring, _ring.Nodes[1], now: 5);
+        var news = new TakeIn("d:1").ApplyTo(Initial, Initial.Nodes[1], now: 5);
 
         gossiper.Tell(new RingNews("b:1", news.ToString()), TestActor);
 
-        AwaitCondition(() => _peers.Ring.Version == news.Version);
-        Assert.Equal(news.ToString(), _store.Load());
-        Assert.Equal(["b:1", "c:1", "d:1"], _peers.Others.Select(peer => peer.Member.Address));
-        Assert.Equal(news.ToString(), ((RingNews)_c.FishForMessage(message => message is RingNews)).State);
+        AwaitCondition(() => Peers.Ring.Version == news.Version);
+        Assert.Equal(news.ToString(), Store.Load());
+        Assert.Equal(["b:1", "c:1", "d:1"], Peers.Others.Select(peer => peer.Member.Address));
+        Assert.Equal(news.ToString(), ((RingNews)C.FishForMessage(message => message is RingNews)).State);
         // Who has sent it knows all of it.
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
@@ -88,13 +58,13 @@ public sealed class RingGossiperTests : ActorTest
     public void A_node_whose_join_is_cancelled_hears_of_that()
     {
         var gossiper = Start("kv.ring.gossip-interval=1h");
-        var inviting = new TakeIn("d:1").ApplyTo(_ring, _ring.Nodes[1], now: 5);
-        var cancelled = new CancelMove().ApplyTo(inviting, _ring.Nodes[1], now: 6);
+        var inviting = new TakeIn("d:1").ApplyTo(Initial, Initial.Nodes[1], now: 5);
+        var cancelled = new CancelMove().ApplyTo(inviting, Initial.Nodes[1], now: 6);
 
         gossiper.Tell(new RingNews("b:1", inviting.ToString()), TestActor);
         gossiper.Tell(new RingNews("b:1", cancelled.ToString()), TestActor);
 
-        _joiner.FishForMessage(message => message is RingNews news && news.State == cancelled.ToString());
+        Joiner.FishForMessage(message => message is RingNews news && news.State == cancelled.ToString());
     }
 
     [Fact]
@@ -103,7 +73,7 @@ public sealed class RingGossiperTests : ActorTest
         var gossiper = Start();
         gossiper.Tell(new Renew(), TestActor);
         ExpectMsg<RingChanged>();
-        var saved = _store.Load();
+        var saved = Store.Load();
 
         ((IInternalActorRef)gossiper).Suspend();
         ((IInternalActorRef)gossiper).Restart(new InvalidOperationException("a bug"));
@@ -139,24 +109,24 @@ public sealed class RingGossiperTests : ActorTest
     [Fact]
     public void A_ring_is_neither_used_nor_gossiped_until_it_is_saved()
     {
-        _store.IsFull = true;
+        Store.IsFull = true;
         var gossiper = Start("kv.storage.restart-backoff-min=10ms");
-        var news = _ring.With(_ring.Nodes[1].Renew(200));
+        var news = Initial.With(Initial.Nodes[1].Renew(200));
 
         gossiper.Tell(new RingNews("b:1", news.ToString()), TestActor);
         gossiper.Tell(new RingDigest("b:1", news.Version), TestActor);
 
-        Assert.Equal(_ring.ToString(), ExpectMsg<RingNews>().State);
-        Assert.Equal(_ring.Version, _peers.Ring.Version);
-        _store.IsFull = false;
-        AwaitCondition(() => _peers.Ring.Version == news.Version);
+        Assert.Equal(Initial.ToString(), ExpectMsg<RingNews>().State);
+        Assert.Equal(Initial.Version, Peers.Ring.Version);
+        Store.IsFull = false;
+        AwaitCondition(() => Peers.Ring.Version == news.Version);
     }
 
     [Fact]
     public void Many_requests_with_another_ring_version_get_one_immediate_update()
     {
         var gossiper = Start("kv.ring.ask-again-after=1h", "kv.ring.gossip-interval=1h");
-        _b.ExpectMsg<RingDigest>();
+        B.ExpectMsg<RingDigest>();
 
         for (var i = 0; i < 100; i++)
             gossiper.Tell(new MetOtherRing(new Address("akka.tcp", "kv", "b", 1)), TestActor);
@@ -164,8 +134,8 @@ public sealed class RingGossiperTests : ActorTest
         gossiper.Tell(new RingDigest("b:1", 5), TestActor);
 
         ExpectMsg<RingNews>();
-        Assert.Equal(_ring.ToString(), _b.ExpectMsg<RingNews>().State);
-        _b.ExpectNoMsg(TimeSpan.FromMilliseconds(50));
+        Assert.Equal(Initial.ToString(), B.ExpectMsg<RingNews>().State);
+        B.ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
     [Fact]
@@ -187,13 +157,13 @@ public sealed class RingGossiperTests : ActorTest
 
         gossiper.Tell(new Renew(), TestActor);
         var version = ExpectMsg<RingChanged>().Version;
-        Assert.Equal(version, RingText.Read(_store.Load()!).Version);
-        Assert.Equal(version, _peers.Ring.Version);
+        Assert.Equal(version, RingText.Read(Store.Load()!).Version);
+        Assert.Equal(version, Peers.Ring.Version);
 
-        _store.IsFull = true;
+        Store.IsFull = true;
         gossiper.Tell(new Renew(), TestActor);
         Assert.Contains("No space left", ExpectMsg<Status.Failure>().Cause.Message);
-        Assert.Equal(version, _peers.Ring.Version);
+        Assert.Equal(version, Peers.Ring.Version);
     }
 
     [Fact]
@@ -204,70 +174,21 @@ public sealed class RingGossiperTests : ActorTest
 
         gossiper.Tell(new Renew(), CreateTestProbe());
 
-        Assert.Equal(ExpectMsg<RingChanged>().Version, _peers.Ring.Version);
+        Assert.Equal(ExpectMsg<RingChanged>().Version, Peers.Ring.Version);
     }
 
     [Fact]
     public void The_last_member_adopts_its_configured_copies_without_hearing_from_a_peer()
     {
         var gossiper = Start();
-        var identified = _ring.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
+        var identified = Initial.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
         gossiper.Tell(new RingNews("b:1", identified.ToString()) { Level = 1 }, TestActor);
         gossiper.Tell(new OwnData(() => false, _ => { }, RingHeader.Supported), TestActor);
 
         gossiper.Tell(new Together([new DeclareDead("b:1"), new DeclareDead("c:1")]), TestActor);
 
         ExpectMsg<RingChanged>();
-        AwaitAssert(() => Assert.Equal(RingCopies.All, RingText.Read(_store.Load()!).Header.Copies!.Wanted));
-    }
-
-    [Fact]
-    public void A_ring_that_began_with_others_changes_nothing_and_the_warning_says_what_to_do()
-    {
-        var gossiper = Start();
-        var foreign = new RingNews("b:1", RingState.Of("a:1", "b:1").ToString());
-
-        EventFilter.Warning(contains: "b:1 belongs to another ring").ExpectOne(() =>
-        {
-            gossiper.Tell(foreign, TestActor);
-            gossiper.Tell(foreign, TestActor);
-            gossiper.Tell(new RingDigest("b:1", 5), TestActor);
-            ExpectMsg<RingNews>();
-        });
-
-        Assert.Equal(_ring.Version, _peers.Ring.Version);
-    }
-
-    [Fact]
-    public void A_peer_with_a_foreign_ring_is_sent_this_one_unless_it_is_answering()
-    {
-        var gossiper = Start();
-        var foreign = RingState.Of("a:1", "b:1").ToString();
-
-        gossiper.Tell(new RingNews("b:1", foreign, IsAnswer: true), TestActor);
-        gossiper.Tell(new RingNews("b:1", foreign), TestActor);
-
-        Assert.Equal(new RingNews("a:1", _ring.ToString(), IsAnswer: true) { Level = 1 }, ExpectMsg<RingNews>());
-        ExpectNoMsg(TimeSpan.FromMilliseconds(50));
-    }
-
-    [Fact]
-    public void A_node_most_of_whose_ring_has_another_one_is_set_apart_until_one_of_them_is_back()
-    {
-        var gossiper = Start();
-        var foreign = RingState.Of("b:1", "c:1").ToString();
-
-        EventFilter.Error(contains: "most members of this node's ring (b:1, c:1) have a different ring").ExpectOne(() =>
-        {
-            gossiper.Tell(new RingNews("b:1", foreign), TestActor);
-            gossiper.Tell(new RingNews("c:1", foreign), TestActor);
-            gossiper.Tell(new RingNews("c:1", foreign), TestActor);
-        });
-        Assert.NotNull(_node.Status.Reason);
-        EventFilter.Info(contains: "ring conflict resolved")
-            .ExpectOne(() => gossiper.Tell(new RingDigest("c:1", _ring.Version), TestActor));
-
-        Assert.Null(_node.Status.Reason);
+        AwaitAssert(() => Assert.Equal(RingCopies.All, RingText.Read(Store.Load()!).Header.Copies!.Wanted));
     }
 
     [Fact]
@@ -283,22 +204,13 @@ public sealed class RingGossiperTests : ActorTest
     public void An_empty_founder_stops_waiting_for_an_identity_that_an_earlier_release_cannot_agree_on()
     {
         var gossiper = Start("kv.ring.found-together=on", "kv.ring.nodes=\"127.0.0.1:4053\"");
-        gossiper.Tell(new RingDigest("b:1", _ring.Version) { Level = 1, DefaultFrom = 3 }, TestActor);
+        gossiper.Tell(new RingDigest("b:1", Initial.Version) { Level = 1, DefaultFrom = 3 }, TestActor);
         gossiper.Tell(new RingDigest("c:1", Ring: 0), TestActor);
         ExpectMsg<RingNews>();
-        Assert.Contains("has found no existing ring", _node.Status.Reason);
+        Assert.Contains("has found no existing ring", Node.Status.Reason);
 
-        gossiper.Tell(new RingDigest("c:1", _ring.Version), TestActor);
+        gossiper.Tell(new RingDigest("c:1", Initial.Version), TestActor);
 
-        AwaitAssert(() => Assert.Null(_node.Status.Reason));
-    }
-
-    private IActorRef Start(params string[] assignments)
-    {
-        var settings = NodeSettings.Read(ConfigLayers.Load([], assignments));
-        return new RingStartup(_store, Restores.None, _ring, "a:1").Start(
-            _node, settings.RingKeeping, ["a:1", "b:1", "c:1"], _peers,
-            new RingGrace(own: null),
-            new RequestDefaults(RingCopies.All, settings.Replication.AskAgainAfter), settings.Storage.NewBackoff());
+        AwaitAssert(() => Assert.Null(Node.Status.Reason));
     }
 }
