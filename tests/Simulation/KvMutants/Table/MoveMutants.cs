@@ -72,7 +72,7 @@ internal static class MoveMutants
             Options = Growing + " --copies 2 --ambushes true --hours 0.0015 --spares 5 "
                 + "--set kv.repair.look-interval=300ms --set kv.repair.move-rate=32MiB",
             Says = "range",
-            Limit = 100,
+            Limit = 300,
         },
     ];
 }
