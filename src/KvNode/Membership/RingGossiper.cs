@@ -27,11 +27,9 @@ internal sealed class RingGossiper(
 
     private readonly RingSaver _saver = new(node, start, founding, settings.Zone, backoff, Context.GetLogger());
     private readonly RingAdvice _advice = new(Context.GetLogger());
+    private readonly RestoreListener _restore = new(start.Restore);
 
     private OwnData? _data;
-
-    /// <summary>News of a loaded snapshot that came before the data was open.</summary>
-    private RingMessage? _earlyLoad;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -107,8 +105,7 @@ internal sealed class RingGossiper(
         _rules.IsRefilled = data.IsRefilled;
         start.Consent.Open(data.Supported, settings.Zone);
         founding.Open(data);
-        if (_earlyLoad is { } message)
-            HearOfRestore(message);
+        _restore.Open(data, _rules.Known);
         founding.Follow(_rules.Saved);
         Save();
         _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
@@ -200,17 +197,8 @@ internal sealed class RingGossiper(
     {
         agreement.RecordSameRing(message.Node);
         start.Consent.Record(message, version);
-        HearOfRestore(message);
+        _restore.Hear(message, _rules.Known);
         _warnings.CheckCopiesOf(message, _rules.Known);
-    }
-
-    /// <summary>A node with entries goes on serving them until most founders have loaded the snapshot.</summary>
-    private void HearOfRestore(RingMessage message)
-    {
-        if (!message.AwaitsApproval || _data?.HasEntries() == false)
-            start.Restore.Hear(message, _rules.Known);
-        else if (_data is null)
-            _earlyLoad = message;
     }
 
     private void HearForeign(RingNews news, RingState other)
