@@ -40,7 +40,8 @@ public sealed class KvClient : IKvClient, IDisposable
     /// <summary>Creates a client that sends through the caller's <see cref="HttpClient"/>.</summary>
     /// <remarks>That client decides which certificates are trusted, and should not follow redirects.</remarks>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
-    public KvClient(KvClientOptions options, HttpClient http) : this(options, () => http)
+    public KvClient(KvClientOptions options, HttpClient http)
+        : this(new Ring(options, () => http, hasForeignHandler: true), "", ownsRing: true)
     {
         ArgumentNullException.ThrowIfNull(http);
         SendObserver.Start();

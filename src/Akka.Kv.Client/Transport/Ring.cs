@@ -18,7 +18,8 @@ internal sealed class Ring : IDisposable
 
     /// <param name="clients">Null to have connections of its own.</param>
     /// <param name="log">Null to take one from the options' factory.</param>
-    public Ring(KvClientOptions options, Func<HttpClient>? clients, ILogger? log = null)
+    /// <param name="hasForeignHandler">The caller has made the handler of those clients.</param>
+    public Ring(KvClientOptions options, Func<HttpClient>? clients, ILogger? log = null, bool hasForeignHandler = false)
     {
         ArgumentNullException.ThrowIfNull(options);
         if (options.Faults().ToList() is [_, ..] faults)
@@ -35,7 +36,8 @@ internal sealed class Ring : IDisposable
         var nodes = Array.ConvertAll(urls, url =>
             new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
         Identity = new(nodes.Length, options.Timeout, options.FollowNewRing, Log.RingChanged);
-        Sender = new(clients ?? (() => _ownClient!), new(options), Identity, Clock) { KnowsProxy = clients is null };
+        var credential = new Credential(options, hasForeignHandler);
+        Sender = new(clients ?? (() => _ownClient!), credential, Identity, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
         {
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,

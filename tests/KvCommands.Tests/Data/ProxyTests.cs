@@ -78,6 +78,23 @@ public sealed class ProxyTests : IDisposable
         Assert.Contains("through the proxy", Assert.Single(await probe.FindSilentAsync([Remote])).Reason);
     }
 
+    [Fact]
+    public async Task The_callers_HttpClient_takes_no_API_key_for_loopback_to_a_proxy()
+    {
+        string? seen = null;
+        await using var proxy = await ServeAsync(
+            401, """{"type":"urn:akka-kv:problem:unauthorized"}""", request => seen += request.Headers.Authorization);
+        var options = Through(new(proxy.Urls.Single()), new($"http://{_closed.LocalEndPoint}"));
+        options.ApiKey = "sesame";
+        using var http = new HttpClient();
+        using var client = new KvClient(options, http);
+
+        var refusal = await Assert.ThrowsAsync<KvRefusedException>(() => client.GetAsync("k"));
+
+        Assert.Equal("", seen);
+        Assert.Contains("Add 127.0.0.1 to no_proxy", refusal.Message);
+    }
+
     private static KvClientOptions Through(Uri proxy, Uri node)
     {
         HttpClient.DefaultProxy = new ProxyOfOneNode(proxy, node);
@@ -85,13 +102,14 @@ public sealed class ProxyTests : IDisposable
         return new KvClientOptions { Timeout = timeout }.WithNodes(node.AbsoluteUri);
     }
 
-    private static async Task<WebApplication> ServeAsync(int status, string body)
+    private static async Task<WebApplication> ServeAsync(int status, string body, Action<HttpRequest>? observe = null)
     {
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         var server = builder.Build();
         server.Run(context =>
         {
+            observe?.Invoke(context.Request);
             context.Response.StatusCode = status;
             return context.Response.WriteAsync(body);
         });

@@ -3,7 +3,8 @@ using System.Net.Http.Headers;
 namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>A client's API key, and the URLs that may get it.</summary>
-internal sealed class Credential(KvClientOptions options)
+/// <param name="hasForeignHandler">The caller has made the handler, which may send loopback to a proxy.</param>
+internal sealed class Credential(KvClientOptions options, bool hasForeignHandler = false)
 {
     private readonly bool _allowsPlain = options.AllowPlainApiKey;
 
@@ -14,16 +15,22 @@ internal sealed class Credential(KvClientOptions options)
     public AuthenticationHeaderValue? For(Uri node) => IsWithheldFrom(node) ? null : _header;
 
     /// <summary>Adds the cause to a 401 that comes from withholding the API key.</summary>
-    public Failure Explain(Uri node, Failure failure) =>
-        failure.Status == HttpStatusCode.Unauthorized && IsWithheldFrom(node)
-            ? failure with
-            {
-                Text = $"{failure.Text} The API key was withheld, since plain HTTP would expose it. Use an https URL, "
-                    + "or set KV_PLAIN_API_KEY=on if the network encrypts the traffic.",
-            }
-            : failure;
+    public Failure Explain(Uri node, Failure failure)
+    {
+        if (failure.Status != HttpStatusCode.Unauthorized || !IsWithheldFrom(node))
+            return failure;
+        var cause = node.IsLoopback
+            ? $"since your HttpClient may send it to a proxy. Add {node.Host} to no_proxy, or set "
+                + "KV_PLAIN_API_KEY=on if that client uses no proxy."
+            : "since plain HTTP would expose it. Use an https URL, or set KV_PLAIN_API_KEY=on if the network encrypts "
+                + "the traffic.";
+        return failure with { Text = $"{failure.Text} The API key was withheld, {cause}" };
+    }
 
     /// <summary>Service discovery may resolve the scheme <c>https+http</c> to plain HTTP.</summary>
     private bool IsWithheldFrom(Uri node) =>
-        _header is not null && !_allowsPlain && node.Scheme != Uri.UriSchemeHttps && !node.IsLoopback;
+        _header is not null && !_allowsPlain && node.Scheme != Uri.UriSchemeHttps && !StaysOnMachine(node);
+
+    private bool StaysOnMachine(Uri node) =>
+        node.IsLoopback && !(hasForeignHandler && OutgoingProxy.DefaultFor(node) is not null);
 }

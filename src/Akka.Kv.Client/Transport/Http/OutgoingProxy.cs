@@ -17,6 +17,10 @@ internal sealed partial class OutgoingProxy : IWebProxy
     /// <returns>Null if the default proxy will do. Only unwrapped can it fail over to another, on Windows.</returns>
     public static OutgoingProxy? For(IEnumerable<Uri> urls) => urls.Any(url => url.IsLoopback) ? new() : null;
 
+    /// <returns>The proxy of a handler with default settings, even for loopback; null if there is none.</returns>
+    public static Uri? DefaultFor(Uri url) =>
+        HttpClient.DefaultProxy.IsBypassed(url) ? null : HttpClient.DefaultProxy.GetProxy(url);
+
     /// <returns>Words to append to the URL in a message; empty if no proxy is used.</returns>
     public static string Mention(Uri url) =>
         // The proxy's URL may hold a password, which Authority leaves out.
@@ -25,8 +29,7 @@ internal sealed partial class OutgoingProxy : IWebProxy
     /// <summary>An error's text without credentials in URLs. .NET quotes a proxy's URL when a tunnel fails.</summary>
     public static string WithoutPassword(string text) => UserInfo().Replace(text, "");
 
-    public Uri? GetProxy(Uri destination) =>
-        IsBypassed(destination) ? null : HttpClient.DefaultProxy.GetProxy(destination);
+    public Uri? GetProxy(Uri destination) => destination.IsLoopback ? null : DefaultFor(destination);
 
     public bool IsBypassed(Uri host) => host.IsLoopback || HttpClient.DefaultProxy.IsBypassed(host);
 
