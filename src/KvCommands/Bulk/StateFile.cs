@@ -46,6 +46,22 @@ internal sealed class StateFile<T>(string path, TimeProvider time)
         _savedAt = time.GetTimestamp();
     }
 
+    /// <summary>Whether the file exists, or its folder lets one be created.</summary>
+    public bool IsAvailable()
+    {
+        if (Exists)
+            return true;
+        try
+        {
+            File.Create($"{Path}.trial", bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
+            return true;
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
     public void Delete()
     {
         if (Exists)

@@ -24,7 +24,8 @@ internal sealed class SnapshotRestorer(
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
         // A restore that keeps no progress is finished by going over all keys again.
-        var mayFindKeys = canResume || (settings.Resume && state is null);
+        var keepsProgress = state?.IsAvailable() == true;
+        var mayFindKeys = canResume || (settings.Resume && !keepsProgress);
         // Named keys are looked up in the snapshot first, since --overwrite is no remedy for a missing one.
         if (settings.Keys is null)
             await CheckKeysAsync(prefix, mayFindKeys);
@@ -35,7 +36,7 @@ internal sealed class SnapshotRestorer(
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, mayFindKeys);
 
-        var import = ImportOf(snapshot.Id, prefix, keepsProgress: state is not null);
+        var import = ImportOf(snapshot.Id, prefix, keepsProgress);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
@@ -109,8 +110,8 @@ internal sealed class SnapshotRestorer(
             Wording = new(
                 "restore",
                 HowToResume: $" To continue, repeat the command with --resume and --id {id}.",
-                HowToRepeat: settings.Existing != ExistingKeys.Refuse ? " To finish it, repeat the command."
-                    : keepsProgress ? " To restore the missing keys, repeat the command with --no-overwrite."
+                HowToRepeat: settings.Existing != ExistingKeys.Refuse || keepsProgress
+                    ? " To finish it, repeat the command."
                     : $" To finish it, repeat the command with --resume and --id {id}."),
         };
 }

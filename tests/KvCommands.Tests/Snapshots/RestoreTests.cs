@@ -74,6 +74,20 @@ public sealed class RestoreTests : SnapshotTest
     }
 
     [Fact]
+    public async Task A_restore_that_cannot_save_its_progress_is_resumed_and_notices_what_a_client_wrote()
+    {
+        await Save();
+        StateName = Path.Combine("missing", "state");
+        await Interrupt();
+        Target.Values["k2999"] = "restarted";
+
+        var tally = await Restore(new(Resume: true));
+
+        Assert.Throws<CommandFailure>(tally.RequireNoneTaken);
+        Assert.Equal(("restarted", 3000), (Target.Values["k2999"], Target.Values.Count));
+    }
+
+    [Fact]
     public async Task The_state_of_a_release_that_hashed_the_values_is_resumed_more_than_once()
     {
         const string ReleasedDigest = "09180A3FB0AD0697475CDEAF80450862CCBE198AB60DDE18423B907166D371D3";

@@ -31,7 +31,9 @@ public abstract class SnapshotTest : IDisposable
     /// <summary>1 lets a test act at a known point of the listing, when a part is written.</summary>
     internal int PartsAtOnce { get; set; } = SnapshotPart.AtOnce;
 
-    internal StateFile<ImportState> State => new(Path.Combine(_folder.FullName, "state"), Time);
+    internal string StateName { get; set; } = "state";
+
+    internal StateFile<ImportState> State => new(Path.Combine(_folder.FullName, StateName), Time);
 
     internal StringWriter Said { get; } = new();
 

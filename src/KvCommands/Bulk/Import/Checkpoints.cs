@@ -121,9 +121,11 @@ internal sealed class Checkpoints(
     }
 
     /// <summary>The import ends early, and the outcome of each of its puts is known.</summary>
-    public void Settle()
+    /// <param name="hasWritten">A run that expects no keys could then not simply be repeated.</param>
+    public void Settle(bool hasWritten)
     {
-        _state = _state is { Done.Records: > 0 } ? _state with { InDoubt = false } : null;
+        var isNeeded = _state is { Done.Records: > 0 } || (hasWritten && settings.ExpectsNoKeys == true);
+        _state = isNeeded && _state is not null ? _state with { InDoubt = false } : null;
         if (_state is null)
             Finish();
         else
