@@ -33,6 +33,8 @@ public sealed record KeyPrefix
 
     public bool Matches(Key key) => key.Utf8.Span.StartsWith(Utf8.Span);
 
+    public bool Covers(KeyPrefix other) => other.Utf8.Span.StartsWith(Utf8.Span);
+
     public override string ToString() => _text?.ToString() ?? "";
 
     /// <summary>

@@ -7,7 +7,7 @@ namespace Akka.Kv.Client.Views;
 /// <param name="note">Tells the user of a delay, or of trouble with the view.</param>
 internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout, Action<string> note)
 {
-    /// <summary>An open with an unknown outcome may leave a view behind, and a caller gets only four.</summary>
+    /// <summary>An open with an unknown outcome may leave a view behind, and a key may have only four.</summary>
     private const int UnknownInARow = 2;
 
     private const string Reason = "Each running save, export or copy needs a view of its own.";

@@ -6,8 +6,14 @@ namespace KvMessages.Client;
 /// </summary>
 internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKeys.Views, default, Timeout)
 {
-    /// <summary>For each <see cref="ViewRank"/>. Opening another is <see cref="Unavailable"/>.</summary>
-    public const int MaxOpen = 4;
+    /// <summary>
+    /// How many views of one <see cref="ViewRank"/> may cover a key, since each costs a transaction an image of it.
+    /// Opening another is <see cref="Unavailable"/>.
+    /// </summary>
+    public const int MaxOnKey = 4;
+
+    /// <summary>For each <see cref="ViewRank"/>, since every transaction that writes reads their list.</summary>
+    public const int MaxOpen = 64;
 
     /// <summary>After this long without a renewal, any node may close a view.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(2);

@@ -13,7 +13,7 @@ public sealed class ViewRivalTests : ViewStoryTest
     {
         foreach (var rank in Enum.GetValues<ViewRank>())
         {
-            for (var count = 0; count < ViewRequest.MaxOpen; count++)
+            for (var count = 0; count < ViewRequest.MaxOnKey; count++)
                 Assert.Equal(rank, ViewIds.RankOf(ReplyOf<ViewOpen>(OpeningAs(rank)).Id));
             ReplyOf<Unavailable>(OpeningAs(rank));
         }

@@ -12,13 +12,38 @@ public sealed class ViewsTests : ViewStoryTest
     public void Four_views_may_be_open_and_one_that_is_closed_makes_room()
     {
         Version[] views = [Open(), Open(), Open(), Open()];
-        Assert.Contains("4 views are open already", ReplyOf<Unavailable>(Opening()).Detail);
+        Assert.Contains("at most 4 may cover a key", ReplyOf<Unavailable>(Opening()).Detail);
 
         Assert.Equal(nameof(ViewClosed), Close(views[0]).Finish());
 
         Version[] expected = [.. views[1..], Open()];
         Assert.Equal(expected, OpenViews);
         Assert.DoesNotContain(views[0], expected);
+    }
+
+    [Theory]
+    [InlineData("a b c d e f", "", true)]
+    [InlineData("a a a b b b", "", true)]
+    [InlineData("a a a a", "b", true)]
+    [InlineData("a a ab ac", "a", true)]
+    [InlineData("a a a a", "", false)]
+    [InlineData("a a a a", "ab", false)]
+    [InlineData("a ab abc abc", "a", false)]
+    public void Only_views_that_cover_the_same_key_compete(string open, string wanted, bool opens)
+    {
+        foreach (var prefix in open.Split(' '))
+            Open(prefix);
+
+        Assert.Equal(opens, Opening(wanted).Finish() == nameof(ViewOpen));
+    }
+
+    [Fact]
+    public void The_list_of_views_is_bounded_even_if_they_are_apart()
+    {
+        for (var part = 0; part < ViewRequest.MaxOpen; part++)
+            Open($"{part}/");
+
+        Assert.Contains("64 may be open in all", ReplyOf<Unavailable>(Opening("x")).Detail);
     }
 
     [Fact]
