@@ -41,7 +41,7 @@ public sealed class PbmTests
     {
         using var cluster = await Cluster.Start(new RingOptions { Nodes = 1, Copies = null });
         Assert.Contains("alone in its ring", await Run(cluster[0], "cluster", "show"), StringComparison.Ordinal);
-        Assert.Contains("replica-255", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
+        Assert.Contains("row-finder-31", await Run(cluster[0], "actor", "hierarchy"), StringComparison.Ordinal);
     }
 
     private static async Task AssertKeyIsOnReplicasAndInBackup(Cluster cluster)

@@ -16,8 +16,6 @@ internal sealed class FakeRemoting(Func<string, IActorRef> at) : IRemoting
 
     public int MaxFrame { get; init; }
 
-    public bool IsReading { get; init; }
-
     public ConcurrentQueue<string> Disconnected { get; init; } = [];
 
     public HashSet<string> OneWay { get; } = [];

@@ -1,7 +1,6 @@
 using KvNode.Peers.Breaker;
 using KvNode.Replica;
 using KvNode.Requests;
-using KvNode.Storage;
 using KvNode.Storage.State;
 
 namespace KvNode.Ballots;
@@ -40,22 +39,14 @@ internal sealed record BallotContext(
     public bool IsContended(Key key) => (Claims.Of(key)?.Ballot ?? Promises.Of(key)?.Ballot) is { } ballot
         && ballot.Node != Replication.Peers.Self.Member.Ordinal;
 
-    /// <summary>This node's copy of the key, if it has one at hand. It may block.</summary>
+    /// <summary>This node's copy of the key, if it has one in memory.</summary>
     public LocalCopy FindCopy(Key key)
     {
         var ring = Replication.Ring;
         if (!IsOwnerIn(ring, key) || !IsOwnerIn(ring.Former ?? ring, key))
             return default;
         var isInStep = IsWhole(ring, key.Partition) && !IsContended(key);
-        try
-        {
-            return State.TryFind(key, Version.None, out var held) ? new LocalCopy(held, isInStep) : default;
-        }
-        catch (EntryTableException)
-        {
-            // The read meets the same fault, and reports it if the other replicas do not make up for it.
-            return default;
-        }
+        return State.TryPeek(key, out var held) ? new LocalCopy(held, isInStep) : default;
     }
 
     private bool IsOwnerIn(HashRing ring, Key key) =>

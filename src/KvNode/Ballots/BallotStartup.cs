@@ -9,11 +9,10 @@ namespace KvNode.Ballots;
 /// </summary>
 internal static class BallotStartup
 {
-    /// <param name="partitions">Finds the actor of a partition.</param>
     /// <param name="isWhole">See <see cref="BallotContext.IsWhole"/>.</param>
     public static BallotContext Start(
         NodeContext node, BallotSettings settings, Replication replication, LocalReplica store, IActorRef gossiper,
-        Func<int, IActorRef> partitions, Func<HashRing, int, bool> isWhole)
+        IActorRef replicas, Func<HashRing, int, bool> isWhole)
     {
         var metrics = new BallotMetrics(node.Meter, store.Promises);
         var ballots = new BallotContext(replication, settings, metrics, store.State, store.Promises, gossiper)
@@ -21,7 +20,7 @@ internal static class BallotStartup
             Claims = store.Claims,
             IsWhole = isWhole,
         };
-        node.System.ActorOf(Props.Create(() => new PromiseCloser(ballots, partitions)), PromiseCloser.Name);
+        node.System.ActorOf(Props.Create(() => new PromiseCloser(ballots, replicas)), PromiseCloser.Name);
         return ballots;
     }
 }

@@ -9,8 +9,7 @@ namespace KvNode.Ballots;
 /// It does so with ballots that only lift. A slow coordinator is left alone while its <see cref="Claim"/> lives, which
 /// is until its deadline passes or its node is lost. The timer runs only while a promise is open.
 /// </summary>
-/// <param name="partitions">Finds the actor of a partition.</param>
-internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> partitions) : UntypedActor, IWithTimers
+internal sealed class PromiseCloser(BallotContext ballots, IActorRef replicas) : UntypedActor, IWithTimers
 {
     public const string Name = "promise-closer";
 
@@ -97,7 +96,7 @@ internal sealed class PromiseCloser(BallotContext ballots, Func<int, IActorRef> 
             Close(watched);
         // Prepares that wait at the partition for a claim have no timer of their own, so this poll wakes them.
         if (isDue || ballots.Claims.Of(key) is not null)
-            partitions(key.Partition).Tell(new ServeWaiting(key), Self);
+            replicas.Tell(new ServeWaiting(key), Self);
     }
 
     private bool IsClaimed(Watched watched)

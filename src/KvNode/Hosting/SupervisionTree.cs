@@ -20,7 +20,7 @@ using KvNode.Repair.Moves;
 using KvNode.Repair.Rounds;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Replica.Partitions;
+using KvNode.Replica.Lookups;
 using KvNode.Replica.Restamping;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
@@ -60,7 +60,7 @@ internal static class SupervisionTree
         Part.Of<RingGossiper>("ring", RestartsSoon),
         Part.Of<ClusterJoiner>("cluster", Restarts),
 
-        // Entries. Writes in flight are recorded in the journal and in their partitions, and in no third place.
+        // Entries. Writes in flight are recorded in the journal and in the replicas, and in no third place.
         Part.Of<Journal>(
             "journal", EndsNode,
             Part.Of<JournalLog>("journal-log", Stops),
@@ -68,12 +68,8 @@ internal static class SupervisionTree
         Part.Of<SqlJournal>("journal-plugin", EndsNode),
         Part.Of<SegmentJournal>("segments-plugin", EndsNode),
         Part.Of<JournalSyncer>("journal-syncer", RestartsSoon),
-        Part.Of<Replicas>(
-            "replicas", EndsNode,
-            Part.Of<PartitionReplica>("partition", RestartsSoon) with
-            {
-                IsFatal = static message => message is JournalWrite or JournalRefusal,
-            }),
+        Part.Of<Replicas>("replicas", RestartsSoon) with { IsFatal = Replicas.EndsWrites },
+        Part.Of<RowFinder>("row-finder", RestartsSoon),
         Part.Of<RowLoader>("row-loader", RestartsSoon),
         Part.Of<PageServer>("ranges", RestartsSoon, Part.Of<RangeReader>("range-reader", RestartsSoon)),
         Part.Of<Rechecker>("rechecker", RestartsSoon),

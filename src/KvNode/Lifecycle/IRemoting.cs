@@ -20,9 +20,6 @@ internal interface IRemoting
     /// <summary>Maximum message size, in bytes.</summary>
     int MaxFrame { get; }
 
-    /// <summary>Whether the calling thread also reads a peer's connection, and so must not block.</summary>
-    bool IsReading { get; }
-
     /// <summary>
     /// Resolves a top-level actor. A remote reference survives restarts of its node; a local actor must already exist.
     /// </summary>

@@ -40,14 +40,13 @@ internal sealed class PeerStartup
 
     /// <summary>Opens this node's replicas to requests.</summary>
     /// <param name="gossiper">Is told of nodes that work with another ring.</param>
-    /// <param name="partitions">Finds the actor that answers for a partition.</param>
     /// <param name="pages">Answers for ranges.</param>
     /// <param name="trees">Answers for hash trees.</param>
     /// <param name="store">Its journal answers the requests for changes.</param>
     /// <param name="detector">Knows which peers have been heard.</param>
     /// <param name="refusal">See <see cref="RingFence.Refusal"/>.</param>
     public void Serve(
-        IActorRef gossiper, Func<int, IActorRef> partitions, IActorRef pages, IActorRef trees, LocalReplica store,
+        IActorRef gossiper, IActorRef replicas, IActorRef pages, IActorRef trees, LocalReplica store,
         IRollbackDetector detector, Func<HashRing, ReplicaRequest, ReplicaFailed?> refusal)
     {
         var askers = new HeardAskers(Table, detector);
@@ -62,7 +61,7 @@ internal sealed class PeerStartup
             ScanPage => pages,
             TreeRequest => trees,
             ReadChanges => store.Journal,
-            _ => partitions(request.Key.Partition),
+            _ => replicas,
         };
     }
 

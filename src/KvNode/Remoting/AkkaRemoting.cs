@@ -24,8 +24,6 @@ internal sealed class AkkaRemoting(ActorSystem system, string host) : IRemoting
     public int MaxFrame { get; } =
         (int)(system.Settings.Config.GetByteSize(Tcp + "maximum-frame-size", null) ?? int.MaxValue);
 
-    public bool IsReading => ReaderThread.Current is not null;
-
     public IActorRef Resolve(string node, string name) => _provider.ResolveActorRef($"{SystemAt(node)}/user/{name}");
 
     public bool IsOneWay(string node) => _connected.IsOutboundOnly(NameOf(node));

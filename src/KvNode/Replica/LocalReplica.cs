@@ -1,5 +1,6 @@
 using KvNode.Lifecycle;
 using KvNode.Replica.Journaling;
+using KvNode.Replica.Lookups;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;
 using KvNode.Storage.Errors;
@@ -19,6 +20,9 @@ internal sealed record LocalReplica
 
     /// <summary>The <see cref="Journaling.Journal"/>.</summary>
     public required IActorRef Journal { get; init; }
+
+    /// <summary>Reads the rows that are not in memory; null if the state is an <see cref="ILoadingState"/>.</summary>
+    public LookupQueue? Lookups { get; init; }
 
     public required JournalProgress Progress { get; init; }
 
@@ -62,35 +66,5 @@ internal sealed record LocalReplica
         ForgetLost();
         if (isAllDamage)
             Damage.Set([], rows: 0);
-    }
-
-    /// <summary>Like <see cref="IEntryState.TryFind"/>, but a damaged row counts as absent.</summary>
-    public bool TryFindUndamaged(Key key, out Entry? entry)
-    {
-        try
-        {
-            return State.TryFind(key, Version.None, out entry);
-        }
-        catch (Exception e) when (ReadErrors.IsDamage(e))
-        {
-            entry = null;
-            return true;
-        }
-    }
-
-    /// <summary>Like <see cref="IEntryState.TryFind"/>, but a damaged row of that version is a tombstone.</summary>
-    public bool TryFindToPurge(Key key, Version version, out Entry? entry)
-    {
-        try
-        {
-            return State.TryFind(key, Version.None, out entry);
-        }
-        catch (Exception e) when (ReadErrors.IsDamage(e))
-        {
-            if (State.Index.DigestOf(key)?.Version != version)
-                throw;
-            entry = Entry.Tombstone(key, version);
-            return true;
-        }
     }
 }

@@ -1,44 +1,85 @@
 using KvMessages.Repair;
 using KvNode.Clock;
-using KvNode.Lifecycle;
+using KvNode.Replica.Journaling;
+using KvNode.Replica.Lookups;
 using KvNode.Replica.Partitions;
+using KvNode.Storage.Buffered;
 
 namespace KvNode.Replica;
 
-/// <summary>Parent of all partitions' replicas on this node, each named <c>replica-n</c>.</summary>
+/// <summary>
+/// The one actor for all of this node's replicas. It passes each message to the key's <see cref="PartitionReplica"/>,
+/// and exchanges lists of writes with the <see cref="Journal"/>. It never waits for a disk.
+/// </summary>
 internal sealed class Replicas : UntypedActor
 {
     public const string Name = "replicas";
 
     private const string Dispatcher = "akka.actor.replica-dispatcher";
 
-    private readonly IActorRef[] _replicas = new IActorRef[Key.Partitions];
+    private readonly ReplicaOutbox _outbox;
+    private readonly PartitionReplica[] _partitions;
 
-    /// <param name="publish">Called with the reference of each replica.</param>
-    public Replicas(
-        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, NodeLimits limits,
-        Action<int, IActorRef> publish)
+    /// <param name="watermarks">Returns a partition's current GC watermark. Called for every write.</param>
+    public Replicas(HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaMemory memory)
     {
-        var highest = store.Highest;
-        for (var partition = 0; partition < _replicas.Length; partition++)
-        {
-            var props = PartitionReplica.Props(clock, store, watermarks, new ReplicaState(highest, limits));
-            _replicas[partition] = Context.ActorOf(props.WithDispatcher(Dispatcher), NameOf(partition));
-            publish(partition, _replicas[partition]);
-        }
+        _outbox = new ReplicaOutbox(Self, store);
+        _partitions = [.. memory.States.Select(state =>
+            new PartitionReplica(clock, store, watermarks, state, memory.Lookups, _outbox))];
     }
 
-    public static string NameOf(int partition) => $"replica-{partition}";
+    public static Props Props(
+        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaMemory memory) =>
+        Akka.Actor.Props.Create(() => new Replicas(clock, store, watermarks, memory)).WithDispatcher(Dispatcher);
 
-    protected override SupervisorStrategy SupervisorStrategy() => new TreeStrategy();
+    /// <summary>Whether a failure at this message could leave a write recorded as in flight for ever.</summary>
+    public static bool EndsWrites(object? message) =>
+        message is CommittedWrites or JournalRefusal or DroppedWrite or DiskLookup { HoldsNews: true };
 
     protected override void OnReceive(object message)
     {
-        if (message is ReplicaRequest request)
-            _replicas[request.Key.Partition].Forward(request);
-        else if (message is ServeWaiting waiting)
-            _replicas[waiting.Key.Partition].Forward(waiting);
-        else
-            Unhandled(message);
+        switch (message)
+        {
+            case ReplicaRequest request:
+                PartitionOf(request.Key).Receive(request, Sender);
+                break;
+            case CommittedWrites committed:
+                foreach (var write in committed.Writes)
+                    PartitionOf(write.Entry.Key).Hear(write.Entry.Key, write);
+                break;
+            case ReplicaOutbox.Due:
+                _outbox.Send();
+                break;
+            case DiskLookup lookup:
+                PartitionOf(lookup.Key).Finish(lookup);
+                break;
+            case RowRequest loaded:
+                // The row stays cached until the request is disposed.
+                using (loaded)
+                    PartitionOf(loaded.Key).Resume(loaded);
+                break;
+            case JournalRefusal { Write.Entry.Key: var key }:
+                PartitionOf(key).Hear(key, message);
+                break;
+            case DroppedWrite { Write.Entry.Key: var key }:
+                PartitionOf(key).Hear(key, message);
+                break;
+            case ServeWaiting { Key: var key }:
+                PartitionOf(key).Hear(key, message);
+                break;
+            default:
+                Unhandled(message);
+                break;
+        }
     }
+
+    /// <summary>Also runs before a restart. The memory already counts what is in the outbox as under way.</summary>
+    protected override void PostStop()
+    {
+        _outbox.Send();
+        foreach (var partition in _partitions)
+            partition.FailWaiting();
+    }
+
+    private PartitionReplica PartitionOf(Key key) => _partitions[key.Partition];
 }

@@ -28,6 +28,9 @@ internal sealed record NodeLimits
     /// <summary>The keys whose last ballot a partition remembers. Sized like <see cref="ShownVersions"/>.</summary>
     public int PromisedBallots { get; init; } = 128;
 
+    /// <summary>The lookups that may wait for the disk at the same time. Each has a thread.</summary>
+    public int RowFinders { get; init; } = 32;
+
     /// <summary>A forward that is overtaken by this many of its origin may be taken for a copy.</summary>
     public int ArrivalWindow { get; init; } = 1024;
 

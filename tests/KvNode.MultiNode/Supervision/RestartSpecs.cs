@@ -6,6 +6,8 @@ using KvNode.Clustering;
 using KvNode.Hints;
 using KvNode.Repair;
 using KvNode.Replica;
+using KvNode.Replica.Lookups;
+using KvNode.Settings;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 
@@ -24,7 +26,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["front"] = spec => spec.Writes(),
         ["parcels"] = spec => spec.Writes(),
         ["link"] = spec => spec.Writes(),
-        ["partition"] = spec => spec.Writes(),
+        ["replicas"] = spec => spec.Writes(),
+        ["row-finder"] = spec => spec.ReadsAbsentKey(),
         ["journal-log"] = spec => spec.Writes(),
         ["watches"] = spec => spec.Watches(),
         ["reporter"] = spec => Serves(spec.Node, "/v0/cluster"),
@@ -59,6 +62,9 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
 
     public static TheoryData<string> Parts => [.. Work.Keys];
 
+    /// <summary>It gets the first lookup.</summary>
+    private static string LastFinder => $"{RowFinder.NamePrefix}{NodeLimits.Default.RowFinders - 1}";
+
     private TestNode Node => ring.Cluster[0];
 
     [Theory]
@@ -66,7 +72,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
     public async Task A_part_that_throws_takes_its_work_up_again(string part)
     {
         NodeErrors.Expect(Failures.Reason);
-        var actor = await Node.Find(part, part == "partition" ? Replicas.NameOf(Key.Of(Plain).Partition) : null);
+        var actor = await Node.Find(part, part == "row-finder" ? LastFinder : null);
         var logged = Logs(Failures.Reason);
 
         await actor.Throw();
@@ -91,6 +97,8 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         Node.Host.System.ActorSelection($"/user/{actor}").Ask<T>(message, Eventually.Patience);
 
     private Task Writes() => Succeeds(() => Node.Client.Put(Plain, "value", All));
+
+    private Task<Held> ReadsAbsentKey() => Ask<Held>(Replicas.Name, new ReadReplica(Key.Of("absent")));
 
     private async Task Lists()
     {

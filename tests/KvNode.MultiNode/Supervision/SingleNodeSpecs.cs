@@ -14,7 +14,7 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
     private readonly RecordingLog _log = new();
 
     public static TheoryData<string> Vital =>
-        ["journal", "journal-plugin", "segments-plugin", "replicas", "stop-signal"];
+        ["journal", "journal-plugin", "segments-plugin", "stop-signal"];
 
     /// <summary>The parts that have a test of their own below.</summary>
     internal static string[] Others => ["row-loader", "access", "folder", "postgres"];
@@ -49,17 +49,17 @@ public sealed class SingleNodeSpecs : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_partition_that_fails_to_settle_a_write_ends_the_node()
+    public async Task Replicas_that_fail_to_settle_a_write_end_the_node()
     {
         await Start();
         await Node.Fill(5);
-        var actor = await Node.Find("partition");
+        var actor = await Node.Find("replicas");
 
         var thrown = actor.ThrowAtNextMessage();
         actor.Self.Tell(new Replica.Journaling.JournalRefusal(null!, "refused"), ActorRefs.NoSender);
 
         await thrown;
-        await AssertEndsWithoutLoss("partition");
+        await AssertEndsWithoutLoss("replicas");
     }
 
     [Fact]

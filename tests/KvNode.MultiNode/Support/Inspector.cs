@@ -42,7 +42,7 @@ internal sealed class Inspector : IAsyncDisposable
     {
         // No selection: a node takes those of nobody.
         var replica = ((ExtendedActorSystem)_system.Value).Provider.ResolveActorRef(
-            $"akka.tcp://kv@{node}/user/replicas/replica-{request.Key.Partition}");
+            $"akka.tcp://kv@{node}/user/replicas");
         return replica.Ask<ReplicaReply>(request, Patience);
     }
 }

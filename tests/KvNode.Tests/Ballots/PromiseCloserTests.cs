@@ -110,7 +110,6 @@ public sealed class PromiseCloserTests : BallotTest
     {
         var ballots = Ballots with { IsWhole = (_, _) => isWhole };
         var partition = TestActor;
-        Func<int, IActorRef> partitions = _ => partition;
-        Sys.ActorOf(Props.Create(() => new PromiseCloser(ballots, partitions)));
+        Sys.ActorOf(Props.Create(() => new PromiseCloser(ballots, partition)));
     }
 }

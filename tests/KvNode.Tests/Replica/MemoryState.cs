@@ -5,7 +5,7 @@ using KvNode.Storage.State;
 namespace KvNode.Tests.Replica;
 
 /// <summary>A node's state in memory, which outlives its actors and fails when it is told to.</summary>
-internal sealed class MemoryState : IEntryState
+internal sealed class MemoryState : ILoadingState
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<Key, Entry> _entries = [];

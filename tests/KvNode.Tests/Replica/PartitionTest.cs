@@ -59,13 +59,13 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal ?? Journal, Late) with
+        var store = TestStore.Of(State, journal is null ? Journal : TestStore.OneByOne(journal), Late) with
         {
             Progress = _progress,
             Promises = Promises,
             Claims = Claims,
         };
-        return Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => Mark, new ReplicaState(State.Highest)));
+        return Sys.ActorOf(Replicas.Props(Clock, store, _ => Mark, new ReplicaMemory(State.Highest)));
     }
 
     internal ReplicaReply Write(IActorRef replica, Entry entry)

@@ -2,6 +2,7 @@ using Akka.Event;
 using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
+using KvNode.Replica.Lookups;
 using KvNode.Replica.Partitions;
 using KvNode.Storage.Errors;
 using KvNode.Storage.Scrub;
@@ -26,7 +27,34 @@ internal static class TestStore
         Late = late ?? new LateRequests(new HandClock()),
     };
 
+    /// <summary>Starts what reads the rows, if the state does not load them itself.</summary>
+    public static LocalReplica WithFinders(this LocalReplica store, ActorSystem system, int count = 2) =>
+        store.State is DirectState direct
+            ? store with { Lookups = RowFinder.Start(system, store, direct, count) }
+            : store;
+
     /// <summary>An ordinary write, for whose answer no client waits.</summary>
     public static JournalWrite Write(Entry entry, IActorRef replica) =>
         new(entry, replica, ActorRefs.Nobody, IsShown: false, IsReplacement: false) { Recoveries = null };
+
+    public static void Take(this IActorRef journal, JournalWrite write) =>
+        journal.Tell(new JournalWrites([write]), ActorRefs.NoSender);
+
+    /// <summary>Tells the replicas of a commit, as the journal would.</summary>
+    public static void Commit(this IActorRef replicas, JournalWrite write) =>
+        replicas.Tell(new CommittedWrites([write]), ActorRefs.NoSender);
+
+    /// <summary>Stands for the journal, and passes the probe each write by itself, however they were listed.</summary>
+    public static IActorRef OneByOne(IActorRef probe) => new Unlisting(probe);
+
+    private sealed class Unlisting(IActorRef probe) : ReplyRef
+    {
+        protected override IActorRef Owner => probe;
+
+        protected override void OnMessage(object message, IActorRef? sender)
+        {
+            foreach (var write in ((JournalWrites)message).Writes)
+                probe.Tell(write, sender);
+        }
+    }
 }

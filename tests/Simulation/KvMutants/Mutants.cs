@@ -8,6 +8,7 @@ internal static class Mutants
     public static IReadOnlyList<Mutant> All { get; } =
     [
         .. WriteMutants.All, .. ReadMutants.All, .. ReplicaMutants.All, .. StorageMutants.All, .. ClockMutants.All,
+        .. LookupMutants.All,
         .. PostgresMutants.All,
         .. MoveMutants.All, .. RepairMutants.All, .. ExpiryMutants.All, .. OperatorMutants.All, .. WatchMutants.All,
         .. PromiseMutants.All, .. BallotMutants.All, .. IncrementMutants.All, .. ProgressMutants.All,

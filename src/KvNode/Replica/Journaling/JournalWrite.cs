@@ -3,8 +3,8 @@ using KvNode.Replica.Partitions;
 namespace KvNode.Replica.Journaling;
 
 /// <summary>
-/// A write from a <see cref="PartitionReplica"/> to the <see cref="Journal"/>. The journal sends it back once the entry
-/// is committed and applied to the state, or else answers with a <see cref="JournalRefusal"/>.
+/// A write from a <see cref="PartitionReplica"/> to the <see cref="Journal"/>. The journal returns it among the
+/// <see cref="CommittedWrites"/>, or else answers with a <see cref="JournalRefusal"/> or a <see cref="DroppedWrite"/>.
 /// </summary>
 /// <param name="Entry">Supersedes both the stored entry and any entry being journaled for its key.</param>
 /// <param name="Replica">The replica that sent the write.</param>
@@ -35,6 +35,12 @@ internal sealed record JournalWrite(Entry Entry, IActorRef Replica, IActorRef As
     public static JournalWrite Repeating(Entry promise) =>
         new(promise, ActorRefs.Nobody, ActorRefs.Nobody, IsShown: false, IsReplacement: false) { Recoveries = null };
 }
+
+/// <summary>Writes for the <see cref="Journal"/>, in order. It takes them all before it starts a commit.</summary>
+internal sealed record JournalWrites(IReadOnlyList<JournalWrite> Writes);
+
+/// <summary>These writes are committed and applied to the state, in this order.</summary>
+internal sealed record CommittedWrites(IReadOnlyList<JournalWrite> Writes);
 
 /// <summary>The write's deadline has passed in the journal's queue. It has not reached the log.</summary>
 internal sealed record DroppedWrite(JournalWrite Write);

@@ -1,58 +1,55 @@
 using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Replica.Journaling;
+using KvNode.Replica.Lookups;
 using KvNode.Replica.Restamping;
-using KvNode.Storage;
 using KvNode.Storage.Buffered;
+using KvNode.Storage.State;
 
 namespace KvNode.Replica.Partitions;
 
 /// <summary>
-/// This node's replica of one partition. It looks up the key of each request, and does what the
-/// <see cref="ReplicaRules"/> decide. An entry is acknowledged once the <see cref="Journal"/> has committed it. Many
-/// entries can be in flight at once; reads see only committed ones.
+/// This node's replica of one partition, within the actor <see cref="Replicas"/>. It looks up the key of each request,
+/// and does what the <see cref="ReplicaRules"/> decide. An entry is acknowledged once the <see cref="Journal"/> has
+/// committed it. Many entries can be in flight at once; reads see only committed ones.
 /// </summary>
-internal sealed class PartitionReplica : UntypedActor
+internal sealed class PartitionReplica(
+    HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state,
+    Dictionary<Key, DiskLookup> lookups, ReplicaOutbox outbox)
 {
-    private readonly HybridClock _clock;
-    private readonly ReplicaState _state;
-    private readonly ReplicaRules _rules;
-    private readonly LocalReplica _store;
-    private readonly Func<int, RepairMark> _watermarks;
-    private readonly WaitingRequests _waiting;
+    private readonly HybridClock _clock = clock;
+    private readonly ReplicaState _state = state;
+    private readonly ReplicaRules _rules = new(state);
+    private readonly LocalReplica _store = store;
+    private readonly WaitingRequests _waiting = new(store.Late);
 
-    /// <param name="watermarks">Returns a partition's current GC watermark. Called for every write.</param>
-    /// <param name="state">Outlives the actor, which restarts after an unexpected failure.</param>
-    public PartitionReplica(
-        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state)
+    /// <summary>The requests that have come while their key's <see cref="DiskLookup"/> was under way.</summary>
+    private readonly WaitingRequests _behindLookup = new(store.Late);
+
+    private IActorRef Self => outbox.Self;
+
+    public void Receive(ReplicaRequest request, IActorRef asker)
     {
-        _clock = clock;
-        _store = store;
-        _watermarks = watermarks;
-        _state = state;
-        _rules = new ReplicaRules(state);
-        _waiting = new WaitingRequests(store.Late);
+        if (request.Trace is null)
+            Serve(request, asker);
+        else
+            Serve(request with { Trace = null }, new TracedAsker(asker, request));
     }
 
-    public static Props Props(
-        HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state) =>
-        Akka.Actor.Props.Create(() => new PartitionReplica(clock, store, watermarks, state));
+    /// <summary>Takes a request back whose row a buffered state has loaded.</summary>
+    public void Resume(RowRequest loaded) => Serve(loaded.Request, loaded.Asker, row: null, loaded.IsDamaged);
 
-    protected override void OnReceive(object message)
+    /// <param name="news">The journal's answer to a write of the key, or a <see cref="Partitions.ServeWaiting"/>.</param>
+    public void Hear(Key key, object news)
     {
-        switch (message)
+        if (LookupOf(key) is { IsStarted: true } lookup)
         {
-            case ReplicaRequest { Trace: not null } traced:
-                Serve(traced with { Trace = null }, new TracedAsker(Sender, traced));
-                break;
-            case ReplicaRequest request:
-                Serve(request, Sender);
-                break;
-            case RowRequest loaded:
-                // The row stays cached until the request is disposed.
-                using (loaded)
-                    Serve(loaded.Request, loaded.Asker, loaded.IsDamaged);
-                break;
+            lookup.Hold(news);
+            return;
+        }
+
+        switch (news)
+        {
             case JournalWrite written:
                 OnWritten(written);
                 break;
@@ -64,24 +61,39 @@ internal sealed class PartitionReplica : UntypedActor
                 _store.Late.CountDropped();
                 OnNotWritten(dropped.Write.Entry);
                 break;
-            case ServeWaiting waiting:
-                ServeWaiting(waiting.Key);
-                break;
-            default:
-                Unhandled(message);
-                break;
         }
+
+        ServeWaiting(key);
     }
 
-    /// <summary>Fails the waiting requests. Also runs before a restart.</summary>
-    protected override void PostStop()
+    /// <summary>Decides the lookup's requests, and then goes on with whatever has come for its key meanwhile.</summary>
+    public void Finish(DiskLookup lookup)
     {
-        foreach (var (_, asker) in _waiting.TakeAll())
+        try
+        {
+            foreach (var (request, asker) in lookup.Requests)
+                Serve(request, asker, lookup.Row);
+        }
+        finally
+        {
+            lookups.Remove(lookup.Key);
+        }
+
+        foreach (var news in lookup.News)
+            Hear(lookup.Key, news);
+        foreach (var (request, asker) in _behindLookup.Take(lookup.Key))
+            Serve(request, asker);
+    }
+
+    public void FailWaiting()
+    {
+        foreach (var (_, asker) in _waiting.TakeAll().Concat(_behindLookup.TakeAll()))
             asker.Tell(new ReplicaFailed("the replica has stopped"), Self);
     }
 
+    /// <param name="row">What the request's lookup has found; null if it has had none.</param>
     /// <param name="isDamaged">Whether a load has just found the row damaged, and lets the request replace it.</param>
-    private void Serve(ReplicaRequest request, IActorRef asker, bool isDamaged = false)
+    private void Serve(ReplicaRequest request, IActorRef asker, FoundRow? row = null, bool isDamaged = false)
     {
         if (_store.Late.IsLate(request))
         {
@@ -90,25 +102,43 @@ internal sealed class PartitionReplica : UntypedActor
         }
 
         var version = ReplicaRules.VersionOf(request);
-        var recoveries = _store.Progress.Recoveries;
-        try
+        var recoveries = row?.Recoveries ?? _store.Progress.Recoveries;
+        if (row is null && LookupOf(request.Key) is { } lookup)
+            Join(lookup, request, asker);
+        else if (_state.IsBeingReplaced(request.Key))
+            _waiting.Add(request, asker);
+        else if (version != Version.None && !_clock.TryObserve(version))
+            asker.Tell(new ReplicaFailed($"the version {version} is too far ahead of this node's clock"), Self);
+        else if (request is PrepareReplica prepare && TryQueue(prepare, asker))
+            return;
+        else if ((row is null ? DecideFromMemory(request, isDamaged) : DecideFrom(row, request)) is { } step)
+            Take(step, request, asker, recoveries);
+        else
+            Load(request, asker);
+    }
+
+    private DiskLookup? LookupOf(Key key) => lookups.Count > 0 ? lookups.GetValueOrDefault(key) : null;
+
+    /// <summary>A row that was read before the request came may be older than one that its asker has seen.</summary>
+    private void Join(DiskLookup lookup, ReplicaRequest request, IActorRef asker)
+    {
+        if (lookup.IsStarted)
+            _behindLookup.Add(request, asker);
+        else
+            lookup.Add(request, asker);
+    }
+
+    private void Load(ReplicaRequest request, IActorRef asker)
+    {
+        if (_store.State is ILoadingState loading)
         {
-            if (_state.IsBeingReplaced(request.Key))
-                _waiting.Add(request, asker);
-            else if (version != Version.None && !_clock.TryObserve(version))
-                asker.Tell(new ReplicaFailed($"the version {version} is too far ahead of this node's clock"), Self);
-            else if (request is PrepareReplica prepare && TryQueue(prepare, asker))
-                return;
-            else if (Decide(request, isDamaged) is { } step)
-                Take(step, request, asker, recoveries);
-            else
-                _store.State.Load(request, asker, Self);
+            loading.Load(request, asker, Self);
+            return;
         }
-        catch (EntryTableException e)
-        {
-            var reason = e is EntryDamagedException ? EntryDamagedException.ForAsker : e.Message;
-            asker.Tell(new ReplicaFailed(reason), Self);
-        }
+
+        var lookup = lookups[request.Key] = new DiskLookup(request.Key, Self);
+        lookup.Add(request, asker);
+        outbox.Add(lookup);
     }
 
     /// <returns>False if no other ballot's <see cref="Claim"/> is in the way.</returns>
@@ -123,36 +153,51 @@ internal sealed class PartitionReplica : UntypedActor
         return true;
     }
 
-    /// <returns>Null if the key's row must be loaded first; the request is then delivered again.</returns>
-    private ReplicaStep? Decide(ReplicaRequest request, bool isDamaged)
+    /// <returns>Null if the key's row must be read first; the request is then served again.</returns>
+    private ReplicaStep? DecideFromMemory(ReplicaRequest request, bool isDamaged)
     {
         if (_rules.AnswerAtOnce(request, IsCached(request)) is { } reply)
             return reply;
         // In this order: a promise is closed only when the state has the entry that closes it.
         var promise = _store.Promises.Of(request.Key)?.Ballot ?? Version.None;
-        var watermark = request is ReadReplica ? default : _watermarks(request.Key.Partition);
-        if (!TryFind(request, watermark, out var held))
-        {
-            if (!isDamaged)
-                return null;
-            // The load has checked that the damaged row has the version which the purge names.
-            held = request is PurgeReplica named ? Entry.Tombstone(named.Key, named.Version) : null;
-        }
-
-        var stored = new StoredKey(held, promise, watermark);
-        return request switch
-        {
-            ReadReplica read => _rules.Read(read, stored),
-            WriteReplica write => _rules.Write(write, stored),
-            ReplaceReplica replace => _rules.Replace(replace, stored),
-            RepairReplica repair => _rules.Repair(repair, stored),
-            PurgeReplica purge => _rules.Purge(purge, stored),
-            PrepareReplica prepare => _rules.Prepare(prepare, stored),
-            AnswerPrepare promised => _rules.Promise(promised.Prepare, stored),
-            RestampReplica => _rules.Restamp(request.Key, Timed(held), stored),
-            _ => new ReplicaFailed($"unsupported request {request.GetType().Name}"),
-        };
+        var watermark = WatermarkFor(request);
+        if (TryFind(request, watermark, out var held))
+            return Decide(request, new StoredKey(held, promise, watermark));
+        if (isDamaged)
+            return Decide(request, new StoredKey(InPlaceOfDamage(request), promise, watermark));
+        return null;
     }
+
+    /// <summary>Uses no cache, which may be newer than the row that the lookup's other requests get.</summary>
+    private ReplicaStep DecideFrom(FoundRow row, ReplicaRequest request)
+    {
+        if (_rules.AnswerAtOnce(request, isCached: false) is { } reply)
+            return reply;
+        if (row.Fault is { } fault && !row.IsReplaceableBy(request))
+            return new ReplicaFailed(fault);
+        var held = row.Failure is null ? row.Entry : InPlaceOfDamage(request);
+        return Decide(request, new StoredKey(held, row.Promise, WatermarkFor(request)));
+    }
+
+    /// <summary>The lookup has checked that a damaged row has the version which a purge names.</summary>
+    private static Entry? InPlaceOfDamage(ReplicaRequest request) =>
+        request is PurgeReplica named ? Entry.Tombstone(named.Key, named.Version) : null;
+
+    private RepairMark WatermarkFor(ReplicaRequest request) =>
+        request is ReadReplica ? default : watermarks(request.Key.Partition);
+
+    private ReplicaStep Decide(ReplicaRequest request, StoredKey stored) => request switch
+    {
+        ReadReplica read => _rules.Read(read, stored),
+        WriteReplica write => _rules.Write(write, stored),
+        ReplaceReplica replace => _rules.Replace(replace, stored),
+        RepairReplica repair => _rules.Repair(repair, stored),
+        PurgeReplica purge => _rules.Purge(purge, stored),
+        PrepareReplica prepare => _rules.Prepare(prepare, stored),
+        AnswerPrepare promised => _rules.Promise(promised.Prepare, stored),
+        RestampReplica => _rules.Restamp(request.Key, Timed(stored.Entry), stored),
+        _ => new ReplicaFailed($"unsupported request {request.GetType().Name}"),
+    };
 
     private bool IsCached(ReplicaRequest request) => request is ReadReplica read
         && read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
@@ -164,8 +209,6 @@ internal sealed class PartitionReplica : UntypedActor
         {
             KeyLookup.None => true,
             KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),
-            KeyLookup.Undamaged => _store.TryFindUndamaged(request.Key, out held),
-            _ when request is PurgeReplica purge => _store.TryFindToPurge(purge.Key, purge.Version, out held),
             _ => _store.State.TryFind(request.Key, Version.None, out held),
         };
     }
@@ -200,7 +243,7 @@ internal sealed class PartitionReplica : UntypedActor
                 _store.Claims.Begin(prepare);
             else
                 _store.Claims.BeginEnding(entry);
-            _store.Journal.Tell(write, Self);
+            outbox.Add(write);
         }
         else
         {
@@ -227,14 +270,12 @@ internal sealed class PartitionReplica : UntypedActor
             Serve(new AnswerPrepare(prepare) { Deadline = prepare.Deadline }, written.Asker);
         else
             written.Asker.Tell(new Journaled(written.Entry.Version), Self);
-        ServeWaiting(written.Entry.Key);
     }
 
     private void OnNotWritten(Entry entry)
     {
         _state.EndUnsure(entry);
         _store.Claims.End(entry.Key, entry.Version);
-        ServeWaiting(entry.Key);
     }
 
     private void ServeWaiting(Key key)

@@ -17,7 +17,7 @@ namespace KvNode.Storage.Buffered;
 /// <param name="limit">The size limit of the buffers, in bytes.</param>
 internal sealed class BufferedState(
     IEntryTable table, long limit, FlushCheckpoints checkpoints, TableFlush flush, RowCache rows, RowLoaders loaders)
-    : IEntryState
+    : ILoadingState
 {
     private readonly string _journal = $"journal-{table.Id}";
 

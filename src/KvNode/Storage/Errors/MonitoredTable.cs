@@ -56,6 +56,8 @@ internal class MonitoredTable(IEntryTable table, ReadErrors errors) : Forwarding
             }
         }
 
+        public bool TryPeek(Key key, out Entry? entry) => _table.TryPeek(key, out entry);
+
         public void Apply(IReadOnlyList<Entry> entries, long sequenceNr) => _table.Apply(entries, sequenceNr);
 
         public long Flush() => _table.Flush();

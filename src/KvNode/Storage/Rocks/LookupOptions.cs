@@ -9,12 +9,16 @@ namespace KvNode.Storage.Rocks;
 internal static class LookupOptions
 {
     private const int FillEvery = 16;
+    private const int BlockCacheTier = 1;
 
     private static readonly ReadOptions Filling = new();
     private static readonly ReadOptions Passing = new ReadOptions().SetFillCache(false);
 
     [ThreadStatic]
     private static uint _lookups;
+
+    /// <summary>For a lookup in the memtables and the block cache alone.</summary>
+    public static ReadOptions InMemory { get; } = new ReadOptions().SetReadTier(BlockCacheTier);
 
     /// <summary>The options for this thread's next lookup.</summary>
     public static ReadOptions Next()

@@ -74,6 +74,22 @@ internal sealed class RocksTable : IDirectTable
         return row;
     }
 
+    public bool TryPeek(Key key, out Entry? entry)
+    {
+        try
+        {
+            var stored = _database.Get(RocksFamily.Entries, key.Utf8.Span, LookupOptions.InMemory);
+            entry = stored is null ? null : RocksRow.Read(Place, key, stored);
+            return true;
+        }
+        catch (EntryTableException)
+        {
+            // RocksDB reports a row beyond its memory as an incomplete result. Find meets any real fault again.
+            entry = null;
+            return false;
+        }
+    }
+
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
         lock (_writing)

@@ -24,9 +24,6 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
 
     public EntryCache? Cache { get; init; }
 
-    /// <summary>Whether the calling thread must not wait for the disk. It then finds only what is cached.</summary>
-    public required Func<bool> MustNotBlock { get; init; }
-
     public IEntryIndex Index => _index;
 
     public IEntryTable Table => table;
@@ -48,25 +45,25 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     /// </summary>
     public static long FlushBytesOf(long memtableSize) => memtableSize * 2 / 5;
 
-    public bool TryFind(Key key, Version above, out Entry? entry)
+    public bool TryFind(Key key, Version above, out Entry? entry) => (entry = Cache?.Find(key, out _)) is not null;
+
+    public bool TryPeek(Key key, out Entry? entry) =>
+        TryFind(key, Version.None, out entry) || table.TryPeek(key, out entry);
+
+    /// <summary>Looks up a key, and may wait for the disk.</summary>
+    /// <inheritdoc cref="IDirectTable.Find"/>
+    public Entry? Find(Key key)
     {
         var seen = 0L;
-        entry = Cache?.Find(key, out seen);
-        if (entry is not null)
-            return true;
-        if (MustNotBlock())
-            return false;
-        entry = table.Find(key);
+        if (Cache?.Find(key, out seen) is { } cached)
+            return cached;
+        var entry = table.Find(key);
         if (entry is not null)
             Cache?.Keep(entry, seen);
-        return true;
+        return entry;
     }
 
     public Version CachedVersion(Key key) => Cache?.VersionOf(key) ?? Version.None;
-
-    /// <summary>Only sends the request again, from the thread pool, where its replica may read the table.</summary>
-    public void Load(ReplicaRequest request, IActorRef asker, IActorRef replica) =>
-        ThreadPool.UnsafeQueueUserWorkItem(_ => replica.Tell(request, asker), null);
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
@@ -74,8 +71,7 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
         table.Apply(entries, sequenceNr);
         Cache?.EndCommit(entries);
         _index.Enqueue(entries);
-        foreach (var entry in entries)
-            Interlocked.Add(ref _applied, entry.Value.Length + entry.Key.Utf8.Length);
+        Interlocked.Add(ref _applied, entries.Sum(static entry => (long)entry.Value.Length + entry.Key.Utf8.Length));
     }
 
     public long Flush()

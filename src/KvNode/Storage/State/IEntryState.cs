@@ -26,24 +26,20 @@ internal interface IEntryState
     /// <summary>Whether writes must be refused until the next flush.</summary>
     bool IsFull { get; }
 
-    /// <summary>Looks up a key.</summary>
+    /// <summary>Looks up a key in memory. It never blocks.</summary>
     /// <param name="above">The lookup may skip an entry whose version is not above this one.</param>
     /// <param name="entry">The newest entry, which may be a tombstone or expired; null if there is none.</param>
-    /// <returns>False if the answer needs a slow read: call <see cref="Load"/>.</returns>
-    /// <exception cref="EntryTableException">The read failed; the key may or may not exist.</exception>
+    /// <returns>False if the answer needs a read of the table.</returns>
     bool TryFind(Key key, Version above, out Entry? entry);
+
+    /// <inheritdoc cref="IDirectTable.TryPeek"/>
+    bool TryPeek(Key key, out Entry? entry) => TryFind(key, Version.None, out entry);
 
     /// <summary>
     /// The version of the key's value if a cache has it, else <see cref="Version.None"/>. Rarely it is an arbitrary
     /// number, so it only serves to be compared with a version of this key.
     /// </summary>
     Version CachedVersion(Key key);
-
-    /// <summary>
-    /// Sends the request back to the replica when its row can be found, in a <see cref="Buffered.RowRequest"/> if that
-    /// had to be loaded in the background. If the load fails, the asker gets the failure.
-    /// </summary>
-    void Load(ReplicaRequest request, IActorRef asker, IActorRef replica);
 
     /// <inheritdoc cref="IDirectTable.Apply"/>
     void Apply(IReadOnlyList<Entry> entries, long sequenceNr);

@@ -23,6 +23,17 @@ public interface IDirectTable : IEntryTable
     Entry? Find(Key key);
 
     /// <summary>
+    /// Like <see cref="Find"/>, but never waits for a disk, and never fails. Only choices that affect no result may
+    /// rest on it.
+    /// </summary>
+    /// <returns>False if the table's memory does not tell.</returns>
+    bool TryPeek(Key key, out Entry? entry)
+    {
+        entry = null;
+        return false;
+    }
+
+    /// <summary>
     /// Applies a committed event, atomically with respect to <see cref="Find"/> and to crashes. Called by one thread at
     /// a time, in event order.
     /// </summary>

@@ -62,7 +62,7 @@ public sealed class FlushStaggerTests() : ActorTest(StillTime)
     {
         using var folder = new RocksFolder();
         using var table = folder.Open();
-        var state = new DirectState(table, flushBytes: 8_000, Early.FlushHeadStart) { MustNotBlock = () => false };
+        var state = new DirectState(table, flushBytes: 8_000, Early.FlushHeadStart);
 
         Assert.Equal((2, 8), (RowsUntilFlush(), RowsUntilFlush()));
 
@@ -88,7 +88,7 @@ public sealed class FlushStaggerTests() : ActorTest(StillTime)
 
     private void Write(IActorRef journal, string key)
     {
-        journal.Tell(TestStore.Write(Samples.Put(key, 1), TestActor), ActorRefs.NoSender);
-        ExpectMsg<JournalWrite>();
+        journal.Take(TestStore.Write(Samples.Put(key, 1), TestActor));
+        ExpectMsg<CommittedWrites>();
     }
 }

@@ -26,7 +26,7 @@ public sealed class JournalFaultTests : ActorTest
     {
         var journal = Start();
 
-        var written = Assert.IsType<JournalWrite>(Write(journal, "a"));
+        var written = Assert.Single(Assert.IsType<CommittedWrites>(Write(journal, "a")).Writes);
 
         Assert.Equal(written.Entry, Held("a"));
     }
@@ -108,7 +108,7 @@ public sealed class JournalFaultTests : ActorTest
         Assert.StartsWith("the state is full", Assert.IsType<JournalRefusal>(Write(journal, "a")).Reason);
 
         _state.IsFullNow = false;
-        Assert.IsType<JournalWrite>(Write(journal, "a"));
+        Assert.IsType<CommittedWrites>(Write(journal, "a"));
     }
 
     [Fact]
@@ -146,8 +146,7 @@ public sealed class JournalFaultTests : ActorTest
         var journal = Start();
         (_faults.WritesFail, _faults.ReadsFail) = (true, true);
         var replica = CreateTestProbe();
-        journal.Tell(
-            TestStore.Write(Next("a"), replica.Ref) with { IsReplacement = true }, ActorRefs.NoSender);
+        journal.Take(TestStore.Write(Next("a"), replica.Ref) with { IsReplacement = true });
         Write(journal, "b");
         AwaitCondition(() => _faults.FailedReads >= 2);
         Assert.False(replica.HasMessages);
@@ -235,9 +234,9 @@ public sealed class JournalFaultTests : ActorTest
     private Entry Next(string key) => Samples.Put(key, ++_version);
 
     private void Tell(IActorRef journal, string key) =>
-        journal.Tell(TestStore.Write(Next(key), TestActor), ActorRefs.NoSender);
+        journal.Take(TestStore.Write(Next(key), TestActor));
 
-    /// <returns>A <see cref="JournalWrite"/> or a <see cref="JournalRefusal"/>.</returns>
+    /// <returns>A <see cref="CommittedWrites"/> or a <see cref="JournalRefusal"/>.</returns>
     private object Write(IActorRef journal, string key)
     {
         Tell(journal, key);
@@ -251,5 +250,5 @@ public sealed class JournalFaultTests : ActorTest
     }
 
     private void UntilItWrites(IActorRef journal) =>
-        AwaitCondition(() => Write(journal, "again") is JournalWrite);
+        AwaitCondition(() => Write(journal, "again") is CommittedWrites);
 }

@@ -50,7 +50,7 @@ public sealed class JournalProbeTests : ActorTest
     {
         _state.IsFullNow = true;
         Send();
-        _journal.Tell(TestStore.Write(Samples.Put("a", 1), TestActor), ActorRefs.NoSender);
+        _journal.Take(TestStore.Write(Samples.Put("a", 1), TestActor));
         _journal.Tell(new Identify(0), TestActor);
         ExpectMsg<ActorIdentity>(Limit);
         Assert.Equal(1, _state.Mark.SequenceNr);
@@ -59,7 +59,7 @@ public sealed class JournalProbeTests : ActorTest
         _journal.Tell(new FlushNow(), ActorRefs.NoSender);
 
         Assert.Null(ExpectMsg<ProbeResult>(Limit).Failure);
-        ExpectMsg<JournalWrite>(Limit);
+        ExpectMsg<CommittedWrites>(Limit);
     }
 
     private void Send() => _journal.Tell(new StorageProbe(ProbeKind.Commit, TestActor, 0), ActorRefs.NoSender);

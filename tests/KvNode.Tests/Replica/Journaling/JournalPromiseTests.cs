@@ -80,8 +80,8 @@ public sealed class JournalPromiseTests() : ActorTest(TestConfig.LocalInMemory)
 
     private void Write(Entry entry)
     {
-        _journal!.Tell(TestStore.Write(entry, TestActor), ActorRefs.NoSender);
-        ExpectMsg<JournalWrite>();
+        _journal!.Take(TestStore.Write(entry, TestActor));
+        ExpectMsg<CommittedWrites>();
     }
 
     private void Restart()

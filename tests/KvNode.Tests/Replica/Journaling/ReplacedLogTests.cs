@@ -26,8 +26,8 @@ public sealed class ReplacedLogTests() : ActorTest(TestConfig.LocalInMemory)
         var journal = Sys.ActorOf(Props.Create(() =>
             new Journal(node, _state, new OpenPromises(), settings, progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
-        journal.Tell(TestStore.Write(Samples.Put("k", 1), TestActor), ActorRefs.NoSender);
-        ExpectMsg<JournalWrite>();
+        journal.Take(TestStore.Write(Samples.Put("k", 1), TestActor));
+        ExpectMsg<CommittedWrites>();
 
         journal.Tell(new TrimLog(Lost), TestActor);
         ExpectMsg<LogTrimmed>();

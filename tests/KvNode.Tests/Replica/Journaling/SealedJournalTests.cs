@@ -14,12 +14,12 @@ public sealed class SealedJournalTests() : ActorTest(TestConfig.LocalInMemory)
         var journal = Sys.ActorOf(Props.Create(() =>
             new Journal(node, state, new OpenPromises(), settings, progress, recovered, Sys.Scheduler)));
         AwaitCondition(() => recovered.Task.IsCompletedSuccessfully);
-        journal.Tell(TestStore.Write(Samples.Put("before", 1), TestActor), ActorRefs.NoSender);
-        ExpectMsg<JournalWrite>();
+        journal.Take(TestStore.Write(Samples.Put("before", 1), TestActor));
+        ExpectMsg<CommittedWrites>();
 
         var end = progress.Seal();
         Assert.Equal(state.Mark.SequenceNr, end.Event);
-        journal.Tell(TestStore.Write(Samples.Put("after", 2), TestActor), ActorRefs.NoSender);
+        journal.Take(TestStore.Write(Samples.Put("after", 2), TestActor));
         AwaitCondition(() => end.IsBefore(progress.Durable));
         journal.Tell(PoisonPill.Instance, ActorRefs.NoSender);
 

@@ -75,7 +75,7 @@ public sealed class SyncGateTests() : ActorTest(TestConfig.LocalInMemory), IMark
 
     private async Task CommitAsync(LocalReplica store, string key)
     {
-        store.Journal.Tell(TestStore.Write(Samples.Put(key, 1), TestActor), ActorRefs.NoSender);
-        await ExpectMsgAsync<JournalWrite>();
+        store.Journal.Take(TestStore.Write(Samples.Put(key, 1), TestActor));
+        await ExpectMsgAsync<CommittedWrites>();
     }
 }

@@ -46,11 +46,11 @@ public sealed class WriteOrderTests : PartitionTest
     [Fact]
     public void The_journal_refuses_and_logs_a_write_that_would_undo_another()
     {
-        Journal.Tell(TestStore.Write(Value(5), TestActor), TestActor);
-        ExpectMsg<JournalWrite>();
+        Journal.Take(TestStore.Write(Value(5), TestActor));
+        ExpectMsg<CommittedWrites>();
 
         EventFilter.Error(contains: "This is a bug")
-            .ExpectOne(() => Journal.Tell(TestStore.Write(Value(4), TestActor), TestActor));
+            .ExpectOne(() => Journal.Take(TestStore.Write(Value(4), TestActor)));
 
         ExpectMsg<JournalRefusal>();
         Assert.Equal(Value(5), Read(Start()));

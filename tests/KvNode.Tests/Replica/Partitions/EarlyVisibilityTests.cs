@@ -25,7 +25,7 @@ public sealed class EarlyVisibilityTests : PartitionTest
         Assert.Null(Read(_replica));
         Commit(earlier, writeBack, later);
 
-        _replica.Tell(earlier, _journal.Ref);
+        _replica.Commit(earlier);
 
         Assert.True(ExpectMsg<Superseded>().MayHaveBeenShown);
     }
@@ -36,7 +36,7 @@ public sealed class EarlyVisibilityTests : PartitionTest
         var lift = Begin(new WriteReplica(Value(5).Lift(V(7)), IsWriteBack: true) { MustHold = true });
         Commit(lift);
         ConfirmFromCache(V(7));
-        _replica.Tell(lift, _journal.Ref);
+        _replica.Commit(lift);
 
         Assert.Equal([V(7)], PromiseFor(attempt: V(5)).ShownAs);
     }
@@ -76,8 +76,8 @@ public sealed class EarlyVisibilityTests : PartitionTest
         var answers = CreateTestProbe();
         foreach (var write in writes)
         {
-            Journal.Tell(write with { Replica = answers.Ref }, _replica);
-            answers.ExpectMsg<JournalWrite>();
+            Journal.Take(write with { Replica = answers.Ref });
+            answers.ExpectMsg<CommittedWrites>();
         }
     }
 
@@ -91,9 +91,9 @@ public sealed class EarlyVisibilityTests : PartitionTest
     /// <summary>Overwrites the key first, so that the promise's own entry tells nothing of the attempt.</summary>
     private Promised PromiseFor(Version attempt)
     {
-        Journal.Tell(Begin(new WriteReplica(Value(8)), TestActor), _replica);
+        Journal.Take(Begin(new WriteReplica(Value(8)), TestActor));
         ExpectMsg<Journaled>();
-        Journal.Tell(Begin(new PrepareReplica(Key, V(9), attempt), TestActor), _replica);
+        Journal.Take(Begin(new PrepareReplica(Key, V(9), attempt), TestActor));
         return ExpectMsg<Promised>();
     }
 }

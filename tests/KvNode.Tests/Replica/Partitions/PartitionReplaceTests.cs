@@ -117,7 +117,7 @@ public sealed class PartitionReplaceTests : PartitionTest
         var replica = Start(journal.Ref);
         replica.Tell(new WriteReplica(Value(6)), TestActor);
         State.Apply([Value(6)], State.Mark.SequenceNr + 1);
-        journal.Reply(journal.ExpectMsg<JournalWrite>());
+        replica.Commit(journal.ExpectMsg<JournalWrite>());
         ExpectMsg<Journaled>();
         replica.Tell(new ReplaceReplica(Value(6).Restamp(Version.Of(9, 0, 0)), Value(6).Version), TestActor);
         var write = journal.ExpectMsg<JournalWrite>();

@@ -50,12 +50,12 @@ public sealed class PartitionReplicaTests : PartitionTest
         replica.Tell(new WriteReplica(Value(8)), askers[3].Ref);
         var writes = new[] { journal.ExpectMsg<JournalWrite>(), journal.ExpectMsg<JournalWrite>() };
 
-        Journal.Tell(writes[0], replica);
+        Journal.Take(writes[0]);
         askers[0].ExpectMsg(new Journaled(Value(7).Version));
         askers[1].ExpectMsg(new Superseded(Value(7).Version) { IsOverwritten = true });
         askers[2].ExpectMsg(new Journaled(Value(7).Version));
 
-        Journal.Tell(writes[1], replica);
+        Journal.Take(writes[1]);
         askers[3].ExpectMsg(new Journaled(Value(8).Version));
         Assert.Equal(Value(8), Read(replica));
     }
@@ -99,30 +99,24 @@ public sealed class PartitionReplicaTests : PartitionTest
     }
 
     [Fact]
-    public void A_state_that_cannot_be_read_is_an_error_and_never_an_answer()
+    public void When_the_actor_stops_all_waiting_requests_fail_and_all_begun_writes_reach_the_journal()
     {
-        var replica = Start();
-        Write(replica, Value(5));
-        State.Fault = new EntryTableException("the row is damaged");
-
-        replica.Tell(new ReadReplica(Key), TestActor);
-        ExpectMsg(new ReplicaFailed("the row is damaged"));
-        replica.Tell(new WriteReplica(Value(4)), TestActor);
-        ExpectMsg(new ReplicaFailed("the row is damaged"));
-
-        State.Fault = null;
-        Assert.Equal(Value(5), Read(replica));
-    }
-
-    [Fact]
-    public void Waiting_requests_fail_when_the_replica_stops()
-    {
-        var replica = Start(CreateTestProbe().Ref);
-        replica.Tell(new WriteReplica(Value(5)), ActorRefs.Nobody);
-        replica.Tell(new WriteReplica(Value(5)), TestActor);
+        var journal = CreateTestProbe();
+        var replica = Start(journal);
+        Entry[] entries = [Value(5), Entry.Tombstone(Key.Of("other"), Value(5).Version)];
+        Assert.NotEqual(entries[0].Key.Partition, entries[1].Key.Partition);
+        foreach (var entry in entries)
+        {
+            replica.Tell(new WriteReplica(entry), ActorRefs.Nobody);
+            replica.Tell(new WriteReplica(entry), TestActor);
+        }
 
         replica.Tell(PoisonPill.Instance);
 
-        ExpectMsg(new ReplicaFailed("the replica has stopped"));
+        foreach (var entry in entries)
+        {
+            ExpectMsg(new ReplicaFailed("the replica has stopped"));
+            Assert.Equal(entry, journal.ExpectMsg<JournalWrite>().Entry);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using KvMessages;
 using KvMessages.Repair;
+using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvNode.Storage;
@@ -90,11 +91,14 @@ public sealed class RepairRulesTests : PartitionTest
     {
         var table = new MemoryTable { Damaged = Key };
         table.OpenWriter().Mark([new FlushMark(Key.Partition, FlushMark.TakenOver, V(9))]);
-        var direct = new MemoryState { Fault = new EntryDamagedException(Key, "damaged") };
+        using var folder = new RocksFolder();
+        WriteUndecodable(folder, Value(4));
+        using var rocks = folder.Open();
+        var direct = new DirectState(rocks, flushBytes: 1 << 20);
         var buffered = BufferedStateStartup.Start(Sys, table, new KnownDamage(), Samples.Settings, () => { });
         buffered.EndReplay();
-        var store = TestStore.Of(isBuffered ? buffered : direct, journal: TestActor);
-        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+        var store = TestStore.Of(isBuffered ? buffered : direct, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(WriteBack(5), TestActor);
         ExpectMsg<ReplicaFailed>();
@@ -117,8 +121,8 @@ public sealed class RepairRulesTests : PartitionTest
         state.Apply([Value(5)], 1);
         state.Flush();
         table.Damaged = Key;
-        var store = TestStore.Of(state, journal: TestActor);
-        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+        var store = TestStore.Of(state, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(Request(4), TestActor);
         ExpectMsg<ReplicaFailed>();
@@ -136,9 +140,9 @@ public sealed class RepairRulesTests : PartitionTest
         using var folder = new RocksFolder();
         WriteUndecodable(folder, Value(5));
         using var table = folder.Open();
-        var state = new DirectState(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
-        var store = TestStore.Of(state, journal: TestActor);
-        var replica = Sys.ActorOf(PartitionReplica.Props(Clock, store, _ => default, new ReplicaState(V(9))));
+        var state = new DirectState(table, flushBytes: 1 << 20);
+        var store = TestStore.Of(state, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(new PurgeReplica(Key, V(4)), TestActor);
         ExpectMsg<ReplicaFailed>();
@@ -152,7 +156,7 @@ public sealed class RepairRulesTests : PartitionTest
     {
         using (var table = folder.Open())
         {
-            var state = new DirectState(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
+            var state = new DirectState(table, flushBytes: 1 << 20);
             state.Apply([entry], 1);
             state.Flush();
         }

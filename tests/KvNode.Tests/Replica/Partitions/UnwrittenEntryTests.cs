@@ -21,7 +21,7 @@ public sealed class UnwrittenEntryTests : PartitionTest
         replica.Tell(isDropped ? new DroppedWrite(later) : new JournalRefusal(later, "full"), journal.Ref);
         replica.Tell(new WriteReplica(Value(4)), TestActor);
         Assert.Null(Read(replica));
-        Journal.Tell(earlier, replica);
+        Journal.Take(earlier);
 
         ExpectMsg<Journaled>();
         Assert.Equal(Value(5).Version, ExpectMsg<Superseded>().Version);
@@ -36,7 +36,7 @@ public sealed class UnwrittenEntryTests : PartitionTest
         var write = journal.ExpectMsg<JournalWrite>();
         Time.MonotonicClock = Deadline;
 
-        Journal.Tell(write, replica);
+        Journal.Take(write);
 
         AwaitCondition(() => Late.Dropped == 1);
         Assert.Null(Read(replica));
@@ -50,7 +50,7 @@ public sealed class UnwrittenEntryTests : PartitionTest
 
         replica.Tell(new PrepareReplica(Key, Value(5).Version, Version.None) { Deadline = Deadline }, TestActor);
         var promise = journal.ExpectMsg<JournalWrite>();
-        Journal.Tell(promise, replica);
+        Journal.Take(promise);
         ExpectMsg<Promised>();
         replica.Tell(new WriteReplica(Value(5)) { Deadline = Deadline }, TestActor);
 

@@ -129,7 +129,7 @@ public sealed class ReplicaStressTests
             if (state.CachedVersion(history.Key) is var cached && history.Has(cached))
                 history.OnFound("the cached version", cached, floor);
             floor = history.Floor;
-            Assert.True(state.TryFind(history.Key, Version.None, out var entry));
+            var entry = ((DirectState)state).Find(history.Key);
             history.OnFound("a lookup", entry?.Version ?? Version.None, floor);
             _findings.Count(Reached.Lookup);
         }

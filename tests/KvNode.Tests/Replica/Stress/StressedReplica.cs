@@ -49,7 +49,7 @@ internal sealed class StressedReplica : IAsyncDisposable
     }
 
     /// <param name="table">Is closed with this replica.</param>
-    /// <returns>The parent of the partitions, which forwards requests to them, and their state.</returns>
+    /// <returns>The actor of the replicas, and their state.</returns>
     public async Task<(IActorRef Replicas, IEntryState State)> StartAsync(IDirectTable table)
     {
         var node = TestNode.In(_system);
@@ -59,9 +59,7 @@ internal sealed class StressedReplica : IAsyncDisposable
             new MemoryCeiling(),
             0,
             new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
-        Func<int, RepairMark> watermarks = _ => default;
-        Action<int, IActorRef> publish = (_, _) => { };
-        var replicas = Props.Create(() => new Replicas(clock, store, watermarks, node.Limits, publish));
+        var replicas = Replicas.Props(clock, store, _ => default, new ReplicaMemory(store.Highest));
         return (_system.ActorOf(replicas), store.State);
     }
 

@@ -16,7 +16,7 @@ public sealed class SlowTableNodeTests : ActorTest
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
 
     private readonly MemoryTable _table = new();
-    private readonly ConcurrentDictionary<int, IActorRef> _replicas = new();
+    private readonly IActorRef _replicas;
     private readonly LocalReplica _store;
 
     public SlowTableNodeTests()
@@ -38,9 +38,7 @@ public sealed class SlowTableNodeTests : ActorTest
             0,
             new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
         _store = ReplicaStartup.RecoverAsync(TestNode.In(Sys), settings, _table, () => { }, Samples.Progress()).Result;
-        Action<int, IActorRef> publish = (partition, replica) => _replicas[partition] = replica;
-        Sys.ActorOf(Props.Create(() => new Replicas(clock, _store, _ => default, NodeLimits.Default, publish)));
-        AwaitCondition(() => _replicas.Count == Key.Partitions);
+        _replicas = Sys.ActorOf(Replicas.Props(clock, _store, _ => default, new ReplicaMemory(_store.Highest)));
     }
 
     [Fact]
@@ -110,11 +108,11 @@ public sealed class SlowTableNodeTests : ActorTest
     private void BeginToRead(Entry entry)
     {
         Tell(new ReadReplica(entry.Key));
-        _replicas[entry.Key.Partition].Tell(new Identify(entry.Key), TestActor);
+        _replicas.Tell(new Identify(entry.Key), TestActor);
         ExpectMsg<ActorIdentity>(Limit);
     }
 
-    private void Tell(ReplicaRequest request) => _replicas[request.Key.Partition].Tell(request, TestActor);
+    private void Tell(ReplicaRequest request) => _replicas.Tell(request, TestActor);
 
     private ReplicaReply Ask(ReplicaRequest request)
     {

@@ -23,7 +23,6 @@ public sealed class CacheRaceTests : IDisposable
         _state = new DirectState(_table, flushBytes: 1 << 20)
         {
             Cache = new EntryCache(limit: 1 << 16, versions: 1 << 16),
-            MustNotBlock = () => false,
         };
     }
 
@@ -87,7 +86,7 @@ public sealed class CacheRaceTests : IDisposable
         _state.Apply([newer], sequenceNr: 2);
 
         AssertHolds(newer);
-        Assert.True(_state.TryFind(other.Key, Version.None, out _));
+        Assert.NotNull(_state.Find(other.Key));
         Assert.Equal(other.Version, _state.CachedVersion(other.Key));
     }
 
@@ -119,7 +118,7 @@ public sealed class CacheRaceTests : IDisposable
 
     private Entry? Find()
     {
-        Assert.True(_state.TryFind(Key, Version.None, out var entry));
+        var entry = _state.Find(Key);
         return entry;
     }
 }

@@ -19,7 +19,7 @@ public sealed class RocksFlushTests : IDisposable
         // Without compression, the file's size shows that it has all rows.
         using var table = RocksTable.Open(
             new RocksSettings(_folder.State, Memory, 1 << 20, CheckBelow: 0, MustExist: false) { Compresses = false });
-        var state = new DirectState(table, DirectState.FlushBytesOf(Memory)) { MustNotBlock = () => false };
+        var state = new DirectState(table, DirectState.FlushBytesOf(Memory));
         var events = 0;
         while (!state.IsFlushDue)
             Apply(state, ++events);
@@ -35,7 +35,7 @@ public sealed class RocksFlushTests : IDisposable
     public void No_flush_succeeds_after_a_failed_sync()
     {
         using var table = new HookedTable(_folder.Open()) { FlushFault = new SyncFailedException("I/O error") };
-        var state = new DirectState(table, Memory) { MustNotBlock = () => false };
+        var state = new DirectState(table, Memory);
         Assert.Throws<SyncFailedException>(state.Persist);
         table.FlushFault = null;
 

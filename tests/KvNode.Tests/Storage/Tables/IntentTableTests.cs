@@ -102,7 +102,7 @@ public abstract class IntentTableTests : IDisposable
     {
         var cache = new EntryCache(limit: 1 << 16);
         return table is IDirectTable direct
-            ? new DirectState(direct, flushBytes: 1 << 20) { Cache = cache, MustNotBlock = () => false }
+            ? new DirectState(direct, flushBytes: 1 << 20) { Cache = cache }
             : TestState.Of(table, entries: cache);
     }
 

@@ -29,7 +29,7 @@ public sealed class IndexCostTests(ITestOutputHelper output)
                 folder.State, Samples.Settings.MemtableSize, Samples.Settings.PageCache, CheckBelow: 0,
                 MustExist: false));
             var state = isIndexed
-                ? IndexCheck.Built(new DirectState(table, long.MaxValue) { MustNotBlock = () => false })
+                ? IndexCheck.Built(new DirectState(table, long.MaxValue))
                 : null;
             var (added, overwritten) = (Write(table, state, 0, Entries), Write(table, state, Entries, Overwrites));
             var files = new DirectoryInfo(folder.State).GetFiles("*.sst").Where(file => file.Exists);

@@ -124,7 +124,7 @@ public sealed class RocksIndexTests : IDisposable
     {
         FillAndIndex(valueSize: 1_000);
         using var table = _folder.Open();
-        var state = new DirectState(table, 1 << 20) { Stopping = new(stops), MustNotBlock = () => false };
+        var state = new DirectState(table, 1 << 20) { Stopping = new(stops) };
         var before = table.Size.Bytes;
         state.Apply([.. Enumerable.Range(0, 900).Select(i => Purge(RocksFolder.KeyOf(i), i + 1))], 2);
 
@@ -136,7 +136,7 @@ public sealed class RocksIndexTests : IDisposable
     }
 
     private static DirectState StateOf(RocksTable table) =>
-        new(table, flushBytes: 1 << 20) { MustNotBlock = () => false };
+        new(table, flushBytes: 1 << 20);
 
     private void FillAndIndex(int valueSize)
     {

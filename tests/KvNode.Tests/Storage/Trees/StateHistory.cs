@@ -88,7 +88,7 @@ internal sealed class StateHistory : IDisposable
         var flush = new TableFlush(_table, marks, Samples.Settings with { FlushBatch = 16 }, () => { });
         _cache = new RowCache(limit: 1 << 20);
         _state = _table is IDirectTable direct
-            ? new DirectState(direct, flushBytes: 1 << 20) { Cache = new(limit: 1 << 16), MustNotBlock = () => false }
+            ? new DirectState(direct, flushBytes: 1 << 20) { Cache = new(limit: 1 << 16) }
             : new BufferedState(_table, limit: 1 << 20, marks, flush, _cache, new RowLoaders([], few: 1))
             {
                 // Too small for all keys, so that the buffers and the table answer too.
@@ -101,6 +101,8 @@ internal sealed class StateHistory : IDisposable
 
     private Entry? Find(Key key, IEntryReader reader)
     {
+        if (_state is DirectState direct)
+            return direct.Find(key);
         if (_state.TryFind(key, Version.None, out var entry))
             return entry;
         using var request = new RowRequest(_cache, new ReadReplica(key), ActorRefs.Nobody, ActorRefs.Nobody);

@@ -45,8 +45,8 @@ internal static class LedgerMutants
         new(
             "acknowledged-before-applied",
             "The journal tells the partitions of a commit before it applies that to the state",
-            new Edit(Journal, "foreach (var write in writes)\n            write.Replica.Tell(write, Self);", ""),
-            new Edit(Journal, Apply, $"writes.ForEach(write => write.Replica.Tell(write, Self));\n{Apply}"))
+            new Edit(Journal, "ofReplica.Key.Tell(new CommittedWrites([.. ofReplica]), Self);", "_ = ofReplica;"),
+            new Edit(Journal, Apply, $"writes.ForEach(one => one.Replica.Tell(new CommittedWrites([one])));\n{Apply}"))
         {
             Options = "--faults lag",
             Says = "before reads can see it",

@@ -16,8 +16,8 @@ internal static class ReplicaMutants
             "A replica acknowledges a write before its journal has committed it",
             new Edit(
                 Partition,
-                "_store.Journal.Tell(write, Self);",
-                "_store.Journal.Tell(write, Self); asker.Tell(new Journaled(entry.Version), Self);"))
+                "outbox.Add(write);",
+                "outbox.Add(write); asker.Tell(new Journaled(entry.Version), Self);"))
         {
             Options = "--nodes 1 --faults disk --hot-keys 1 --rate 20",
             Limit = 10,

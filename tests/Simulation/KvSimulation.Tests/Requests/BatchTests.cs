@@ -116,7 +116,7 @@ public sealed class BatchTests : IDisposable
         foreach (var machine in replicas)
         {
             var system = machine.Node!.System;
-            var partition = system.ActorSelection($"/user/{Replicas.Name}/{Replicas.NameOf(key.Partition)}");
+            var partition = system.ActorSelection($"/user/{Replicas.Name}");
             var prepare = new PrepareReplica(key, ballot, Version.None)
             {
                 Deadline = system.Scheduler.MonotonicClock + (2 * Timeout),

@@ -3,6 +3,7 @@ using Akka.Configuration;
 using Akka.Dispatch;
 using Akka.Dispatch.MessageQueues;
 using KvMessages.Replica;
+using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Partitions;
 using KvSimulation.Faults;
@@ -10,7 +11,7 @@ using KvSimulation.Faults;
 namespace KvSimulation.Invariants;
 
 /// <summary>
-/// The mailbox of every simulated partition. All requests pass it, also those of the node's own coordinators, so here
+/// The mailbox of a simulated node's replicas. All requests pass it, also those of the node's own coordinators, so here
 /// the <see cref="ReplicaChecker"/> gets to see their answers, and the <see cref="ReplicaDelays"/> take effect.
 /// </summary>
 internal sealed class PartitionMailbox : MailboxType
@@ -19,7 +20,7 @@ internal sealed class PartitionMailbox : MailboxType
     private readonly ReplicaChecker _checker;
     private readonly ReplicaDelays _delays;
 
-    /// <summary>Akka.NET calls it once in a process, for the first partition.</summary>
+    /// <summary>Akka.NET calls it once in a process.</summary>
     public PartitionMailbox(Settings settings, Config config)
         : base(settings, config)
     {
@@ -32,14 +33,14 @@ internal sealed class PartitionMailbox : MailboxType
 
     public override IMessageQueue Create(IActorRef owner, ActorSystem system) => new Messages(this, owner);
 
-    private sealed class Messages(PartitionMailbox mailbox, IActorRef partition) : BlockableQueue(mailbox._delays)
+    private sealed class Messages(PartitionMailbox mailbox, IActorRef replicas) : BlockableQueue(mailbox._delays)
     {
-        private Stragglers? _stragglers;
+        private readonly Dictionary<int, Stragglers> _stragglers = [];
         private bool _isLagging;
 
         public override void Enqueue(IActorRef receiver, Envelope envelope)
         {
-            if (_isLagging && envelope.Message is JournalWrite)
+            if (_isLagging && envelope.Message is CommittedWrites)
                 mailbox._delays.CountLateCommit();
             if (envelope is { Message: ReplicaRequest request, Sender: not CheckedAsker })
                 Admit(new Envelope(request, new CheckedAsker(this, request, envelope.Sender)));
@@ -54,7 +55,7 @@ internal sealed class PartitionMailbox : MailboxType
             _isLagging = !_isLagging && HasMessages && mailbox._delays.TryLag();
             if (_isLagging || !base.TryDequeue(out envelope))
                 return false;
-            if (envelope.Message is JournalWrite written)
+            foreach (var written in (envelope.Message as CommittedWrites)?.Writes ?? [])
                 mailbox._checker.OnWritten(written.Entry);
             return true;
         }
@@ -67,23 +68,26 @@ internal sealed class PartitionMailbox : MailboxType
             if (answer is ReplicaReply reply)
                 mailbox._checker.OnAnswer(request, reply);
             if (request is WriteReplica { Entry: { IsLifted: true } lift } && answer is Journaled)
-                mailbox._checker.OnLifted(lift, StateOf(partition));
+                mailbox._checker.OnLifted(lift, StateOf(lift.Key));
             asker.Tell(answer, sender);
         }
 
-        private static ReplicaState StateOf(IActorRef partition) =>
-            ((ActorRefWithCell)partition).Underlying.Props.Arguments.OfType<ReplicaState>().Single();
+        private ReplicaState StateOf(Key key) => ((ActorRefWithCell)replicas).Underlying.Props.Arguments
+            .OfType<ReplicaMemory>().Single().States[key.Partition];
 
         private void Admit(Envelope request)
         {
             if (mailbox._delays.LongestLag == TimeSpan.Zero)
             {
-                base.Enqueue(partition, request);
+                base.Enqueue(replicas, request);
                 return;
             }
 
-            foreach (var arrival in (_stragglers ??= mailbox._delays.NewStragglers()).Pass(request, partition))
-                base.Enqueue(partition, arrival);
+            var number = ((ReplicaRequest)request.Message).Key.Partition;
+            if (!_stragglers.TryGetValue(number, out var stragglers))
+                _stragglers[number] = stragglers = mailbox._delays.NewStragglers();
+            foreach (var arrival in stragglers.Pass(request, replicas))
+                base.Enqueue(replicas, arrival);
         }
     }
 

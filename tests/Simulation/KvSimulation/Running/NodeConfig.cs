@@ -53,6 +53,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             akka.actor.replica-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<PartitionMailbox>()}}"
             akka.actor.lookup-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<BlockableMailbox>()}}"
             akka.actor.deployment./journal.mailbox = akka.actor.lookup-dispatcher
+            akka.actor.storage-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<FinderMailbox>()}}"
             kv {
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", Ring)}}"

@@ -31,7 +31,7 @@ internal sealed class ReplicaInspector(SimulationWorld world, Cluster cluster)
 
     private Entry? Read(Machine machine, Key key)
     {
-        var replica = machine.Node!.System.ActorSelection($"/user/{Replicas.Name}/{Replicas.NameOf(key.Partition)}");
+        var replica = machine.Node!.System.ActorSelection($"/user/{Replicas.Name}");
         var request = new ReadReplica(key) { AwaitsPromise = true };
         var asked = machine.Hardware.Process.Begin(
             () => replica.Ask<ReplicaReply>(request, Timeout.InfiniteTimeSpan));

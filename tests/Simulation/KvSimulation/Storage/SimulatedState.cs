@@ -16,6 +16,8 @@ internal sealed class SimulatedState : IDirectTable
     /// <summary>Now and then it flushes by itself, whatever the node has asked for.</summary>
     private const double OwnFlushes = 0.01;
 
+    private const double RowsInMemory = 0.9;
+
     private readonly SimulatedDisk _disk;
     private readonly TableDisk _access;
     private readonly SimulatedFile<FlushedState> _file;
@@ -75,6 +77,12 @@ internal sealed class SimulatedState : IDirectTable
             _access.Perform(DiskOperation.Read);
         _delays?.OnLookup(() => !ReferenceEquals(entry, _content.Rows.GetValueOrDefault(key)));
         return entry;
+    }
+
+    public bool TryPeek(Key key, out Entry? entry)
+    {
+        entry = _content.Rows.GetValueOrDefault(key);
+        return _chance.NextDouble() < RowsInMemory;
     }
 
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
