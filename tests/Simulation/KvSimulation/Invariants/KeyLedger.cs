@@ -71,12 +71,13 @@ internal sealed class KeyLedger
     }
 
     /// <summary>The partition hears from the journal that the entry is committed and in the state.</summary>
-    public void OnWritten(Entry entry)
+    /// <param name="isHeldBack">It first decides the requests of a lookup, which may have an older row.</param>
+    public void OnWritten(Entry entry, bool isHeldBack = false)
     {
         if (entry.IsPromise)
             return;
         var row = entry.IsPurge ? default : Row.Of(entry);
-        if (_rows.TryAdvance(row.Equals) || _rows.HasHad(row.Equals))
+        if ((!isHeldBack && _rows.TryAdvance(row.Equals)) || _rows.HasHad(row.Equals))
             return;
         if (!entry.Value.IsEmpty && _rows.HasHad(later => later.Version > entry.Version && !later.IsTombstone))
             _leftOut.Add(row);

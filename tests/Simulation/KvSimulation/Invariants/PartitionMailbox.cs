@@ -38,6 +38,9 @@ internal sealed class PartitionMailbox : MailboxType
         private readonly Dictionary<int, Stragglers> _stragglers = [];
         private bool _isLagging;
 
+        private ReplicaMemory Memory =>
+            field ??= ((ActorRefWithCell)replicas).Underlying.Props.Arguments.OfType<ReplicaMemory>().Single();
+
         public override void Enqueue(IActorRef receiver, Envelope envelope)
         {
             if (_isLagging && envelope.Message is CommittedWrites)
@@ -56,7 +59,7 @@ internal sealed class PartitionMailbox : MailboxType
             if (_isLagging || !base.TryDequeue(out envelope))
                 return false;
             foreach (var written in (envelope.Message as CommittedWrites)?.Writes ?? [])
-                mailbox._checker.OnWritten(written.Entry);
+                mailbox._checker.OnWritten(written.Entry, IsBeingLookedUp(written.Entry.Key));
             return true;
         }
 
@@ -72,8 +75,9 @@ internal sealed class PartitionMailbox : MailboxType
             asker.Tell(answer, sender);
         }
 
-        private ReplicaState StateOf(Key key) => ((ActorRefWithCell)replicas).Underlying.Props.Arguments
-            .OfType<ReplicaMemory>().Single().States[key.Partition];
+        private ReplicaState StateOf(Key key) => Memory.States[key.Partition];
+
+        private bool IsBeingLookedUp(Key key) => Memory.Lookups.GetValueOrDefault(key) is { IsStarted: true };
 
         private void Admit(Envelope request)
         {

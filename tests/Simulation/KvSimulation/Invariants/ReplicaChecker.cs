@@ -77,10 +77,10 @@ internal sealed class ReplicaChecker
     }
 
     /// <inheritdoc cref="KeyLedger.OnWritten"/>
-    public void OnWritten(Entry entry)
+    public void OnWritten(Entry entry, bool isHeldBack)
     {
         CatchUp();
-        LedgerOf(entry.Key).OnWritten(entry);
+        LedgerOf(entry.Key).OnWritten(entry, isHeldBack);
     }
 
     public void OnAnswer(ReplicaRequest request, ReplicaReply reply)
