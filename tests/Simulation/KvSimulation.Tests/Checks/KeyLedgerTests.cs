@@ -27,6 +27,9 @@ public sealed class KeyLedgerTests
         ["acknowledged before the commit"] = ("acknowledges value", [Acknowledge(Put(1))]),
         ["denied after a read"] = ("but has shown it", [Commit(Put(1), Put(2)), Read(Put(1)), Deny(1, 2)]),
         ["denied after a confirmation"] = ("but has shown it", [Commit(Put(1), Put(2)), Confirm(1), Deny(1, 2)]),
+        ["confirmation forgotten"] = ($"would call {V(1)} never", [Commit(Put(1)), Confirm(1), Remember(2)]),
+        ["earlier read forgotten"] =
+            ($"would call {V(1)} never", [Commit(Put(1), Put(2)), Read(Put(1)), Read(Put(2)), Remember(2)]),
         ["denied after a write-back"] = ("but has shown it", [Commit(Put(1), Put(2)), WriteBack(Put(1)), Deny(1, 2)]),
         ["denied after a lift"] = ("lifted to", [Commit(Lift(1, 3), Put(4)), WriteBack(Lift(1, 3)), Deny(1, 4)]),
         ["write-back after a denial"] = ("has called never", [Commit(Put(1), Put(2)), Deny(1, 2), WriteBack(Put(1))]),
@@ -124,6 +127,8 @@ public sealed class KeyLedgerTests
     private static Step Read(Entry? entry) => Reply(new ReadReplica(Key), new Held(entry));
 
     private static Step Confirm(int time) => Reply(new ReadReplica(Key) { Known = V(time) }, new Confirmed(V(time)));
+
+    private static Step Remember(int time) => ledger => ledger.CheckMemory(version => version == V(time));
 
     private static Step Bound(int time) => Reply(new ReadReplica(Key) { IsOfVersion = true }, new Confirmed(V(time)));
 

@@ -1,6 +1,5 @@
 using KvHistory;
 using KvMessages.Replica;
-using KvNode.Ring;
 using KvNode.Transactions.Rules;
 using KvSimulation.Invariants;
 using Version = KvMessages.Version;
@@ -11,7 +10,6 @@ namespace KvSimulation.Tests.Checks;
 public sealed class QuorumCheckerTests
 {
     private static readonly Key Key = Key.Of("k");
-    private static readonly string[] Nodes = ["a:1", "b:1", "c:1"];
     private static readonly Entry Value = Entry.Put(Key, Version.Of(5, 0, 0), "value"u8.ToArray());
     private static readonly Entry Newer = Entry.Tombstone(Key, Version.Of(6, 0, 0));
     private static readonly Intent Intent = new(Slot: 0, Id: Version.Of(1, 0, 0), Age: Version.Of(1, 0, 0));
@@ -37,23 +35,15 @@ public sealed class QuorumCheckerTests
     private static readonly Operation Refused =
         Read with { Kind = OperationKind.Put, Outcome = KvHistory.Outcome.Refused, Version = null };
 
-    private static readonly string Ring = RingState.Of(Nodes).ToString();
-
-    private readonly RingLedger _ledger;
+    private readonly RecordedRing _ring = new();
     private readonly QuorumChecker _checker;
-    private long _now = 1;
 
-    public QuorumCheckerTests()
-    {
-        _ledger = new RingLedger(() => _now);
-        _ledger.Rings.OnAnswer(Ring);
-        _checker = new QuorumChecker(_ledger, new Tally());
-    }
+    public QuorumCheckerTests() => _checker = new QuorumChecker(_ring.Ledger, _ring.Quorums, new Tally());
 
     [Theory, InlineData(2, 1, 0), InlineData(1, 1, 1), InlineData(2, 0, 1), InlineData(2, 3, 1)]
     public void A_majority_shows_what_a_read_returns_while_it_runs(int nodes, long at, int objections)
     {
-        _now = at;
+        _ring.Now = at;
         Store(Value, nodes, isShown: true);
         Assert.Equal(objections, _checker.OfReads([Read]).Count());
         Assert.Single(_checker.OfReads([Read with { Value = null, Version = null }]));
@@ -62,7 +52,7 @@ public sealed class QuorumCheckerTests
     [Theory, InlineData(2, 1, 0), InlineData(1, 1, 1), InlineData(2, 0, 1)]
     public void A_majority_answers_while_a_write_is_decided(int nodes, long at, int objections)
     {
-        _now = at;
+        _ring.Now = at;
         Store(Value, nodes, isShown: true);
         var notAdded = Refused with { Kind = OperationKind.Add, Status = 409 };
         Assert.Equal(objections, _checker.OfDecisions([notAdded, Refused with { Status = 503 }]).Count());
@@ -71,13 +61,46 @@ public sealed class QuorumCheckerTests
     [Fact]
     public void Answers_under_different_placements_are_no_quorum()
     {
-        var larger = RingState.Of([.. Nodes, "d:1"]).ToString();
-        _ledger.OnAnswer(Nodes[0], Ring, new ReadReplica(Key), new Held(Value));
-        _ledger.OnAnswer(Nodes[1], larger, new ReadReplica(Key), new Held(Value));
+        _ring.Show(Value, 0);
+        _ring.State = RecordedRing.Of(nodes: 4);
+        _ring.Show(Value, 1);
         Assert.Single(_checker.OfDecisions([Read]));
 
-        _ledger.OnAnswer(Nodes[2], Ring, new ReadReplica(Key), new Held(Value));
+        _ring.State = RecordedRing.Of(nodes: 3);
+        _ring.Show(Value, 2);
         Assert.Empty(_checker.OfDecisions([Read]));
+    }
+
+    [Fact]
+    public void Answers_from_both_sides_of_a_loss_of_data_are_no_quorum()
+    {
+        _ring.Show(Value, 0);
+        _ring.State = _ring.State.With(_ring.State.Nodes[0].Renew(1).Renew(2));
+        _ring.Show(Value, 1);
+        Assert.Single(_checker.OfDecisions([Read]));
+    }
+
+    [Fact]
+    public void Answers_to_another_coordinator_do_not_count()
+    {
+        _ring.Asker = 1;
+        _ring.Show(Value, 0, 1, 2);
+        Assert.Single(_checker.OfReads([Read]));
+        Assert.Single(_checker.OfDecisions([Read]));
+        Assert.Empty(_checker.OfReads([Read with { Node = 1 }]));
+    }
+
+    [Fact]
+    public void A_majority_takes_the_very_version_of_an_acknowledged_write()
+    {
+        var put = Read with { Kind = OperationKind.Put };
+        _ring.Write(Value, 0);
+        _ring.Write(Newer, 1, 2);
+        _ring.Answer(1, new WriteReplica(Value), new Superseded(Newer.Version));
+        Assert.Single(_checker.OfWrites([put]));
+
+        _ring.Answer(2, new WriteReplica(Value), new Superseded(Newer.Version) { IsOverwritten = true });
+        Assert.Empty(_checker.OfWrites([put]));
     }
 
     [Theory, InlineData(2, 2, 0), InlineData(1, 2, 1), InlineData(2, 1, 1)]
@@ -93,7 +116,7 @@ public sealed class QuorumCheckerTests
         int showing, int outranking, long at, int objections)
     {
         Store(Value, showing, isShown: true);
-        _now = at;
+        _ring.Now = at;
         Store(Newer, outranking);
         Assert.Equal(objections, _checker.OfRefusals([Refused]).Count());
     }
@@ -107,11 +130,11 @@ public sealed class QuorumCheckerTests
 
     private void Store(Entry entry, int nodes, bool isShown = false)
     {
-        foreach (var node in Nodes[..nodes])
+        for (var node = 0; node < nodes; node++)
         {
-            _ledger.OnCommitted(node, entry);
+            _ring.Commit(entry, node);
             if (isShown)
-                _ledger.OnAnswer(node, Ring, new ReadReplica(entry.Key), new Held(entry));
+                _ring.Show(entry, node);
         }
     }
 }

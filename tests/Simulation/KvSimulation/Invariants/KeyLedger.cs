@@ -135,6 +135,9 @@ internal sealed class KeyLedger
             _complain($"reports the attempt {attempt} as {version}, which its journal lacks");
     }
 
+    /// <inheritdoc cref="Showings.CheckMemory"/>
+    public void CheckMemory(Predicate<Version> mayHaveShown) => _showings.CheckMemory(mayHaveShown);
+
     private static string Describe(Entry entry) => entry switch
     {
         { IsPromise: true } => $"the promise {entry.Version}",

@@ -69,9 +69,7 @@ internal sealed class PartitionMailbox : MailboxType
             if (mailbox._process.IsDead)
                 return;
             if (answer is ReplicaReply reply)
-                mailbox._checker.OnAnswer(request, reply);
-            if (request is WriteReplica { Entry: { IsLifted: true } lift } && answer is Journaled)
-                mailbox._checker.OnLifted(lift, StateOf(lift.Key));
+                mailbox._checker.OnAnswer(request, reply, asker, StateOf(request.Key));
             asker.Tell(answer, sender);
         }
 

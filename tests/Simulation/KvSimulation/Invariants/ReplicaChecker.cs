@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Akka.Configuration;
 using KvMessages.Replica;
 using KvNode.Replica.Partitions;
@@ -18,6 +19,7 @@ internal sealed class ReplicaChecker
     private readonly int _number;
     private readonly Tally _reached;
     private readonly RingLedger _ring;
+    private readonly StoredStanding _standing;
     private readonly Action<Entry> _onCommitted;
     private readonly Dictionary<Key, KeyLedger> _ledgers = [];
     private readonly Dictionary<Key, int> _objections = [];
@@ -36,6 +38,7 @@ internal sealed class ReplicaChecker
         _number = machine.Number;
         _reached = reached;
         _ring = ring;
+        _standing = new StoredStanding(_node, ring.Rings);
         _onCommitted = OnCommitted;
         _node.Disk.Journal.GroupEnded += OnGroupEnded;
     }
@@ -83,11 +86,15 @@ internal sealed class ReplicaChecker
         LedgerOf(entry.Key).OnWritten(entry, isHeldBack);
     }
 
-    public void OnAnswer(ReplicaRequest request, ReplicaReply reply)
+    /// <summary>A replica answers the request for one key.</summary>
+    /// <param name="asker">Its path names the coordinator's node, as the ring's fence also requires.</param>
+    /// <param name="state">That of the key's partition.</param>
+    public void OnAnswer(ReplicaRequest request, ReplicaReply reply, IActorRef asker, ReplicaState state)
     {
         CatchUp();
         LedgerOf(request.Key).OnAnswer(request, reply);
-        _ring.OnAnswer(_node.Name, StoredRing, request, reply);
+        Record(request, reply, asker, request.Key.Partition);
+        Question(request, reply, state);
         if (reply is Promised)
             _promised.Add(request.Key);
         _reached.Add(reply switch
@@ -99,11 +106,26 @@ internal sealed class ReplicaChecker
         });
     }
 
-    /// <summary>
-    /// The replica has acknowledged a lift. Few promises ask for its tag, so this checks what one would report now.
-    /// </summary>
-    public void OnLifted(Entry lift, ReplicaState state) =>
-        LedgerOf(lift.Key).CheckReport(lift.Tag, state.ShownAs(lift.Key, lift.Tag), state.MayHaveForgotten(lift.Tag));
+    public void OnPage(ScanPage scan, ScannedPage page, IActorRef asker) => Record(scan, page, asker, partition: null);
+
+    /// <param name="partition">The one that the answer is about; null = all.</param>
+    private void Record(ReplicaRequest request, ReplicaReply reply, IActorRef asker, int? partition)
+    {
+        var placement = _standing.OnAnswer();
+        var counts = request.Ring != 0 && placement is not null && _standing.IsWhole(placement, partition);
+        var coordinator = asker.Path.Address is { Host: { } host, Port: var port } ? $"{host}:{port}" : _node.Name;
+        _ring.OnAnswer(_node.Name, placement, counts ? coordinator : null, request, reply);
+    }
+
+    /// <summary>Few requests ask what a replica has shown, so this checks what it would tell them now.</summary>
+    private void Question(ReplicaRequest request, ReplicaReply reply, ReplicaState state)
+    {
+        var (key, ledger) = (request.Key, LedgerOf(request.Key));
+        var later = Entry.Tombstone(key, new Version(ulong.MaxValue));
+        ledger.CheckMemory(version => state.MayHaveShown(version, later));
+        if (request is WriteReplica { Entry: { IsLifted: true, Tag: var tag } } && reply is Journaled)
+            ledger.CheckReport(tag, state.ShownAs(key, tag), state.MayHaveForgotten(tag));
+    }
 
     private void CatchUp() => _journal?.CatchUp(_onCommitted);
 
@@ -133,7 +155,7 @@ internal sealed class ReplicaChecker
         {
             KeepsPromises = KeepsPromises,
             IsCollision = version =>
-                HasCollisions && _ring.CommittedUntil(key, long.MaxValue).All(row => row.Version != version),
+                HasCollisions && _ring.Committed[key].All(row => row.Version != version),
             HasRing = version => StoredRing is { } ring && RingText.Read(ring).Version == version,
             IsReadable = version => Table is null || Table.Rows.GetValueOrDefault(key)?.Version >= version,
         };

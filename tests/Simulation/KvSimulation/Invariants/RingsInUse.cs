@@ -6,20 +6,26 @@ namespace KvSimulation.Invariants;
 internal sealed class RingsInUse(Func<long> ticks)
 {
     /// <summary>By the text's identity, since hashing it for each answer would be slow.</summary>
-    private readonly Dictionary<string, (long From, long To)> _periods = new(ReferenceEqualityComparer.Instance);
+    private readonly Dictionary<string, Period> _periods = new(ReferenceEqualityComparer.Instance);
 
-    private readonly Dictionary<string, HashRing> _read = [];
-    private HashRing? _last;
+    private readonly Dictionary<string, Placement> _read = [];
+    private readonly Dictionary<string, OwnerLists> _lists = [];
 
-    public void OnAnswer(string ring) =>
-        _periods[ring] = (_periods.TryGetValue(ring, out var period) ? period.From : ticks(), ticks());
+    /// <param name="ring">The text of the ring on the answering node's disk.</param>
+    public Placement OnAnswer(string ring)
+    {
+        var period = _periods.TryGetValue(ring, out var known) ? known : new Period(Read(ring), ticks(), To: 0);
+        _periods[ring] = period with { To = ticks() };
+        return period.Placement;
+    }
 
-    public List<HashRing> During(Operation operation) =>
+    public List<Placement> During(Operation operation) =>
     [
-        .. _periods.Where(ring => ring.Value.From <= operation.End && ring.Value.To >= operation.Start)
-            .Select(ring => Read(ring.Key)).Distinct(),
+        .. _periods.Values.Where(period => period.From <= operation.End && period.To >= operation.Start)
+            .Select(period => period.Placement).Distinct(),
     ];
 
-    public HashRing Read(string text) =>
-        _read.GetValueOrDefault(text) ?? (_read[text] = _last = HashRing.Of(RingText.Read(text), _last));
+    private Placement Read(string text) => _read.GetValueOrDefault(text) ?? (_read[text] = new Placement(text, _lists));
+
+    private readonly record struct Period(Placement Placement, long From, long To);
 }

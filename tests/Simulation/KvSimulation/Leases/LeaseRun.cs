@@ -29,7 +29,10 @@ internal sealed class LeaseRun
         _history = new History { Seed = (long)plan.Seed };
         var options = new RunOptions { Seed = plan.Seed, Nodes = plan.Nodes, Set = plan.Set };
         _cluster = new Cluster(world, options, _history, log);
-        _quorums = new QuorumChecker(_cluster.Ledger, _cluster.Reached);
+        _quorums = new QuorumChecker(_cluster.Ledger, new Quorums(configured: null), _cluster.Reached)
+        {
+            MayBeForwarded = true,
+        };
         // Clocks that disagree, and a commit that a pause has made time out.
         _cluster.Errors.Add(2121, 2302);
     }
@@ -74,6 +77,7 @@ internal sealed class LeaseRun
         // A value without a tag comes from a transaction's check.
         .. _quorums.OfReads(operations.Where(read => read.Value is null || read.Version is not null)),
         .. _quorums.OfRefusals(operations),
+        .. new AttemptChecker(_cluster.Ledger, new Quorums(configured: null), _cluster.Reached).OfBallots(),
         .. _cluster.HealthWatch.Objections,
         .. _objections,
     ];

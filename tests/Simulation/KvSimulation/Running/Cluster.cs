@@ -181,6 +181,7 @@ internal sealed class Cluster : IService
         }))
         {
             Ended = (outcome, refusal) => Progress.Observe(range, machine, start, outcome, refusal),
+            Ledger = Ledger.Pages,
             Hold = new StalledScan(_world, this, range).Hold,
         };
         Reached.Add("listing of folders", range.Delimiter is null ? 0 : 1);

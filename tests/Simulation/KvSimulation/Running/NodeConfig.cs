@@ -52,6 +52,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
             akka.simulation.sync-interval = 30s
             akka.actor.replica-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<PartitionMailbox>()}}"
             akka.actor.lookup-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<BlockableMailbox>()}}"
+            akka.actor.range-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<PageMailbox>()}}"
             akka.actor.deployment./journal.mailbox = akka.actor.lookup-dispatcher
             akka.actor.storage-dispatcher.mailbox-type = "{{SimulatedConfiguration.NameOf<FinderMailbox>()}}"
             kv {

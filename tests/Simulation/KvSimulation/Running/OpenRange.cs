@@ -1,6 +1,7 @@
 using Akka.Actor;
 using KvHistory;
 using KvSimulation.Clients;
+using KvSimulation.Invariants;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
@@ -22,6 +23,11 @@ internal sealed class OpenRange
     private Func<string?, ApiRequest>? _pageAfter;
     private string? _after;
     private RangeEntities? _request;
+    private long _requestedAt;
+
+    /// <summary>The last key that the present request has shown.</summary>
+    private Key? _last;
+
     private IActorRef? _stream;
     private int _chunks;
     private bool _isDone;
@@ -43,6 +49,9 @@ internal sealed class OpenRange
 
     /// <summary>Gets how it has ended, and what the node has answered in place of a chunk.</summary>
     public required Action<RangeOutcome, ClientReply?> Ended { get; init; }
+
+    /// <summary>Gets each chunk of a range over the ring.</summary>
+    public required PageLedger Ledger { get; init; }
 
     /// <summary>Between two pages of a listing.</summary>
     public TimeSpan Pause { get; init; }
@@ -79,7 +88,11 @@ internal sealed class OpenRange
         }
 
         if (_stream is null)
+        {
             _request = (RangeEntities)_machine.Listener.Routes.Read(_pageAfter!(_after));
+            (_requestedAt, _last) = (_world.Ticks, null);
+        }
+
         _machine.Track(_machine.Listener.ScanAsync(_request!, _stream)).ContinueWith(
             reply => _world.After(_way(), () => Take(reply)),
             CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
@@ -96,6 +109,9 @@ internal sealed class OpenRange
             return;
         }
 
+        if (_planned.IsCluster)
+            Ledger.Told.Add(new ToldChunk(_machine.Address, _requestedAt, _world.Ticks, _request!, _last, chunk));
+        _last = chunk.Entries is [.., var last] ? last.Key : _last;
         _stream = chunk.Stream;
         _items.AddRange(chunk.Entries.Select(ClientCalls.ItemOf));
         if (chunk is { IsLast: true, Next: { } next } && _request is { Listing: not null })

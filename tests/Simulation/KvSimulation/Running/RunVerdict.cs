@@ -51,12 +51,13 @@ internal sealed class RunVerdict(
             Unsynced = unsynced,
         };
         var configured = fleet?.LaterDefaults.Append(options.Members?.DefaultFrom ?? RingCopies.All).ToList();
-        var quorums = new QuorumChecker(cluster.Ledger, cluster.Reached, configured);
+        var quorums = new Quorums(configured);
         return
         [
             .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
-            .. quorums.OfReads(history.Operations), .. quorums.OfDecisions(history.Operations),
-            .. quorums.OfRefusals(unsynced.Excuse(operations), since: fleet?.Setbacks.LastOrDefault()?.At ?? 0),
+            .. Evidence.Objections(cluster, quorums, history, options.Copies),
+            .. new QuorumChecker(cluster.Ledger, quorums, cluster.Reached)
+                .OfRefusals(unsynced.Excuse(operations), since: fleet?.Setbacks.LastOrDefault()?.At ?? 0),
         ];
     }
 }

@@ -90,6 +90,7 @@ internal sealed class OpenSave(
             outcome == RangeOutcome.Complete ? ReadOf(range, clocks(_start), items) : null, refusal))
         {
             Ended = (_, reply) => refusal = reply,
+            Ledger = cluster.Ledger.Pages,
             Pause = planned.Pause,
         };
         // Older clients send only the view.
