@@ -12,6 +12,9 @@ public static class EntryCodec
     /// <summary>The stored length of a tombstone with a tag, in bytes.</summary>
     internal const int MaxTombstoneSize = HeaderSize + sizeof(ulong);
 
+    /// <summary>The most bytes that precede the value in a stored form.</summary>
+    internal const int MaxHeaderSize = HeaderSize + sizeof(long) + sizeof(ulong) + Intent.Size;
+
     private const byte TombstoneFlag = 1;
     private const byte ExpiresFlag = 2;
     private const byte PurgeFlags = 4 | TombstoneFlag;

@@ -45,6 +45,12 @@ public sealed record WriteReplica(Entry Entry, bool IsWriteBack = false) : Repli
     /// before, or that the key has been purged since.
     /// </summary>
     public bool MustHold { get; init; }
+
+    /// <summary>
+    /// Spares the replica a lookup for a tombstone of its own node's sweep. It returns the key's stored entry without
+    /// its value, or null if that may have changed. It is never sent to another node.
+    /// </summary>
+    internal Func<Entry?>? KnownEntry { get; init; }
 }
 
 /// <summary>

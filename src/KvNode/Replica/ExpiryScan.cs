@@ -5,19 +5,15 @@ namespace KvNode.Replica;
 /// that have expired since the last one, and does a limited amount of work. So a mass expiry neither occupies the node,
 /// nor delays the report of later expiries. Times are in milliseconds since the Unix epoch.
 /// </summary>
-internal sealed class ExpiryScan
+/// <param name="pageEntries">The most entries in one read.</param>
+/// <param name="stepEntries">A step ends with the page that reaches this many entries.</param>
+internal sealed class ExpiryScan(int pageEntries, int stepEntries)
 {
     /// <summary>
     /// How long after its expiry a value is reported. The node of a watch must also take it for expired by then, and
     /// may be behind by the error of its clock readings. Otherwise its client has to wait for the sweep.
     /// </summary>
     public const long Delay = 500;
-
-    /// <summary>A step reads at most 8,192 small values, and fewer large ones.</summary>
-    public const int StepBytes = 8 * 1024 * 1024;
-
-    /// <summary>What reading a row costs besides its value.</summary>
-    public const int RowBytes = 1024;
 
     /// <summary>Any key after this one is at worst reported twice.</summary>
     private static readonly Key LastKey = Key.Of("\U0010FFFF");
@@ -44,10 +40,11 @@ internal sealed class ExpiryScan
     }
 
     /// <param name="sweptUpTo">Unread values that had expired by then are left to the sweep; null = none are.</param>
-    /// <param name="read">Gets the page after an entry and up to a time. If it throws, the next step tries again.
+    /// <param name="read">Is <see cref="Storage.IEntryReader.Expired"/>. If it throws, the next step tries again.
     /// </param>
     /// <param name="tombstones">Receives one for each expired value.</param>
-    public void Step(long now, long? sweptUpTo, Func<Entry, long, IReadOnlyList<Entry>> read, List<Entry> tombstones)
+    public void Step(
+        long now, long? sweptUpTo, Func<Entry, long, int, IReadOnlyList<Entry>> read, List<Entry> tombstones)
     {
         var upTo = now - Delay;
         _spans.RemoveAll(span => span.UpTo <= sweptUpTo);
@@ -56,16 +53,16 @@ internal sealed class ExpiryScan
         // This follows ring time back too, since new values may then expire in a part that was already read.
         _upTo = upTo;
 
-        for (long work = 0; work < StepBytes && _spans.Count > 0;)
+        for (var entries = 0; entries < stepEntries && _spans.Count > 0;)
         {
             var span = _spans[^1];
-            var page = read(span.After, span.UpTo);
+            var page = read(span.After, span.UpTo, pageEntries);
             tombstones.AddRange(page.Select(static value => value.Expire()));
-            work += page.Sum(static value => (long)value.Value.Length + RowBytes);
+            entries += page.Count;
             if (page.Count == 0)
                 _spans.RemoveAt(_spans.Count - 1);
             else
-                _spans[^1] = span with { After = page[^1].WithoutValue() };
+                _spans[^1] = span with { After = page[^1] };
         }
     }
 }

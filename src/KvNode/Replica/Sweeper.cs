@@ -1,15 +1,19 @@
 using Akka.Event;
 using KvNode.Clock;
 using KvNode.Storage;
+using KvNode.Storage.State;
 
 namespace KvNode.Replica;
 
 /// <summary>
 /// Replaces expired values with tombstones of the same version and tag, which supersede them. It works page by page
-/// through the partitions' normal write path. It blocks on the disk, so it has its own thread.
+/// through the partitions' normal write path. It blocks on the disk, so it has its own thread. No value is loaded: a page
+/// has none, and a partition looks up only a key that may have been written since its page was read.
 /// </summary>
+/// <param name="writes">That of the table's state.</param>
 /// <param name="partitions">Passes writes on to the partitions.</param>
-internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSettings settings, HybridClock clock)
+internal sealed class Sweeper(
+    IEntryTable table, WriteMonitor writes, IActorRef partitions, StorageSettings settings, HybridClock clock)
     : UntypedActor, IWithTimers
 {
     public const string Name = "sweeper";
@@ -20,6 +24,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private long _upTo;
     private Entry? _last;
+    private WriteMonitor.Period? _sincePage;
     private int _unanswered;
     private bool _isSweeping;
     private string? _fault;
@@ -29,8 +34,8 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     protected override void PreStart() => Timers.StartPeriodicTimer(
         Name, new IntervalPassed(), settings.SweepInterval, settings.SweepInterval);
 
-    /// <summary>The timeout would outlive a restart.</summary>
-    protected override void PostStop() => SetReceiveTimeout(null);
+    /// <summary>The timeout and the period would outlive a restart.</summary>
+    protected override void PostStop() => End(null);
 
     protected override void OnReceive(object message)
     {
@@ -74,6 +79,7 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
 
     private void TombstoneOrPassPage()
     {
+        var sincePage = _sincePage = writes.Begin();
         IReadOnlyList<Entry> expired;
         try
         {
@@ -99,8 +105,11 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
             Context.System.EventStream.Publish(new ExpiredIntents([.. byIntent[true].Select(entry => entry.Key)]));
         _unanswered = byIntent[false].Count();
         foreach (var entry in byIntent[false])
-            partitions.Tell(new WriteReplica(entry.Expire()), Self);
+            partitions.Tell(RequestFor(entry, sincePage), Self);
     }
+
+    private static WriteReplica RequestFor(Entry expired, WriteMonitor.Period sincePage) =>
+        new(expired.Expire()) { KnownEntry = () => sincePage.IsUnchanged(expired.Key) ? expired : null };
 
     private void OnAnswer(ReplicaReply reply)
     {
@@ -117,6 +126,8 @@ internal sealed class Sweeper(IEntryTable table, IActorRef partitions, StorageSe
     {
         _isSweeping = false;
         _unanswered = 0;
+        _sincePage?.Dispose();
+        _sincePage = null;
         SetReceiveTimeout(null);
         if (fault is not null)
             _log.Warning(ReplicaEvents.SweepFailed, settings.SweepInterval, fault);

@@ -49,6 +49,12 @@ internal sealed record NodeLimits
     /// <summary>The keys that are remembered as pivots. Forgetting one costs a transaction an attempt.</summary>
     public int BusyKeys { get; init; } = 1024;
 
+    /// <summary>The entries in a page of the watches' scan for expired values.</summary>
+    public int ExpiryPage { get; init; } = 256;
+
+    /// <summary>The entries that this scan reads twice a second, so that a mass expiry does not occupy it.</summary>
+    public int ExpiryStep { get; init; } = 8192;
+
     /// <summary>The bytes of a repair's page of digests, so that it fits the smallest frame of remoting.</summary>
     public int StampPage { get; init; } = 48 * 1024;
 

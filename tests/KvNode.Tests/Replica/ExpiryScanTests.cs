@@ -9,9 +9,9 @@ namespace KvNode.Tests.Replica;
 public sealed class ExpiryScanTests
 {
     private const long Start = 100_000;
-    private const int SmallValuesPerStep = ExpiryScan.StepBytes / ExpiryScan.RowBytes;
+    private const int StepEntries = 8192;
 
-    private readonly ExpiryScan _scan = new();
+    private readonly ExpiryScan _scan = new(pageEntries: 64, StepEntries);
     private readonly List<Entry> _index = [];
     private bool _fails;
 
@@ -47,7 +47,7 @@ public sealed class ExpiryScanTests
 
         List<string>[] steps = [.. Enumerable.Range(1, 4).Select(second => Step(Start + (1000 * second)))];
 
-        Assert.All(steps, step => Assert.InRange(step.Count, 0, SmallValuesPerStep + 64));
+        Assert.All(steps, step => Assert.InRange(step.Count, 0, StepEntries + 64));
         Assert.Equal("z", steps[1][0]);
         Assert.Equal(
             _index.Select(entry => $"{entry.Key}"), steps.SelectMany(step => step).Order(StringComparer.Ordinal));
@@ -85,11 +85,11 @@ public sealed class ExpiryScanTests
         return tombstones.ConvertAll(tombstone => $"{tombstone.Key}");
     }
 
-    private List<Entry> Read(Entry after, long upTo)
+    private List<Entry> Read(Entry after, long upTo, int limit)
     {
         if (_fails)
             throw new IOException("the disk fails");
         var at = _index.BinarySearch(after, ExpiryOrder.Instance);
-        return [.. _index.Skip(at < 0 ? ~at : at + 1).Take(64).Where(entry => entry.ExpiresAt <= upTo)];
+        return [.. _index.Skip(at < 0 ? ~at : at + 1).Take(limit).Where(entry => entry.ExpiresAt <= upTo)];
     }
 }

@@ -26,6 +26,8 @@ internal sealed class MemoryState : ILoadingState
 
     public IEntryIndex Index => throw new NotSupportedException("neither replicas nor the journal use the index");
 
+    public WriteMonitor Writes { get; } = new();
+
     public JournalMark Mark { get; private set; } = new("journal-test", 0);
 
     public Version Highest { get; private set; }
@@ -76,6 +78,7 @@ internal sealed class MemoryState : ILoadingState
             throw fault;
         lock (_gate)
         {
+            Writes.Record(entries);
             foreach (var entry in entries)
             {
                 Assert.True(entry.Supersedes(_entries.GetValueOrDefault(entry.Key)), $"{entry} replaces a newer one");

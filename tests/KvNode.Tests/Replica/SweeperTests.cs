@@ -3,6 +3,9 @@ using Akka.TestKit;
 using KvNode.Clock;
 using KvNode.Replica;
 using KvNode.Storage;
+using KvNode.Storage.Errors;
+using KvNode.Storage.Scrub;
+using KvNode.Storage.State;
 using KvNode.Tests.Clock;
 using static KvNode.Tests.Storage.Samples;
 
@@ -15,6 +18,7 @@ public sealed class SweeperTests : ActorTest
 
     private readonly ManualTime _time = new();
     private readonly MemoryTable _table = new();
+    private readonly WriteMonitor _writes = new();
     private readonly HybridClock _clock;
     private readonly TestProbe _partitions;
 
@@ -48,6 +52,23 @@ public sealed class SweeperTests : ActorTest
         var sent = _partitions.ExpectMsg<WriteReplica>().Entry;
 
         Assert.Equal((true, lifted.Version, lifted.Tag), (sent.IsTombstone, sent.Version, sent.Tag));
+    }
+
+    [Fact]
+    public void A_request_knows_the_stored_entry_until_its_key_is_written_or_its_page_is_over()
+    {
+        Fill(Put("a", 1, Due), Put("b", 1, Due));
+        var sweeper = Start(batch: 2);
+        var (first, second) = (_partitions.ExpectMsg<WriteReplica>(), _partitions.ExpectMsg<WriteReplica>());
+
+        _writes.Record([Put("a", 2)]);
+
+        Assert.Null(first.KnownEntry!());
+        Assert.Equal(Put("b", 1, Due).WithoutValue(), second.KnownEntry!());
+        Answer(sweeper, first);
+        Answer(sweeper, second);
+        _partitions.ExpectMsg<WriteReplica>();
+        Assert.Null(second.KnownEntry!());
     }
 
     [Fact]
@@ -143,10 +164,11 @@ public sealed class SweeperTests : ActorTest
             Storage = defaults.Storage with { SweepInterval = TimeSpan.FromMilliseconds(50), SweepBatch = batch },
             Clock = defaults.Clock with { MaxDrift = TimeSpan.FromMilliseconds(Grace) },
         };
-        var table = _table;
+        var table = MonitoredTable.Of(_table, new ReadErrors(new KnownDamage(), _time, Sys.Log));
+        var writes = _writes;
         var partitions = _partitions.Ref;
         var clock = _clock;
-        return Sys.ActorOf(Props.Create(() => new Sweeper(table, partitions, settings.Storage, clock)));
+        return Sys.ActorOf(Props.Create(() => new Sweeper(table, writes, partitions, settings.Storage, clock)));
     }
 
     private void ExpectTombstones(IActorRef sweeper, params string[] keys)

@@ -204,8 +204,8 @@ internal sealed class PartitionReplica(
 
     private bool TryFind(ReplicaRequest request, RepairMark watermark, out Entry? held)
     {
-        held = null;
-        return _rules.LookupFor(request, watermark) switch
+        held = (request as WriteReplica)?.KnownEntry?.Invoke();
+        return held is not null || _rules.LookupFor(request, watermark) switch
         {
             KeyLookup.None => true,
             KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),

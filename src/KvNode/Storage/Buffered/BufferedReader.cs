@@ -42,11 +42,17 @@ internal sealed class BufferedReader(Func<Buffers> buffers, IEntryReader reader)
             var found = held.Filling.Expired(after, now, limit)
                 .Concat(held.Flushing?.Expired(after, now, limit) ?? [])
                 .Concat(reader.Expired(after, now, limit))
-                .Distinct()
+                .DistinctBy(entry => (entry.Key, entry.ExpiresAt))
                 .Order(ExpiryOrder.Instance)
                 .Take(limit)
                 .ToList();
-            var newest = found.FindAll(entry => held.Find(entry.Key) is not { } other || other.Equals(entry));
+            List<Entry> newest =
+            [
+                .. from listed in found
+                let entry = held.Find(listed.Key) ?? listed
+                where entry.ExpiresAt == listed.ExpiresAt
+                select entry.WithoutValue(),
+            ];
             // The caller would mistake an empty page for the end.
             if (newest.Count > 0 || found.Count == 0)
                 return newest;

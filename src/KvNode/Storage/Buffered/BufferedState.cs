@@ -50,6 +50,8 @@ internal sealed class BufferedState(
 
     public IEntryIndex Index => Digests;
 
+    public WriteMonitor Writes { get; } = new();
+
     public IEntryTable Table => new BufferedTable(table, () => Buffers);
 
     public JournalMark Mark => new(_journal, Volatile.Read(ref _sequenceNr));
@@ -158,7 +160,9 @@ internal sealed class BufferedState(
     private void Publish(IReadOnlyList<Entry> entries)
     {
         Cache?.BeginCommit(entries);
+        Writes.Record(entries);
         _buffers.Filling.Put(entries);
+        Writes.Record(entries);
         Cache?.EndCommit(entries);
         Digests.Enqueue(entries);
     }

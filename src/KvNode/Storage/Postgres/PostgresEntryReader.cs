@@ -1,5 +1,4 @@
 using KvNode.Storage.Tables;
-using KvNode.Storage.Trees;
 using Npgsql;
 using NpgsqlTypes;
 using static KvNode.Storage.Postgres.PostgresSession;
@@ -49,34 +48,8 @@ internal sealed class PostgresEntryReader : IEntryReader
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) =>
         ListExpired(after, now, limit, static (_, _) => { });
 
-    public IReadOnlyList<Entry> ListExpired(
-        Entry? after, long now, int limit, Action<Key, Exception> onSkipped) => _link.Run(session =>
-    {
-        using var command = session.Command(
-            $"""
-            SELECT {Columns} FROM entry WHERE expires <= $1 AND (expires, key) > ($2, $3)
-            ORDER BY expires, key LIMIT $4
-            """,
-            Value(now),
-            Value(after?.ExpiresAt ?? long.MinValue),
-            Value(after?.Key.Utf8 ?? default),
-            Value(limit));
-        using var rows = command.ExecuteReader();
-        var page = new List<Entry>();
-        while (rows.Read())
-        {
-            try
-            {
-                page.Add(EntryOf(rows, session.Place));
-            }
-            catch (EntryDamagedException e)
-            {
-                onSkipped(e.Key ?? DigestIndex.FirstKey, e);
-            }
-        }
-
-        return page;
-    });
+    public IReadOnlyList<Entry> ListExpired(Entry? after, long now, int limit, Action<Key, Exception> onSkipped) =>
+        _link.Run(session => PostgresExpiries.Read(session, after, now, limit, onSkipped));
 
     public void Dispose() => _link.Dispose();
 

@@ -1,3 +1,4 @@
+using KvMessages.Wire;
 using Npgsql;
 using NpgsqlTypes;
 using static KvNode.Storage.Postgres.PostgresSession;
@@ -18,14 +19,24 @@ internal sealed class PostgresEntryWriter : IEntryWriter
             stored = excluded.stored, checksum = excluded.checksum
         """;
 
-    private const string InsertNewer = Insert + " WHERE excluded.version > standing.version";
-
     /// <summary>Selects the rows that were kept although they differ from the given entries.</summary>
     private const string SelectKept =
         $"""
         SELECT {PostgresEntryReader.Columns}, i
         FROM entry JOIN unnest($1, $2, $3, $4) WITH ORDINALITY AS given (k, v, s, c, i) ON key = k
         WHERE version >= v AND (version, stored, checksum) IS DISTINCT FROM (v, s, c)
+        """;
+
+    /// <summary>
+    /// Also lets a tombstone, whose flags have the lowest bit set, replace a value of its version. A row that is longer
+    /// than any tombstone is a value, so a sweep does not load it for <see cref="SelectKept"/>.
+    /// </summary>
+    private static readonly string InsertNewer =
+        $"""
+        {Insert}
+        WHERE excluded.version > standing.version OR (excluded.version = standing.version
+            AND get_byte(excluded.stored, {sizeof(ulong)}) & 1 = 1
+            AND octet_length(standing.stored) > {EntryCodec.MaxTombstoneSize})
         """;
 
     private readonly PostgresSession _session;

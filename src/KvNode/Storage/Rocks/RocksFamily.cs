@@ -6,7 +6,7 @@ internal enum RocksFamily
     /// <summary>Key -> the entry's stored form.</summary>
     Entries,
 
-    /// <summary>See <see cref="ExpiryIndex"/>.</summary>
+    /// <summary>See <see cref="ExpiryIndex"/> and <see cref="RowHeaders"/>.</summary>
     Expiry,
 
     /// <summary>See <see cref="RocksMeta"/>.</summary>

@@ -42,6 +42,7 @@ internal sealed class RocksMeta
                 _highest = BinaryPrimitives.ReadUInt64BigEndian(checkpoint.AsSpan(sizeof(long)));
             }
 
+            Seal.Read(database, Mark);
             return;
         }
 
@@ -53,6 +54,8 @@ internal sealed class RocksMeta
     }
 
     public string Id { get; }
+
+    public HeaderSeal Seal { get; } = new();
 
     /// <summary>The ranges that have lost rows to damage, in key order.</summary>
     public IReadOnlyList<DamagedRange> Lost { get; private set; } = [];

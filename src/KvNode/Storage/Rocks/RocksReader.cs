@@ -38,7 +38,7 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database, Tomb
                     continue;
                 try
                 {
-                    if (table.FindRow(key) is { } entry && entry.ExpiresAt == expiresAt)
+                    if (table.FindWithoutValue(key) is { } entry && entry.ExpiresAt == expiresAt)
                         expired.Add(entry);
                     else
                         former.Add(row.ToArray());

@@ -12,6 +12,7 @@ internal sealed class RocksTable : IDirectTable
     private readonly RocksDatabase _database;
     private readonly RocksMeta _meta;
     private readonly BlobCollector _blobs;
+    private readonly RowHeaders _headers;
     private readonly TombstoneRuns _runs = new();
 
     /// <summary>Allows one writer at a time.</summary>
@@ -25,6 +26,7 @@ internal sealed class RocksTable : IDirectTable
         _database = database;
         _meta = new RocksMeta(database);
         _blobs = new BlobCollector(database, _meta, settings);
+        _headers = new RowHeaders(database, _meta.Seal, settings.IsReadOnly ? null : _writing);
         if (!settings.IsReadOnly && database.Number("rocksdb.total-sst-files-size", RocksFamily.Index) > 0)
             _queue = new RocksDigestQueue(database);
     }
@@ -155,6 +157,9 @@ internal sealed class RocksTable : IDirectTable
         ? RocksRow.Read(Place, key, stored)
         : null;
 
+    /// <inheritdoc cref="RowHeaders.Find"/>
+    internal Entry? FindWithoutValue(Key key) => _headers.Find(key);
+
     /// <summary>Writes the entries that supersede their rows. Each key may occur only once.</summary>
     internal void Merge(IEnumerable<Entry> entries)
     {
@@ -174,7 +179,7 @@ internal sealed class RocksTable : IDirectTable
             {
                 // The key may have been rewritten with the same expiry in the meantime.
                 var (key, expiresAt) = ExpiryIndex.Read(row);
-                if (FindRow(key)?.ExpiresAt != expiresAt)
+                if (FindWithoutValue(key)?.ExpiresAt != expiresAt)
                     batch.Delete(RocksFamily.Expiry, row);
             }
 
@@ -211,12 +216,14 @@ internal sealed class RocksTable : IDirectTable
             else
                 RocksRow.Add(batch, entry);
             ExpiryIndex.Add(batch, entry);
+            _headers.Add(batch, entry);
             if (entry.Version > highest)
                 highest = entry.Version;
         }
 
         _queue?.Add(batch, entries);
         _meta.Add(batch, sequenceNr, highest);
+        _meta.Seal.Add(batch, Mark with { SequenceNr = sequenceNr });
         _runs.Write(entries, batch.Write);
         _queue?.Written();
         _blobs.OnWritten(entries);

@@ -26,6 +26,8 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
 
     public IEntryIndex Index => _index;
 
+    public WriteMonitor Writes { get; } = new();
+
     public IEntryTable Table => table;
 
     public JournalMark Mark => table.Mark;
@@ -68,7 +70,9 @@ internal sealed class DirectState(IDirectTable table, long flushBytes, double he
     public void Apply(IReadOnlyList<Entry> entries, long sequenceNr)
     {
         Cache?.BeginCommit(entries);
+        Writes.Record(entries);
         table.Apply(entries, sequenceNr);
+        Writes.Record(entries);
         Cache?.EndCommit(entries);
         _index.Enqueue(entries);
         Interlocked.Add(ref _applied, entries.Sum(static entry => (long)entry.Value.Length + entry.Key.Utf8.Length));

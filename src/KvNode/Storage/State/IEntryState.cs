@@ -11,6 +11,9 @@ internal interface IEntryState
 
     IEntryIndex Index { get; }
 
+    /// <summary>Hears of every entry that is applied.</summary>
+    WriteMonitor Writes { get; }
+
     /// <summary>The state's journal, and the last event applied from it.</summary>
     JournalMark Mark { get; }
 

@@ -1,3 +1,5 @@
+using KvNode.Storage.Tables;
+
 namespace KvNode.Storage;
 
 /// <summary>
@@ -23,13 +25,20 @@ public interface IEntryReader : IDisposable
     /// <param name="to">Excluded; null = to the end.</param>
     IEntryCursor Scan(Key from, Key? to);
 
-    /// <summary>Returns one page of expired values for a sweep, ordered by expiry time and then by key.</summary>
+    /// <summary>
+    /// Returns one page of expired values for a sweep, ordered by expiry time and then by key. The values themselves
+    /// are not needed, so an entry may be <see cref="Entry.WithoutValue"/>.
+    /// </summary>
     /// <param name="after">The last entry of the previous page; null for the first page.</param>
     /// <param name="now">Milliseconds since the Unix epoch. Values that expire at or before it are returned.</param>
     /// <param name="limit">The maximum number of entries.</param>
     IReadOnlyList<Entry> Expired(Entry? after, long now, int limit);
 
-    /// <summary>Likewise, and tells of each damaged row that the page leaves out, with a key at or near it.</summary>
+    /// <summary>
+    /// Like <see cref="Expired"/>, with the promises on which the node relies. No entry has its value. Each is its
+    /// key's row, unless the key is written during the call. Only the last page is short.
+    /// </summary>
+    /// <param name="onSkipped">Hears of each damaged row that the page leaves out, with a key at or near it.</param>
     internal IReadOnlyList<Entry> ListExpired(Entry? after, long now, int limit, Action<Key, Exception> onSkipped) =>
-        Expired(after, now, limit);
+        ExpiredPages.Read(this, after, now, limit, onSkipped);
 }

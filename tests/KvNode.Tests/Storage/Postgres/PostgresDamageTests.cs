@@ -72,14 +72,19 @@ public sealed class PostgresDamageTests : IDisposable
         Assert.Equal((200, 1), (run.Rows, run.DamagedRows));
     }
 
-    [Fact]
-    public void A_sweep_leaves_a_damaged_row_alone()
+    [Theory]
+    [InlineData(1, "checksum = 0")]
+    [InlineData(100_000, "version = version + 1")]
+    [InlineData(100_000, "expires = 4")]
+    [InlineData(100_000, "stored = set_byte(stored, 7, 99)")]
+    [InlineData(100_000, "stored = set_byte(stored, 8, 0)")]
+    public void A_sweep_leaves_a_damaged_row_alone_and_fills_its_page(int size, string damage)
     {
-        Merge(Put("a", 1, expiresAt: 5), Put("b", 1, expiresAt: 6));
-        Change("UPDATE entry SET checksum = 0 WHERE key = 'a'");
+        Merge(Put("a", 1, expiresAt: 5, size), Put("b", 1, expiresAt: 6), Put("c", 1, expiresAt: 7));
+        Change($"UPDATE entry SET {damage} WHERE key = 'a'");
         using var reader = _table.OpenReader();
 
-        Assert.Equal([Put("b", 1, expiresAt: 6)], reader.Expired(null, 10, 10));
+        Assert.Equal([Put("b", 1, expiresAt: 6).WithoutValue()], reader.Expired(null, now: 10, limit: 1));
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class PostgresLinkTests : IDisposable
         Assert.Equal(Entries[1], Find(reader, 1));
 
         Disconnect();
-        Assert.Equal(Entries[..2], reader.Expired(null, 10, 2));
+        Assert.Equal(Entries[..2].Select(entry => entry.WithoutValue()), reader.Expired(null, 10, 2));
 
         Disconnect();
         using var cursor = reader.Scan(Entries[0].Key, null);

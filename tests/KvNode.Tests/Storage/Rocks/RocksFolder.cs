@@ -57,6 +57,22 @@ internal sealed class RocksFolder : IDisposable
         table.Flush();
     }
 
+    /// <summary>Applies an event to the closed state as a release without headers does.</summary>
+    public void ApplyWithoutHeaders(params Entry[] entries)
+    {
+        using var database = new RocksDatabase(new RocksSettings(State, 1 << 20, 1 << 20, 0, MustExist: false));
+        var meta = new RocksMeta(database);
+        using var batch = new RocksBatch(database);
+        foreach (var entry in entries)
+        {
+            RocksRow.Add(batch, entry);
+            ExpiryIndex.Add(batch, entry);
+        }
+
+        meta.Add(batch, meta.Mark.SequenceNr + 1, entries.Max(entry => entry.Version));
+        batch.Write();
+    }
+
     public static string KeyOf(int row) => $"key{row:d6}";
 
     /// <summary>Half of the value is random: its block is compressed, and rows still fill most of a file.</summary>

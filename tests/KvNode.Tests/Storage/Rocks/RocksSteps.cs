@@ -12,6 +12,9 @@ internal static class RocksSteps
     /// <summary>The rows that they leave behind.</summary>
     public static long OverRows(Action read) => Count(PerfMetric.InternalKeySkippedCount, read);
 
+    /// <summary>The large values that they, and lookups, read from blob files.</summary>
+    public static long BlobsRead(Action read) => Count(PerfMetric.BlobReadCount, read);
+
     private static long Count(PerfMetric metric, Action read)
     {
         // A thread's first lookup turns the counting off.

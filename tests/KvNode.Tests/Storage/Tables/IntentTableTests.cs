@@ -40,6 +40,46 @@ public abstract class IntentTableTests : IDisposable
     }
 
     [Fact]
+    public void Large_expired_entries_are_listed_with_their_tags_and_intents_and_tombstoned_without_being_loaded()
+    {
+        const int Size = 1 << 20;
+        Entry[] large =
+        [
+            Put("a", 5, 97, Size), Put("b", 5, 98, Size).Lift(Ballot),
+            Put("c", 5, 99, Size).WithIntent(Intent).Lift(Ballot),
+        ];
+        using var writer = _table.OpenWriter();
+        writer.Merge(large);
+        writer.Sync();
+        using var reader = _table.OpenReader();
+        reader.Expired(null, now: 1, limit: 10);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+
+        var page = reader.Expired(null, now: 100, limit: 10);
+        Entry[] tombstones = [page[0].Expire(), page[1].Expire()];
+        if (_table is IDirectTable direct)
+            direct.Apply(tombstones, sequenceNr: 1);
+        else
+            writer.Merge(tombstones);
+
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, Size / 2);
+        AssertSame(large.Select(entry => entry.WithoutValue()), page);
+        AssertSame([.. tombstones, large[2]], Scan(reader, Key.Of("a"), null));
+    }
+
+    [Fact]
+    public void A_state_tells_which_keys_were_written_since_a_period_began()
+    {
+        var state = StateOf(_table);
+        state.Apply([Put("before", 1)], 1);
+        using var period = state.Writes.Begin();
+
+        state.Apply([Put("during", 1), Purge("purged", 1)], 2);
+
+        Assert.Equal(["before"], "before during purged".Split(' ').Where(key => period.IsUnchanged(Key.Of(key))));
+    }
+
+    [Fact]
     public void Intents_and_hidden_keys_are_kept_before_a_flush_and_when_the_table_is_opened_again()
     {
         var state = StateOf(_table);
@@ -116,8 +156,8 @@ public abstract class IntentTableTests : IDisposable
         AssertSame(Rows, Scan(reader, Key.Of("a"), null));
         AssertSame([Image], Scan(reader, HiddenKeys.Images.Start, HiddenKeys.EndOfImages(First)));
         AssertSame([Slot], Scan(reader, HiddenKeys.Slots.Start, HiddenKeys.Slots.End));
-        AssertSame([Absent, Expiring], reader.Expired(null, now: 100, limit: 10));
-        AssertSame([Expiring], reader.Expired(Absent, now: 100, limit: 10));
+        AssertSame([Absent, Expiring.WithoutValue()], reader.Expired(null, now: 100, limit: 10));
+        AssertSame([Expiring.WithoutValue()], reader.Expired(Absent, now: 100, limit: 10));
     }
 
     /// <summary>Equal entries may still differ in their tags and intents.</summary>

@@ -52,6 +52,20 @@ internal static class StorageMutants
             Limit = 1,
         },
         new(
+            "sweep-trusts-its-page",
+            "A partition takes the sweep's entry for the stored one, though the key was written since",
+            new Edit("src/KvNode/Replica/Sweeper.cs", "sincePage.IsUnchanged(expired.Key) ? expired : null", "expired"))
+        {
+            Test = "SweeperTests.A_request_knows_the_stored_entry_until_its_key_is_written_or_its_page_is_over",
+        },
+        new(
+            "headers-outlive-a-rollback",
+            "The headers of large rows still count after an earlier release has changed the rows",
+            new Edit("src/KvNode/Storage/Rocks/HeaderSeal.cs", " ^ (ulong)mark.SequenceNr;", ";"))
+        {
+            Test = "RowHeadersTests.After_an_earlier_release_has_run_no_header_counts_and_each_value_is_read_once",
+        },
+        new(
             "event-numbers-used-twice",
             "A truncated journal reuses the numbers of its lost events, and the state mistakes the new events "
             + "for applied ones",

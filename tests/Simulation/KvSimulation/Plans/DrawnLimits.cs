@@ -23,6 +23,7 @@ internal static class DrawnLimits
         new(Prefix + "group-bytes", "48", "256"),
         new(Prefix + "batch-steps", "1", "3"),
         new(Prefix + "busy-keys", "1"),
+        new(Prefix + "expiry-page", "1", "3"),
         new(Prefix + "stamp-page", "1", "1", "128"),
         new(Prefix + "provisional-keys", "1", "4"),
         new(Prefix + "hinted-keys", "1", "4"),
@@ -54,6 +55,7 @@ internal static class DrawnLimits
     private static readonly Limit[] WithoutProgress =
     [
         new(Prefix + "arrival-window", "1", "2"),
+        new(Prefix + "expiry-step", "2", "8"),
         new("kv.replication.timeouts-to-open", "1", "2"),
         new("kv.replication.hedge-budget", "0", "0.01"),
         new("kv.conditions.close-after", "50ms"),

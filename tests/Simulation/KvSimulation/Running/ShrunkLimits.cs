@@ -24,6 +24,8 @@ internal static class ShrunkLimits
                 GroupBytes = Read("group-bytes", usual.GroupBytes),
                 BatchSteps = Read("batch-steps", usual.BatchSteps),
                 BusyKeys = Read("busy-keys", usual.BusyKeys),
+                ExpiryPage = Read("expiry-page", usual.ExpiryPage),
+                ExpiryStep = Read("expiry-step", usual.ExpiryStep),
                 StampPage = Read("stamp-page", usual.StampPage),
                 ProvisionalKeys = Read("provisional-keys", usual.ProvisionalKeys),
                 HintedKeys = Read("hinted-keys", usual.HintedKeys),
