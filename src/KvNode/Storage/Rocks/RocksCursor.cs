@@ -22,6 +22,7 @@ internal sealed class RocksCursor : ISeekingCursor
     private readonly RocksDatabase _database;
     private readonly RocksHandles _handles;
     private readonly TombstoneRuns.Scan? _runs;
+    private readonly TombstoneTrail _trail = new();
 
     /// <summary>Holds the bounds, which RocksDB reads for as long as an iterator lives.</summary>
     private readonly ReadOptions _options;
@@ -70,13 +71,17 @@ internal sealed class RocksCursor : ISeekingCursor
 
     public Entry? Next()
     {
+        var previous = _position == Position.BehindRow ? _last : null;
         if (!TryMove())
             return null;
         var key = Key.FromUtf8(_rows.GetKeySpan());
         ThrowIfLost(key);
         _last = key;
         _position = Position.BehindRow;
-        return RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
+        var entry = RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
+        if (entry.IsTombstone && previous is not null && MayPass(key.Utf8.Span))
+            _trail.Add(previous, entry);
+        return entry;
     }
 
     public void Seek(Key key)
@@ -93,17 +98,19 @@ internal sealed class RocksCursor : ISeekingCursor
     {
         var count = 0;
         var last = (Entry?)null;
+        if (_trail.Take() is { } trail)
+            _runs?.Add(trail);
         while (count < most && _position == Position.BehindRow && _lost.Count == 0)
         {
             var known = _runs?.RunAhead(_last);
             var isInKnown = known?.After.CompareTo(_last) <= 0;
-            var run = isInKnown ? SeekBehind(known!) : ReadRun(most - count, known?.After);
-            if (run is null)
+            var passed = isInKnown ? SeekBehind(known!) : null;
+            if ((passed ?? ReadRun(most - count, isInKnown ? null : known?.After)) is not { } run)
                 break;
             partitions.Add(run.Partitions);
-            count = Math.Min(most, count + (isInKnown ? RowsPerSeek : run.Rows));
+            count = Math.Min(most, count + (passed is null ? (int)run.Rows : RowsPerSeek));
             last = run.Last;
-            _last = run.Last.Key;
+            _last = run.End;
         }
 
         return (count, last);
@@ -133,13 +140,33 @@ internal sealed class RocksCursor : ISeekingCursor
     private static bool MayPass(ReadOnlySpan<byte> key) =>
         key is { Length: <= Key.MaxBytes } and [not HiddenKeys.Marker, ..];
 
-    private TombstoneRun SeekBehind(TombstoneRun run)
+    /// <returns>Null if the cursor has not moved, since no last row of the run was found ahead.</returns>
+    private TombstoneRun? SeekBehind(TombstoneRun known)
     {
-        var last = run.Last.Key.Utf8.Span;
+        var run = known.Last is not null ? known : LastBefore(known.End) is { } row ? _runs!.EndAt(known, row) : null;
+        if (run is null)
+            return null;
+        var last = run.End.Utf8.Span;
         _rows.Seek(last);
         if (!_rows.Valid() || !_rows.GetKeySpan().SequenceEqual(last))
             _position = Position.AtRow;
         return run;
+    }
+
+    /// <summary>
+    /// Finds the last row between the cursor and a key, if it is a tombstone. It takes another iterator, since one that
+    /// has hit damage may end silently. Reading forward then reports that damage.
+    /// </summary>
+    private Entry? LastBefore(Key end)
+    {
+        var options = OptionsOf(_last, end);
+        using var rows = _handles.Db.NewIterator(_handles[RocksFamily.Entries], options).SeekToLast();
+        var last = rows.Valid() && !rows.GetKeySpan().SequenceEqual(_last.Utf8.Span)
+            && EntryCodec.IsTombstone(rows.GetValueSpan())
+                ? EntryCodec.Read(Key.FromUtf8(rows.GetKeySpan()), rows.GetValueSpan().ToArray())
+                : null;
+        GC.KeepAlive(options);
+        return last;
     }
 
     /// <summary>Reads the tombstones that come next, and allocates a key only for the last one.</summary>
@@ -153,7 +180,7 @@ internal sealed class RocksCursor : ISeekingCursor
         var keyLength = 0;
         var rowLength = 0;
         var partitions = new PartitionSet();
-        while (count < Math.Min(most, TombstoneRuns.Longest))
+        while (count < most)
         {
             _rows.Next();
             var key = _rows.Valid() ? _rows.GetKeySpan() : default;

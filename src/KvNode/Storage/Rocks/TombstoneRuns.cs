@@ -5,16 +5,14 @@ namespace KvNode.Storage.Rocks;
 /// the head of a queue would read all its deletions until they are collected. Thread-safe.
 /// </summary>
 /// <remarks>
-/// A run is forgotten before a write into it becomes visible, so all runs describe the table as it is now. A scan sees
-/// the table as it was, so it takes and adds runs only where nothing has been written since it began.
+/// A run is cut at a key before a value of that key becomes visible, so all runs describe the table as it is now. A
+/// scan sees the table as it was, so it takes and adds runs only where nothing has been written since it began. Runs
+/// that touch are joined, so neither their number nor the cost of a write depends on how many tombstones they hold.
 /// </remarks>
 internal sealed class TombstoneRuns
 {
-    /// <summary>In rows. A shorter run is not worth its place.</summary>
+    /// <summary>In rows. A shorter run is not worth a place of its own.</summary>
     public const int Shortest = 256;
-
-    /// <summary>In rows. After a write into a run, the next scan reads at most this many again.</summary>
-    public const int Longest = 4096;
 
     /// <summary>With the longest keys, the runs then take about 2 MiB.</summary>
     public const int Capacity = 1024;
@@ -22,12 +20,15 @@ internal sealed class TombstoneRuns
     private readonly Lock _lock = new();
 
     /// <summary>In key order, and without overlaps.</summary>
-    private readonly List<TombstoneRun> _runs = [];
+    private readonly List<Kept> _runs = [];
 
     private readonly List<Scan> _scans = [];
 
     /// <summary>The entries that may become visible at any moment.</summary>
     private IReadOnlyList<Entry> _writing = [];
+
+    /// <summary>The <see cref="Kept.Worth"/> of the run that was dropped last.</summary>
+    private long _floor;
 
     /// <summary>Call it before the scan's iterator is created.</summary>
     /// <param name="from">Included.</param>
@@ -54,7 +55,7 @@ internal sealed class TombstoneRuns
             foreach (var scan in _scans)
                 scan.Notice(entries);
             for (var i = 0; i < entries.Count && _runs.Count > 0; i++)
-                ForgetAround(entries[i]);
+                Update(entries[i]);
         }
 
         try
@@ -68,44 +69,83 @@ internal sealed class TombstoneRuns
         }
     }
 
-    private void ForgetAround(Entry written)
+    /// <summary>The result holds before and after the write, which may also fail.</summary>
+    private void Update(Entry written)
     {
-        var index = FirstEndingAbove(written.Key);
-        if (index > 0 && _runs[index - 1].Last.Key.Equals(written.Key))
-            _runs.RemoveAt(index - 1);
-        // What a purge leaves of a run is still one.
-        else if (!written.IsPurge && index < _runs.Count && _runs[index].After.CompareTo(written.Key) < 0)
-            _runs.RemoveAt(index);
+        var key = written.Key;
+        var index = FirstReaching(key);
+        if (index == _runs.Count || _runs[index].Run.After.CompareTo(key) >= 0)
+            return;
+        var kept = _runs[index];
+        var run = kept.Run;
+        if (run.End.Equals(key))
+        {
+            kept.Run = run.Before(key);
+        }
+        else if (written.IsTombstone)
+        {
+            kept.Run = written.IsPurge ? run : run.With(key.Partition);
+        }
+        else
+        {
+            var half = run with { Rows = run.Rows / 2 };
+            kept.Run = half.Before(key);
+            Keep(index + 1, half with { After = key });
+        }
     }
 
     private void Insert(TombstoneRun run)
     {
-        var index = FirstEndingAbove(run.After);
-        while (index < _runs.Count && _runs[index].After.CompareTo(run.Last.Key) < 0)
-            _runs.RemoveAt(index);
-        if (index > 0 && _runs[index - 1] is var before && before.Last.Key.Equals(run.After)
-            && before.Rows + run.Rows <= Longest)
+        var index = FirstReaching(run.After);
+        var isJoined = false;
+        while (index < _runs.Count && run.Reaches(_runs[index].Run.After))
         {
-            _runs[index - 1] = before.Then(run);
-            return;
+            run = run.Join(_runs[index].Run);
+            _runs.RemoveAt(index);
+            isJoined = true;
         }
 
-        _runs.Insert(index, run);
-        // The runs that are still in use come back with their next scan.
-        if (_runs.Count > Capacity)
-            _runs.Clear();
+        if (isJoined || run.Rows >= Shortest)
+            Keep(index, run);
     }
 
-    private int FirstEndingAbove(Key key)
+    private void Keep(int index, TombstoneRun run)
+    {
+        _runs.Insert(index, new Kept { Run = run, Worth = _floor + run.Rows });
+        if (_runs.Count <= Capacity)
+            return;
+        var least = _runs.MinBy(static kept => kept.Worth)!;
+        _floor = least.Worth;
+        _runs.Remove(least);
+    }
+
+    private int FirstReaching(Key key)
     {
         var (low, high) = (0, _runs.Count);
         while (low < high)
         {
             var middle = (low + high) / 2;
-            (low, high) = _runs[middle].Last.Key.CompareTo(key) > 0 ? (low, middle) : (middle + 1, high);
+            (low, high) = _runs[middle].Run.Reaches(key) ? (low, middle) : (middle + 1, high);
         }
 
         return low;
+    }
+
+    private Kept? FirstEndingAbove(Key key)
+    {
+        var index = FirstReaching(key);
+        return _runs.ElementAtOrDefault(index < _runs.Count && _runs[index].Run.End.Equals(key) ? index + 1 : index);
+    }
+
+    private sealed class Kept
+    {
+        public required TombstoneRun Run { get; set; }
+
+        /// <summary>
+        /// The run's rows plus the floor at its last use (Young's GreedyDual). The run of least worth is dropped first,
+        /// so a long run outlasts many short ones, but not for ever.
+        /// </summary>
+        public required long Worth { get; set; }
     }
 
     /// <summary>One scan's access to the runs.</summary>
@@ -114,13 +154,33 @@ internal sealed class TombstoneRuns
         /// <summary>The lowest key in the range that was written since the scan began, or else its end.</summary>
         private Key? _unchangedBelow = to;
 
-        /// <summary>The first run that ends above the key; null if there is none that the scan may use.</summary>
+        /// <summary>The first run that ends above the key, as far as the scan may use it; null if there is none.
+        /// </summary>
         public TombstoneRun? RunAhead(Key key)
         {
             lock (known._lock)
             {
-                var run = known._runs.ElementAtOrDefault(known.FirstEndingAbove(key));
-                return run is not null && IsUnchangedUpTo(run.Last.Key) ? run : null;
+                if (known.FirstEndingAbove(key) is not { Run: var run } kept
+                    || !IsUnchangedUpTo(key) || !IsUnchangedUpTo(run.After))
+                    return null;
+                kept.Worth = known._floor + run.Rows;
+                return _unchangedBelow is { } end && run.Reaches(end) ? run.Before(end) : run;
+            }
+        }
+
+        /// <summary>Completes a run from <see cref="RunAhead"/> whose last row was unknown.</summary>
+        /// <param name="last">That row, as the table had it at some time since the scan began.</param>
+        /// <returns>Null if the scan may see another row.</returns>
+        public TombstoneRun? EndAt(TombstoneRun cut, Entry last)
+        {
+            lock (known._lock)
+            {
+                if (!IsUnchangedUpTo(last.Key))
+                    return null;
+                var run = cut with { End = last.Key, Last = last };
+                if (known.FirstEndingAbove(last.Key) is { } kept && ReferenceEquals(kept.Run, cut))
+                    kept.Run = run;
+                return run;
             }
         }
 
@@ -129,7 +189,7 @@ internal sealed class TombstoneRuns
         {
             lock (known._lock)
             {
-                if (run.Rows >= Shortest && IsUnchangedUpTo(run.Last.Key))
+                if (IsUnchangedUpTo(run.End))
                     known.Insert(run);
             }
         }

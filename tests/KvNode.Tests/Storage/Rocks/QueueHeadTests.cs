@@ -66,19 +66,50 @@ public sealed class QueueHeadTests : IDisposable
     }
 
     [Fact]
-    public void A_value_among_known_deletions_is_found_and_costs_one_run()
+    public void A_value_among_known_deletions_is_found_and_neither_it_nor_its_deletion_costs_the_run()
     {
         RowsBeforeHead(Deleted);
 
         Apply([Put(KeyOf(9_000), 2)]);
+        Assert.InRange(RowsBeforeHead(9_000), 1, 50);
 
-        Assert.InRange(RowsBeforeHead(9_000), 1, TombstoneRuns.Longest);
+        Apply([Tombstone(KeyOf(9_000), 3), Purge(KeyOf(Deleted - 1), 1)]);
+        Assert.InRange(RowsBeforeHead(Deleted), 1, 50);
     }
 
     [Fact]
-    public void A_scan_misses_nothing_that_it_began_with_whatever_is_written_and_scanned_meanwhile()
+    public void Deletions_that_took_more_pages_than_there_are_places_for_runs_are_passed_in_one_page()
     {
-        var random = new Random(149);
+        const int Page = TombstoneRuns.Shortest + 20;
+        const int Head = (TombstoneRuns.Capacity + 100) * Page;
+        Apply(Enumerable.Range(Deleted, Head - Deleted).Select(i => Tombstone(KeyOf(i), 2)));
+        Apply([Put(KeyOf(Head), 2)]);
+        RowsBeforeHead(Head, Page);
+
+        Assert.InRange(RowsBeforeHead(Head, Page), 1, 50);
+    }
+
+    [Fact]
+    public void A_range_that_ends_among_known_deletions_does_not_read_them()
+    {
+        RowsBeforeHead(Deleted);
+        using var reader = _table.OpenReader();
+        using var rows = ReopeningCursor.Scan(reader, Key.Of(KeyOf(20)), Key.Of(KeyOf(9_000)));
+        rows.Next();
+
+        var (count, last) = rows.PassTombstones(Deleted, new PartitionSet());
+
+        Assert.Equal(Tombstone(KeyOf(8_999), 1), last);
+        Assert.InRange(count, 1, 50);
+        Assert.Null(rows.Next());
+    }
+
+    [Theory]
+    [InlineData(149, 1)]
+    [InlineData(150, 12)]
+    public void A_scan_misses_nothing_that_it_began_with_whatever_is_written_and_scanned_meanwhile(int seed, int puts)
+    {
+        var random = new Random(seed);
         using var reader = _table.OpenReader();
         for (var version = 2; version < 30; version++)
         {
@@ -87,8 +118,12 @@ public sealed class QueueHeadTests : IDisposable
             var before = RowsIn(from, to);
             using var older = ReopeningCursor.Scan(reader, from, to);
             var live = _rows.Values.Where(row => !row.IsTombstone).Select(row => row.Key.ToString()).ToList();
-            var (written, purged) = (KeyOf(random.Next(Deleted)), KeyOf(random.Next(Deleted)));
-            Apply([.. live.Select(key => Tombstone(key, version)), Put(written, version), Purge(purged, version)]);
+            Apply(live.Select(key => Tombstone(key, version)));
+            foreach (var at in Enumerable.Range(0, puts).Select(_ => random.Next(Deleted)))
+                Apply([Put(KeyOf(at), version), Purge(KeyOf(Math.Abs(at + random.Next(-2, 3))), version)]);
+            Apply([Purge(KeyOf(random.Next(Deleted)), version), Tombstone(KeyOf(random.Next(Deleted)), version)]);
+            if (version % 8 == 0)
+                _table.Flush();
             using var newer = ReopeningCursor.Scan(reader, from, to);
 
             AssertShows(RowsIn(from, to), newer, most: random.Next(200, 6_000));
@@ -133,7 +168,7 @@ public sealed class QueueHeadTests : IDisposable
     }
 
     /// <summary>Lists the queue as a ring does, up to its first value.</summary>
-    private long RowsBeforeHead(int head) => RocksSteps.OverRows(() =>
+    private long RowsBeforeHead(int head, int pageRows = 10_000) => RocksSteps.OverRows(() =>
     {
         using var reader = _table.OpenReader();
         var page = new ScanPage(Key.Of("queue/"), false, Key.Of("queue0"), null, MaxEntries: 13, 1 << 20)
@@ -143,7 +178,7 @@ public sealed class QueueHeadTests : IDisposable
         while (true)
         {
             using var scan = SnapshotScan.Begin(reader, page);
-            var read = scan.Read(page, maxRows: 10_000);
+            var read = scan.Read(page, pageRows);
             if (read.Entries.FirstOrDefault(entry => !entry.IsTombstone) is { } found)
             {
                 Assert.Equal(Key.Of(KeyOf(head)), found.Key);
