@@ -21,6 +21,18 @@ public sealed class ExchangeRulesTests
     }
 
     [Fact]
+    public void A_row_that_is_replaced_or_removed_counts_for_its_batch_like_a_value_that_is_copied()
+    {
+        var large = Value(150) with { Size = 1_000_000 };
+        var cleanup = B with { Role = Role.Cleanup, IsOwner = false };
+
+        Assert.Equal(large.Size, new ExchangeRules([A, B]).Judge([large, null])!.LargestValue);
+        Assert.Equal(large.Size, new ExchangeRules([A, B]).Judge([Tombstone(200), large])!.LargestValue);
+        Assert.Equal(large.Size, new ExchangeRules([A, cleanup]).Judge([large, large])!.LargestValue);
+        Assert.Equal(1, new ExchangeRules([A, cleanup]).Judge([large, Value(120)])!.LargestValue);
+    }
+
+    [Fact]
     public void A_source_gets_nothing_and_a_stray_only_the_keys_that_it_has()
     {
         var stray = B with { Role = Role.Stray, IsOwner = false };

@@ -67,7 +67,11 @@ internal sealed class ExchangeRules
             newest,
             [.. Participants.Where((_, participant) => !newest.Supersedes(held[participant]))],
             Array.ConvertAll(receivers, participant => Participants[participant]),
-            Array.ConvertAll(purges, participant => (Participants[participant], held[participant]!.Value.Version)));
+            Array.ConvertAll(purges, participant => (Participants[participant], held[participant]!.Value.Version)))
+        {
+            LargestValue = receivers.Concat(purges).Select(each => held[each]?.Size ?? 0)
+                .Append(receivers.Length > 0 ? newest.Size : 0).Max(),
+        };
     }
 
     /// <summary>Any other copy may lack a key that is alive: it never got the key, or has lost it.</summary>
@@ -156,4 +160,9 @@ internal sealed class ExchangeRules
 /// <param name="Purges">The rows to remove afterwards.</param>
 internal sealed record KeyRepair(
     EntryStamp Newest, Participant[] Holders, Participant[] Receivers,
-    (Participant Participant, Version Version)[] Purges);
+    (Participant Participant, Version Version)[] Purges)
+{
+    /// <summary>In bytes, among the entry that is copied and the rows that replicas load to replace or remove them.
+    /// </summary>
+    public int LargestValue { get; init; }
+}

@@ -101,7 +101,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         foreach (var key in keys)
         {
             batch.Add(key);
-            size += key.Receivers.Length > 0 ? key.Newest.Size : 0;
+            size += key.LargestValue;
             if (!IsFull(batch.Count, size))
                 continue;
             yield return batch;
