@@ -6,8 +6,10 @@ namespace KvNode.Storage.Buffered;
 /// </summary>
 internal sealed class ReplayMerge(IEntryTable table, FlushCheckpoints checkpoints, EntryBuffer replayed) : IDisposable
 {
-    /// <summary>The most rows in one lookup.</summary>
-    private const int BatchSize = 256;
+    /// <summary>
+    /// The most rows in one lookup. Each may be a large value, however small its entry is, as after a sweep.
+    /// </summary>
+    private const int BatchSize = 16;
 
     private IEntryReader? _reader;
 
