@@ -4,17 +4,24 @@ namespace KvNode.Ranges;
 
 /// <summary>
 /// Finds out when an <see cref="SlowSources.IsUnresponsive">unresponsive</see> member can be waited for again, so that
-/// no range has to. It keeps one request open at that member, for a page that a range has gone without. Any answer
-/// ends that: a failure too, since a member that fails keeps no range waiting. It never renews a request by itself,
-/// or one slow region of a disk would keep all of the member's readers busy.
+/// no range has to. It keeps one request open at that member, for a page that a range has gone without. A new page
+/// that comes in time ends that. So does a failure, since a member that fails keeps no range waiting.
 /// </summary>
+/// <remarks>
+/// Any other page may come from a disk that is still too slow, or from one that hung and has recovered. So the member
+/// is then asked for the following keys. Only a range replaces a request that is still open, or one slow region of a
+/// disk would keep all of the member's readers busy.
+/// </remarks>
 /// <param name="timeout">How long a page may take.</param>
 internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedActor, IWithTimers
 {
     public const string Name = "rechecker";
 
-    /// <summary>A request stays open for this many timeouts. Then the next range tries the member again.</summary>
+    /// <summary>After this many timeouts without a range, the rechecks end, and the next range waits again.</summary>
     private const int Patience = 30;
+
+    /// <summary>Before the following keys are asked for, so that a disk that is too slow is not kept busy.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private readonly Dictionary<int, Check> _checks = [];
 
@@ -31,10 +38,14 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
         {
             case Recheck wanted:
                 if (slow.IsUnresponsive(wanted.Member) && IsWorthAsking(wanted))
-                    Ask(wanted);
+                    Begin(wanted);
                 break;
             case ReplicaAnswer answer:
-                End(answer.Replica);
+                if (_checks.TryGetValue(answer.Replica, out var check) && check.Ask.Equals(Sender))
+                    Judge(check, answer);
+                break;
+            case FollowUp next:
+                Ask(_checks[next.Member].Origin, next.Page, isRepeat: false);
                 break;
             case Unanswered unanswered:
                 End(unanswered.Member);
@@ -55,19 +66,43 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
     private bool IsWorthAsking(Recheck wanted) =>
         !_checks.TryGetValue(wanted.Member, out var open) || Now >= open.Due || (open.IsRepeat && wanted.IsNew);
 
-    private void Ask(Recheck wanted)
+    private void Begin(Recheck wanted)
     {
         StopAsking(wanted.Member);
-        var page = wanted.Ask.Request with { Deadline = Now + Patience * timeout };
-        var ask = Context.ActorOf(ReplicaAsk.Props(new AskArguments(wanted.Ask.Peer, page, round: 0, wanted.Member)
-        {
-            // A member that cannot save the ring's version keeps ranges waiting too, however quickly it reads.
-            Ring = wanted.Ask.Ring,
-            Replication = wanted.Ask.Replication,
-        }));
-        _checks[wanted.Member] = new Check(ask, IsRepeat: !wanted.IsNew, Due: Now + timeout);
+        Ask(wanted, (ScanPage)wanted.Ask.Request, isRepeat: !wanted.IsNew);
         Timers.StartSingleTimer(wanted.Member, new Unanswered(wanted.Member), Patience * timeout);
     }
+
+    private void Ask(Recheck origin, ScanPage page, bool isRepeat)
+    {
+        var request = page with { Deadline = Now + Patience * timeout };
+        var ask = Context.ActorOf(ReplicaAsk.Props(new AskArguments(origin.Ask.Peer, request, round: 0, origin.Member)
+        {
+            // A member that cannot save the ring's version keeps ranges waiting too, however quickly it reads.
+            Ring = origin.Ask.Ring,
+            Replication = origin.Ask.Replication,
+        }));
+        _checks[origin.Member] = new Check(origin, page, ask, isRepeat, Due: Now + timeout);
+    }
+
+    private void Judge(Check check, ReplicaAnswer answer)
+    {
+        var member = answer.Replica;
+        // A repeated page may be quick only because the first request has read it, however slowly.
+        var provesNothing = check.IsRepeat || Now >= check.Due;
+        if (answer.Reply is ScannedPage page && provesNothing && slow.IsUnresponsive(member))
+            Timers.StartSingleTimer(FollowUp.TimerOf(member), new FollowUp(member, After(check.Page, page)), Pause);
+        else
+            End(member);
+    }
+
+    /// <summary>It goes on beyond the range's end. After the last key of all, the same page has to do.</summary>
+    private static ScanPage After(ScanPage asked, ScannedPage answer) => (answer.Next, asked.End) switch
+    {
+        ({ } next, _) => asked with { Start = next, AfterStart = true },
+        (null, { } end) => asked with { Start = end, AfterStart = false, End = null, ScanFilter = null },
+        _ => asked,
+    };
 
     private void End(int member)
     {
@@ -78,6 +113,7 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
     private void StopAsking(int member)
     {
         Timers.Cancel(member);
+        Timers.Cancel(FollowUp.TimerOf(member));
         if (_checks.Remove(member, out var check))
             Context.Stop(check.Ask);
     }
@@ -89,8 +125,14 @@ internal sealed class Rechecker(SlowSources slow, TimeSpan timeout) : UntypedAct
         public int Member => Ask.Peer.Member.Ordinal;
     }
 
-    /// <param name="IsRepeat">The open request is for a page that was asked for before.</param>
-    private sealed record Check(IActorRef Ask, bool IsRepeat, TimeSpan Due);
+    /// <summary>The latest request to a member.</summary>
+    /// <param name="IsRepeat">Its page was asked for before.</param>
+    private sealed record Check(Recheck Origin, ScanPage Page, IActorRef Ask, bool IsRepeat, TimeSpan Due);
+
+    private sealed record FollowUp(int Member, ScanPage Page)
+    {
+        public static object TimerOf(int member) => (nameof(FollowUp), member);
+    }
 
     private sealed record Unanswered(int Member);
 }

@@ -10,6 +10,7 @@ public sealed class HungSourceTests : RangeCoordinatorTest
     private const string Hung = "b:1";
 
     private static readonly TimeSpan PageTimeout = 20 * Long;
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private readonly RangeSource _source;
 
@@ -35,20 +36,77 @@ public sealed class HungSourceTests : RangeCoordinatorTest
     }
 
     [Theory]
-    [InlineData(0, true)]
-    [InlineData(3, true)]
-    [InlineData(0, false)]
-    public void The_node_gets_the_whole_timeout_again_as_soon_as_it_answers(int furtherTimeouts, bool hasPage)
+    [InlineData(0)]
+    [InlineData(3)]
+    public void A_node_that_has_recovered_gets_the_whole_timeout_again_without_a_range_going_without_it(int timeouts)
     {
         Assert.Equal("first", AskedFor());
-        Advance(furtherTimeouts * PageTimeout);
+        Advance(timeouts * PageTimeout);
+        Servers[Hung].Reply(new ScannedPage([], null));
 
-        Servers[Hung].Reply(hasPage ? new ScannedPage([], null) : new ReplicaFailed("restarted"));
+        Advance(Pause);
+        Answer(Hung, [], next: null);
 
-        BeginPage("second");
-        Advance(0.9 * PageTimeout);
-        Answer(Hung, Values("second"), next: null);
-        Assert.Empty(LeftOut());
+        WaitFor("second");
+    }
+
+    [Fact]
+    public void A_node_that_fails_gets_the_whole_timeout_again_at_once()
+    {
+        Fail(Hung, "restarted");
+
+        WaitFor("second");
+    }
+
+    [Theory]
+    [InlineData(0.9, true)]
+    [InlineData(1.1, false)]
+    public void A_new_page_shows_that_the_node_has_recovered_only_if_it_is_in_time(double timeouts, bool recovers)
+    {
+        AskedFor();
+        GoWithout("second");
+        Assert.Equal("second", AskedFor());
+        Advance(timeouts * PageTimeout);
+
+        Servers[Hung].Reply(new ScannedPage([], null));
+
+        if (recovers)
+            WaitFor("third");
+        else
+            GoWithout("third");
+    }
+
+    [Fact]
+    public void A_repeated_page_does_not_show_that_the_node_has_recovered()
+    {
+        Answer(Hung, [], next: null);
+
+        GoWithout("second");
+    }
+
+    [Fact]
+    public void After_each_late_page_the_node_is_asked_for_the_following_keys_also_beyond_the_range()
+    {
+        AskedFor();
+        GoWithout("p", end: "q");
+        Assert.Equal("p", AskedFor());
+
+        Assert.Equal(("p5", true, "q"), AnswerLate(next: "p5"));
+        Assert.Equal(("q", false, null), AnswerLate(next: null));
+
+        GoWithout("r");
+    }
+
+    [Fact]
+    public void A_node_that_stays_too_slow_is_not_rechecked_for_ever()
+    {
+        AskedFor();
+        for (var page = 0; page < 29; page++)
+            AnswerLate(next: $"k{page:D2}");
+
+        Advance(PageTimeout);
+
+        WaitFor("second");
     }
 
     /// <summary>As with a full disk, which can be read, but takes no new version of the ring.</summary>
@@ -91,15 +149,34 @@ public sealed class HungSourceTests : RangeCoordinatorTest
         Assert.False(Client.HasMessages);
     }
 
-    private void GoWithout(string start)
+    private void GoWithout(string start, string? end = null)
     {
-        BeginPage(start);
+        BeginPage(start, end);
         Assert.Equal([Hung], LeftOut());
     }
 
-    private void BeginPage(string start)
+    private void WaitFor(string start)
     {
-        var request = new RangeEntities(Key.Of(start), null, 10, IsCluster: true, Quorum.Majority(3), PageTimeout);
+        BeginPage(start);
+        Advance(0.9 * PageTimeout);
+        Answer(Hung, Values(start), next: null);
+        Assert.Empty(LeftOut());
+    }
+
+    /// <returns>The page that the node is asked for next.</returns>
+    private (string Start, bool AfterStart, string? End) AnswerLate(string? next)
+    {
+        Advance(PageTimeout);
+        Servers[Hung].Reply(new ScannedPage([], next is null ? null : Key.Of(next)));
+        Advance(Pause);
+        var page = Servers[Hung].ExpectMsg<ScanPage>();
+        return (page.Start.ToString(), page.AfterStart, page.End?.ToString());
+    }
+
+    private void BeginPage(string start, string? end = null)
+    {
+        var request = new RangeEntities(
+            Key.Of(start), end is null ? null : Key.Of(end), 10, IsCluster: true, Quorum.Majority(3), PageTimeout);
         var range = RangeCoordinator.Props(request with { WaitsForAll = true }, Client.Ref, Stage.Replication, _source);
         Sys.ActorOf(range);
         Answer("a:1", [], next: null);
