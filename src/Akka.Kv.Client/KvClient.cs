@@ -40,15 +40,14 @@ public sealed class KvClient : IKvClient, IDisposable
     /// <summary>Creates a client that sends through the caller's <see cref="HttpClient"/>.</summary>
     /// <remarks>That client decides which certificates are trusted, and should not follow redirects.</remarks>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
-    public KvClient(KvClientOptions options, HttpClient http)
-        : this(new Ring(options, () => http, hasForeignHandler: true), "", ownsRing: true)
+    public KvClient(KvClientOptions options, HttpClient http) : this(options, () => http, mayProxyLoopback: () => true)
     {
         ArgumentNullException.ThrowIfNull(http);
         SendObserver.Start();
     }
 
-    internal KvClient(KvClientOptions options, Func<HttpClient> clients)
-        : this(new Ring(options, clients), "", ownsRing: true)
+    internal KvClient(KvClientOptions options, Func<HttpClient> clients, Func<bool>? mayProxyLoopback = null)
+        : this(new Ring(options, clients, mayProxyLoopback: mayProxyLoopback), "", ownsRing: true)
     {
     }
 

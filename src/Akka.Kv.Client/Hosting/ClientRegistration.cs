@@ -45,8 +45,11 @@ internal sealed class ClientRegistration(string? key, Action<KvClientOptions, IS
     private KvClient Create(IServiceProvider provider)
     {
         var factory = provider.GetRequiredService<IHttpClientFactory>();
+        var handlers = provider.GetRequiredService<IHttpMessageHandlerFactory>();
         var name = HttpName;
-        return new(OptionsIn(provider), () => factory.CreateClient(name));
+        return new(
+            OptionsIn(provider), () => factory.CreateClient(name),
+            mayProxyLoopback: () => HandlerChain.UsesDefaultProxy(handlers.CreateHandler(name)));
     }
 
     private KvClientOptions OptionsIn(IServiceProvider provider) => key is null

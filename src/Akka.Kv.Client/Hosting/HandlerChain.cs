@@ -23,6 +23,12 @@ internal static class HandlerChain
             .RemoveAllLoggers();
     }
 
+    /// <summary>The application may have replaced the innermost handler, which keeps loopback from the proxy.</summary>
+    public static bool UsesDefaultProxy(HttpMessageHandler? handler) => handler is DelegatingHandler outer
+        ? UsesDefaultProxy(outer.InnerHandler)
+        : handler is SocketsHttpHandler { UseProxy: true, Proxy: null }
+            or HttpClientHandler { UseProxy: true, Proxy: null };
+
     /// <summary>
     /// Such a handler retries one node where the client would ask another, and has one breaker for all nodes. The
     /// application's defaults are in the list by now, whenever they were registered.

@@ -18,8 +18,9 @@ internal sealed class Ring : IDisposable
 
     /// <param name="clients">Null to have connections of its own.</param>
     /// <param name="log">Null to take one from the options' factory.</param>
-    /// <param name="hasForeignHandler">The caller has made the handler of those clients.</param>
-    public Ring(KvClientOptions options, Func<HttpClient>? clients, ILogger? log = null, bool hasForeignHandler = false)
+    /// <param name="mayProxyLoopback">See <see cref="Credential"/>.</param>
+    public Ring(
+        KvClientOptions options, Func<HttpClient>? clients, ILogger? log = null, Func<bool>? mayProxyLoopback = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         if (options.Faults().ToList() is [_, ..] faults)
@@ -36,7 +37,7 @@ internal sealed class Ring : IDisposable
         var nodes = Array.ConvertAll(urls, url =>
             new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
         Identity = new(nodes.Length, options.Timeout, options.FollowNewRing, Log.RingChanged);
-        var credential = new Credential(options, hasForeignHandler);
+        var credential = new Credential(options, mayProxyLoopback);
         Sender = new(clients ?? (() => _ownClient!), credential, Identity, Clock) { KnowsProxy = clients is null };
         Pool = new(nodes, Sender, Timeouts.Attempt, Log, Clock, Closed)
         {

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace KvCommands.Tests.Data;
 
@@ -93,6 +94,29 @@ public sealed class ProxyTests : IDisposable
 
         Assert.Equal("", seen);
         Assert.Contains("Add 127.0.0.1 to no_proxy", refusal.Message);
+    }
+
+    [Theory]
+    [InlineData(null, "Bearer sesame")]
+    [InlineData(false, "Bearer sesame")]
+    [InlineData(true, "")]
+    public async Task A_registered_client_sends_its_API_key_to_loopback_unless_its_handler_uses_the_proxy(
+        bool? usesProxy, string expected)
+    {
+        const string Problem = """{"type":"urn:akka-kv:problem:unauthorized"}""";
+        string? seen = null;
+        await using var node = await ServeAsync(401, Problem, request => seen += request.Headers.Authorization);
+        await using var proxy = await ServeAsync(401, Problem, request => seen += request.Headers.Authorization);
+        Through(new(proxy.Urls.Single()), new(node.Urls.Single()));
+        var services = new ServiceCollection();
+        var http = services.AddKvClient(options => options.WithNodes(node.Urls.Single()).ApiKey = "sesame");
+        if (usesProxy is { } uses)
+            http.ConfigurePrimaryHttpMessageHandler(() => new HttpClientHandler { UseProxy = uses });
+        await using var provider = services.BuildServiceProvider();
+
+        await Assert.ThrowsAsync<KvRefusedException>(() => provider.GetRequiredService<KvClient>().GetAsync("k"));
+
+        Assert.Equal(expected, seen);
     }
 
     private static KvClientOptions Through(Uri proxy, Uri node)

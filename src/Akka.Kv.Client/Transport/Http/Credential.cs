@@ -3,8 +3,8 @@ using System.Net.Http.Headers;
 namespace Akka.Kv.Client.Transport.Http;
 
 /// <summary>A client's API key, and the URLs that may get it.</summary>
-/// <param name="hasForeignHandler">The caller has made the handler, which may send loopback to a proxy.</param>
-internal sealed class Credential(KvClientOptions options, bool hasForeignHandler = false)
+/// <param name="mayProxyLoopback">Whether the handler may send loopback to the default proxy; null = never.</param>
+internal sealed class Credential(KvClientOptions options, Func<bool>? mayProxyLoopback = null)
 {
     private readonly bool _allowsPlain = options.AllowPlainApiKey;
 
@@ -32,5 +32,5 @@ internal sealed class Credential(KvClientOptions options, bool hasForeignHandler
         _header is not null && !_allowsPlain && node.Scheme != Uri.UriSchemeHttps && !StaysOnMachine(node);
 
     private bool StaysOnMachine(Uri node) =>
-        node.IsLoopback && !(hasForeignHandler && OutgoingProxy.DefaultFor(node) is not null);
+        node.IsLoopback && (mayProxyLoopback is null || OutgoingProxy.DefaultFor(node) is null || !mayProxyLoopback());
 }
