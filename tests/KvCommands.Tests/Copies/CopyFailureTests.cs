@@ -41,6 +41,7 @@ public sealed class CopyFailureTests : CopyTest
     [InlineData(60, null, 1)]
     [InlineData(60, 30, 1)]
     [InlineData(60, 59, 0)]
+    [InlineData(60, 90, 0)]
     public async Task The_same_value_counts_as_copied_only_if_it_lasts_as_long(int? wanted, int? found, int taken)
     {
         Target.RingTime = DateTimeOffset.UtcNow;
@@ -51,6 +52,29 @@ public sealed class CopyFailureTests : CopyTest
         var tally = await Copy(settings: new() { Resume = true });
 
         Assert.Equal((Count - taken, taken), (tally.Written, tally.Taken));
+    }
+
+    [Fact]
+    public async Task A_copied_value_that_expires_while_it_is_compared_is_not_taken_for_a_clients()
+    {
+        Target.RingTime = DateTimeOffset.UtcNow;
+        var end = Target.RingTime.Value.AddSeconds(5).ToUnixTimeMilliseconds();
+        Target.Values["a/0000"] = Source.Values["a/0000"];
+        (Source.Expiries["a/0000"], Target.Expiries["a/0000"]) = (end, end);
+        Target.Fault = (key, _) =>
+        {
+            if (key == "a/0001" && Target.Values.Remove("a/0000"))
+            {
+                Target.RingTime += TimeSpan.FromSeconds(5);
+                Time.Advance(TimeSpan.FromSeconds(5));
+            }
+
+            return null;
+        };
+
+        var tally = await Copy(settings: new() { Resume = true });
+
+        Assert.Equal((Count - 1, 1, 0), (tally.Written, tally.Expired, tally.Taken));
     }
 
     [Theory]

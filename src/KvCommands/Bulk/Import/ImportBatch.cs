@@ -14,7 +14,10 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     private const int MaxRecords = 1024;
     private const int MaxSize = 4 << 20;
 
-    /// <summary>An expiry is sent as a ttl, so the stored one is only as exact as the estimate of ring time.</summary>
+    /// <summary>
+    /// An expiry is sent as a ttl. A slow link only makes the stored one later, but it is earlier if the node that told
+    /// ring time was ahead of the node that wrote.
+    /// </summary>
     private static readonly TimeSpan ExpirySlack = TimeSpan.FromSeconds(2);
 
     /// <summary>The lines for each key. Only the one that wins is sent, and the next if the ring refuses it.</summary>
@@ -85,7 +88,10 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
                 Tally.Written++;
         }
 
-        Taken.AddRange(_present.Keys);
+        // Such a value may have expired since it refused the put.
+        var now = time.GetUtcNow();
+        Taken.AddRange(_present.Values.Where(item => !item.IsExpiredAt(now)).Select(item => item.Key));
+        Tally.Expired += _present.Count - Taken.Count;
         Tally.Taken += Taken.Count;
     }
 
