@@ -35,6 +35,8 @@ internal sealed class SnapshotRestorer(
         await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot.Manifest);
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, mayFindKeys);
+        if (settings.Resume && !keepsProgress && hasKeys)
+            progress.Warn(AllKeysAgain(snapshot.Id, state));
 
         var import = ImportOf(snapshot.Id, prefix, keepsProgress);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
@@ -55,6 +57,11 @@ internal sealed class SnapshotRestorer(
             }
         }
     }
+
+    /// <summary>Nothing can tell a mistake in <c>--id</c> or <c>--state</c> from a run that kept no progress.</summary>
+    private static string AllKeysAgain(string id, StateFile<ImportState>? state) =>
+        $"No progress can be kept {(state is null ? "in the working folder" : $"in {state.Path}")}, so all keys of "
+        + $"the snapshot {id} are restored again, also those that clients have deleted since.";
 
     private static string Narrower(string saved, string wanted)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using KvPlatform;
 
 namespace KvCommands.Tests.Snapshots;
 
@@ -85,6 +86,28 @@ public sealed class RestoreTests : SnapshotTest
 
         Assert.Throws<CommandFailure>(tally.RequireNoneTaken);
         Assert.Equal(("restarted", 3000), (Target.Values["k2999"], Target.Values.Count));
+    }
+
+    [Fact]
+    public async Task A_resume_that_names_a_missing_folder_warns_that_deleted_keys_return()
+    {
+        await Save();
+        await Interrupt();
+        Target.Values.Remove("k0000");
+        StateName = Path.Combine("mistyped", "state");
+
+        await Restore(new(Resume: true));
+
+        Assert.Contains("k0000", Target.Values.Keys);
+        Assert.Matches("mistyped.*also those that clients have deleted", Said.ToString());
+    }
+
+    [Fact, OnlyOn(Systems.Linux)]
+    public void A_full_disk_keeps_no_progress()
+    {
+        File.CreateSymbolicLink(DiskSync.DraftOf(State.Path), "/dev/full");
+
+        Assert.False(State.IsAvailable());
     }
 
     [Fact]
