@@ -54,8 +54,9 @@ internal sealed class RunVerdict(
         var quorums = new Quorums(configured);
         return
         [
-            .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
+            // First, since a decision without its evidence is the cause of whatever harm follows.
             .. Evidence.Objections(cluster, quorums, history, options.Copies),
+            .. transactions.Objections(), .. judge.Objections(), .. WatchCopies.Objections(notices, replicas, unsynced),
             .. new QuorumChecker(cluster.Ledger, quorums, cluster.Reached)
                 .OfRefusals(unsynced.Excuse(operations), since: fleet?.Setbacks.LastOrDefault()?.At ?? 0),
         ];
