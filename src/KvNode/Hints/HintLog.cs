@@ -15,9 +15,6 @@ internal sealed class HintLog : IDisposable
     /// <summary>A longer batch is written in parts.</summary>
     private const int MaxWrite = 1024 * 1024;
 
-    /// <summary>A page ends after this many skipped hints, so that no read takes long.</summary>
-    private const int MaxLeftOut = 4096;
-
     private readonly IHintFolder _folder;
     private readonly string _prefix;
     private readonly HintLogLimits _limits;
@@ -208,7 +205,7 @@ internal sealed class HintLog : IDisposable
         var hints = new List<Hint>();
         var leftOut = new List<HintOutcome>();
         var end = _offset;
-        while (hints.Count < maxCount && leftOut.Count < MaxLeftOut && end < segment.Length
+        while (hints.Count < maxCount && leftOut.Count < _limits.MaxLeftOut && end < segment.Length
             && (hints.Count == 0 || maxBytes > 0))
         {
             if (segment.Read(end) is not { } hint)
@@ -277,4 +274,7 @@ internal sealed record HintLogLimits(long MaxSize, long SegmentSize)
 {
     /// <inheritdoc cref="NodeLimits.HintedKeys"/>
     public int MaxKeys { get; init; } = NodeLimits.Default.HintedKeys;
+
+    /// <inheritdoc cref="NodeLimits.SkippedHints"/>
+    public int MaxLeftOut { get; init; } = NodeLimits.Default.SkippedHints;
 }

@@ -9,13 +9,13 @@ namespace KvNode.Ranges;
 /// <param name="ChunkSize">The most bytes in a page.</param>
 internal readonly record struct PageQuota(double Share, int Nodes, int ChunkSize)
 {
-    /// <summary>The fewest keys that a round covers, however small the limit: many may be deleted.</summary>
-    private const int MinKeys = 256;
-
     /// <summary>With fewer entries in a page, chance outweighs the share, and a round covers only a few keys.</summary>
     private const int FewEntries = 8;
 
     private const double ByteHeadroom = 1.1;
+
+    /// <inheritdoc cref="NodeLimits.RangePage"/>
+    public int MinKeys { get; init; } = NodeLimits.Default.RangePage;
 
     public int Bytes { get; private init; } = (int)Math.Clamp(ByteHeadroom * Share * ChunkSize, 1, ChunkSize);
 

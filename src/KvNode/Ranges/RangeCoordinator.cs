@@ -107,8 +107,9 @@ internal sealed class RangeCoordinator : UntypedActor
     private RangeMerge NewMerge(long limit) =>
         new(_plan.Sources.Length, limit, _now, _budget, _request.Listing?.Folders)
         {
-            Intents =
-                _request.IsCluster && _plan.Quorum.IsMajority ? new(_request.Listing is { KeysOnly: true }) : null,
+            Intents = _request.IsCluster && _plan.Quorum.IsMajority
+                ? new(_request.Listing is { KeysOnly: true }) { MaxKeys = _plan.Own.Limits.ResolvedIntents }
+                : null,
         };
 
     private void Begin()

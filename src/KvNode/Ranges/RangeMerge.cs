@@ -39,7 +39,7 @@ internal sealed class RangeMerge(
     /// <summary>True: the range, or the listing's page, is complete.</summary>
     public bool IsDone => Left == 0 || HasEnded || IsOutOfBudget;
 
-    private int KeysAtOnce => (int)Math.Min(Left, ResolvedIntents.AtOnce);
+    private int KeysAtOnce => (int)Math.Min(Left, Intents!.MaxKeys);
 
     /// <summary>One page of versions usually lasts for a listing's whole page, so none is fetched ahead.</summary>
     private bool LacksVersions => Array.Exists(_sources, static source => source.OmitsValues && source.IsDry);

@@ -14,6 +14,8 @@ internal sealed record RangeSource
 
     public required RangeSettings Settings { get; init; }
 
+    public NodeLimits Limits { get; init; } = NodeLimits.Default;
+
     public required SlowSources Slow { get; init; }
 
     /// <summary>The <see cref="Ranges.Rechecker"/> of <see cref="Slow"/>.</summary>

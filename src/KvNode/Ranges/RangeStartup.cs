@@ -18,6 +18,7 @@ internal static class RangeStartup
             Readers = readers,
             Late = entries.Late,
             Settings = settings,
+            Limits = node.Limits,
             Slow = slow,
             Rechecker = node.System.ActorOf(Rechecker.Props(slow, settings.PageTimeout), Rechecker.Name),
         };

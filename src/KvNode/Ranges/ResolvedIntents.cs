@@ -7,10 +7,13 @@ namespace KvNode.Ranges;
 /// <param name="keysOnly">Whether the range shows no values.</param>
 internal sealed class ResolvedIntents(bool keysOnly)
 {
-    /// <summary>The most keys to read at once, which bounds the values that are held.</summary>
-    public const int AtOnce = 32;
+    /// <summary>The usual <see cref="MaxKeys"/>.</summary>
+    public const int AtOnce = NodeLimits.DefaultResolvedIntents;
 
     private Dictionary<Key, Entry?> _read = [];
+
+    /// <inheritdoc cref="NodeLimits.ResolvedIntents"/>
+    public int MaxKeys { get; init; } = AtOnce;
 
     public bool Lacks(Entry newest) => newest.Intent is not null && !_read.ContainsKey(newest.Key);
 

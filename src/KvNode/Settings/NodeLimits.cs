@@ -7,6 +7,8 @@ namespace KvNode.Settings;
 internal sealed record NodeLimits
 {
     public const int DefaultShownVersions = 256;
+    public const int DefaultResolvedIntents = 32;
+    public const int DefaultChangeScan = 4096;
 
     public static NodeLimits Default { get; } = new();
 
@@ -63,6 +65,44 @@ internal sealed record NodeLimits
     /// longer than those writes did.
     /// </summary>
     public int ProvisionalKeys { get; init; } = 16 * 1024;
+
+    /// <summary>The provisional writes that are restamped at once.</summary>
+    public int RestampPage { get; init; } = 256;
+
+    /// <summary>About the most digests that a node reads for one request. It answers no other meanwhile.</summary>
+    public int NarrowingPage { get; init; } = 32_768;
+
+    /// <summary>The fewest keys that a round of a range covers, however small its limit: many may be deleted.</summary>
+    public int RangePage { get; init; } = 256;
+
+    /// <summary>The most keys with an intent that a range reads at once, which bounds the values it holds.</summary>
+    public int ResolvedIntents { get; init; } = DefaultResolvedIntents;
+
+    /// <summary>The changes that one poll examines. It bounds the time for which a poll holds up the journal.</summary>
+    public int ChangeScan { get; init; } = DefaultChangeScan;
+
+    /// <summary>
+    /// The changes in a page. The polling node hands it to all its watches in one turn, in which none hears a reply.
+    /// </summary>
+    public int ChangePage { get; init; } = 2048;
+
+    /// <summary>
+    /// The bytes of such a page. A poll takes as long as a write, so a page must hold more keys than writers have under
+    /// way.
+    /// </summary>
+    public int ChangePageBytes { get; init; } = 128 * 1024;
+
+    /// <summary>The entries that a watch's listing asks of the fullest node, while it finds many keys.</summary>
+    public int BackfillPage { get; init; } = 256;
+
+    /// <summary>
+    /// The reads of watches that share a coordinator, as in a client's batch. A coordinator uses one core, and its
+    /// reads wait for each other's start.
+    /// </summary>
+    public int WatchReads { get; init; } = 100;
+
+    /// <summary>A page of hints ends after this many skipped ones, so that no read takes long.</summary>
+    public int SkippedHints { get; init; } = 4096;
 
     /// <summary>The keys of a hint log whose newest version is remembered. This many take about 4 MB.</summary>
     public int HintedKeys { get; init; } = 128 * 1024;

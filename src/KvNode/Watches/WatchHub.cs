@@ -29,7 +29,7 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
         _limits = limits;
         Metrics = metrics;
         _calls = new ReplicaCalls(Context, replication);
-        _reads = new QuorumReads(Context, replication, node.ClientMemory);
+        _reads = new QuorumReads(Context, replication, node.ClientMemory, node.Limits.WatchReads);
         Memory = new StreamMemory(node.ClientMemory);
         Poller = new WatchPoller(replication, _calls, _reads, limits, metrics, Context.GetLogger());
     }

@@ -10,9 +10,6 @@ namespace KvNode.Repair.Exchange;
 /// </summary>
 internal sealed class Narrowing
 {
-    /// <summary>About the most digests that a node reads for one request. It answers no other meanwhile.</summary>
-    private const int MaxRead = 32_768;
-
     /// <summary>If one in so many entries has to be listed anyway, nearly every part would be.</summary>
     private const int Dense = 8;
 
@@ -31,6 +28,9 @@ internal sealed class Narrowing
     }
 
     public ExchangeRules Rules { get; }
+
+    /// <inheritdoc cref="NodeLimits.NarrowingPage"/>
+    public int MaxRead { get; init; } = NodeLimits.Default.NarrowingPage;
 
     /// <summary>The depth at which parts are listed; 0 = whole leaves.</summary>
     public int Depth { get; }

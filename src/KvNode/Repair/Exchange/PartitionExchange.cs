@@ -28,7 +28,7 @@ internal sealed class PartitionExchange(RepairContext repair, Caller caller, Thr
         if (!rules.Differ(Array.ConvertAll(participants, participant => participant.Summary.Root.Hash)))
             return;
         RarePaths.Note(RarePath.RepairFoundDifference);
-        var narrowing = new Narrowing(rules, repair.Settings.NarrowFrom);
+        var narrowing = new Narrowing(rules, repair.Settings.NarrowFrom) { MaxRead = repair.Node.Limits.NarrowingPage };
         var buckets = narrowing.Depth == 0 && IsSmall(participants)
             ? AllBuckets
             : await DifferingAsync(partition, rules);

@@ -3,26 +3,20 @@ namespace KvNode.Replica.Journaling;
 /// <summary>The latest commits and expiries of this node, without values. The oldest go when it is full.</summary>
 /// <param name="id">Differs from that of every other log, and from 0.</param>
 /// <param name="capacity">In bytes.</param>
-internal sealed class ChangeLog(ulong id, int capacity)
+internal sealed class ChangeLog(ulong id, int capacity, NodeLimits? limits = null)
 {
     /// <summary>The bytes that a change takes besides its key.</summary>
     public const int Overhead = 128;
 
-    /// <summary>With <see cref="PageBytes"/>, bounds the time for which one reader holds up the journal.</summary>
-    public const int PageScan = 4096;
-
-    /// <summary>A poll takes as long as a write, so a page must hold more keys than writers have under way.</summary>
-    private const int PageBytes = 128 * 1024;
-
-    /// <summary>The polling node hands a page to all its watches in one turn, during which none hears a reply.
-    /// </summary>
-    private const int PageChanges = 2048;
+    /// <inheritdoc cref="NodeLimits.ChangeScan"/>
+    public const int PageScan = NodeLimits.DefaultChangeScan;
 
     /// <summary>In bytes. A stream may read a thousand such values at once.</summary>
     private const int SmallValue = 4096;
 
     private const int WireOverhead = 12;
 
+    private readonly NodeLimits _limits = limits ?? NodeLimits.Default;
     private readonly List<Change> _changes = [];
 
     /// <summary>The slots at the list's start that are no longer in use.</summary>
@@ -75,7 +69,8 @@ internal sealed class ChangeLog(ulong id, int capacity)
     public bool IsQuiet(ChangeFilter filter, ChangeCursor after, long seen)
     {
         var first = End - _changes.Count;
-        if (after.Position < first + _dropped || End - after.Position > Math.Min(PageScan / 2, capacity / Overhead / 8))
+        var mayLag = Math.Min(_limits.ChangeScan / 2, capacity / Overhead / 8);
+        if (after.Position < first + _dropped || End - after.Position > mayLag)
             return false;
         for (var position = seen; position < End; position++)
         {
@@ -94,8 +89,9 @@ internal sealed class ChangeLog(ulong id, int capacity)
 
         var page = new List<Change>();
         var position = after.Position;
-        var end = Math.Min(End, after.Position + PageScan);
-        for (var bytes = 0; position < end && bytes < PageBytes && page.Count < PageChanges; position++)
+        var end = Math.Min(End, after.Position + _limits.ChangeScan);
+        var (mostBytes, mostChanges) = (_limits.ChangePageBytes, _limits.ChangePage);
+        for (var bytes = 0; position < end && bytes < mostBytes && page.Count < mostChanges; position++)
         {
             var change = _changes[(int)(position - first)];
             if (!filter.Passes(change.Key))

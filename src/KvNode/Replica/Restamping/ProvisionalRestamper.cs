@@ -12,12 +12,11 @@ namespace KvNode.Replica.Restamping;
 /// </summary>
 /// <param name="partitions">Passes requests on to the partitions.</param>
 internal sealed class ProvisionalRestamper(
-    IEntryTable table, IActorRef partitions, HybridClock clock, ProvisionalWrites writes, IWriteBarrier barrier)
+    IEntryTable table, IActorRef partitions, HybridClock clock, ProvisionalWrites writes, IWriteBarrier barrier,
+    NodeLimits limits)
     : UntypedActor, IWithTimers
 {
     public const string Name = "lone-timer";
-
-    private const int Batch = 256;
 
     private static readonly TimeSpan PollEvery = TimeSpan.FromMilliseconds(20);
 
@@ -76,7 +75,7 @@ internal sealed class ProvisionalRestamper(
 
     private void AskNext()
     {
-        var keys = _keys!.Next(Batch);
+        var keys = _keys!.Next(limits.RestampPage);
         _unanswered = keys.Count;
         foreach (var key in keys)
             partitions.Tell(new RestampReplica(key), Self);

@@ -102,8 +102,8 @@ public sealed class ProvisionalRestamperTests : ActorTest
         var partitions = _partitions.Ref;
         var clock = _clock;
         var writes = _writes;
-        return Watch(Sys.ActorOf(Props.Create(
-            () => new ProvisionalRestamper(table, partitions, clock, writes, JournalBarrier.OfSyncedCommits))));
+        return Watch(Sys.ActorOf(Props.Create(() => new ProvisionalRestamper(
+            table, partitions, clock, writes, JournalBarrier.OfSyncedCommits, NodeLimits.Default))));
     }
 
     private void Answer(params string[] keys)

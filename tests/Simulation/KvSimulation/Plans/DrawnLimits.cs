@@ -27,6 +27,9 @@ internal static class DrawnLimits
         new(Prefix + "stamp-page", "1", "1", "128"),
         new(Prefix + "provisional-keys", "1", "4"),
         new(Prefix + "hinted-keys", "1", "4"),
+        new(Prefix + "narrowing-page", "1"),
+        new(Prefix + "watch-reads", "1", "2"),
+        new(Prefix + "skipped-hints", "1"),
         new(Prefix + "in-flight", "1024", "16384"),
         new(Prefix + "page-cache", "1", "1024"),
         new("kv.storage.version-cache", "0", "1KiB"),
@@ -47,6 +50,14 @@ internal static class DrawnLimits
         // A quarter of it is the limit of transactions' steps.
         new("kv.replication.max-in-flight-per-peer", "8", "16"),
         new("kv.hints.batch", "1", "3"),
+        new("kv.repair.batch", "2", "8"),
+        new(Prefix + "restamp-page", "1", "2"),
+        new(Prefix + "range-page", "1", "4"),
+        new(Prefix + "resolved-intents", "1", "2"),
+        new(Prefix + "change-scan", "4", "16"),
+        new(Prefix + "change-page", "2", "8"),
+        new(Prefix + "change-page-bytes", "32", "128"),
+        new(Prefix + "backfill-page", "1", "2", "8"),
     ];
 
     /// <summary>
