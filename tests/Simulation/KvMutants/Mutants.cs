@@ -15,7 +15,7 @@ internal static class Mutants
         .. ZoneMutants.All, .. BatchMutants.All, .. ListingMutants.All, .. GroupMutants.All, .. ForwardMutants.All,
         .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. VetoMutants.All,
         .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All, .. CopyMutants.All,
-        .. LeaseMutants.All, .. LedgerMutants.All, .. BlindSpotMutants.All,
+        .. LeaseMutants.All, .. LedgerMutants.All, .. EvidenceMutants.All, .. BlindSpotMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);
