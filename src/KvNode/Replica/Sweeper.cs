@@ -7,8 +7,8 @@ namespace KvNode.Replica;
 
 /// <summary>
 /// Replaces expired values with tombstones of the same version and tag, which supersede them. It works page by page
-/// through the partitions' normal write path. It blocks on the disk, so it has its own thread. No value is loaded: a page
-/// has none, and a partition looks up only a key that may have been written since its page was read.
+/// through the partitions' normal write path. It blocks on the disk, so it has its own thread. No value is loaded: a
+/// page has none, and a partition looks up only a key that may have been written since its page was read.
 /// </summary>
 /// <param name="writes">That of the table's state.</param>
 /// <param name="partitions">Passes writes on to the partitions.</param>
