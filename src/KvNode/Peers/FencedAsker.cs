@@ -10,10 +10,7 @@ internal sealed class FencedAsker(IActorRef asker, PeerTable peers, HashRing adm
     public static readonly ReplicaFailed Overtaken =
         new("the ring has changed meanwhile") { Kind = FailureKind.RingChanged };
 
-    /// <summary>
-    /// Null once answered. Each partition keeps its last sender, and the garbage collector would pause to copy 256
-    /// finished requests.
-    /// </summary>
+    /// <summary>Null once answered. An actor keeps its last sender, which must not keep a finished request.</summary>
     private IActorRef? _asker = asker;
 
     public override ActorPath Path { get; } = asker.Path;

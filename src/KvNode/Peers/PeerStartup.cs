@@ -5,6 +5,7 @@ using KvNode.Lifecycle;
 using KvNode.Peers.Breaker;
 using KvNode.Peers.Links;
 using KvNode.Replica;
+using KvNode.Replica.Journaling;
 
 namespace KvNode.Peers;
 
@@ -52,9 +53,12 @@ internal sealed class PeerStartup
         var askers = new HeardAskers(Table, detector);
         var gate = store.Gate?.Before(ServerOf);
         _links.Serve(
-            new RingFence(Table, gossiper, MustWait, gate is null ? ServerOf : _ => gate) { Refusal = refusal });
+            new RingFence(Table, gossiper, MustWait, GateOrServerOf) { Refusal = refusal, Replicas = replicas });
 
         bool MustWait(Address asker) => _clock.IsApart || askers.MustWait(asker);
+
+        IActorRef GateOrServerOf(ReplicaRequest request) =>
+            gate is not null && SyncGate.Vouches(request) ? gate : ServerOf(request);
 
         IActorRef ServerOf(ReplicaRequest request) => request switch
         {

@@ -1,4 +1,5 @@
 using KvMessages.Repair;
+using KvNode.Replica;
 
 namespace KvNode.Peers;
 
@@ -19,14 +20,41 @@ internal sealed class RingFence(
     /// <summary>Why this node must not count in the quorum that asks; null = it may.</summary>
     public required Func<HashRing, ReplicaRequest, ReplicaFailed?> Refusal { get; init; }
 
+    /// <summary>The one server that takes a <see cref="RequestList"/>; null if there is none.</summary>
+    public IActorRef? Replicas { get; init; }
+
     public override ActorPath Path { get; } = gossiper.Path / "guard";
 
     protected override IActorRef Owner => gossiper;
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        var request = (ReplicaRequest)message;
-        var asker = sender!;
+        if (message is RequestList list)
+            Pass(list);
+        else if (Admit((ReplicaRequest)message, sender!) is { } asker)
+            serverOf((ReplicaRequest)message).Tell(message, asker);
+    }
+
+    private void Pass(RequestList list)
+    {
+        var admitted = new List<(ReplicaRequest, IActorRef)>(list.Items.Count);
+        foreach (var (request, sender) in list.Items)
+        {
+            if (Admit(request, sender) is not { } asker)
+                continue;
+            if (serverOf(request) is var server && ReferenceEquals(server, Replicas))
+                admitted.Add((request, asker));
+            else
+                server.Tell(request, asker);
+        }
+
+        if (admitted.Count > 0)
+            Replicas!.Tell(new RequestList(admitted), ActorRefs.NoSender);
+    }
+
+    /// <returns>Who gets the server's answer; null if the request has been answered or passed on already.</returns>
+    private IActorRef? Admit(ReplicaRequest request, IActorRef asker)
+    {
         var ring = peers.Ring;
         if (request is ForwardTransaction)
         {
@@ -51,7 +79,7 @@ internal sealed class RingFence(
         }
         else if (request.Ring == 0)
         {
-            serverOf(request).Tell(request, asker);
+            return asker;
         }
         else if (Refusal(ring, request) is { } refusal)
         {
@@ -59,8 +87,10 @@ internal sealed class RingFence(
         }
         else
         {
-            serverOf(request).Tell(request, new FencedAsker(asker, peers, ring));
+            return new FencedAsker(asker, peers, ring);
         }
+
+        return null;
     }
 
     private static OtherRing Describe(HashRing ring) =>

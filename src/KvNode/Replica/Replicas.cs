@@ -43,6 +43,9 @@ internal sealed class Replicas : UntypedActor
             case ReplicaRequest request:
                 PartitionOf(request.Key).Receive(request, Sender);
                 break;
+            case RequestList list:
+                Serve(list.Items);
+                break;
             case CommittedWrites committed:
                 foreach (var write in committed.Writes)
                     PartitionOf(write.Entry.Key).Hear(write.Entry.Key, write);
@@ -79,6 +82,25 @@ internal sealed class Replicas : UntypedActor
         _outbox.Send();
         foreach (var partition in _partitions)
             partition.FailWaiting();
+    }
+
+    private void Serve(List<(ReplicaRequest Request, IActorRef Asker)> items)
+    {
+        var begun = 0;
+        try
+        {
+            while (begun < items.Count)
+            {
+                var (request, asker) = items[begun++];
+                PartitionOf(request.Key).Receive(request, asker);
+            }
+        }
+        finally
+        {
+            // The requests behind one that has failed are served after the restart.
+            if (begun < items.Count)
+                Self.Tell(new RequestList(items[begun..]), ActorRefs.NoSender);
+        }
     }
 
     private PartitionReplica PartitionOf(Key key) => _partitions[key.Partition];

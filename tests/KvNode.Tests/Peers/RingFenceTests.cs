@@ -2,6 +2,7 @@ using Akka.TestKit;
 using KvMessages;
 using KvMessages.Repair;
 using KvNode.Peers;
+using KvNode.Replica;
 using KvNode.Tests.Ring;
 
 namespace KvNode.Tests.Peers;
@@ -98,6 +99,49 @@ public sealed class RingFenceTests : ActorTest
         ExpectMsgFrom(other, read);
         gossiper.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
     }
+
+    [Fact]
+    public void Each_request_of_a_list_is_admitted_alone_and_the_admitted_ones_stay_together()
+    {
+        var (peers, asker, trees) = (new Stage(this).Peers, CreateTestProbe(), CreateTestProbe());
+        var refilling = new ReplicaFailed("refilling");
+        var fence = new RingFence(peers, ActorRefs.Nobody, _ => false, one => IsOf("tree", one) ? trees : TestActor)
+        {
+            Refusal = (_, request) => IsOf("lost", request) ? refilling : null,
+            Replicas = TestActor,
+        };
+
+        fence.Tell(ListOf(asker, "a", "lost", "tree", "b"), ActorRefs.NoSender);
+
+        Assert.Equal(["a", "b"], ExpectMsg<RequestList>().Items.Select(item => item.Request.Key.ToString()));
+        Assert.True(IsOf("tree", trees.ExpectMsg<ReadReplica>()));
+        asker.ExpectMsg(refilling);
+
+        static bool IsOf(string key, ReplicaRequest request) => request.Key.ToString() == key;
+    }
+
+    [Fact]
+    public void Each_answer_to_a_list_counts_once_and_only_in_the_ring_that_admitted_it()
+    {
+        var (peers, asker) = (new Stage(this).Peers, CreateTestProbe());
+        var fence = new RingFence(peers, ActorRefs.Nobody, _ => false, _ => TestActor)
+        {
+            Refusal = (_, _) => null,
+            Replicas = TestActor,
+        };
+        fence.Tell(ListOf(asker, "early", "late"), ActorRefs.NoSender);
+        var items = ExpectMsg<RequestList>().Items;
+
+        items[0].Asker.Tell(new Held(null));
+        items[0].Asker.Tell(new Held(null));
+        peers.Follow(HashRing.Of(Stage.First.Switched(new TakeIn("d:1"), new TakeOut("c:1"))));
+        items[1].Asker.Tell(new Held(null));
+
+        Assert.Equal([new Held(null), FencedAsker.Overtaken], asker.ReceiveN(2));
+    }
+
+    private static RequestList ListOf(IActorRef asker, params string[] keys) =>
+        new([.. keys.Select(key => (new ReadReplica(Key.Of(key)) { Ring = Stage.First.Version }, asker))]);
 
     private RingFence Fence(IActorRef gossiper, Func<Address, bool> mustWait) =>
         new(new Stage(this).Peers, gossiper, mustWait, _ => TestActor) { Refusal = (_, _) => null };

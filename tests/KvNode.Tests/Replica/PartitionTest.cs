@@ -59,7 +59,7 @@ public abstract class PartitionTest : ActorTest
 
     internal IActorRef Start(IActorRef? journal = null)
     {
-        var store = TestStore.Of(State, journal is null ? Journal : TestStore.OneByOne(journal), Late) with
+        var store = TestStore.Of(State, journal is null ? Journal : new OneByOne(journal), Late) with
         {
             Progress = _progress,
             Promises = Promises,

@@ -43,18 +43,4 @@ internal static class TestStore
     /// <summary>Tells the replicas of a commit, as the journal would.</summary>
     public static void Commit(this IActorRef replicas, JournalWrite write) =>
         replicas.Tell(new CommittedWrites([write]), ActorRefs.NoSender);
-
-    /// <summary>Stands for the journal, and passes the probe each write by itself, however they were listed.</summary>
-    public static IActorRef OneByOne(IActorRef probe) => new Unlisting(probe);
-
-    private sealed class Unlisting(IActorRef probe) : ReplyRef
-    {
-        protected override IActorRef Owner => probe;
-
-        protected override void OnMessage(object message, IActorRef? sender)
-        {
-            foreach (var write in ((JournalWrites)message).Writes)
-                probe.Tell(write, sender);
-        }
-    }
 }

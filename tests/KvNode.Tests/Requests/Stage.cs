@@ -29,7 +29,7 @@ internal sealed class Stage
         Client = kit.CreateTestProbe();
         Peers = new PeerTable(ring, ring.Find("a:1")!, member => new Peer(
             member, Health, TimeProvider.System,
-            _ => _probes[member.Address].Ref));
+            _ => new OneByOne(_probes[member.Address])));
         var clock = new HybridClock(
             TimeProvider.System, Ceiling, 0, new ClockSettings(TimeSpan.FromSeconds(60), TimeSpan.FromSeconds(3)));
         var settings = Settings with

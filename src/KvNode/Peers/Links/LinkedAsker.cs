@@ -1,15 +1,16 @@
 using KvNode.Logging;
+using KvNode.Runtime;
 
 namespace KvNode.Peers.Links;
 
 /// <summary>Stands in for a remote asker, and passes the replica's reply to the <see cref="PeerLink"/>.</summary>
-internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, uint run, MemoryBudget memory)
-    : ReplyRef
+internal sealed class LinkedAsker(
+    Inbox<LinkAnswer> answers, IActorRef other, uint number, uint run, MemoryBudget memory) : ReplyRef
 {
     /// <summary>A path on the peer, so that the <see cref="RingFence"/> can tell which node asks.</summary>
     public override ActorPath Path => other.Path;
 
-    protected override IActorRef Owner => link;
+    protected override IActorRef Owner => answers.Owner;
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
@@ -21,7 +22,7 @@ internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, 
             message = LinkMemory.Refused;
         }
 
-        link.Tell(new LinkAnswer(number, run, message, lease), ActorRefs.NoSender);
+        answers.Add(new LinkAnswer(number, run, message, lease));
     }
 }
 
@@ -30,4 +31,4 @@ internal sealed class LinkedAsker(IActorRef link, IActorRef other, uint number, 
 /// <param name="AskedBy">The run id of the peer that asked.</param>
 /// <param name="Reply">The answer.</param>
 /// <param name="Memory">Pays for a large value while it waits for the link.</param>
-internal sealed record LinkAnswer(uint Number, uint AskedBy, object Reply, MemoryLease? Memory);
+internal readonly record struct LinkAnswer(uint Number, uint AskedBy, object Reply, MemoryLease? Memory);

@@ -14,7 +14,7 @@ internal sealed class SyncGate(JournalProgress progress, HeldAnswers answers, IA
     public IActorRef Before(Func<ReplicaRequest, IActorRef> serverOf) => new Entrance(this, syncer, serverOf);
 
     /// <summary>Whether the answer tells an exchange what this node holds or lacks.</summary>
-    private static bool Vouches(ReplicaRequest request) =>
+    public static bool Vouches(ReplicaRequest request) =>
         request is RepairReplica or PurgeReplica or ReadLeaves or ReadStamps or ReadRoots { Partitions.Count: > 0 };
 
     private void Pass(object answer, IActorRef asker, IActorRef? sender)

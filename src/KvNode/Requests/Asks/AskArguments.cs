@@ -76,18 +76,27 @@ internal sealed class AskArguments(Peer peer, ReplicaRequest request, int round,
         return span;
     }
 
-    /// <summary>Registers the request first, so that its asker is told if the peer is lost in between.</summary>
     /// <param name="message">The <see cref="Request"/>, or the <see cref="Renewed"/> one.</param>
     /// <returns>Null, or why it was not sent.</returns>
     public NotAsked? Send(ReplicaRequest message, PendingRequest open, Activity? span)
     {
+        var refusal = Register(open);
+        if (refusal is null)
+            (Server ?? Peer.Replicas).Tell(Traced(message, span), open.Asker);
+        return refusal;
+    }
+
+    /// <summary>Must precede the sending, so that the asker is told if the peer is lost in between.</summary>
+    /// <returns>Null, or why the request must not be sent.</returns>
+    public NotAsked? Register(PendingRequest open)
+    {
         var isOpen = Peer.TryBegin(open, out var refusal)
             || (Kind.Writes() && !open.IsPoll && IsNeeded() && Peer.TryBegin(open, out refusal, isNeeded: true));
-        if (!isOpen)
-            return new NotAsked(refusal!);
-        (Server ?? Peer.Replicas).Tell(span is null ? message : message with { Trace = span.Id }, open.Asker);
-        return null;
+        return isOpen ? null : new NotAsked(refusal!);
     }
+
+    public static ReplicaRequest Traced(ReplicaRequest message, Activity? span) =>
+        span is null ? message : message with { Trace = span.Id };
 
     /// <summary>The arguments with which a <see cref="ReplicaAsk"/> takes over after this reply.</summary>
     public AskArguments After(OtherRing reply) => new(Peer, Request, Round, Replica)

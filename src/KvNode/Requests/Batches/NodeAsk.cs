@@ -1,13 +1,15 @@
 using System.Diagnostics;
 using KvNode.Peers;
 using KvNode.Peers.Breaker;
+using KvNode.Replica;
 using KvNode.Runtime;
 
 namespace KvNode.Requests;
 
 /// <summary>
-/// Sends one node all replica requests of a batch: the counterpart of <see cref="ReplicaAsk"/>. The node answers each
-/// on its own. Answers that arrive while the coordinator is busy go to it together, but none waits for another.
+/// Sends one node the replica requests of a batch, as a <see cref="RequestList"/>: the counterpart of
+/// <see cref="ReplicaAsk"/>. Answers that arrive while the coordinator is busy go to it together, but none waits for
+/// another.
 /// </summary>
 internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
 {
@@ -16,6 +18,7 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     /// <summary>By their number; null once answered.</summary>
     private readonly List<Call?> _calls = [];
 
+    private readonly Inbox<Replied> _replies = new(Context.Self);
     private List<(int Index, object Answer)>? _answers;
     private bool _isCoordinatorReady = true;
 
@@ -26,13 +29,12 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
     {
         switch (message)
         {
-            case Replied replied:
-                OnReply(replied.Number, replied.Message);
+            case Inbox<Replied> replies:
+                foreach (var (number, reply) in replies.Take())
+                    OnReply(number, reply);
                 break;
             case Requests requests:
-                _calls.EnsureCapacity(_calls.Count + requests.Items.Count);
-                foreach (var (index, ask) in requests.Items)
-                    Ask(index, ask);
+                Ask(requests.Items);
                 break;
             case Abandoned abandoned:
                 GiveUp(abandoned.Indexes.Contains);
@@ -71,18 +73,30 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
         }
     }
 
-    private void Ask(int index, AskArguments ask)
+    private void Ask(List<(int Index, AskArguments Ask)> asks)
     {
-        var open = new PendingRequest(new Asker(_self, _calls.Count), ask.IsOfRead)
+        _calls.EnsureCapacity(_calls.Count + asks.Count);
+        var requests = new List<(ReplicaRequest, IActorRef)>(asks.Count);
+        foreach (var (index, ask) in asks)
         {
-            Kind = ask.Kind,
-            Bytes = peer == replication.Peers.Self ? 0 : ask.Bytes,
-        };
-        var call = new Call(index, ask, open, ask.BeginSpan());
-        if (ask.Send(ask.Request, open, call.Span) is { } refusal)
-            Finish(call, refusal);
-        else
+            var open = new PendingRequest(new Asker(_replies, _calls.Count), ask.IsOfRead)
+            {
+                Kind = ask.Kind,
+                Bytes = peer == replication.Peers.Self ? 0 : ask.Bytes,
+            };
+            var call = new Call(index, ask, open, ask.BeginSpan());
+            if (ask.Register(open) is { } refusal)
+            {
+                Finish(call, refusal);
+                continue;
+            }
+
             _calls.Add(call);
+            requests.Add((AskArguments.Traced(ask.Request, call.Span), open.Asker));
+        }
+
+        if (requests.Count > 0)
+            peer.Replicas.Tell(new RequestList(requests), ActorRefs.NoSender);
     }
 
     private void OnReply(int number, object message)
@@ -128,15 +142,15 @@ internal sealed class NodeAsk(Peer peer, Replication replication) : UntypedActor
 
     private readonly record struct Call(int Index, AskArguments Ask, PendingRequest Open, Activity? Span);
 
-    private sealed record Replied(int Number, object Message);
+    private readonly record struct Replied(int Number, object Message);
 
     /// <summary>A reply does not name its request, so each request has a sender of its own.</summary>
-    private sealed class Asker(IActorRef owner, int number) : ReplyRef
+    private sealed class Asker(Inbox<Replied> replies, int number) : ReplyRef
     {
-        protected override IActorRef Owner => owner;
+        protected override IActorRef Owner => replies.Owner;
 
         protected override void OnMessage(object message, IActorRef? sender) =>
-            owner.Tell(new Replied(number, message), sender);
+            replies.Add(new Replied(number, message));
     }
 
     private sealed class Producer(Peer peer, Replication replication) : IActorProducer<NodeAsk>

@@ -32,7 +32,7 @@ public sealed class LinkFrameTests : ActorTest
         };
         var session = new LinkSession(maxOnTheWay: 100_000);
         _link = Sys.ActorOf(Props.Create(
-            () => new PeerLink(_remoting, "b:1", session, _replica, _memory, new NoParcelClock())));
+            () => new PeerLink(_remoting, "b:1", session, new OneByOne(_replica), _memory, new NoParcelClock())));
     }
 
     [Fact]

@@ -13,8 +13,9 @@ public sealed class ParcelTimeTests : ActorTest
         var other = CreateTestProbe();
         var remoting = new FakeRemoting(_ => other) { Run = 7, MaxFrame = 100_000 };
         var clock = new ReportingClock(TestActor);
+        var replicas = new OneByOne(TestActor);
         var link = Sys.ActorOf(Props.Create(() => new PeerLink(
-            remoting, "b:1", new LinkSession(100_000, null), TestActor, new MemoryBudget(1 << 20), clock)));
+            remoting, "b:1", new LinkSession(100_000, null), replicas, new MemoryBudget(1 << 20), clock)));
         var writer = new ParcelWriter(run: 9);
         Assert.True(writer.TryAdd(1, new ReadReplica(Key.Of("key")), TimeSpan.Zero, int.MaxValue));
 

@@ -89,7 +89,7 @@ public sealed class RemoteLinkTests
             var (session, memory) = (new LinkSession(long.MaxValue), new MemoryBudget(long.MaxValue));
             var peer = $"127.0.0.1:{peerPort}";
             Link = _system.ActorOf(Props.Create(
-                () => new PeerLink(Remoting, peer, session, replica, memory, new NoParcelClock())));
+                () => new PeerLink(Remoting, peer, session, new OneByOne(replica), memory, new NoParcelClock())));
             var linkTo = (string node) => node == peer ? Link : ActorRefs.Nobody;
             Remoting.DeliverFramesTo(_system.ActorOf(Props.Create(() => new ParcelRouter(linkTo)), ParcelRouter.Name));
         }

@@ -36,7 +36,7 @@ public sealed class DiskLookupTests : PartitionTest
         _table = new HookedTable(_rocks) { AroundFind = FindAndHang };
         _state = new DirectState(_table, long.MaxValue) { Cache = new EntryCache(limit: 1 << 16, versions: 1 << 12) };
         _journal = CreateTestProbe();
-        _store = TestStore.Of(_state, TestStore.OneByOne(_journal), Late).WithFinders(Sys, count: 2);
+        _store = TestStore.Of(_state, new OneByOne(_journal), Late).WithFinders(Sys, count: 2);
         _replicas = Sys.ActorOf(Replicas.Props(Clock, _store, _ => default, new ReplicaMemory(_state.Highest)));
     }
 

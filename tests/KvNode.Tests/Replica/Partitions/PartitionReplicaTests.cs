@@ -1,4 +1,5 @@
 using KvMessages;
+using KvNode.Replica;
 using KvNode.Replica.Journaling;
 using KvNode.Storage;
 
@@ -96,6 +97,38 @@ public sealed class PartitionReplicaTests : PartitionTest
         waiting.Tell(request, asker);
 
         Assert.Equal(Value(5), ExpectMsg<Held>().Entry);
+    }
+
+    [Fact]
+    public void The_writes_of_a_list_reach_the_journal_together_and_one_that_waits_holds_back_no_other()
+    {
+        var journal = CreateTestProbe();
+        var replica = Sys.ActorOf(Replicas.Props(Clock, TestStore.Of(State, journal), _ => default, new(default)));
+        WriteReplica first = new(Value(5)), second = new(Entry.Tombstone(Key.Of("other"), Value(5).Version));
+        var waiting = CreateTestProbe();
+
+        replica.Tell(new RequestList([(first, waiting), (first, waiting), (second, TestActor)]));
+
+        var writes = journal.ExpectMsg<JournalWrites>().Writes;
+        Assert.Equal([first.Entry, second.Entry], writes.Select(write => write.Entry));
+        replica.Commit(writes[1]);
+        ExpectMsg<Journaled>();
+    }
+
+    [Fact]
+    public void A_request_that_throws_does_not_lose_the_rest_of_its_list()
+    {
+        var replica = Start();
+        State.AfterLookup = () =>
+        {
+            State.AfterLookup = null;
+            throw new InvalidOperationException("a bug");
+        };
+        var list = new RequestList([(new ReadReplica(Key), ActorRefs.Nobody), (new ReadReplica(Key), TestActor)]);
+
+        EventFilter.Exception<InvalidOperationException>("a bug").ExpectOne(() => replica.Tell(list));
+
+        ExpectMsg(new Held(null));
     }
 
     [Fact]

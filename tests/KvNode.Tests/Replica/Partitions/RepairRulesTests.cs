@@ -97,7 +97,7 @@ public sealed class RepairRulesTests : PartitionTest
         var direct = new DirectState(rocks, flushBytes: 1 << 20);
         var buffered = BufferedStateStartup.Start(Sys, table, new KnownDamage(), Samples.Settings, () => { });
         buffered.EndReplay();
-        var store = TestStore.Of(isBuffered ? buffered : direct, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var store = TestStore.Of(isBuffered ? buffered : direct, new OneByOne(TestActor)).WithFinders(Sys);
         var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(WriteBack(5), TestActor);
@@ -121,7 +121,7 @@ public sealed class RepairRulesTests : PartitionTest
         state.Apply([Value(5)], 1);
         state.Flush();
         table.Damaged = Key;
-        var store = TestStore.Of(state, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var store = TestStore.Of(state, new OneByOne(TestActor)).WithFinders(Sys);
         var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(Request(4), TestActor);
@@ -141,7 +141,7 @@ public sealed class RepairRulesTests : PartitionTest
         WriteUndecodable(folder, Value(5));
         using var table = folder.Open();
         var state = new DirectState(table, flushBytes: 1 << 20);
-        var store = TestStore.Of(state, TestStore.OneByOne(TestActor)).WithFinders(Sys);
+        var store = TestStore.Of(state, new OneByOne(TestActor)).WithFinders(Sys);
         var replica = Sys.ActorOf(Replicas.Props(Clock, store, _ => default, new ReplicaMemory(V(9))));
 
         replica.Tell(new PurgeReplica(Key, V(4)), TestActor);

@@ -5,6 +5,7 @@ internal static class BatchMutants
 {
     private const string Coordinator = "src/KvNode/Requests/Batches/BatchCoordinator.cs";
     private const string Ask = "src/KvNode/Requests/Batches/NodeAsk.cs";
+    private const string Fence = "src/KvNode/Peers/RingFence.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -47,6 +48,23 @@ internal static class BatchMutants
             new Edit("src/KvNode/Requests/Writes/IWriteClock.cs", "LatestTime > notAfter", "notAfter < 0"))
         {
             Test = "PlainWriteTests.A_write_gets_no_version_once_its_sender_has_given_up",
+        },
+        new(
+            "list-admitted-by-its-first",
+            "A replica that is being refilled counts for a key, since the list's first key may be served",
+            new Edit(
+                Fence,
+                "if (Admit(request, sender) is not { } asker)",
+                "if (Admit(list.Items[0].Request, sender) is not { } asker)"))
+        {
+            Test = "RingFenceTests.Each_request_of_a_list_is_admitted_alone_and_the_admitted_ones_stay_together",
+        },
+        new(
+            "list-answered-past-the-fence",
+            "The answers to a list count although the key's replicas have changed",
+            new Edit(Fence, "admitted.Add((request, asker));", "admitted.Add((request, sender));"))
+        {
+            Test = "RingFenceTests.Each_answer_to_a_list_counts_once_and_only_in_the_ring_that_admitted_it",
         },
     ];
 }

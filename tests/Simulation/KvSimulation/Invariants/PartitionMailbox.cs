@@ -47,6 +47,8 @@ internal sealed class PartitionMailbox : MailboxType
                 mailbox._delays.CountLateCommit();
             if (envelope is { Message: ReplicaRequest request, Sender: not CheckedAsker })
                 Admit(new Envelope(request, new CheckedAsker(this, request, envelope.Sender)));
+            else if (envelope.Message is RequestList list)
+                Admit(list);
             else
                 base.Enqueue(receiver, envelope);
         }
@@ -76,6 +78,19 @@ internal sealed class PartitionMailbox : MailboxType
         private ReplicaState StateOf(Key key) => Memory.States[key.Partition];
 
         private bool IsBeingLookedUp(Key key) => Memory.Lookups.GetValueOrDefault(key) is { IsStarted: true };
+
+        /// <summary>A lagging replica gets the requests singly, so that any of them may straggle.</summary>
+        private void Admit(RequestList list)
+        {
+            var items = list.Items.ConvertAll(item => (item.Request, Asker: (IActorRef)Checked(item.Request, item.Asker)));
+            if (mailbox._delays.LongestLag == TimeSpan.Zero)
+                base.Enqueue(replicas, new Envelope(new RequestList(items), ActorRefs.NoSender));
+            else
+                items.ForEach(item => Admit(new Envelope(item.Request, item.Asker)));
+        }
+
+        private CheckedAsker Checked(ReplicaRequest request, IActorRef asker) =>
+            asker as CheckedAsker ?? new CheckedAsker(this, request, asker);
 
         private void Admit(Envelope request)
         {
