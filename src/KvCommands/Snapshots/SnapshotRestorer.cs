@@ -58,7 +58,7 @@ internal sealed class SnapshotRestorer(
         }
     }
 
-    /// <summary>Nothing can tell a mistake in <c>--id</c> or <c>--state</c> from a run that kept no progress.</summary>
+    /// <summary>Nothing can tell a mistake in <c>--id</c> from a run that kept no progress.</summary>
     private static string AllKeysAgain(string id, StateFile<ImportState>? state) =>
         $"No progress can be kept {(state is null ? "in the working folder" : $"in {state.Path}")}, so all keys of "
         + $"the snapshot {id} are restored again, also those that clients have deleted since.";

@@ -89,17 +89,17 @@ public sealed class RestoreTests : SnapshotTest
     }
 
     [Fact]
-    public async Task A_resume_that_names_a_missing_folder_warns_that_deleted_keys_return()
+    public async Task A_resume_without_a_place_for_progress_warns_that_deleted_keys_return()
     {
         await Save();
         await Interrupt();
         Target.Values.Remove("k0000");
-        StateName = Path.Combine("mistyped", "state");
+        StateName = Path.Combine("missing", "state");
 
         await Restore(new(Resume: true));
 
         Assert.Contains("k0000", Target.Values.Keys);
-        Assert.Matches("mistyped.*also those that clients have deleted", Said.ToString());
+        Assert.Matches("missing.*also those that clients have deleted", Said.ToString());
     }
 
     [Fact, OnlyOn(Systems.Linux)]
