@@ -2,7 +2,6 @@ using Akka.Remote;
 using KvMessages.Wire;
 using KvNode.Lifecycle;
 using KvNode.Remoting.Sockets;
-using KvNode.Runtime;
 
 namespace KvNode.Remoting;
 

@@ -1,4 +1,3 @@
-using KvNode.Lifecycle;
 using KvNode.Replica.Lookups;
 using KvNode.Replica.Partitions;
 

@@ -116,7 +116,7 @@ internal sealed class ChangeRecorder
         if (_isSuspended)
             return new ReplicaFailed("the journal is being reopened");
         _askedAt = _node.Time.GetTimestamp();
-        _log ??= new ChangeLog(NewId(), _settings.ChangeLog.Size);
+        _log ??= new ChangeLog(NewId(), _settings.ChangeLog.Size, _node.Limits);
         return _log.Read(request.Filter, request.After) with { HeldFor = heldFor };
     }
 

@@ -61,7 +61,7 @@ internal sealed record FoundRow(int Recoveries, Version Promise)
     /// <summary>The version that the index has for a damaged row. Only a purge asks for it.</summary>
     public Version? DamagedVersion { get; init; }
 
-    /// <summary>Whether the request may go on although the read has failed, since it replaces the damaged row.</summary>
+    /// <summary>Whether the request may go on after a failed read, since it replaces the damaged row.</summary>
     public bool IsReplaceableBy(ReplicaRequest request) => Failure is not null && ReadErrors.IsDamage(Failure)
         && (request is RepairReplica { MayBeStale: false }
             || (request is PurgeReplica purge && purge.Version == DamagedVersion));

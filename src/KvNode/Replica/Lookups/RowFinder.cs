@@ -16,13 +16,13 @@ internal sealed class RowFinder(LookupQueue queue, DirectState state, OpenPromis
     public const string NamePrefix = "row-finder-";
 
     /// <param name="count">The most lookups that wait for the disk at the same time.</param>
-    public static LookupQueue Start(ActorSystem system, LocalReplica store, DirectState state, int count)
+    public static LookupQueue Start(IActorRefFactory parent, LocalReplica store, DirectState state, int count)
     {
         var queue = new LookupQueue(store.Late);
         var props = Props.Create(() => new RowFinder(queue, state, store.Promises, store.Progress))
             .WithDispatcher(StorageDispatchers.Blocking);
         for (var number = 0; number < count; number++)
-            queue.AddFinder(system.ActorOf(props, $"{NamePrefix}{number}"));
+            queue.AddFinder(parent.ActorOf(props, $"{NamePrefix}{number}"));
         return queue;
     }
 

@@ -39,7 +39,7 @@ internal sealed class PartitionReplica(
     /// <summary>Takes a request back whose row a buffered state has loaded.</summary>
     public void Resume(RowRequest loaded) => Serve(loaded.Request, loaded.Asker, row: null, loaded.IsDamaged);
 
-    /// <param name="news">The journal's answer to a write of the key, or a <see cref="Partitions.ServeWaiting"/>.</param>
+    /// <param name="news">The journal's answer to a write, or a <see cref="Partitions.ServeWaiting"/>.</param>
     public void Hear(Key key, object news)
     {
         if (LookupOf(key) is { IsStarted: true } lookup)

@@ -13,7 +13,7 @@ using KvNode.Tests.Storage.Rocks;
 
 namespace KvNode.Tests.Replica.Lookups;
 
-/// <summary>The table has version 5 of the key, and the cache is empty. A lookup may hang once it has its row.</summary>
+/// <summary>Only the table has the key, in version 5. A lookup may hang once it has its row.</summary>
 public sealed class DiskLookupTests : PartitionTest
 {
     private static readonly Key Absent = Key.Of("absent");
