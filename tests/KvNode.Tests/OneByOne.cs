@@ -11,7 +11,7 @@ internal sealed class OneByOne(IActorRef probe) : ReplyRef
 
     protected override void OnMessage(object message, IActorRef? sender)
     {
-        IEnumerable<(object, IActorRef?)> items = message switch
+        var items = message switch
         {
             RequestList list => list.Items.Select(item => ((object)item.Request, (IActorRef?)item.Asker)),
             JournalWrites list => list.Writes.Select(write => ((object)write, sender)),

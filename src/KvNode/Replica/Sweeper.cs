@@ -11,9 +11,9 @@ namespace KvNode.Replica;
 /// page has none, and a partition looks up only a key that may have been written since its page was read.
 /// </summary>
 /// <param name="writes">That of the table's state.</param>
-/// <param name="partitions">Passes writes on to the partitions.</param>
+/// <param name="replicas">Takes the writes.</param>
 internal sealed class Sweeper(
-    IEntryTable table, WriteMonitor writes, IActorRef partitions, StorageSettings settings, HybridClock clock)
+    IEntryTable table, WriteMonitor writes, IActorRef replicas, StorageSettings settings, HybridClock clock)
     : UntypedActor, IWithTimers
 {
     public const string Name = "sweeper";
@@ -105,7 +105,7 @@ internal sealed class Sweeper(
             Context.System.EventStream.Publish(new ExpiredIntents([.. byIntent[true].Select(entry => entry.Key)]));
         _unanswered = byIntent[false].Count();
         foreach (var entry in byIntent[false])
-            partitions.Tell(RequestFor(entry, sincePage), Self);
+            replicas.Tell(RequestFor(entry, sincePage), Self);
     }
 
     private static WriteReplica RequestFor(Entry expired, WriteMonitor.Period sincePage) =>

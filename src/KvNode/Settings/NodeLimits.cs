@@ -48,6 +48,9 @@ internal sealed record NodeLimits
     /// </summary>
     public int BatchSteps { get; init; } = 1024;
 
+    /// <summary>The hidden rows, such as images, that a sweep reads at a time.</summary>
+    public int SweepPage { get; init; } = 256;
+
     /// <summary>The keys that are remembered as pivots. Forgetting one costs a transaction an attempt.</summary>
     public int BusyKeys { get; init; } = 1024;
 

@@ -28,6 +28,8 @@ internal sealed class ProcedureHost(TransactionContext transactions, Activity? s
 
     public int SmallValue => _memory.MaxUncharged;
 
+    public int SweepPage => transactions.Node.Limits.SweepPage;
+
     public TimeSpan RoundTrip => transactions.Ballots.WriteTime;
 
     public Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range

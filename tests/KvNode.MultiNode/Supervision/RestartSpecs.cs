@@ -1,6 +1,7 @@
 using System.Net;
 using Akka.Cluster;
 using KvMessages;
+using KvMessages.Replica;
 using KvNode.Admin.Pbm.Palettes;
 using KvNode.Clustering;
 using KvNode.Hints;

@@ -30,6 +30,9 @@ internal interface IProcedureHost
     /// <summary>Values up to this size need no <see cref="Charge"/>.</summary>
     int SmallValue { get; }
 
+    /// <inheritdoc cref="NodeLimits.SweepPage"/>
+    int SweepPage { get; }
+
     /// <summary>Runs a step. For a page of a listing, the reply is one chunk with all its entries.</summary>
     Task<ClientReply> RunAsync(ClientRequest step);
 

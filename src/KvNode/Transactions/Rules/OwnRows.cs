@@ -3,7 +3,6 @@ namespace KvNode.Transactions.Rules;
 /// <summary>Goes through this node's own live rows in a range of hidden keys, without their values.</summary>
 internal sealed class OwnRows((Key Start, Key End) range, Registers registers)
 {
-    private const int PageEntries = 256;
     private const int PageBytes = 1 << 20;
 
     private Key? _after;
@@ -16,7 +15,7 @@ internal sealed class OwnRows((Key Start, Key End) range, Registers registers)
     {
         var host = registers.Host;
         var scan = new ScanPage(
-            _after ?? range.Start, _after is not null, range.End, host.Clock.ExpiryTime, PageEntries, PageBytes);
+            _after ?? range.Start, _after is not null, range.End, host.Clock.ExpiryTime, host.SweepPage, PageBytes);
         var reply = await host.AskOwnAsync(scan with { KeysOnly = true, WantsSizes = true });
         if (reply is not ScannedPage page)
             throw registers.Failure(((ReplicaFailed)reply).Reason);

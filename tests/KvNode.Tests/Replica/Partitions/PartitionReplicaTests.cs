@@ -1,7 +1,6 @@
 using KvMessages;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Storage;
 
 namespace KvNode.Tests.Replica.Partitions;
 

@@ -2,7 +2,6 @@ using KvMessages;
 using KvMessages.Repair;
 using KvNode.Replica;
 using KvNode.Replica.Journaling;
-using KvNode.Replica.Partitions;
 using KvNode.Storage;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.Rocks;

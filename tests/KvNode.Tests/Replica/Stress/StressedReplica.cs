@@ -2,7 +2,6 @@ using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Event;
 using KvMessages;
-using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Replica;
 using KvNode.Storage;

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using KvMessages;
 using KvNode.Clock;
 using KvNode.Replica;

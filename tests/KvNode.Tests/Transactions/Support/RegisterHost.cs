@@ -29,6 +29,8 @@ internal sealed class RegisterHost(RegisterNode node, Procedure procedure) : IPr
 
     public int SmallValue => MemoryBudget.SmallValue;
 
+    public int SweepPage => NodeLimits.Default.SweepPage;
+
     public TimeSpan RoundTrip => TimeSpan.Zero;
 
     public async Task<ClientReply> RunAsync(ClientRequest step) => step is RangeEntities range

@@ -30,6 +30,8 @@ internal static class DrawnLimits
         new(Prefix + "narrowing-page", "1"),
         new(Prefix + "watch-reads", "1", "2"),
         new(Prefix + "skipped-hints", "1"),
+        new(Prefix + "sweep-page", "1", "4"),
+        new(Prefix + "row-finders", "1", "2"),
         new(Prefix + "in-flight", "1024", "16384"),
         new(Prefix + "page-cache", "1", "1024"),
         new("kv.storage.version-cache", "0", "1KiB"),

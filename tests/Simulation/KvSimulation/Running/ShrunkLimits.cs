@@ -23,6 +23,8 @@ internal static class ShrunkLimits
                 ArrivalWindow = Read("arrival-window", usual.ArrivalWindow),
                 GroupBytes = Read("group-bytes", usual.GroupBytes),
                 BatchSteps = Read("batch-steps", usual.BatchSteps),
+                SweepPage = Read("sweep-page", usual.SweepPage),
+                RowFinders = Read("row-finders", usual.RowFinders),
                 BusyKeys = Read("busy-keys", usual.BusyKeys),
                 ExpiryPage = Read("expiry-page", usual.ExpiryPage),
                 ExpiryStep = Read("expiry-step", usual.ExpiryStep),
