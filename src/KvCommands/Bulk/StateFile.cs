@@ -46,23 +46,6 @@ internal sealed class StateFile<T>(string path, TimeProvider time)
         _savedAt = time.GetTimestamp();
     }
 
-    /// <summary>Whether the file exists, or can be written. A full disk still takes an empty file.</summary>
-    public bool IsAvailable()
-    {
-        if (Exists)
-            return true;
-        try
-        {
-            using var trial = File.Create(DiskSync.DraftOf(Path), bufferSize: 1, FileOptions.DeleteOnClose);
-            trial.WriteByte(0);
-            return true;
-        }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
-        {
-            return false;
-        }
-    }
-
     public void Delete()
     {
         if (Exists)

@@ -100,9 +100,6 @@ internal static class RestoreCommand
         if (chosen == "" || Directory.Exists(chosen))
             throw CommandFailure.Usage("--state needs the name of a file.");
         var state = new StateFile<ImportState>(chosen ?? $"{name}.restore-state", TimeProvider.System);
-        // A resumed restore would take that for a run that kept no progress, and go over all keys again.
-        if (chosen is not null && !state.IsAvailable())
-            throw CommandFailure.Usage($"Cannot write {state.Path}. Check the folder in --state, and its free space.");
         var isInStore = state.Path.StartsWith(store.Name + Path.DirectorySeparatorChar, FileNames.Comparison);
         return chosen is null && isInStore ? null : state;
     }

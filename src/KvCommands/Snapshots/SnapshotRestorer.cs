@@ -11,6 +11,10 @@ namespace KvCommands.Snapshots;
 internal sealed class SnapshotRestorer(
     KvClient client, RingProbe probe, RestoreSettings settings, Progress progress, TimeProvider time)
 {
+    private const string WithoutProgress =
+        " No progress was saved. Repeat the command with --overwrite. If clients have written meanwhile and their "
+        + "values must stay, use --no-overwrite instead: the keys that it skips are not restored.";
+
     private readonly RingChecks _ring = new(client, probe, settings.Timeout, time);
     private readonly RingTime _ringTime = new(client, time);
     private Importer? _importer;
@@ -24,7 +28,7 @@ internal sealed class SnapshotRestorer(
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
         // A restore that keeps no progress is finished by going over all keys again.
-        var keepsProgress = state?.IsAvailable() == true;
+        var keepsProgress = state is not null;
         var mayFindKeys = canResume || (settings.Resume && !keepsProgress);
         // Named keys are looked up in the snapshot first, since --overwrite is no remedy for a missing one.
         if (settings.Keys is null)
@@ -35,8 +39,6 @@ internal sealed class SnapshotRestorer(
         await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot.Manifest);
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, mayFindKeys);
-        if (settings.Resume && !keepsProgress && hasKeys)
-            progress.Warn(AllKeysAgain(snapshot.Id, state));
 
         var import = ImportOf(snapshot.Id, prefix, keepsProgress);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
@@ -57,11 +59,6 @@ internal sealed class SnapshotRestorer(
             }
         }
     }
-
-    /// <summary>Nothing can tell a mistake in <c>--id</c> from a run that kept no progress.</summary>
-    private static string AllKeysAgain(string id, StateFile<ImportState>? state) =>
-        $"No progress can be kept {(state is null ? "in the working folder" : $"in {state.Path}")}, so all keys of "
-        + $"the snapshot {id} are restored again, also those that clients have deleted since.";
 
     private static string Narrower(string saved, string wanted)
     {
@@ -117,8 +114,8 @@ internal sealed class SnapshotRestorer(
             Wording = new(
                 "restore",
                 HowToResume: $" To continue, repeat the command with --resume and --id {id}.",
-                HowToRepeat: settings.Existing != ExistingKeys.Refuse || keepsProgress
-                    ? " To finish it, repeat the command."
+                HowToRepeat: settings.Existing != ExistingKeys.Refuse ? " To finish it, repeat the command."
+                    : keepsProgress ? WithoutProgress
                     : $" To finish it, repeat the command with --resume and --id {id}."),
         };
 }

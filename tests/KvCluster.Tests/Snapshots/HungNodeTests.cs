@@ -36,7 +36,5 @@ public sealed class HungNodeTests(SharedRing ring)
         Assert.Matches(
             @"(?s)\nWaiting 7\.5 s.*\nRestored .*\n0$",
             await shell.Run($"{restore} --state state --resume; echo $?"));
-        Assert.Matches(
-            @"Cannot write .*mistyped.*\n2$", await shell.Run($"{restore} --state mistyped/state --resume; echo $?"));
     }
 }

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using KvPlatform;
 
 namespace KvCommands.Tests.Snapshots;
 
@@ -75,39 +74,15 @@ public sealed class RestoreTests : SnapshotTest
     }
 
     [Fact]
-    public async Task A_restore_that_cannot_save_its_progress_is_resumed_and_notices_what_a_client_wrote()
+    public async Task A_restore_that_could_not_save_its_progress_is_not_resumed_over_deleted_keys()
     {
         await Save();
         StateName = Path.Combine("missing", "state");
-        await Interrupt();
-        Target.Values["k2999"] = "restarted";
-
-        var tally = await Restore(new(Resume: true));
-
-        Assert.Throws<CommandFailure>(tally.RequireNoneTaken);
-        Assert.Equal(("restarted", 3000), (Target.Values["k2999"], Target.Values.Count));
-    }
-
-    [Fact]
-    public async Task A_resume_without_a_place_for_progress_warns_that_deleted_keys_return()
-    {
-        await Save();
         await Interrupt();
         Target.Values.Remove("k0000");
-        StateName = Path.Combine("missing", "state");
 
-        await Restore(new(Resume: true));
-
-        Assert.Contains("k0000", Target.Values.Keys);
-        Assert.Matches("missing.*also those that clients have deleted", Said.ToString());
-    }
-
-    [Fact, OnlyOn(Systems.Linux)]
-    public void A_full_disk_keeps_no_progress()
-    {
-        File.CreateSymbolicLink(DiskSync.DraftOf(State.Path), "/dev/full");
-
-        Assert.False(State.IsAvailable());
+        Assert.Contains("Found no interrupted restore", await Refusal(new(Resume: true)));
+        Assert.DoesNotContain("k0000", Target.Values.Keys);
     }
 
     [Fact]
