@@ -46,7 +46,9 @@ internal sealed record BallotContext(
         if (!IsOwnerIn(ring, key) || !IsOwnerIn(ring.Former ?? ring, key))
             return default;
         var isInStep = IsWhole(ring, key.Partition) && !IsContended(key);
-        return State.TryPeek(key, out var held) ? new LocalCopy(held, isInStep) : default;
+        if (State.TryPeek(key, out var held))
+            return new LocalCopy(held, isInStep);
+        return isInStep ? LocalCopy.OnDisk : default;
     }
 
     private bool IsOwnerIn(HashRing ring, Key key) =>

@@ -12,7 +12,7 @@ internal enum ConditionalStage
     /// <summary>This node's earlier requests for the key go first.</summary>
     Queueing,
 
-    /// <summary>It has the turn, but yields to another node's ballot, or waits between two of its own.</summary>
+    /// <summary>It has the turn, but waits: for another node's ballot, for this node's disk, or to try again.</summary>
     Pausing,
 
     /// <summary>A quorum read may refuse the request: see <see cref="Precheck"/>.</summary>

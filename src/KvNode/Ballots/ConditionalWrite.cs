@@ -13,6 +13,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         "no peer has answered this node since it started, or it is still restamping provisional writes";
 
     private readonly BallotSeries _ballots = new(plan, clock, host);
+    private readonly Opening _opening = new(plan, clock);
     private Turn? _turn;
 
     /// <summary>
@@ -24,8 +25,8 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     /// <summary>The value of <see cref="KeyQueues.Arrivals"/> when the running read, ballot or write began.</summary>
     private long _arrivals;
 
-    /// <summary>Until then the request lets another node's ballot go first; null = it has met none yet.</summary>
-    private TimeSpan? _yieldsUntil;
+    /// <summary>Whether the present pause is for this node's copy.</summary>
+    private bool _awaitsCopy;
 
     public ConditionalStage Stage { get; private set; }
 
@@ -65,6 +66,14 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
     {
         if (Stage == ConditionalStage.Queueing)
             Answer(reply);
+    }
+
+    public void OnCopy(LocalCopy copy)
+    {
+        if (Stage != ConditionalStage.Pausing || !_awaitsCopy)
+            return;
+        host.ClearAlarm();
+        Begin(copy);
     }
 
     /// <param name="read"><see cref="Found"/> or <see cref="NotFound"/>.</param>
@@ -119,7 +128,7 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         switch (Stage)
         {
             case ConditionalStage.Pausing:
-                Begin();
+                Begin(_awaitsCopy ? default(LocalCopy) : null);
                 break;
             case ConditionalStage.Voting:
                 _ballots.Last!.Quorum.LosePatience();
@@ -148,8 +157,10 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         last.LeaveHints(plan);
     }
 
-    private void Begin()
+    /// <param name="copy">What the wait for this node's copy has brought; null if there was no such wait.</param>
+    private void Begin(LocalCopy? copy = null)
     {
+        _awaitsCopy = false;
         // A read may refuse only a request that has sent no entry and held no ballot. The request's own entry may have
         // made the condition false, and it takes another ballot to end the claims of its last one.
         var isFirstTry = !plan.IsClosing && !_ballots.HasAttempt && _ballots.Last is null;
@@ -165,18 +176,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             Pause(IWriteClock.Recheck);
         else if (!isFirstTry || plan.Request is AmendEntity || plan.Request.Key.IsHidden)
             Vote();
-        else if (Yields())
-            Pause(BallotPause.Shortest);
         else
-            ReadOrVote();
+            Open(_opening.Next(host.Now, copy));
     }
-
-    /// <summary>
-    /// Whether to wait for another node's ballot. That ballot will probably make the condition false, and a read can
-    /// then refuse this request.
-    /// </summary>
-    private bool Yields() => plan.Request.Condition is not null && plan.IsContended
-        && host.Now < (_yieldsUntil ??= host.Now + plan.Settings.Patience);
 
     /// <summary>
     /// Reserves memory for the value in a promise, which an increment may not have read before. A request with an
@@ -190,21 +192,29 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
         host.SetAlarm(pause);
     }
 
-    private void ReadOrVote()
+    private void Open(OpeningStep step)
     {
-        var copy = plan.FindCopy();
-        if (!plan.TryCharge(copy.Entry))
-            Refuse(MemoryLease.Refusal);
-        else if (Precheck.IsNeeded(plan.Request, copy, clock.ExpiryTime))
-            Read();
-        else
-            Vote();
-    }
-
-    private void Read()
-    {
-        Stage = ConditionalStage.Reading;
-        host.Read();
+        switch (step)
+        {
+            case OpeningStep.Yield:
+                Pause(BallotPause.Shortest);
+                break;
+            case OpeningStep.LoadCopy:
+                _awaitsCopy = true;
+                Pause(plan.Settings.Patience);
+                host.LoadCopy();
+                break;
+            case OpeningStep.OutOfMemory:
+                Refuse(MemoryLease.Refusal);
+                break;
+            case OpeningStep.Read:
+                Stage = ConditionalStage.Reading;
+                host.Read();
+                break;
+            default:
+                Vote();
+                break;
+        }
     }
 
     private void Vote()

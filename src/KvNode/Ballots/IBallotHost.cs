@@ -33,6 +33,9 @@ internal interface IBallotHost
     /// </summary>
     bool TryAwaitLaterDeadline();
 
+    /// <summary>Asks this node's replica for its copy. <see cref="ConditionalWrite.OnCopy"/> may follow.</summary>
+    void LoadCopy();
+
     /// <summary>
     /// Starts a quorum read, which ends with <see cref="ConditionalWrite.OnRead"/> or a failure. The read gets the
     /// request's whole timeout. In a backlog the first request has little time left, but its <see cref="Observation"/>

@@ -36,4 +36,10 @@ internal static class Precheck
 /// <summary>What this node has of a key; the default if it knows nothing.</summary>
 /// <param name="IsInStep">The copy is probably current: this node is an owner, waits for no refill of the key, and has
 /// not promised it to another node's ballot.</param>
-internal readonly record struct LocalCopy(Entry? Entry, bool IsInStep);
+internal readonly record struct LocalCopy(Entry? Entry, bool IsInStep)
+{
+    /// <summary>This node would be in step, but only its disk can tell what it has.</summary>
+    public static LocalCopy OnDisk { get; } = new() { IsOnDisk = true };
+
+    public bool IsOnDisk { get; private init; }
+}

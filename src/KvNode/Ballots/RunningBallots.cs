@@ -73,6 +73,9 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
             case ReplicaAnswer answer:
                 _write.OnAnswer(answer);
                 return true;
+            case ReplicaReply own:
+                _write.OnCopy(own is Held held ? new LocalCopy(held.Entry, IsInStep: true) : default);
+                return true;
             case Alarm.Ringing ringing:
                 _alarm.Take(ringing)?.Invoke();
                 return true;
@@ -114,6 +117,9 @@ internal sealed class RunningBallots : IRunningRequest, IBallotHost
         StartTimer();
         return true;
     }
+
+    void IBallotHost.LoadCopy() =>
+        _replication.Peers.Self.Replicas.Tell(new ReadReplica(_plan.Request.Key) { Deadline = _until }, _self);
 
     void IBallotHost.Read()
     {

@@ -45,6 +45,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     private Turn? _lastQueued;
     private bool _isPromiseHandled;
     private bool _isUnlikely;
+    private bool _isCold;
     private bool _lacksMemory;
     private bool _isCutOff;
 
@@ -96,6 +97,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["found-five"] = () => Write.OnRead(new Found(Text("5"), 2, 3)),
         ["not-found"] = () => Write.OnRead(new NotFound(2, 3)),
         ["failure"] = () => Write.OnFailure(new Unavailable("not now", Stage.Deadline)),
+        ["cold"] = () => _isCold = true,
+        ["copy"] = () => Write.OnCopy(new LocalCopy(Copy, IsInStep: true)),
         ["alarm"] = RingAlarm,
         ["deadline"] = () =>
         {
@@ -141,7 +144,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         return _transcript.ToString();
     }
 
-    public LocalCopy FindCopy() => new(_isUnlikely ? Value(3) : Copy, IsInStep: true);
+    public LocalCopy FindCopy() => _isCold ? LocalCopy.OnDisk : new(_isUnlikely ? Value(3) : Copy, IsInStep: true);
 
     public bool IsPromiseHandled(Version ballot) => _isPromiseHandled;
 
@@ -175,6 +178,8 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
     public void ExtendDeadline(TimeSpan until) => _until = until > _until ? until : _until;
 
     public bool TryAwaitLaterDeadline() => _until > Now;
+
+    public void LoadCopy() => _transcript.Add("load");
 
     public void Read() => _transcript.Add("read");
 
