@@ -8,7 +8,6 @@ using KvNode.Hints;
 using KvNode.Repair;
 using KvNode.Replica;
 using KvNode.Replica.Lookups;
-using KvNode.Settings;
 using KvTesting.Telemetry;
 using Microsoft.Extensions.Logging;
 

@@ -2,9 +2,7 @@ using KvNode.Replica.Partitions;
 
 namespace KvNode.Replica.Lookups;
 
-/// <summary>
-/// The lookups that wait for a <see cref="RowFinder"/>. Thread-safe.
-/// </summary>
+/// <summary>The lookups that wait for a <see cref="RowFinder"/>. Thread-safe.</summary>
 /// <remarks>
 /// Any lookup may hang, so another finder is woken whenever one is left waiting. But only one is being woken at a
 /// time, and a finder goes on until the queue is empty. So quick lookups share a few threads, and slow ones get many.
@@ -14,14 +12,23 @@ internal sealed class LookupQueue(LateRequests late)
     /// <summary>A shorter queue is not searched for late lookups.</summary>
     internal const int FirstSearch = 64;
 
+    /// <summary>
+    /// No lookup begins while this many bytes of rows wait for the replicas. The memory budget counts a value only once
+    /// its asker has it, and the finders would outrun the one actor.
+    /// </summary>
+    internal const int MaxReturned = 2 << 20;
+
     private readonly Lock _lock = new();
     private readonly Queue<DiskLookup> _waiting = [];
 
     /// <summary>The last one to fall idle is woken first, since its core's cache is the warmest.</summary>
     private readonly Stack<IActorRef> _idle = [];
 
+    private long _returned;
     private bool _isWaking;
     private int _searchAt = FirstSearch;
+
+    private bool HasWork => _waiting.Count > 0 && _returned < MaxReturned;
 
     public void AddFinder(IActorRef finder)
     {
@@ -49,7 +56,7 @@ internal sealed class LookupQueue(LateRequests late)
     }
 
     /// <param name="hasWoken">Whether this is the finder's first call since it was woken.</param>
-    /// <returns>Null if none waits. The finder is then idle.</returns>
+    /// <returns>Null if none may begin. The finder is then idle.</returns>
     public DiskLookup? Next(IActorRef finder, bool hasWoken)
     {
         IActorRef? woken;
@@ -57,12 +64,11 @@ internal sealed class LookupQueue(LateRequests late)
         lock (_lock)
         {
             _isWaking &= !hasWoken;
-            if (!_waiting.TryDequeue(out next))
-            {
+            next = HasWork ? _waiting.Dequeue() : null;
+            if (next is null)
                 _idle.Push(finder);
+            if (_waiting.Count == 0)
                 _searchAt = FirstSearch;
-            }
-
             woken = ChooseToWake();
         }
 
@@ -70,9 +76,35 @@ internal sealed class LookupQueue(LateRequests late)
         return next;
     }
 
+    /// <summary>Reads the row, unless nobody waits for it any more, and sends the lookup back.</summary>
+    public void Run(DiskLookup lookup, Func<DiskLookup, FoundRow> find)
+    {
+        var row = IsLate(lookup) ? null : find(lookup);
+        lock (_lock)
+            _returned += SizeOf(row);
+        lookup.Return(row);
+    }
+
+    /// <summary>The replicas have got the lookup back.</summary>
+    public void OnReturned(DiskLookup lookup)
+    {
+        IActorRef? woken;
+        lock (_lock)
+        {
+            _returned -= SizeOf(lookup.Row);
+            woken = ChooseToWake();
+        }
+
+        woken?.Tell(new RowFinder.Wake(), ActorRefs.NoSender);
+    }
+
+    private static int SizeOf(FoundRow? row) => row?.Entry?.Value.Length ?? 0;
+
+    private bool IsLate(DiskLookup lookup) => lookup.Requests.All(one => late.IsLate(one.Request));
+
     private IActorRef? ChooseToWake()
     {
-        if (_waiting.Count == 0 || _isWaking || !_idle.TryPop(out var finder))
+        if (!HasWork || _isWaking || !_idle.TryPop(out var finder))
             return null;
         _isWaking = true;
         return finder;
@@ -84,7 +116,7 @@ internal sealed class LookupQueue(LateRequests late)
         for (var left = _waiting.Count; left > 0; left--)
         {
             var lookup = _waiting.Dequeue();
-            if (lookup.Requests.All(one => late.IsLate(one.Request)))
+            if (IsLate(lookup))
                 lookup.Return(row: null);
             else
                 _waiting.Enqueue(lookup);

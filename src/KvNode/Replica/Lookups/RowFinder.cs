@@ -35,7 +35,7 @@ internal sealed class RowFinder(LookupQueue queue, DirectState state, OpenPromis
         }
 
         for (var hasWoken = true; queue.Next(Self, hasWoken) is { } lookup; hasWoken = false)
-            lookup.Return(Find(lookup));
+            queue.Run(lookup, Find);
     }
 
     private FoundRow Find(DiskLookup lookup)

@@ -69,6 +69,7 @@ internal sealed class PartitionReplica(
     /// <summary>Decides the lookup's requests, and then goes on with whatever has come for its key meanwhile.</summary>
     public void Finish(DiskLookup lookup)
     {
+        _store.Lookups!.OnReturned(lookup);
         try
         {
             foreach (var (request, asker) in lookup.Requests)

@@ -170,6 +170,38 @@ public sealed class DiskLookupTests : PartitionTest
     }
 
     [Fact]
+    public void A_lookup_that_nobody_waits_for_any_more_reads_nothing()
+    {
+        SemaphoreSlim[] hung = [Hang(new ReadReplica(Key)).Lookup, Hang(new ReadReplica(Absent)).Lookup];
+        _replicas.Tell(new ReadReplica(Key.Of("late")) { Deadline = TimeSpan.FromSeconds(1) }, TestActor);
+        _replicas.Tell(new WriteReplica(Entry.Tombstone(Key.Of("marker"), Value(9).Version)), ActorRefs.Nobody);
+        _journal.ExpectMsg<JournalWrite>();
+        Time.MonotonicClock = TimeSpan.FromSeconds(1);
+
+        Array.ForEach(hung, lookup => lookup.Release());
+
+        AwaitCondition(() => Late.Dropped == 1, Eventually.Patience);
+        Assert.Equal(2, _lookups);
+    }
+
+    [Fact]
+    public void No_lookup_begins_while_large_rows_wait_for_the_replicas()
+    {
+        var (queue, finder) = (new LookupQueue(Late), CreateTestProbe());
+        var large = Entry.Put(Key, Value(5).Version, new byte[LookupQueue.MaxReturned]);
+        List<DiskLookup> lookups = [new(Key, ActorRefs.Nobody), new(Absent, ActorRefs.Nobody)];
+        lookups.ForEach(lookup => lookup.Add(new ReadReplica(lookup.Key), ActorRefs.Nobody));
+        queue.Start(lookups);
+
+        queue.Run(queue.Next(finder, hasWoken: true)!, _ => new FoundRow(0, Version.None) { Entry = large });
+
+        Assert.Null(queue.Next(finder, hasWoken: false));
+        queue.OnReturned(lookups[0]);
+        finder.ExpectMsg<RowFinder.Wake>();
+        Assert.Same(lookups[1], queue.Next(finder, hasWoken: true));
+    }
+
+    [Fact]
     public void A_peek_finds_what_RocksDB_has_in_memory_and_gives_up_on_the_rest()
     {
         Assert.True(_rocks.TryPeek(Key, out var unflushed));
