@@ -14,7 +14,7 @@ internal static class BatchMutants
             "A node's reply is taken for that of the batch's oldest open request",
             new Edit(
                 Ask,
-                "OnReply(replied.Number,",
+                "OnReply(number,",
                 "OnReply(Math.Max(0, _calls.FindIndex(call => call is not null)),"))
         {
             HasBatches = true,

@@ -82,7 +82,8 @@ internal sealed class PartitionMailbox : MailboxType
         /// <summary>A lagging replica gets the requests singly, so that any of them may straggle.</summary>
         private void Admit(RequestList list)
         {
-            var items = list.Items.ConvertAll(item => (item.Request, Asker: (IActorRef)Checked(item.Request, item.Asker)));
+            var items = list.Items.ConvertAll(item =>
+                (item.Request, Asker: (IActorRef)Checked(item.Request, item.Asker)));
             if (mailbox._delays.LongestLag == TimeSpan.Zero)
                 base.Enqueue(replicas, new Envelope(new RequestList(items), ActorRefs.NoSender));
             else
