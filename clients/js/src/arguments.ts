@@ -35,6 +35,7 @@ const OPTIONS = {
     timeout: 'a number',
     attemptTimeout: 'a number',
     watchIdleTimeout: 'a number',
+    followNewRing: 'a boolean',
   },
   KeyvAkkaKv: { prefix: 'a string', failFast: 'a boolean' },
   get: CALL,

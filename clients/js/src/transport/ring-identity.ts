@@ -1,4 +1,5 @@
 import { debug } from '../log.js';
+import type { Settings } from '../options.js';
 
 /** The name of a ring whose founders have not all started. */
 export const UNNAMED = 'none';
@@ -15,7 +16,9 @@ const BEFORE_RETURNING = 60_000;
  */
 export class RingIdentity {
   readonly #urls: readonly string[];
+  /** That of a call. A shorter outage of a URL may be a restart. */
   readonly #timeout: number;
+  readonly #mayMove: boolean;
   /** The ring that each URL has last named, if it has ever named one. */
   readonly #heard = new Map<string, string>();
   /** For the URLs whose last request no node has answered. */
@@ -25,10 +28,10 @@ export class RingIdentity {
   #successor?: { name: string; since: number; answers: number };
   #stay = new AbortController();
 
-  /** @param timeout That of a call. A shorter outage of a URL may be a restart. */
-  constructor(urls: readonly string[], timeout: number) {
+  constructor({ urls, timeout, followNewRing }: Pick<Settings, 'urls' | 'timeout' | 'followNewRing'>) {
     this.#urls = urls;
     this.#timeout = timeout;
+    this.#mayMove = followNewRing;
   }
 
   get name(): string | undefined {
@@ -55,7 +58,7 @@ export class RingIdentity {
     const own = this.#name ?? name;
     this.#heard.set(url, name);
     this.#silentSince.delete(url);
-    if (name !== own && this.#leadsTo(name, now)) {
+    if (name !== own && this.#mayMove && this.#leadsTo(name, now)) {
       if (this.#successor?.name !== name) this.#successor = { name, since: now, answers: 0 };
       const wait = this.#left.has(name) ? BEFORE_RETURNING : BEFORE_MOVING;
       const isProved = ++this.#successor.answers >= ANSWERS_BEFORE_MOVING && now - this.#successor.since >= wait;
@@ -64,8 +67,10 @@ export class RingIdentity {
       this.#successor = undefined;
     }
     if (name === own) return undefined;
-    return `${url} belongs to the ring ${name}, but this client uses the ring ${own}. `
-      + 'The client changes rings only once most of its URLs lead to the new one, and the others are dead.';
+    const advice = this.#mayMove
+      ? 'The client changes rings only once most of its URLs lead to the new one, and the others are dead.'
+      : 'Check the URL. With followNewRing off, only a new client can use another ring.';
+    return `${url} belongs to the ring ${name}, but this client uses the ring ${own}. ${advice}`;
   }
 
   /** For a request that has failed without an answer from any ring. */

@@ -29,7 +29,7 @@ export class Ring {
     const { urls, attemptTimeout, timeout } = settings;
     this.#nodes = urls.toSorted()
       .map((url) => new Node(new Endpoint(url, settings), new UploadWindow(urls.length, attemptTimeout)));
-    this.#identity = new RingIdentity(urls, timeout);
+    this.#identity = new RingIdentity(settings);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(attemptTimeout, timeout) / 5;
     this.#context = {

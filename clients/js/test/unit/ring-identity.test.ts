@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { Kv } from '../../src/index.js';
+import { KeyvAkkaKv } from '../../src/keyv.js';
 import { RingIdentity } from '../../src/transport/ring-identity.js';
 import { answer, events, fakeNode, hang, problem, VERSION } from '../support/fake-node.js';
 import { range, take } from '../support/helpers.js';
@@ -7,7 +8,7 @@ import { range, take } from '../support/helpers.js';
 const TIMEOUT = 15_000;
 
 function identityOf(...urls: string[]): RingIdentity {
-  const identity = new RingIdentity(urls, TIMEOUT);
+  const identity = new RingIdentity({ urls, timeout: TIMEOUT, followNewRing: true });
   identity.offer('old');
   return identity;
 }
@@ -92,7 +93,7 @@ test('a client returns to a ring only after a minute', () => {
 });
 
 test('a client does not keep to a ring without a name', () => {
-  const identity = new RingIdentity(['a'], TIMEOUT);
+  const identity = new RingIdentity({ urls: ['a'], timeout: TIMEOUT, followNewRing: true });
   identity.offer('none');
   expect(identity.hear('a', 'first', 0)).toBeUndefined();
 });
@@ -136,4 +137,34 @@ test('a client that moves loses its locks, fails its listings and starts its wat
   await expect(keys.next()).rejects.toMatchObject({ code: 'other-ring' });
   expect(await take(watch, 2)).toMatchObject([{ type: 'disconnected' }, { type: 'synced' }]);
   expect(node.requests.at(-1)?.headers).not.toHaveProperty('last-event-id');
+});
+
+test('without followNewRing, a client never moves', () => {
+  const identity = new RingIdentity({ urls: ['a'], timeout: TIMEOUT, followNewRing: false });
+  identity.offer('old');
+  for (const now of [0, 1000, 600_000]) hearOften(identity, 'a', 'new', now);
+  expect(identity).toMatchObject({ name: 'old', hasSuccessor: false, leaving: { aborted: false } });
+});
+
+test('without followNewRing, a watch waits for its own ring, and keeps its copy', async () => {
+  const node = await fakeNode(events('event: synced\nid: first\n\n', 'end'));
+  using kv = new Kv({ urls: node.url, timeout: 500, followNewRing: false });
+  const watch = kv.watch();
+  await watch.next();
+
+  node.ring = 'second';
+  expect(await take(watch, 1)).toMatchObject([{ type: 'disconnected' }]);
+  const resumed = take(watch, 1);
+  await expect.poll(() => kv.put('a', 'b').catch(String)).toMatch(/KvUnavailableError.*With followNewRing off/);
+  node.ring = 'first';
+  expect(await resumed).toMatchObject([{ type: 'synced' }]);
+  expect(node.requests.at(-1)?.headers).toMatchObject({ 'kv-ring': 'first', 'last-event-id': 'first' });
+});
+
+test('the Keyv store passes followNewRing on to its client', async () => {
+  const node = await fakeNode(answer(201));
+  const store = new KeyvAkkaKv({ urls: node.url, timeout: 500, followNewRing: false });
+  await expect.poll(() => store.set('a', 'b')).toBeUndefined();
+  node.ring = 'second';
+  await expect.poll(() => store.set('a', 'b').catch(String)).toMatch('With followNewRing off');
 });
