@@ -8,8 +8,14 @@ internal static class BatchAudit
     public static void Expect(HttpContext context, IReadOnlyList<BatchOperation> operations) =>
         Exchange.Of(context).Audit?.Expect([.. operations.Select(SubjectOf)]);
 
-    public static void Report(HttpContext context, BatchResult[] results) => Exchange.Of(context).Audit?.Report(
-        Array.ConvertAll(results, static result => new AuditResult(result.Status, result.Problem, result.Stored)));
+    public static void Report(HttpContext context, BatchResult[] results) =>
+        Exchange.Of(context).Audit?.Report(Array.ConvertAll(results, ResultOf));
+
+    /// <summary>Records one operation at once, since its result leaves before the others have ended.</summary>
+    public static void Write(Exchange exchange, int index, in BatchResult result) =>
+        exchange.Audit?.WriteOne(index, ResultOf(result), RequestSpan.TraceIdOf(exchange));
+
+    private static AuditResult ResultOf(BatchResult result) => new(result.Status, result.Problem, result.Stored);
 
     private static AuditSubject SubjectOf(BatchOperation operation)
     {

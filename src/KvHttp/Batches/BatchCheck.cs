@@ -23,6 +23,9 @@ internal class BatchCheck(HttpSettings settings, LiveRing ring)
     /// <summary>For a body that is too large.</summary>
     protected virtual string Remedy => "split the batch, and send text with many escapes as Base64";
 
+    /// <summary>The operations end one by one, so their results can too.</summary>
+    protected virtual bool CanStream => true;
+
     /// <returns>Null, or why the request is refused.</returns>
     public ProblemDocument? Check(HttpRequest request, out BatchHead head)
     {
@@ -35,7 +38,8 @@ internal class BatchCheck(HttpSettings settings, LiveRing ring)
         if (QueryText.ReadAll(request.QueryString.Value, ref query) is { } malformed)
             return Problems.BadParameter(malformed);
         var problem = Resolve(query.Common, out var common) ?? CheckHeaders(request.Headers);
-        head = new BatchHead(common, charset, query.Encoding, query.Ignored);
+        var isStreamed = CanStream && request.Accepts(ContentTypes.JsonLinesType);
+        head = new BatchHead(common, charset, query.Encoding, query.Ignored, isStreamed);
         return problem;
     }
 

@@ -9,6 +9,9 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
 {
     private readonly MemoryLease _results = budget.Lease();
 
+    /// <summary>A lease of its own, since results are sent while others still arrive.</summary>
+    private readonly MemoryLease _escapes = budget.Lease();
+
     public MemoryLease Body { get; } = budget.Lease();
 
     /// <summary>The bytes of the values in the results.</summary>
@@ -46,11 +49,12 @@ internal sealed class BatchMemory(HttpSettings settings, MemoryBudget budget) : 
     }
 
     /// <summary>Charges the escapes of the result that is being sent, in place of those of an earlier one.</summary>
-    public void KeepEscapes(long growth) => _results.Resize(2 * ResultSize + growth);
+    public void KeepEscapes(long growth) => _escapes.Resize(growth);
 
     public void Dispose()
     {
         Body.Dispose();
         _results.Dispose();
+        _escapes.Dispose();
     }
 }

@@ -48,9 +48,12 @@ internal readonly record struct BatchResult(
     /// <inheritdoc cref="ValueJson.Growth"/>
     public long Growth(ValueEncoding encoding) => ValueJson.Growth(Value.GetValueOrDefault().Span, encoding);
 
-    public void WriteTo(Utf8JsonWriter json, ValueEncoding encoding)
+    /// <param name="index">The position of the operation; null if the result's own position tells it.</param>
+    public void WriteTo(Utf8JsonWriter json, ValueEncoding encoding, int? index)
     {
         json.WriteStartObject();
+        if (index is { } position)
+            json.WriteNumber("index"u8, position);
         json.WriteString("key"u8, Key.Utf8.Span);
         json.WriteNumber("status"u8, Status);
         if (Tag is { } tag)

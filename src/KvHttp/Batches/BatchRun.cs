@@ -37,6 +37,8 @@ internal sealed class BatchRun(
 
     public required BatchTurn Turn { get; init; }
 
+    public required IResultSink? Sink { get; init; }
+
     public static ProblemDocument NotStarted(in EntityOptions options, TimeSpan retryAfter) => Problems.Unavailable(
         $"the operation did not start within the timeout of {(long)options.Timeout.TotalMilliseconds} ms",
         retryAfter, options.IsWrite);
@@ -53,6 +55,8 @@ internal sealed class BatchRun(
             Send();
             if (_finished == operations.Count)
                 return _results;
+            if (!_woken.Reader.TryPeek(out _))
+                Sink?.Flush();
             await _woken.Reader.WaitToReadAsync();
             while (_woken.Reader.TryRead(out var running))
             {
@@ -193,6 +197,7 @@ internal sealed class BatchRun(
     private void Finish(RunningOperation running, BatchResult result)
     {
         _results[running.Index] = result;
+        Sink?.Add(running.Index, result);
         _finished++;
         Turn.End(running.Operation);
         if (!running.Operation.Options.IsWrite)

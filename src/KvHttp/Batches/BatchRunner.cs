@@ -54,7 +54,8 @@ internal sealed class BatchRunner : IBatchRunner
     }
 
     public Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
+        IResultSink? sink = null)
     {
         var windows = WindowsOf(operations);
         var isFull = windows.IsFullFor(operations.Sum(one => one.Work.Cost));
@@ -62,8 +63,8 @@ internal sealed class BatchRunner : IBatchRunner
             ? operations.Index().ToLookup(one => windows.WaitOf(one.Item.Options.Target) < promptWait)
             : null;
         return isPrompt is { Count: 2 }
-            ? RunPartsAsync(context, [[.. isPrompt[true]], [.. isPrompt[false]]], memory, left)
-            : RunWholeAsync(context, operations, memory, left);
+            ? RunPartsAsync(context, [[.. isPrompt[true]], [.. isPrompt[false]]], memory, left, sink)
+            : RunWholeAsync(context, operations, memory, left, sink);
     }
 
     private WindowGroup WindowsOf(IReadOnlyList<BatchOperation> operations) =>
@@ -71,20 +72,28 @@ internal sealed class BatchRunner : IBatchRunner
 
     /// <summary>Admits one part after the other, so that keys with slow replicas cannot get the rest refused.</summary>
     private async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunPartsAsync(
-        HttpContext context, (int Index, BatchOperation Item)[][] parts, BatchMemory memory, TimeSpan timeout)
+        HttpContext context, (int Index, BatchOperation Item)[][] parts, BatchMemory memory, TimeSpan timeout,
+        IResultSink? sink)
     {
         var began = _settings.TimeProvider.GetTimestamp();
         var all = new BatchResult[parts.Sum(part => part.Length)];
         foreach (var part in parts)
         {
             var left = timeout - _settings.TimeProvider.GetElapsedTime(began);
+            var partSink = sink is null ? null : new PartSink(sink, part);
             var (results, refusal) = left > TimeSpan.Zero
-                ? await RunWholeAsync(context, [.. part.Select(one => one.Item)], memory, left)
+                ? await RunWholeAsync(context, [.. part.Select(one => one.Item)], memory, left, partSink)
                 : ([], BatchRun.NotStarted(part[0].Item.Options, _settings.RetryAfter));
             if (refusal is not null && part == parts[0])
                 return ([], refusal);
             foreach (var (i, (index, operation)) in part.Index())
+            {
                 all[index] = refusal is null ? results[i] : Refuse(context, operation.Options, refusal.Detail);
+                if (refusal is not null)
+                    sink?.Add(index, all[index]);
+            }
+
+            sink?.Flush();
         }
 
         return (all, null);
@@ -100,7 +109,8 @@ internal sealed class BatchRunner : IBatchRunner
     }
 
     private async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunWholeAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
+        IResultSink? sink)
     {
         var work = BatchTurn.WorkOf(operations, (int)PermitsOf(operations)) with { Ceiling = _admission.Batches };
         var turn = await WindowsOf(operations).EnterAsync(Requester.Of(context), work, left);
@@ -118,6 +128,7 @@ internal sealed class BatchRunner : IBatchRunner
             {
                 TimeLeft = turn.LeftOf(left),
                 Turn = batchTurn,
+                Sink = sink,
                 Concurrency = Math.Max(work.Requests, WidestBatch),
             };
             return (await run.RunAsync(operations), null);
@@ -132,5 +143,13 @@ internal sealed class BatchRunner : IBatchRunner
     {
         var most = Math.Min(operations.Count, MostPermits);
         return operations.All(one => one.IsSmallPlainWrite) ? most : Math.Min(most, _settings.Batch.Concurrency);
+    }
+
+    /// <summary>Turns the positions in a part into those in the whole batch.</summary>
+    private sealed class PartSink(IResultSink whole, (int Index, BatchOperation Item)[] part) : IResultSink
+    {
+        public void Add(int index, in BatchResult result) => whole.Add(part[index].Index, result);
+
+        public void Flush() => whole.Flush();
     }
 }

@@ -8,7 +8,9 @@ internal interface IBatchRunner
 
     /// <param name="context">Its <see cref="BatchExpiry"/> has been checked.</param>
     /// <param name="left">What reading the body has left of the timeout.</param>
+    /// <param name="sink">Gets the results early, unless they end together as those of a transaction do.</param>
     /// <returns>A result for each operation, or the one problem that answers all.</returns>
     Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left);
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
+        IResultSink? sink = null);
 }

@@ -118,7 +118,8 @@ internal sealed class Exchange(
     private Task CompleteHeaders()
     {
         // Not at the response's end, which a stream or a slow client can put off for ever.
-        WriteAudit(Context.Response.StatusCode);
+        if (Audit is { IsPiecemeal: false })
+            WriteAudit(Context.Response.StatusCode);
         if ((connections.AreEnding || Slot.IsSpare) && !HasNext())
             Context.CloseAfterwards();
         if (settings.ServerTiming)

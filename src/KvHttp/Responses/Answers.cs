@@ -71,6 +71,10 @@ internal static class Answers
     /// </summary>
     public static void CloseAfterwards(this HttpContext context) => context.Response.Headers.Connection = "close";
 
+    /// <summary>Without this, nginx holds the parts of a stream back until its buffer is full.</summary>
+    public static void ForbidBuffering(this HttpContext context) =>
+        context.Response.Headers["X-Accel-Buffering"] = "no";
+
     /// <summary>Rounds up to at least a second: <c>Retry-After: 0</c> would invite a retry storm.</summary>
     private static long WholeSeconds(TimeSpan wait) => Math.Max(1, (long)Math.Ceiling(wait.TotalSeconds));
 

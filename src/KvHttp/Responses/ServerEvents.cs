@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text;
-using Microsoft.Net.Http.Headers;
 
 namespace KvHttp.Responses;
 
@@ -21,9 +20,7 @@ internal static class ServerEvents
     public static bool MustCarry(HttpRequest request, ProblemDocument problem) =>
         problem.Status is 429 or 503 or 504
         && request is { Method: "GET", Path.Value: Route } && request.Query.ContainsKey("prefix")
-        && MediaTypeHeaderValue.TryParseList(request.Headers.Accept, out var types)
-        && types.Any(type =>
-            type.MediaType.Equals(MediaType, StringComparison.OrdinalIgnoreCase) && type.Quality is not 0);
+        && request.Accepts(MediaType);
 
     public static async ValueTask RefuseAsync(HttpContext context, ProblemDocument problem)
     {
@@ -41,8 +38,7 @@ internal static class ServerEvents
     public static async Task StartAsync(HttpContext context, TimeSpan? retry)
     {
         context.Response.Headers.ContentType = MediaType + ContentTypes.InUtf8;
-        // Without this, nginx holds events back until its buffer is full.
-        context.Response.Headers["X-Accel-Buffering"] = "no";
+        context.ForbidBuffering();
         context.CloseAfterwards();
         await context.Response.StartAsync();
         if (context.Request.Method is "HEAD")

@@ -12,7 +12,11 @@ internal sealed class RangeCheck(HttpSettings settings, LiveRing ring)
             return Problems.BadParameter(malformed);
         form = form with { HasSummary = query.WantsSummary, Encoding = query.Encoding };
         if (form is { IsJson: false, HasSummary: true })
-            return Problems.BadParameter(new("summary", $"summary=1 needs the header Accept: {RangeForm.JsonLines}"));
+        {
+            return Problems.BadParameter(
+                new("summary", $"summary=1 needs the header Accept: {ContentTypes.JsonLinesType}"));
+        }
+
         if (form is { IsJson: false, IsChunked: false })
             return ProtocolProblems.NeedsChunks;
         if (context.Warn(query.Ignored) is { } slip)

@@ -9,6 +9,8 @@ internal sealed class TransactionCheck(HttpSettings settings, LiveRing ring) : B
 
     protected override string Remedy => "send a smaller transaction, and compare large values by ifMatch";
 
+    protected override bool CanStream => false;
+
     public override BatchParser NewParser(EntityOptions common) => new TransactionParser(Settings, Entities, common);
 
     protected override ProblemDocument Malformed(string detail) => Problems.BadTransaction(detail);

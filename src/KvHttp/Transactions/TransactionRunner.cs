@@ -16,7 +16,8 @@ internal sealed class TransactionRunner(HttpSettings settings, EntityGate gate, 
         };
 
     public async Task<(BatchResult[] Results, ProblemDocument? Refusal)> RunAsync(
-        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left)
+        HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
+        IResultSink? sink = null)
     {
         var exchange = Exchange.Of(context);
         var request = RequestOf(context, operations, memory.Body, left, settings);
