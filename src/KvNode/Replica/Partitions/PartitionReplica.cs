@@ -2,16 +2,15 @@ using KvMessages.Repair;
 using KvNode.Clock;
 using KvNode.Replica.Journaling;
 using KvNode.Replica.Lookups;
-using KvNode.Replica.Restamping;
 using KvNode.Storage.Buffered;
 using KvNode.Storage.State;
 
 namespace KvNode.Replica.Partitions;
 
 /// <summary>
-/// This node's replica of one partition, within the actor <see cref="Replicas"/>. It looks up the key of each request,
-/// and does what the <see cref="ReplicaRules"/> decide. An entry is acknowledged once the <see cref="Journal"/> has
-/// committed it. Many entries can be in flight at once; reads see only committed ones.
+/// This node's replica of one partition, in the actor <see cref="Replicas"/>. It keeps each key's requests in order,
+/// and takes the steps that the <see cref="Decider"/> returns. An entry is acknowledged once the <see cref="Journal"/>
+/// has committed it. Many entries can be in flight at once; reads see only committed ones.
 /// </summary>
 internal sealed class PartitionReplica(
     HybridClock clock, LocalReplica store, Func<int, RepairMark> watermarks, ReplicaState state,
@@ -19,7 +18,7 @@ internal sealed class PartitionReplica(
 {
     private readonly HybridClock _clock = clock;
     private readonly ReplicaState _state = state;
-    private readonly ReplicaRules _rules = new(state);
+    private readonly Decider _decider = new(clock, store, watermarks, new ReplicaRules(state));
     private readonly LocalReplica _store = store;
     private readonly WaitingRequests _waiting = new(store.Late);
 
@@ -112,7 +111,7 @@ internal sealed class PartitionReplica(
             asker.Tell(new ReplicaFailed($"the version {version} is too far ahead of this node's clock"), Self);
         else if (request is PrepareReplica prepare && TryQueue(prepare, asker))
             return;
-        else if ((row is null ? DecideFromMemory(request, isDamaged) : DecideFrom(row, request)) is { } step)
+        else if ((row is null ? _decider.FromMemory(request, isDamaged) : _decider.From(row, request)) is { } step)
             Take(step, request, asker, recoveries);
         else
             Load(request, asker);
@@ -153,69 +152,6 @@ internal sealed class PartitionReplica(
             ServeWaiting(prepare.Key);
         return true;
     }
-
-    /// <returns>Null if the key's row must be read first; the request is then served again.</returns>
-    private ReplicaStep? DecideFromMemory(ReplicaRequest request, bool isDamaged)
-    {
-        if (_rules.AnswerAtOnce(request, IsCached(request)) is { } reply)
-            return reply;
-        // In this order: a promise is closed only when the state has the entry that closes it.
-        var promise = _store.Promises.Of(request.Key)?.Ballot ?? Version.None;
-        var watermark = WatermarkFor(request);
-        if (TryFind(request, watermark, out var held))
-            return Decide(request, new StoredKey(held, promise, watermark));
-        if (isDamaged)
-            return Decide(request, new StoredKey(InPlaceOfDamage(request), promise, watermark));
-        return null;
-    }
-
-    /// <summary>Uses no cache, which may be newer than the row that the lookup's other requests get.</summary>
-    private ReplicaStep DecideFrom(FoundRow row, ReplicaRequest request)
-    {
-        if (_rules.AnswerAtOnce(request, isCached: false) is { } reply)
-            return reply;
-        if (row.Fault is { } fault && !row.IsReplaceableBy(request))
-            return new ReplicaFailed(fault);
-        var held = row.Failure is null ? row.Entry : InPlaceOfDamage(request);
-        return Decide(request, new StoredKey(held, row.Promise, WatermarkFor(request)));
-    }
-
-    /// <summary>The lookup has checked that a damaged row has the version which a purge names.</summary>
-    private static Entry? InPlaceOfDamage(ReplicaRequest request) =>
-        request is PurgeReplica named ? Entry.Tombstone(named.Key, named.Version) : null;
-
-    private RepairMark WatermarkFor(ReplicaRequest request) =>
-        request is ReadReplica ? default : watermarks(request.Key.Partition);
-
-    private ReplicaStep Decide(ReplicaRequest request, StoredKey stored) => request switch
-    {
-        ReadReplica read => _rules.Read(read, stored),
-        WriteReplica write => _rules.Write(write, stored),
-        ReplaceReplica replace => _rules.Replace(replace, stored),
-        RepairReplica repair => _rules.Repair(repair, stored),
-        PurgeReplica purge => _rules.Purge(purge, stored),
-        PrepareReplica prepare => _rules.Prepare(prepare, stored),
-        AnswerPrepare promised => _rules.Promise(promised.Prepare, stored),
-        RestampReplica => _rules.Restamp(request.Key, Timed(stored.Entry), stored),
-        _ => new ReplicaFailed($"unsupported request {request.GetType().Name}"),
-    };
-
-    private bool IsCached(ReplicaRequest request) => request is ReadReplica read
-        && read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known;
-
-    private bool TryFind(ReplicaRequest request, RepairMark watermark, out Entry? held)
-    {
-        held = (request as WriteReplica)?.KnownEntry?.Invoke();
-        return held is not null || _rules.LookupFor(request, watermark) switch
-        {
-            KeyLookup.None => true,
-            KeyLookup.UnlessOlder => _store.State.TryFind(request.Key, ReplicaRules.VersionOf(request), out held),
-            _ => _store.State.TryFind(request.Key, Version.None, out held),
-        };
-    }
-
-    private Entry? Timed(Entry? held) =>
-        held is not null && _clock.Provisional.TimeOf(held.Version) is not null ? _clock.Provisional.Timed(held) : null;
 
     /// <param name="recoveries">The journal's, as read before the lookup.</param>
     private void Take(ReplicaStep step, ReplicaRequest request, IActorRef asker, int recoveries)
@@ -283,11 +219,5 @@ internal sealed class PartitionReplica(
     {
         foreach (var (request, asker) in _waiting.Take(key))
             Serve(request, asker);
-    }
-
-    /// <summary>A prepare whose promise is committed. It is a request, since its row may have to be loaded.</summary>
-    private sealed record AnswerPrepare(PrepareReplica Prepare) : ReplicaRequest
-    {
-        public override Key Key => Prepare.Key;
     }
 }

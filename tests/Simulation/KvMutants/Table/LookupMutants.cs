@@ -4,6 +4,7 @@ namespace KvMutants.Table;
 internal static class LookupMutants
 {
     private const string Partition = "src/KvNode/Replica/Partitions/PartitionReplica.cs";
+    private const string Decider = "src/KvNode/Replica/Partitions/Decider.cs";
 
     public static IReadOnlyList<Mutant> All { get; } =
     [
@@ -20,7 +21,8 @@ internal static class LookupMutants
             new Edit(
                 Partition,
                 "if (row is null && LookupOf(request.Key) is { } lookup)",
-                "if (row is null && !IsCached(request) && LookupOf(request.Key) is { } lookup)"))
+                "if (row is null && LookupOf(request.Key) is { } lookup && !(request is ReadReplica read "
+                + "&& read.Known != Version.None && _store.State.CachedVersion(read.Key) == read.Known))"))
         {
             Test = "DiskLookupTests.Nothing_is_promised_about_a_version_that_a_lookup_is_about_to_show",
         },
@@ -34,7 +36,7 @@ internal static class LookupMutants
         new(
             "promise-read-after-the-row",
             "A row from the disk is judged by the promise that is open when it arrives",
-            new Edit(Partition, "held, row.Promise,", "held, _store.Promises.Of(request.Key)?.Ballot ?? default,"))
+            new Edit(Decider, "held, row.Promise,", "held, store.Promises.Of(request.Key)?.Ballot ?? default,"))
         {
             Test = "DiskLookupTests.A_promise_that_is_closed_during_a_lookup_does_not_uncover_the_old_row",
         },

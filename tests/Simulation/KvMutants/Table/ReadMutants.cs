@@ -48,7 +48,7 @@ internal static class ReadMutants
             "any-version-confirmed",
             "A replica confirms the version that a read names, whichever one its cache has",
             new Edit(
-                "src/KvNode/Replica/Partitions/PartitionReplica.cs",
+                "src/KvNode/Replica/Partitions/Decider.cs",
                 "CachedVersion(read.Key) == read.Known",
                 "CachedVersion(read.Key) != Version.None"))
         {
