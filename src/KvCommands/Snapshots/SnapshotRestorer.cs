@@ -27,20 +27,17 @@ internal sealed class SnapshotRestorer(
     {
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
-        // A restore that keeps no progress is finished by going over all keys again.
-        var keepsProgress = state is not null;
-        var mayFindKeys = canResume || (settings.Resume && !keepsProgress);
         // Named keys are looked up in the snapshot first, since --overwrite is no remedy for a missing one.
         if (settings.Keys is null)
-            await CheckKeysAsync(prefix, mayFindKeys);
+            await CheckKeysAsync(prefix, canResume);
         var total = settings.Keys is null
             ? snapshot.VerifyChecksums(prefix, progress)
             : RequireAll(settings.Keys, snapshot);
         await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot.Manifest);
         // Those two steps can take minutes, in which clients may write.
-        var hasKeys = await CheckKeysAsync(prefix, mayFindKeys);
+        var hasKeys = await CheckKeysAsync(prefix, canResume);
 
-        var import = ImportOf(snapshot.Id, prefix, keepsProgress);
+        var import = ImportOf(snapshot.Id, prefix);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
@@ -87,10 +84,10 @@ internal sealed class SnapshotRestorer(
 
     /// <returns>Whether the ring has one of the named keys, or without those, any key under the prefix.</returns>
     /// <exception cref="CommandFailure">It has, and the user has not said how to treat them.</exception>
-    private async Task<bool> CheckKeysAsync(string prefix, bool mayFindKeys)
+    private async Task<bool> CheckKeysAsync(string prefix, bool canResume)
     {
         var key = await (settings.Keys is null ? _ring.FirstKeyAsync(prefix) : _ring.FirstKeyAsync(settings.Keys));
-        if (key is null || mayFindKeys || settings.Existing != ExistingKeys.Refuse)
+        if (key is null || canResume || settings.Existing != ExistingKeys.Refuse)
             return key is not null;
         var found = settings.Keys is null
             ? $"keys{(prefix == "" ? "" : $" under {Cells.Quote(prefix)}")}, such as"
@@ -102,7 +99,7 @@ internal sealed class SnapshotRestorer(
             + "or --overwrite to also replace existing values.");
     }
 
-    private ImportSettings ImportOf(string id, string prefix, bool keepsProgress) =>
+    private ImportSettings ImportOf(string id, string prefix) =>
         new(prefix, NoOverwrite: settings.Existing == ExistingKeys.Keep, AssumeStopped: settings.AssumeStopped)
         {
             Timeout = settings.Timeout,
@@ -114,8 +111,8 @@ internal sealed class SnapshotRestorer(
             Wording = new(
                 "restore",
                 HowToResume: $" To continue, repeat the command with --resume and --id {id}.",
-                HowToRepeat: settings.Existing != ExistingKeys.Refuse ? " To finish it, repeat the command."
-                    : keepsProgress ? WithoutProgress
-                    : $" To finish it, repeat the command with --resume and --id {id}."),
+                HowToRepeat: settings.Existing == ExistingKeys.Refuse
+                    ? WithoutProgress
+                    : " To finish it, repeat the command."),
         };
 }

@@ -89,15 +89,15 @@ public sealed class KeyRestoreTests : S3Test
     }
 
     [Fact]
-    public async Task Without_kept_progress_a_resumed_restore_reports_what_a_client_has_written()
+    public async Task Without_kept_progress_a_resumed_restore_brings_no_deleted_key_back()
     {
         await Save();
-        (Target.Values["k0001"], Target.Values["k0002"]) = (Source.Values["k0001"], "a client's");
+        Target.Values["k0001"] = Source.Values["k0001"];
 
-        var tally = await Restore(new(Resume: true), keepsProgress: false);
+        var refusal = await Assert.ThrowsAsync<CommandFailure>(() => Restore(new(Resume: true), keepsProgress: false));
 
-        Assert.Equal((Source.Values.Count - 1, 1), (tally.Written, tally.Taken));
-        Assert.Equal("a client's", Target.Values["k0002"]);
+        Assert.Contains("Found no interrupted restore", refusal.Message);
+        Assert.Empty(Target.Puts);
     }
 
     [Fact]
