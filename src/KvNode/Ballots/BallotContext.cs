@@ -48,7 +48,8 @@ internal sealed record BallotContext(
         var isInStep = IsWhole(ring, key.Partition) && !IsContended(key);
         if (State.TryPeek(key, out var held))
             return new LocalCopy(held, isInStep);
-        return isInStep ? LocalCopy.OnDisk : default;
+        // A load from a database takes as long as a quorum read, and has no other replica to turn to.
+        return isInStep && State is not ILoadingState ? LocalCopy.OnDisk : default;
     }
 
     private bool IsOwnerIn(HashRing ring, Key key) =>
