@@ -139,12 +139,14 @@ def test_large_values_exceed_no_limit_of_a_batch(cache):
 
 
 @pytest.mark.parametrize("size", [pytest.param(2**20, id="for a value"), pytest.param(2**25, id="for a request")])
-def test_a_set_that_is_too_large_removes_the_old_value(cache, size):
+def test_a_set_that_is_too_large_removes_the_old_value_and_logs_a_warning(cache, size, caplog):
     cache.set("key", "old")
 
-    with pytest.raises(RefusedError, match="too-large"):
-        cache.set("key", bytes(size))
+    cache.set("key", bytes(size))
+
     assert "key" not in cache
+    [warning] = [record.getMessage() for record in caplog.records if record.levelname == "WARNING"]
+    assert "key' is too large to be cached" in warning
 
 
 @pytest.mark.parametrize("is_async", [False, True])
@@ -152,8 +154,7 @@ def test_set_many_removes_only_the_values_whose_successors_are_too_large(cache, 
     cache.set_many({"before": "old", "large": "old", "after": "old"})
     set_many = async_to_sync(cache.aset_many) if is_async else cache.set_many
 
-    with pytest.raises(RefusedError, match="too-large"):
-        set_many({"before": "new", "large": bytes(2**20), "after": "new"})
+    assert set_many({"before": "new", "large": bytes(2**20), "after": "new"}) == ["large"]
     assert cache.get_many(["before", "large", "after"]) == {"before": "new", "after": "new"}
 
 
@@ -162,8 +163,7 @@ def test_a_set_that_is_too_large_spares_the_value_of_a_later_one(new_cache, prox
     cache.set("key", "old")
     proxy.faults = [lambda: cache.set("key", "later")]
 
-    with pytest.raises(RefusedError, match="too-large"):
-        cache.set("key", bytes(2**20))
+    cache.set("key", bytes(2**20))
     assert cache.get("key") == "later"
 
 

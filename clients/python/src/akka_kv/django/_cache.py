@@ -1,5 +1,5 @@
 import math
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from contextvars import ContextVar
 from typing import Any
 
@@ -75,9 +75,10 @@ class KvCache(AsyncMethods):
     def set_many(
         self, data: Mapping[Any, Any], timeout: Any = DEFAULT_TIMEOUT, version: int | None = None
     ) -> list[Any]:
-        """Raises an error instead of returning the keys that have failed, which few callers would look at."""
-        self._store({self._ring_key(key, version): value for key, value in data.items()}, timeout)
-        return []
+        """Returns the keys whose values are too large. Any other failure raises an error."""
+        names = {self._ring_key(key, version): key for key in data}
+        too_large = self._store({name: data[key] for name, key in names.items()}, timeout)
+        return [key for name, key in names.items() if name in too_large]
 
     def add(self, key: Any, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
         ttl = self.get_backend_timeout(timeout)
@@ -115,9 +116,9 @@ class KvCache(AsyncMethods):
         """Deletes the entries that have this cache's `KEY_PREFIX`, of every version."""
         self.client.delete_prefix(self._folder)
 
-    def _store(self, values: Mapping[str, Any], timeout: Any) -> None:
+    def _store(self, values: Mapping[str, Any], timeout: Any) -> Container[str]:
         ttl = self.get_backend_timeout(timeout)
-        _writes.write_with_repeat(
+        return _writes.write_with_repeat(
             self.client,
             [Delete(key) if ttl == 0 else Put(key, encode(value), ttl=ttl) for key, value in values.items()],
             # A session is no copy of other data: its last state stays valid, and its visitor logged in.

@@ -4,7 +4,9 @@ import contextlib
 from collections.abc import Iterator
 from typing import Any
 
+from django.conf import settings
 from django.contrib.sessions.backends import cache
+from django.core.cache import caches
 
 from ._cache import is_for_session
 
@@ -25,13 +27,16 @@ class SessionStore(cache.SessionStore):
     as missing, since it would fail every request.
     """
 
-    def load(self) -> dict[str, Any]:
+    def load(self) -> Any:
         with _for_session():
-            return self._or_empty(self._cache.get(self.cache_key))
+            stored = caches[settings.SESSION_CACHE_ALIAS].get(self.cache_key)
+        # Django's own method also forgets the key: one that a visitor has chosen must not be that of a new session.
+        return super().load() if stored is None else stored
 
-    async def aload(self) -> dict[str, Any]:
+    async def aload(self) -> Any:
         with _for_session():
-            return self._or_empty(await self._cache.aget(await self.acache_key()))
+            stored = await caches[settings.SESSION_CACHE_ALIAS].aget(await self.acache_key())
+        return await super().aload() if stored is None else stored
 
     def save(self, must_create: bool = False) -> None:
         with _for_session():
@@ -40,10 +45,3 @@ class SessionStore(cache.SessionStore):
     async def asave(self, must_create: bool = False) -> None:
         with _for_session():
             await super().asave(must_create)
-
-    def _or_empty(self, stored: dict[str, Any] | None) -> dict[str, Any]:
-        if stored is not None:
-            return stored
-        # A key that the visitor has chosen must not become that of a new session.
-        self._session_key = None
-        return {}
