@@ -40,12 +40,13 @@ class Session {
     this.#name = name;
   }
 
-  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, failFast = true }) {
+  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, failFast = true, followNewRing = true }) {
     this.#kv = new Kv({
       urls,
       timeout: timeoutMs,
       attemptTimeout: attemptTimeoutMs,
       watchIdleTimeout: watchIdleTimeoutMs,
+      followNewRing,
     });
     this.#cache = new Keyv({ store: new KeyvAkkaKv(this.#kv, { failFast }) });
   }

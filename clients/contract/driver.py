@@ -73,7 +73,12 @@ class Session:
         self.urls = request["urls"]
         self.times = {"timeout": request["timeoutMs"] / 1000, "attempt_timeout": request["attemptTimeoutMs"] / 1000}
         self.fails_fast = request.get("failFast", True)
-        self.kv = self.style.client(self.urls, watch_idle_timeout=request["watchIdleTimeoutMs"] / 1000, **self.times)
+        self.kv = self.style.client(
+            self.urls,
+            watch_idle_timeout=request["watchIdleTimeoutMs"] / 1000,
+            follow_new_ring=request.get("followNewRing", True),
+            **self.times,
+        )
 
     async def op_close(self, request):
         await self.call(self.kv.close)

@@ -4,7 +4,7 @@ namespace KvContract.Driver;
 internal sealed record Request(
     long Id, string Op, string Client, string[] Urls, int TimeoutMs, int AttemptTimeoutMs, int WatchIdleTimeoutMs,
     string Key, string Prefix, string Value, long By, string? IfVersion, bool? IfExists, Request[] Operations,
-    bool Wait, int TtlMs, int? RenewIntervalMs, int? SafetyMarginMs)
+    bool Wait, int TtlMs, int? RenewIntervalMs, int? SafetyMarginMs, bool FollowNewRing = true)
 {
     public KvCondition? Condition => this switch
     {
@@ -26,6 +26,7 @@ internal sealed record Request(
         options.Timeout = TimeSpan.FromMilliseconds(TimeoutMs);
         options.AttemptTimeout = TimeSpan.FromMilliseconds(AttemptTimeoutMs);
         options.WatchIdleTimeout = TimeSpan.FromMilliseconds(WatchIdleTimeoutMs);
+        options.FollowNewRing = FollowNewRing;
     }
 
     public KvLeaseOptions ToLeaseOptions() => new()

@@ -4,7 +4,6 @@ namespace Akka.Kv.Client.Batches;
 internal sealed class Batch(Ring ring, string quorum)
 {
     private const int MaxOperations = 256;
-    private const int MaxSize = 1 << 20;
     private const int Concurrency = 4;
 
     private readonly BatchProgress _progress = new();
@@ -50,7 +49,7 @@ internal sealed class Batch(Ring ring, string quorum)
         foreach (var slot in wave)
         {
             var more = BatchFormat.SizeOf(slot.Operation);
-            if (chunk.Count == MaxOperations || (chunk.Count > 0 && size + more > MaxSize))
+            if (chunk.Count == MaxOperations || (chunk.Count > 0 && size + more > BatchSize.Max))
             {
                 yield return chunk;
                 chunk = [];

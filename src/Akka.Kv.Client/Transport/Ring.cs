@@ -35,7 +35,7 @@ internal sealed class Ring : IDisposable
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
         Uri[] urls = [.. options.Nodes.Distinct()];
         var nodes = Array.ConvertAll(urls, url =>
-            new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
+            new Node(url, options.MaxRequestsPerNode, () => new(new(urls.Length, Timeouts.Attempt), Clock)));
         Identity = new(nodes.Length, options.Timeout, options.FollowNewRing, Log.RingChanged);
         var credential = new Credential(options, mayProxyLoopback);
         Sender = new(clients ?? (() => _ownClient!), credential, Identity, Clock) { KnowsProxy = clients is null };
@@ -43,6 +43,7 @@ internal sealed class Ring : IDisposable
         {
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,
         };
+        BatchSize = new(Timeouts.Attempt);
         RingCheck = new(this);
         RollCall = new(this);
     }
@@ -61,6 +62,8 @@ internal sealed class Ring : IDisposable
     public NodePool Pool { get; }
 
     public Link Link { get; } = new();
+
+    public BatchSize BatchSize { get; }
 
     public RingIdentity Identity { get; }
 

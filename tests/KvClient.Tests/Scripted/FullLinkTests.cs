@@ -67,46 +67,25 @@ public sealed class FullLinkTests : IDisposable
         await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => hung.Call.WaitAsync(Clients.Patience));
     }
 
-    /// <summary>The first upload earns the credit for three at once, which lapses after 2 s.</summary>
-    [Theory]
-    [InlineData(3, true, 15)]
-    [InlineData(3, false, 5)]
-    [InlineData(2, true, 5)]
-    public async Task Uploads_that_overfill_the_window_have_the_whole_timeout_if_their_node_answers_probes(
-        int count, bool answersProbes, int seconds)
+    /// <summary>As after a balancer's failover. The first upload earns the credit for three at once.</summary>
+    [Fact]
+    public async Task Silent_uploads_are_given_up_after_one_attempt_timeout_although_their_URL_answers_others()
     {
         await Confirm(await Put("credit", 100_000), after: 0);
-        _node.AnswersProbes = answersProbes;
+        var uploads = await Upload(count: 3, size: 100_000);
 
-        var uploads = await Upload(count, size: 100_000);
+        await Confirm(await Put("small", 1), after: 3);
 
-        Assert.Equal(seconds, SecondsUntilGivenUp(uploads[0].Request));
+        Assert.Equal(2, SecondsUntilGivenUp(uploads[0].Request));
     }
 
-    /// <summary>As behind a balancer, where one backend hangs and another answers the probes.</summary>
-    [Theory]
-    [InlineData(100_000, 5)]
-    [InlineData(99_999, 15)]
-    public async Task Probes_give_an_upload_no_time_once_a_later_one_of_its_size_is_confirmed(int size, int seconds)
-    {
-        await Confirm(await Put("credit", 200_000), after: 0);
-        var hung = await Upload(count: 3, size: 100_000);
-
-        await Confirm(await Put("later", size), after: 0);
-
-        Assert.Equal(seconds, SecondsUntilGivenUp(hung[0].Request));
-    }
-
-    /// <summary>As on a full link that its connections share unevenly.</summary>
     [Fact]
-    public async Task An_overtaken_upload_keeps_its_time_while_others_overfill_the_window()
+    public async Task A_small_write_outlasts_its_attempt_timeout_behind_small_ones_that_are_confirmed()
     {
-        await Confirm(await Put("credit", 400_000), after: 0);
-        var uploads = await Upload(count: 5, size: 100_000);
+        var writes = await Upload(count: 3, size: 2000);
 
-        await Confirm(uploads[1], after: 0);
-
-        Assert.Equal(15, SecondsUntilGivenUp(uploads[0].Request));
+        foreach (var write in writes)
+            await Confirm(write, after: 4);
     }
 
     [Fact]
@@ -165,8 +144,6 @@ public sealed class FullLinkTests : IDisposable
     {
         private readonly ConcurrentDictionary<string, Held> _byKey = new(StringComparer.Ordinal);
 
-        public bool AnswersProbes { get; set; } = true;
-
         public bool Has(string key) => _byKey.ContainsKey(key);
 
         public async Task<Held> Next(string key)
@@ -184,7 +161,7 @@ public sealed class FullLinkTests : IDisposable
             var answered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             if (HttpUtility.ParseQueryString(request.RequestUri!.Query)["id"] is { } key)
                 _byKey[key] = new(answered.SetResult, cancellationToken);
-            else if (AnswersProbes)
+            else
                 answered.SetResult();
             await answered.Task.WaitAsync(cancellationToken);
             var status = request.Method == HttpMethod.Put ? HttpStatusCode.Created : HttpStatusCode.OK;

@@ -24,7 +24,7 @@ internal static class BurstRules
     {
         var burst = rule.Burst!;
         var client = await scene.Open();
-        var link = new NarrowLink(10 * burst.BytesPerSecond) { SharesUploads = burst.IsShared };
+        var link = new NarrowLink(10 * burst.BytesPerSecond);
         int sent = 0, onLink = 0;
         client.Traffic.Intercept(exchange => exchange.IsGet ? link.Pass(exchange) : Carry(exchange));
 
@@ -44,6 +44,53 @@ internal static class BurstRules
             Interlocked.Decrement(ref onLink);
             await put.Pass();
         }
+    }
+
+    /// <summary>Each request has the link to itself, so that only its size decides whether it is in time.</summary>
+    public static async Task RepeatedBatch(Scene scene, Rule rule)
+    {
+        var burst = rule.Burst!;
+        var client = await scene.Open();
+        client.Traffic.Intercept(exchange => new NarrowLink(burst.BytesPerSecond).Pass(exchange));
+        var left = KeysOf(burst, scene.Prefix).ToList();
+
+        for (var tries = 0; tries < rule.Tries && left.Count > 0; tries++)
+        {
+            var operations = left.Select(key => new { op = "put", key, value = burst.Value });
+            var results = (await client.Try(new { op = "batch", operations }))["value"]!;
+            left = [.. left.Where((_, index) => !Client.IsOk(results[index]!))];
+        }
+
+        Assert.True(left.Count == 0, $"{left.Count} of {burst.Calls} puts have failed in all {rule.Tries} tries");
+        Assert.Equal(burst.Calls, await scene.Store.ListKeysAsync(scene.Prefix).CountAsync());
+    }
+
+    /// <summary>Two bursts come first, so that the client has many connections, and sends much at once.</summary>
+    public static async Task Failover(Scene scene, Rule rule)
+    {
+        var burst = rule.Burst!;
+        var puts = new List<object>();
+        foreach (var key in KeysOf(burst, $"{scene.Prefix}after"))
+        {
+            var version = await scene.Store.PutAsync(key, "old");
+            puts.Add(new { op = "put", key, value = burst.Value, ifVersion = $"{version}" });
+        }
+
+        var client = await scene.Open();
+        client.Traffic.Intercept(async exchange =>
+        {
+            await exchange.Delay(TimeSpan.FromMilliseconds(burst.AnswerMs));
+            await exchange.Pass();
+        });
+        await Put(client, burst, $"{scene.Prefix}before");
+        await Put(client, burst, $"{scene.Prefix}before");
+
+        var silent = client.Traffic.All.Select(exchange => exchange.Connection).ToHashSet();
+        client.Traffic.Intercept(exchange => silent.Contains(exchange.Connection) ? exchange.Hang() : exchange.Pass());
+        var answers = await Task.WhenAll(puts.Select(put => client.Try(put)));
+
+        var failed = answers.FirstOrDefault(answer => !Client.IsOk(answer));
+        Assert.True(failed is null, $"a put has failed: {failed?.ToJsonString()}");
     }
 
     public static async Task Reads(Scene scene, Rule rule)

@@ -32,8 +32,17 @@ internal static class CacheRules
 
         var answer = await writer.Try(Set(scene.Prefix, new string('v', TooManyBytes)));
 
-        Assert.True((string?)answer["outcome"] == "refused", $"the write must be refused: {answer.ToJsonString()}");
+        Assert.True((string?)answer["outcome"] is "refused" or "ok", $"the write has failed: {answer.ToJsonString()}");
         Assert.True(await reader.Do(Get(scene.Prefix)) is null, "another client still gets the old value");
+    }
+
+    public static async Task TooLargeIsRefused(Scene scene)
+    {
+        var client = await scene.Open();
+
+        var answer = await client.Try(Set(scene.Prefix, new string('v', TooManyBytes)));
+
+        Assert.True((string?)answer["outcome"] == "refused", $"the write must be refused: {answer.ToJsonString()}");
     }
 
     /// <summary>The later calls begin when a cache that fails fast has long given up.</summary>

@@ -26,6 +26,21 @@ internal static class CallRules
         Assert.Equal("new", await scene.Rings.Other.Client.GetTextAsync(scene.Prefix));
     }
 
+    /// <summary>A client that follows a new ring does so within one such call.</summary>
+    public static async Task KeptRing(Scene scene)
+    {
+        var client = await scene.Open();
+        await client.Insist(new { op = "put", key = scene.Prefix, value = "old" });
+
+        client.Traffic.Intercept(async exchange =>
+            await exchange.Answer(await exchange.Forward(scene.Rings.Other.Urls[0])));
+        var answer = await client.Try(new { op = "get", key = scene.Prefix });
+        client.Traffic.Heal();
+
+        Assert.True((string?)answer["outcome"] == "unavailable", $"the get must fail: {answer.ToJsonString()}");
+        Assert.Equal("old", await client.Insist(new { op = "get", key = scene.Prefix }));
+    }
+
     /// <summary>It has several clients, since a timer that fires at the thaw may come before the write.</summary>
     public static async Task Freeze(Scene scene, Rule rule)
     {

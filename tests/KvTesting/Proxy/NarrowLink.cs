@@ -15,9 +15,6 @@ public sealed class NarrowLink(int bytesPerSecond)
     /// <summary>Of a request. Computed from the bytes that were queued, so a slow machine cannot lengthen it.</summary>
     public TimeSpan LongestWait => _up.LongestWait;
 
-    /// <summary>The bodies of requests take turns part by part, as answers do.</summary>
-    public bool SharesUploads { get; init; }
-
     /// <summary>For the bytes that are not yet queued.</summary>
     public void ChangeUploadRate(int newBytesPerSecond) => _up.Rate = newBytesPerSecond;
 
@@ -28,18 +25,7 @@ public sealed class NarrowLink(int bytesPerSecond)
     }
 
     /// <summary>Ends when the request has crossed the link.</summary>
-    public async Task Upload(Exchange exchange)
-    {
-        var size = exchange.Request.Body.Length;
-        if (!SharesUploads)
-        {
-            await exchange.Delay(_up.Enqueue(size));
-            return;
-        }
-
-        for (var left = size; left > 0; left -= PartSize)
-            await exchange.Delay(_up.Enqueue(Math.Min(left, PartSize)));
-    }
+    public Task Upload(Exchange exchange) => exchange.Delay(_up.Enqueue(exchange.Request.Body.Length));
 
     public Task Download(Exchange exchange, Message answer) =>
         exchange.AnswerInParts(answer, PartSize, bytes => exchange.Delay(_down.Enqueue(bytes)));

@@ -8,10 +8,6 @@ export interface AttemptLimit {
   isDeadlineFixed: boolean;
   /** The time until the last confirmation of an upload that was sent before this attempt. */
   waited: () => number;
-  /** For an upload. If it overfills its node's window, this probes the node and returns true. */
-  probeIfOverfull?: () => boolean;
-  /** When the node last served a call or answered such a probe. */
-  aliveAt: () => number;
 }
 
 /** Aborts an attempt that has made no progress for its timeout, by the rules of docs/design/clients.md. */
@@ -22,14 +18,12 @@ export class AttemptTimer implements Disposable {
   readonly #reason?: string;
   #timer: NodeJS.Timeout;
   #progressAt = -Infinity;
-  #aliveAt = -Infinity;
-  #hasProbed = false;
 
   constructor(scope: AbortScope, limit: AttemptLimit, reason?: string) {
     this.#scope = scope;
     this.#limit = limit;
     this.#reason = reason;
-    this.#timer = this.#watch(this.startedAt + limit.timeout, this.startedAt);
+    this.#timer = this.#watch(this.startedAt + limit.timeout);
   }
 
   /** The call's deadline, which does not count the time behind uploads. */
@@ -53,30 +47,21 @@ export class AttemptTimer implements Disposable {
     const turnAt = this.startedAt + waited();
     // Time is kept for one more attempt, in case only this node is slow.
     const withProgress = Math.min(Math.max(turnAt, this.#progressAt) + timeout, deadline - timeout);
-    const whileAlive = Math.min(this.#aliveAt + timeout, deadline);
-    return Math.max((isDeadlineFixed ? this.startedAt : turnAt) + timeout, withProgress, whileAlive);
+    return Math.max((isDeadlineFixed ? this.startedAt : turnAt) + timeout, withProgress);
   }
 
-  /** A probe leaves halfway, so that the wait for it gives a hung node no more time. */
-  #watch(end: number, now: number): NodeJS.Timeout {
-    const { timeout, probeIfOverfull } = this.#limit;
-    const halfway = end - timeout / 2;
-    const at = probeIfOverfull && halfway > now ? halfway : end;
-    return setTimeout(() => this.#check(at), Math.max(Math.ceil(at - performance.now()), 0));
+  #watch(end: number): NodeJS.Timeout {
+    return setTimeout(() => this.#check(end), Math.max(Math.ceil(end - performance.now()), 0));
   }
 
   /** @param due A timer may fire a little early, and must not then be set for the same moment again. */
   #check(due: number): void {
-    const { timeout, probeIfOverfull, aliveAt } = this.#limit;
-    const now = Math.max(performance.now(), due);
-    if (this.#hasProbed) this.#aliveAt = aliveAt();
     const end = this.#end;
-    if (now >= end) {
-      const what = this.#progressAt > -Infinity ? 'complete answer' : 'answer';
-      this.#scope.abort(new Error(this.#reason ?? `no ${what} within ${Math.round(end - this.startedAt)} ms`));
+    if (Math.max(performance.now(), due) < end) {
+      this.#timer = this.#watch(end);
       return;
     }
-    this.#hasProbed = now >= end - timeout / 2 && !!probeIfOverfull?.();
-    this.#timer = this.#watch(end, now);
+    const what = this.#progressAt > -Infinity ? 'complete answer' : 'answer';
+    this.#scope.abort(new Error(this.#reason ?? `no ${what} within ${Math.round(end - this.startedAt)} ms`));
   }
 }

@@ -1,15 +1,10 @@
-import type { Queue } from './queue.js';
+import type { UploadQueue } from './upload-window.js';
 
 /** A body that has entered a node's upload window. */
 export class Upload {
   #hasLeft = false;
 
-  constructor(readonly queue: Queue, readonly bytes: number) {}
-
-  /** The window would no longer admit it. An overtaken one counts too: it may have a small share of a slow link. */
-  get isOverfull(): boolean {
-    return this.queue.isFullWithout(this.bytes);
-  }
+  constructor(readonly queue: UploadQueue, readonly bytes: number) {}
 
   /** An upload that was overtaken leaves again when it ends, since its delivery may have made room for others. */
   leave(): void {

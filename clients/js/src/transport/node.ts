@@ -1,9 +1,9 @@
-import { KvError } from '../errors.js';
+import type { KvError } from '../errors.js';
 import { debug } from '../log.js';
 import { afterFailures } from './backoff.js';
 import type { Endpoint } from './endpoint.js';
 import { Queue } from './queue.js';
-import type { UploadWindow } from './upload-window.js';
+import { SMALL_BODY, UploadQueue, type UploadWindow } from './upload-window.js';
 
 /** Each request takes a connection, so a burst of calls must queue. */
 const MAX_REQUESTS = 64;
@@ -11,10 +11,10 @@ const MAX_REQUESTS = 64;
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
   readonly queue = new Queue(() => MAX_REQUESTS);
-  /** Its weights are bytes. */
-  readonly uploads = new Queue(() => this.uploadWindow.sizeAt(performance.now()));
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
+  readonly #smallUploads: UploadQueue;
+  readonly #largeUploads: UploadQueue;
   /** Only the answer to a call ends the failing, since a ready node may lack a quorum. */
   #failingSince = Infinity;
   #failedAt = -Infinity;
@@ -22,10 +22,11 @@ export class Node {
   #failures = 0;
   #probeAt = 0;
   #isProbing = false;
-  #isCheckingAlive = false;
-  #checkedAt = -Infinity;
 
-  constructor(readonly endpoint: Endpoint, readonly uploadWindow: UploadWindow) {}
+  constructor(readonly endpoint: Endpoint, newWindow: () => UploadWindow) {
+    this.#smallUploads = new UploadQueue(newWindow());
+    this.#largeUploads = new UploadQueue(newWindow());
+  }
 
   get url(): string {
     return this.endpoint.url;
@@ -40,9 +41,8 @@ export class Node {
     return Math.max(this.#failedAt - this.#failingSince, 0);
   }
 
-  /** When the node last served a call, or passed `checkAlive`. */
-  get aliveAt(): number {
-    return Math.max(this.queue.servedAt, this.#checkedAt);
+  uploadsOf(bodySize: number): UploadQueue {
+    return bodySize > SMALL_BODY ? this.#largeUploads : this.#smallUploads;
   }
 
   /** Bytes of a successful answer to a call have arrived. */
@@ -73,14 +73,6 @@ export class Node {
     this.#isProbing = false;
     if (error) this.failed(error);
     else this.#restore();
-  }
-
-  /** One probe at a time. Its failure is not held against the node, since it may wait behind uploads. */
-  async checkAlive(probe: () => Promise<unknown>): Promise<void> {
-    if (this.#isCheckingAlive) return;
-    this.#isCheckingAlive = true;
-    if (!((await probe()) instanceof KvError)) this.#checkedAt = performance.now();
-    this.#isCheckingAlive = false;
   }
 
   #restore(): void {

@@ -26,11 +26,6 @@ export class Queue {
     return this.#load < this.#limit();
   }
 
-  /** Whether an admitted request of this weight would no longer be admitted. */
-  isFullWithout(weight: number): boolean {
-    return this.#load - weight >= this.#limit();
-  }
-
   tryEnter(weight: number): boolean {
     if (this.#waiters.size > 0 || !this.#hasRoom) return false;
     this.#load += weight;
@@ -41,10 +36,10 @@ export class Queue {
    * For a request that all these queues have just refused. It waits in each, and enters the first that has room.
    * Returns that queue, or `undefined` if the scope is aborted first.
    */
-  static enterAny(queues: Queue[], weight: number, scope: AbortScope): Promise<Queue | undefined> {
+  static enterAny<Q extends Queue>(queues: Q[], weight: number, scope: AbortScope): Promise<Q | undefined> {
     return new Promise((resolve) => {
       const end = (entered?: Queue) => {
-        resolve(entered);
+        resolve(queues.find((queue) => queue === entered));
         for (const queue of queues) queue.#waiters.delete(waiter);
         for (const queue of queues) if (queue !== entered) queue.#admit();
       };

@@ -2,6 +2,7 @@ import { createHash, randomInt } from 'node:crypto';
 import { KvError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { AbortScope, sleep } from './abort-scope.js';
+import { BatchSize } from './batch-size.js';
 import { Call, type CallContext, type SendOptions } from './call.js';
 import { Endpoint } from './endpoint.js';
 import { PROBE, send } from './http.js';
@@ -18,6 +19,7 @@ const SAMPLE_SIZE = 16;
 
 /** The nodes of a client. Only calls start probes, so an idle client sends nothing. */
 export class Ring {
+  readonly batchSize: BatchSize;
   readonly #closing = new AbortController();
   readonly #nodes: Node[];
   readonly #identity: RingIdentity;
@@ -28,8 +30,9 @@ export class Ring {
   constructor(readonly settings: Settings) {
     const { urls, attemptTimeout, timeout } = settings;
     this.#nodes = urls.toSorted()
-      .map((url) => new Node(new Endpoint(url, settings), new UploadWindow(urls.length, attemptTimeout)));
+      .map((url) => new Node(new Endpoint(url, settings), () => new UploadWindow(urls.length, attemptTimeout)));
     this.#identity = new RingIdentity(settings);
+    this.batchSize = new BatchSize(attemptTimeout);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(attemptTimeout, timeout) / 5;
     this.#context = {
@@ -37,7 +40,6 @@ export class Ring {
       closed: this.closed,
       ringCheck: new RingCheck(this.#nodes, this.#identity, (node, signal) => this.#ringOf(node, signal), patience),
       link: new Link(),
-      probe: (node) => this.#probe(node),
       send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
     };
   }

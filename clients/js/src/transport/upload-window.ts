@@ -1,7 +1,9 @@
-/** A body up to this size takes no turn in the window: the limit on a node's requests bounds those. */
+import { Queue } from './queue.js';
+
+/** Bodies up to this size have a window of their own, and so never wait for a large one. */
 export const SMALL_BODY = 2 * 1024;
 /** What all nodes together take without any proof. With the default attempt timeout, 30 KB a second carry it. */
-export const FLOOR = 128 * 1024;
+const FLOOR = 128 * 1024;
 /** The share of the attempt timeout for which a delivery counts, from when it was sent. */
 const MEMORY = 0.4;
 /** With `MEMORY`, a full window needs 0.6 attempt timeouts at the speed that was proved. */
@@ -61,5 +63,12 @@ export class UploadWindow {
       this.#deliveries.splice(0, this.#first);
       this.#first = 0;
     }
+  }
+}
+
+/** Uploads to one node. Their weights are bytes, and the limit is the window. */
+export class UploadQueue extends Queue {
+  constructor(readonly window: UploadWindow) {
+    super(() => window.sizeAt(performance.now()));
   }
 }

@@ -8,8 +8,6 @@ interface Story {
   /** When uploads ahead are confirmed. */
   ahead?: number[];
   isDeadlineFixed?: boolean;
-  /** Until when the node of an upload on an overfull link answers probes. */
-  aliveUntil?: number;
 }
 
 test.each<[Story, number, number]>([
@@ -20,28 +18,18 @@ test.each<[Story, number, number]>([
   [{ ahead: [4000, 8000, 12_000, 16_000, 20_000] }, 25_000, 40_000],
   [{ ahead: [4000, 8000, 12_000], isDeadlineFixed: true }, 15_000, 20_000],
   [{ ahead: [4000], heard: [8000, 12_000, 16_000] }, 19_000, 24_000],
-  [{ aliveUntil: 0 }, 5000, 20_000],
-  [{ aliveUntil: 6000 }, 10_000, 20_000],
-  [{ aliveUntil: Infinity }, 20_000, 20_000],
-  [{ aliveUntil: Infinity, ahead: [14_000] }, 34_000, 34_000],
 ])('with %o, an attempt of 5 s in a call of 20 s ends at %i ms, and the call at %i', (story, end, deadline) => {
   onTestFinished(() => void vi.useRealTimers());
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  const { heard = [], ahead = [], isDeadlineFixed = false, aliveUntil } = story;
+  const { heard = [], ahead = [], isDeadlineFixed = false } = story;
   const start = performance.now();
   const elapsed = () => performance.now() - start;
-  let aliveAt = start;
   using scope = new AbortScope();
   using timer = new AttemptTimer(scope, {
     timeout: 5000,
     deadline: start + 20_000,
     isDeadlineFixed,
     waited: () => ahead.findLast((moment) => moment <= elapsed()) ?? 0,
-    probeIfOverfull: () => {
-      if (elapsed() < (aliveUntil ?? 0)) aliveAt = performance.now();
-      return aliveUntil !== undefined;
-    },
-    aliveAt: () => aliveAt,
   });
   for (const moment of heard) setTimeout(() => timer.progress(performance.now()), moment);
 

@@ -1,7 +1,8 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { AbortScope } from '../../src/transport/abort-scope.js';
 import { Link, Upload } from '../../src/transport/link.js';
 import { Queue } from '../../src/transport/queue.js';
+import { UploadQueue, UploadWindow } from '../../src/transport/upload-window.js';
 
 test('a confirmation counts for all later attempts, and for no earlier one', () => {
   const link = new Link();
@@ -18,8 +19,8 @@ test('a confirmation counts for all later attempts, and for no earlier one', () 
 });
 
 test('an upload that was overtaken admits others when it ends, and gives its room back only once', async () => {
-  let limit = 100;
-  const queue = new Queue(() => limit);
+  const queue = new UploadQueue(new UploadWindow(1, 5000));
+  const limit = vi.spyOn(queue.window, 'sizeAt').mockReturnValue(100);
   const overtaken = new Upload(queue, 100);
   queue.tryEnter(100);
   overtaken.leave();
@@ -27,19 +28,9 @@ test('an upload that was overtaken admits others when it ends, and gives its roo
   using scope = new AbortScope();
   const waiting = Queue.enterAny([queue], 100, scope);
 
-  limit = 200;
+  limit.mockReturnValue(200);
   overtaken.leave();
 
   expect(queue.load).toBe(200);
   expect(await waiting).toBe(queue);
-});
-
-test.each([[199, false], [200, true]])('beside %i bytes of others, an overtaken upload is overfull: %s', (load, is) => {
-  const queue = new Queue(() => 100);
-  const overtaken = new Upload(queue, 100);
-  queue.tryEnter(100);
-  overtaken.leave();
-  queue.tryEnter(load);
-
-  expect(overtaken.isOverfull).toBe(is);
 });

@@ -7,7 +7,7 @@ import { Schedule } from '../../src/transport/schedule.js';
 import { UploadWindow } from '../../src/transport/upload-window.js';
 
 const nodeAt = (host: string) =>
-  new Node(new Endpoint(`http://${host}`, resolveOptions({})), new UploadWindow(1, 5000));
+  new Node(new Endpoint(`http://${host}`, resolveOptions({})), () => new UploadWindow(1, 5000));
 
 test('one refusal sends a call to the next node at once, and a second one makes it pause', () => {
   const [a, b, c] = [nodeAt('a'), nodeAt('b'), nodeAt('c')];

@@ -2,7 +2,6 @@ import type { ServerResponse } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv, KvOutcomeUnknownError } from '../../src/index.js';
-import { Node } from '../../src/transport/node.js';
 import { answer, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
@@ -27,10 +26,10 @@ test('the requests of a batch grow only as the link proves fast', async () => {
     const { operations } = JSON.parse(request.body) as { operations: unknown[] };
     answer(200, JSON.stringify({ results: operations.map(() => ({ status: 201 })) }))(response, request);
   };
-  const nodes = [await fakeNode(reply), await fakeNode(reply), await fakeNode(reply)];
-  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  const node = await fakeNode(reply);
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
   await kv.batch(range(80).map((index) => ({ op: 'put', key: `${index}`, value: new Uint8Array(30_000) })));
-  const sizes = nodes.flatMap(({ requests }) => requests).map(({ body }) => body.length);
+  const sizes = node.requests.map(({ body }) => body.length);
   expect(sizes[0]).toBeLessThan(1 << 17);
   expect(Math.max(...sizes)).toBeGreaterThan(1 << 19);
 });
@@ -58,11 +57,13 @@ test('uploads that wait for a node that hangs end as not applied', async () => {
   expect(outcomes.at(-1)).toContain('KvUnavailableError: The time ran out before the request could be sent.');
 });
 
-test('bodies of 2 KiB take no turn in the window', async () => {
-  const node = await fakeNode(hang);
-  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
-  void Promise.allSettled([200_000, 2049, 2048].map((size) => kv.put('a', 'x'.repeat(size))));
-  await expect.poll(() => node.requests.map(({ body }) => body.length).sort()).toEqual([200_000, 2048]);
+test('bodies of up to 2 KiB pass larger ones, and take turns in a window of their own', async () => {
+  const nodes = [await fakeNode(hang), await fakeNode(hang)];
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  const sizes = [200_000, 200_000, 2049, ...range(100).map(() => 2048)];
+  void Promise.allSettled(sizes.map((size) => kv.put('a', 'x'.repeat(size))));
+  const count = (size: number) => nodes.flatMap(({ requests }) => requests).filter(({ body }) => body.length === size);
+  await expect.poll(() => [200_000, 2049, 2048].map((size) => count(size).length)).toEqual([2, 0, 64]);
 });
 
 test('a renewal that waits behind uploads is not given up while they are confirmed', async () => {
@@ -106,47 +107,21 @@ test.each([10_000, 1])('a write of %i bytes outlasts its timeout behind uploads 
   }
 });
 
-test('uploads that overfill the window outlast their attempt while the node answers probes', async () => {
-  const held: ServerResponse[] = [];
-  const node = await fakeNode(answer(201), (response) => held.push(response));
-  onTestFinished(() => void vi.useRealTimers());
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  const checks = vi.spyOn(Node.prototype, 'checkAlive');
-  onTestFinished(() => checks.mockRestore());
-  using kv = new Kv({ urls: node.url });
-  // This earns the credit for three at once, which lapses after 2 s.
-  await kv.put('a', 'x'.repeat(SIZE));
-  const puts = range(3).map(() => kv.put('a', 'x'.repeat(SIZE)));
-  while (held.length < 3) await setImmediate();
-
-  for (let elapsed = 0; elapsed < 12_000; elapsed += 1000) {
-    vi.advanceTimersByTime(1000);
-    for (const check of checks.mock.results) await check.value;
-  }
-  for (const response of held) response.writeHead(201, { etag: `"${VERSION}"` }).end();
-  expect(await Promise.all(puts)).toEqual([VERSION, VERSION, VERSION]);
-});
-
-// As behind a balancer, where one backend hangs and another answers the probes.
-test.each([[SIZE, 3], [SIZE - 1, 0]])('after a later upload of %i bytes, %i hung ones time out', async (size, lost) => {
+// As after a balancer's failover.
+test('silent uploads are given up after one attempt timeout, although their URL answers others', async () => {
   const node = await fakeNode(answer(201), hang, hang, hang, answer(201));
   onTestFinished(() => void vi.useRealTimers());
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  const checks = vi.spyOn(Node.prototype, 'checkAlive');
-  onTestFinished(() => checks.mockRestore());
   using kv = new Kv({ urls: node.url });
-  await kv.put('a', 'x'.repeat(2 * SIZE));
-  const errors: unknown[] = [];
-  for (const key of ['b', 'c', 'd']) kv.put(key, 'x'.repeat(SIZE)).catch((error: unknown) => errors.push(error));
+  // This earns the credit for three at once.
+  await kv.put('a', 'x'.repeat(SIZE));
+  const puts = range(3).map(() => kv.put('a', 'x'.repeat(SIZE)).catch((error: unknown) => error));
   while (node.requests.length < 4) await setImmediate();
-  await kv.put('e', 'x'.repeat(size));
 
-  for (let elapsed = 0; elapsed < 6000; elapsed += 1000) {
-    await vi.advanceTimersByTimeAsync(1000);
-    for (const check of checks.mock.results) await check.value;
-  }
-  while (errors.length < lost) await setImmediate();
-  expect(errors).toEqual(range(lost).map((): unknown => expect.any(KvOutcomeUnknownError)));
+  vi.advanceTimersByTime(3000);
+  await kv.put('a', 'small');
+  vi.advanceTimersByTime(2001);
+  expect(await Promise.all(puts)).toEqual(range(3).map((): unknown => expect.any(KvOutcomeUnknownError)));
 });
 
 test('hung uploads leave the window once a later one is confirmed', async () => {

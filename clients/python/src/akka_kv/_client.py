@@ -35,6 +35,7 @@ class BaseKv(ABC):
         attempt_timeout: Duration = 5,
         watch_idle_timeout: Duration = 15,
         fail_fast: bool = False,
+        follow_new_ring: bool = True,
     ) -> None:
         """Checks the options, and connects only when it is first used. Times are seconds or a `timedelta`.
 
@@ -50,6 +51,8 @@ class BaseKv(ABC):
             watch_idle_timeout: The silence after which a watch moves to another node.
             fail_fast: For a cache. While all nodes have been failing or silent for a second, a call gives up after a
                 twentieth of `attempt_timeout`.
+            follow_new_ring: Whether to go on when the URLs lead to a new ring, as after a restore. Turn it off if all
+                calls must reach one ring, or if a watch must not start over on a ring that may be empty.
         """
         resolved = resolve_urls(urls)
         timeout = check_duration("timeout", timeout)
@@ -62,6 +65,7 @@ class BaseKv(ABC):
             check_duration("attempt_timeout", attempt_timeout),
             check_duration("watch_idle_timeout", watch_idle_timeout),
             _OUTAGE if check_flag("fail_fast", fail_fast) else self._longest_outage(timeout),
+            check_flag("follow_new_ring", follow_new_ring),
         )
         self._last_ring = Ring(settings, self._runtime)
 

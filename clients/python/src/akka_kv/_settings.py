@@ -50,6 +50,7 @@ class Settings:
     watch_idle_timeout: float
     # How long all nodes must have been failing before calls fail fast.
     fail_fast_after: float
+    follow_new_ring: bool
 
     def withholds_key_from(self, url: str) -> bool:
         """Whether there is an API key that would cross a network unencrypted."""

@@ -85,12 +85,13 @@ def interrupt_at_random(make_call, check):
 
 def assert_no_place_is_taken(kv):
     """Asks from another thread, which a reentrant mutex that is still taken would stop."""
-    nodes, loads = kv._ring().nodes, []
-    asker = threading.Thread(target=lambda: loads.extend(node.queue.load + node.uploads.load for node in nodes))
+    queues = [each for node in kv._ring().nodes for each in (node.queue, *map(node.uploads_of, (1, len(LARGE))))]
+    loads = []
+    asker = threading.Thread(target=lambda: loads.extend(queue.load for queue in queues))
     asker.daemon = True
     asker.start()
     asker.join(PATIENCE)
-    assert loads == [0] * len(nodes)
+    assert loads == [0] * len(queues)
 
 
 @pytest.mark.parametrize("is_first_call", [False, True])

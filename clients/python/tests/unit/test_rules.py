@@ -12,7 +12,7 @@ DOWN = UnavailableError("down")
 
 
 def node_at(url):
-    return Node(url, UploadWindow(1, 5))
+    return Node(url, lambda: UploadWindow(1, 5))
 
 
 def test_a_call_prefers_a_node_that_is_not_avoided():
@@ -74,7 +74,7 @@ def test_a_waiter_that_gives_up_is_not_admitted():
     [("ab", 60, 2, True), ("a", 60, 2, False), ("ab", 10, 2, False), ("ab", 60, 0.5, False)],
 )
 def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, answers, seconds, moves):
-    identity = RingIdentity(["a", "b"], timeout=15)
+    identity = RingIdentity(["a", "b"], timeout=15, may_move=True)
     identity.offer("old")
     leaving = identity.leaving
     for count in range(answers):
@@ -93,7 +93,7 @@ def test_a_client_moves_only_when_all_urls_have_long_led_to_another_ring(urls, a
     ],
 )
 def test_a_client_moves_without_dead_urls_if_most_that_it_has_heard_lead_to_another_ring(old, dead, new, moves):
-    identity = RingIdentity(list("abc"), timeout=15)
+    identity = RingIdentity(list("abc"), timeout=15, may_move=True)
     identity.offer("old")
     for url in old:
         identity.hear(url, "old", 0)
@@ -105,7 +105,7 @@ def test_a_client_moves_without_dead_urls_if_most_that_it_has_heard_lead_to_anot
 
 
 def test_a_client_stays_while_the_last_url_of_its_ring_restarts():
-    identity = RingIdentity(list("abc"), timeout=15)
+    identity = RingIdentity(list("abc"), timeout=15, may_move=True)
     identity.offer("old")
     identity.hear("c", "old", 0)
     identity.miss("c", 0)
@@ -120,3 +120,14 @@ def test_events_are_parsed_wherever_the_chunks_end(size):
     parser = EventParser()
     events = [event for start in range(0, len(stream), size) for event in parser.push(stream[start : start + size])]
     assert events == [{b"event": b"put", b"data": b"{}"}, {b"event": b"synced", b"id": b"a:b"}]
+
+
+def test_a_client_that_may_not_move_keeps_its_ring():
+    identity = RingIdentity(["a"], timeout=15, may_move=False)
+    identity.offer("old")
+    objections = {identity.hear("a", "new", now) for now in range(100)}
+    assert objections == {
+        "a belongs to the ring new, but this client uses the ring old. "
+        "Check the URL, or create a new client to use that ring."
+    }
+    assert (identity.name, identity.successor, identity.leaving.is_set) == ("old", None, False)

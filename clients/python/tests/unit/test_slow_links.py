@@ -5,6 +5,7 @@ import pytest
 from support.styles import PATIENCE, eventually
 
 from akka_kv import OutcomeUnknownError, Put, UnavailableError
+from akka_kv._transport.batch_size import BatchSize
 from akka_kv._transport.extension import Extension
 from akka_kv._transport.upload_window import FLOOR, Delivery, UploadWindow
 
@@ -56,7 +57,7 @@ def test_uploads_wait_until_the_window_has_room_and_small_writes_pass_them(conne
 
 def test_an_upload_that_never_gets_its_turn_is_not_applied(connect, server):
     kv = connect(server.url, timeout=0.5)
-    queue = kv._ring().nodes[0].uploads
+    queue = kv._ring().nodes[0].uploads_of(10_000)
     queue.enter("an upload that hangs", FLOOR)
     with pytest.raises(UnavailableError):
         kv.put("k", bytes(10_000))
@@ -76,7 +77,7 @@ def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, 
         assert all(call.result(PATIENCE) for call in calls)
 
 
-def test_the_requests_of_a_batch_grow_with_the_window_of_their_node(connect, server):
+def test_the_requests_of_a_batch_grow_while_they_are_served_quickly(connect, server):
     counts = []
 
     def script(exchange):
@@ -88,7 +89,35 @@ def test_the_requests_of_a_batch_grow_with_the_window_of_their_node(connect, ser
         server.script = second.script = script
         results = connect([server.url, second.url]).batch([Put(str(key), bytes(30_000)) for key in range(28)])
     assert all(result.ok for result in results)
-    assert list(filter(None, counts)) == [3, 6, 10, 9]
+    assert list(filter(None, counts)) == [3, 6, 12, 7]
+
+
+@pytest.mark.parametrize(
+    ("size", "duration", "is_served", "limit"),
+    [
+        pytest.param(100_000, 5, False, 25_000, id="a timeout"),
+        pytest.param(5000, 5, False, 4096, id="a timeout near the minimum"),
+        pytest.param(4096, 5, False, 2**17, id="a small request to a node that hangs"),
+        pytest.param(900_000, 5, False, 2**17, id="a timeout of one large value"),
+        pytest.param(100_000, 0.01, False, 2**17, id="a quick failure"),
+        pytest.param(100_000, 2.01, True, 2**17, id="a slow success"),
+        pytest.param(100_000, 2, True, 200_000, id="a quick success"),
+        pytest.param(100, 0.01, True, 2**17, id="a quick success of a small request"),
+        pytest.param(900_000, 0.01, True, 2**20, id="a quick success of one large value"),
+    ],
+)
+def test_the_size_of_a_batch_falls_with_a_slow_failure_and_grows_until_a_pause(size, duration, is_served, limit):
+    batch_size = BatchSize(attempt_timeout=5)
+    batch_size.record(size, duration, is_served, now=0)
+    assert (batch_size.limit_at(2), batch_size.limit_at(2.01)) == (limit, min(limit, 2**17))
+
+
+def test_a_small_write_waits_for_other_small_ones_that_fill_their_window(connect, server):
+    kv = connect(server.url, timeout=0.5)
+    kv._ring().nodes[0].uploads_of(2000).enter("small writes that hang", FLOOR)
+    with pytest.raises(UnavailableError):
+        kv.put("k", bytes(2000))
+    assert server.seen == []
 
 
 def test_an_answer_that_keeps_arriving_may_outlast_the_attempt_timeout(connect, server, begin):
@@ -130,66 +159,48 @@ def test_a_renewal_waits_beyond_its_share_while_earlier_uploads_arrive(connect, 
 
 
 @pytest.mark.parametrize(
-    ("ahead", "is_fixed", "alive_until", "end", "limit"),
+    ("ahead", "is_fixed", "end", "limit"),
     [
-        pytest.param([], False, None, 5, 20, id="alone"),
-        pytest.param([4, 8, 12, 16, 20], False, None, 25, 40, id="behind uploads"),
-        pytest.param([4, 8, 12], True, None, 15, 20, id="a lock's deadline stays, and has room for another attempt"),
-        pytest.param([], False, 0, 5, 20, id="overfull, and the node hangs"),
-        pytest.param([], False, 6, 10, 20, id="overfull, and the node comes to hang"),
-        pytest.param([], False, 99, 20, 20, id="overfull, and the node lives"),
-        pytest.param([14], False, 99, 34, 34, id="overfull, and behind an upload"),
+        pytest.param([], False, 5, 20, id="alone"),
+        pytest.param([4, 8, 12, 16, 20], False, 25, 40, id="behind uploads"),
+        pytest.param([4, 8, 12], True, 15, 20, id="a lock's deadline stays, and has room for another attempt"),
     ],
 )
-def test_an_attempt_of_5_s_in_a_call_of_20_s_ends_by_the_rules_for_a_full_link(
-    ahead, is_fixed, alive_until, end, limit
-):
-    now, deadline, answered = 0, 5, [0]
-
-    def probe():
-        if now < alive_until:
-            answered.append(now)
-        return True
-
-    probing = None if alive_until is None else probe
-    extension = Extension(lambda: answered[-1], 0, 5, 20, is_deadline_fixed=is_fixed, probe_if_overfull=probing)
+def test_an_attempt_of_5_s_in_a_call_of_20_s_ends_by_the_rules_for_a_full_link(ahead, is_fixed, end, limit):
+    now, deadline = 0, 5
+    extension = Extension(0, 5, 20, is_deadline_fixed=is_fixed)
     while now < deadline:
-        now = extension.next_look(deadline, now)
+        now = deadline
         extension.waited = max((moment for moment in ahead if moment <= now), default=0)
-        deadline = extension.prolong(deadline, now)
+        deadline = extension.prolong(deadline)
     assert (now, extension.limit) == (end, limit)
 
 
-def test_only_an_upload_that_overfills_the_window_outlasts_its_attempt_while_the_node_answers(connect, server, begin):
-    kv = connect(server.url, attempt_timeout=3, timeout=60)
-    # Without the small upload, the window is still full. Without the large one, it is not.
-    small = begin(kv.put, "k", bytes(10_000))
-    held = server.next("PUT")
-    large = begin(kv.put, "k", bytes(FLOOR))
-    with pytest.raises(OutcomeUnknownError):
-        large.result(PATIENCE)
-    held.answer(201)
-    assert small.result(PATIENCE)
-
-
-@pytest.mark.parametrize("is_overfull", [False, True])
-def test_an_overtaken_upload_gets_time_only_while_others_overfill_the_window(connect, server, begin, is_overfull):
-    kv = connect(server.url, attempt_timeout=3, timeout=600)
-    overtaken = begin(kv.put, "k", bytes(10_000))
-    held = server.next("PUT")
-    later = begin(kv.put, "k", bytes(10_000))
-    server.next("PUT").answer(201)
-    assert later.result(PATIENCE)
-
-    if is_overfull:
-        kv._ring().nodes[0].uploads.enter("an upload that overfills the window", 2 * FLOOR)
-        assert not held.is_over.wait(3.5)
-        held.answer(201)
-        assert overtaken.result(PATIENCE)
-    else:
-        # As behind a balancer, where one backend hangs and another answers the probes.
+def test_silent_uploads_are_given_up_after_one_attempt_timeout_although_their_url_answers(connect, server, begin):
+    kv = connect(server.url, attempt_timeout=1, timeout=600)
+    # As after a balancer's failover. The second upload overfills the window.
+    first = begin(kv.put, "k", bytes(10_000))
+    server.next("PUT")
+    second = begin(kv.put, "k", bytes(FLOOR))
+    for call in (first, second):
         with pytest.raises(OutcomeUnknownError):
-            overtaken.result(PATIENCE)
+            call.result(PATIENCE)
+
+
+def test_idle_connections_are_not_used_after_a_timeout(connect, server, begin):
+    kv = connect(server.url, attempt_timeout=1, timeout=600)
+    calls = [begin(kv.get, "k") for _ in range(3)]
+    old = [server.next() for _ in calls]
+    for exchange in old:
+        exchange.answer(200, b"v")
+    assert all(call.result(PATIENCE) for call in calls)
+
+    call = begin(kv.get, "k")
+    server.next()
+    repeat = server.next()
+    repeat.answer(200, b"v")
+    assert call.result(PATIENCE)
+    assert repeat.connection not in [exchange.connection for exchange in old]
 
 
 def test_a_hung_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, server, begin):
@@ -199,6 +210,6 @@ def test_a_hung_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, 
     later = begin(kv.put, "k", bytes(100_000))
     server.next("PUT").answer(201)
     assert later.result(PATIENCE)
-    assert kv._ring().nodes[0].uploads.load == 0
+    assert kv._ring().nodes[0].uploads_of(100_000).load == 0
     held.answer(201)
     assert hung.result(PATIENCE)

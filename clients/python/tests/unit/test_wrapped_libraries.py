@@ -2,11 +2,15 @@
 
 import contextlib
 import http.client
+import re
+from pathlib import Path
 
 import pytest
 import urllib3
+from support.programs import output_of
 from support.styles import PATIENCE, PATIENT
 
+import akka_kv
 from akka_kv import Kv, OutcomeUnknownError
 
 
@@ -74,6 +78,35 @@ def test_a_urllib3_that_repeats_requests_cannot_repeat_a_write(server, monkeypat
     with Kv(server.url, **PATIENT) as kv, pytest.raises(OutcomeUnknownError):
         kv.put("k", "v")
     assert server.seen == ["PUT"]
+
+
+def test_calls_work_while_http_client_prints_its_traffic(connect, server, monkeypatch, capsys):
+    monkeypatch.setattr(http.client.HTTPConnection, "debuglevel", 1)
+    server.script = lambda exchange: exchange.answer(200, b"v")
+    assert connect(server.url, api_key="secret").get("k").value == b"v"
+    assert "secret" not in capsys.readouterr().out
+
+
+def test_both_styles_work_where_urllib3_future_has_replaced_urllib3(server):
+    server.keep_entries()
+    program = """
+import sys, urllib3
+urllib3.AsyncPoolManager = object
+urllib3.HTTPConnectionPool.urlopen = None
+del urllib3.connection._HTTPConnection
+import asyncio, akka_kv.asyncio
+akka_kv.Kv(sys.argv[1], timeout=600, attempt_timeout=600).put("k", "v")
+print(asyncio.run(akka_kv.asyncio.Kv(sys.argv[1], timeout=600, attempt_timeout=600).get("k")).text())
+"""
+    assert output_of(program, server.url) == ["v"]
+    assert server.seen == ["PUT", "GET"]
+
+
+def test_the_client_imports_no_private_name_of_a_library():
+    lines = [line for path in Path(akka_kv.__file__).parent.rglob("*.py") for line in path.read_text().splitlines()]
+    imports = [line for line in lines if re.match(r"\s*(import|from(?=.* import )) (?!\.|akka_kv)", line)]
+    # Python documents this module.
+    assert [line for line in imports if re.search(r"\b_[A-Za-z]", line)] == ["import _thread"]
 
 
 def test_calls_work_while_a_mocking_library_is_active(connect, server, tmp_path):

@@ -13,7 +13,6 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     private readonly CallDeadline _end = new(ring.Clock, deadline);
     private int _missedQuorums;
     private Failure? _missedQuorum;
-    private TimeSpan _lastAttemptTook;
     private TimeSpan? _refusedSince;
 
     /// <summary>The time that must be left after a pause for another attempt to be made.</summary>
@@ -21,6 +20,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
     /// <summary>The attempts so far.</summary>
     public int Count { get; private set; }
+
+    /// <summary>Without its time in queues.</summary>
+    public TimeSpan LastAttemptTook { get; private set; }
 
     public TimeSpan Left => _end.Left;
 
@@ -77,11 +79,11 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
 
-        var upload = bodySize > UploadWindow.SmallBody && !deadline.IsUrgent ? bodySize : 0;
+        var upload = deadline.IsUrgent ? 0 : bodySize;
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
-            // The link comes first, so that large writes which wait for it keep no read from its place.
-            var link = upload > 0 ? node.Uploads.Lane : null;
+            // The link comes first, so that writes which wait for it keep no read from its place.
+            var link = upload > 0 ? node.UploadsOf(upload).Lane : null;
             using var onLink = await EnterAsync(node, link, upload).ConfigureAwait(false);
             if (onLink is null)
                 return null;
@@ -93,7 +95,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             var sentAt = ring.Clock.Now;
             var attempt = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
             if (upload > 0 && attempt.Failure is null)
-                node.Uploads.Delivered(onLink, sentAt);
+                node.UploadsOf(upload).Delivered(onLink, sentAt);
             return (node, attempt);
         }
 
@@ -117,7 +119,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
         _attempts.Refused(node, retryAfter, now);
         // A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
-        _reserve = Min(_lastAttemptTook * 2, ring.Timeouts.Attempt / 2);
+        _reserve = Min(LastAttemptTook * 2, ring.Timeouts.Attempt / 2);
         if (ring.BusyWait?.Refused(failure, _refusedSince ??= now, now) is { } left)
             _end.RestartAfterRefusal(now, nextTry: retryAfter + ring.Timeouts.Call, patience: left);
     }
@@ -212,14 +214,13 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         {
             Waited = WaitsForLink ? place.Waited : null,
             IsDeadlineFixed = deadline.IsUrgent,
-            ProbeIfOverfull = upload.Size > 0 ? () => ProbeIfOverfull(node, upload) : null,
         };
         try
         {
             var attempt = await ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
                 .ConfigureAwait(false);
-            _lastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
-            _end.ExcludeOvertime(_lastAttemptTook, share, granted: time);
+            LastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
+            _end.ExcludeOvertime(LastAttemptTook, share, granted: time);
             if (WaitsForLink)
                 _end.ExcludeTimeBehindUploads(place.Waited());
             if (upload.Size > 0 && attempt.Failure is null)
@@ -233,14 +234,6 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             ring.Pool.ProbeIfDue(node);
             throw;
         }
-    }
-
-    private bool ProbeIfOverfull(Node node, Places upload)
-    {
-        var isOverfull = upload.IsOverfull;
-        if (isOverfull)
-            ring.Pool.CheckAlive(node);
-        return isOverfull;
     }
 
     private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt)

@@ -12,20 +12,15 @@ internal readonly record struct AttemptLimit(TimeSpan Silence, TimeSpan Deadline
     /// <summary>The wait behind uploads does not move the deadline, and so is only progress.</summary>
     public bool IsDeadlineFixed { get; init; }
 
-    /// <summary>For an upload. If it overfills its node's window, this probes the node and returns true.</summary>
-    public Func<bool>? ProbeIfOverfull { get; init; }
-
     public static implicit operator AttemptLimit(TimeSpan time) => new(time, time, TimeSpan.Zero);
 
     /// <param name="heardAt">When the last part of the answer arrived, or zero.</param>
-    /// <param name="aliveAt">The node's last sign of life after <see cref="ProbeIfOverfull"/>, or zero.</param>
-    public TimeSpan End(TimeSpan heardAt, TimeSpan aliveAt)
+    public TimeSpan End(TimeSpan heardAt)
     {
         var waited = Waited?.Invoke() ?? TimeSpan.Zero;
         var uncounted = IsDeadlineFixed ? TimeSpan.Zero : waited;
         var withProgress = Min(Max(waited, heardAt) + Silence, Deadline + uncounted - Reserve);
-        var whileAlive = Min(aliveAt + Silence, Deadline + uncounted);
-        return Max(uncounted + Silence, Max(withProgress, whileAlive));
+        return Max(uncounted + Silence, withProgress);
     }
 
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;

@@ -15,7 +15,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
     public async Task<Attempt<T>> SendAsync<T>(
         Node node, Request request, Func<Answer, T> read, AttemptLimit limit, CancellationToken cancellationToken)
     {
-        using var timer = new AttemptTimer(node, limit, clock, cancellationToken);
+        using var timer = new AttemptTimer(limit, clock, cancellationToken);
         _connections.CloseExpired(timer.StartedAt);
         var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
         var exchange = Exchange.Current = new(node, write, _connections);

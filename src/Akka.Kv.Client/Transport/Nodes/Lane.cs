@@ -32,13 +32,6 @@ internal sealed class Lane(Func<long> places)
             return _waiting.IsEmpty && _taken < places() ? new(this, size, _taken += size) : null;
     }
 
-    /// <summary>Whether a call that holds this many places would no longer get them.</summary>
-    public bool IsFullWithout(int size)
-    {
-        lock (_gate)
-            return _taken - size >= places();
-    }
-
     public void Leave(int size)
     {
         lock (_gate)
@@ -75,8 +68,7 @@ internal sealed class Places(Lane? lane, int size, long takenAtEntry) : IDisposa
     /// <summary>The places that were taken once the call had entered, its own included.</summary>
     public long TakenAtEntry => takenAtEntry;
 
-    /// <summary>The lane would no longer give them. An overtaken upload counts too: its link may be slow.</summary>
-    public bool IsOverfull => lane?.IsFullWithout(size) == true;
+    public bool HasLeft => Volatile.Read(ref _hasLeft) == 1;
 
     /// <summary>An upload that was overtaken leaves again when it ends, as its delivery may have made room.</summary>
     public void Dispose() => lane?.Leave(Interlocked.Exchange(ref _hasLeft, 1) == 0 ? size : 0);

@@ -62,7 +62,7 @@ internal sealed class Link
                 for (var one = _entry.Previous; one is not null; one = one.Previous)
                 {
                     var earlier = one.Value._upload;
-                    if (earlier.Lane == _upload.Lane && earlier.Size <= _upload.Size)
+                    if (earlier.Lane == _upload.Lane && earlier.Size <= _upload.Size && !earlier.HasLeft)
                         earlier.Dispose();
                 }
             }

@@ -1,17 +1,17 @@
 namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>A node's address, its queues, and whether calls avoid it.</summary>
-internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
+internal sealed class Node(Uri url, int maxRequests, Func<UploadQueue> newUploads)
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(1);
 
     private readonly string _root = url.AbsoluteUri.TrimEnd('/');
+    private readonly UploadQueue _smallUploads = newUploads();
+    private readonly UploadQueue _largeUploads = newUploads();
     private readonly Lock _gate = new();
     private volatile int _isAvoided;
     private bool _isProbing;
     private TimeSpan _probeAt;
-    private int _isCheckingAlive;
-    private long _checkedAt;
     private long _servedAt;
     private long _busyUntil;
     private long _failingSince = long.MaxValue;
@@ -27,13 +27,8 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     /// <summary>See <see cref="Deadline.FailsFast"/>.</summary>
     public Lane FastLane { get; } = new(() => maxRequests);
 
-    public UploadQueue Uploads => uploads;
-
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
-
-    /// <summary>When it last served a call, or passed <see cref="CheckAliveAsync"/>.</summary>
-    public TimeSpan AliveAt => new(Math.Max(ServedAt.Ticks, Volatile.Read(ref _checkedAt)));
 
     /// <summary>Since when it has failed every call; <see cref="TimeSpan.MaxValue"/> if it served the last.</summary>
     public TimeSpan FailingSince => new(Volatile.Read(ref _failingSince));
@@ -65,6 +60,8 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     /// </summary>
     public Uri Resolve(string target) =>
         new(target.EndsWith("%20", StringComparison.Ordinal) ? $"{_root}{target[..^3]}+" : _root + target);
+
+    public UploadQueue UploadsOf(int bodySize) => bodySize > UploadWindow.SmallBody ? _largeUploads : _smallUploads;
 
     public void Served(TimeSpan now)
     {
@@ -106,22 +103,6 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     {
         lock (_gate)
             _isProbing = false;
-    }
-
-    /// <summary>One probe at a time. A failure is not held against the node: it may wait behind uploads.</summary>
-    public async Task CheckAliveAsync(Func<Task<Attempt<bool>>> probe, Clock clock)
-    {
-        if (Interlocked.Exchange(ref _isCheckingAlive, 1) == 1)
-            return;
-        try
-        {
-            if ((await probe().ConfigureAwait(false)).Failure is null)
-                Volatile.Write(ref _checkedAt, clock.Now.Ticks);
-        }
-        finally
-        {
-            Volatile.Write(ref _isCheckingAlive, 0);
-        }
     }
 
     public override string ToString() => _root;

@@ -80,10 +80,6 @@ internal sealed class NodePool(
         return failure;
     }
 
-    /// <summary>An answer shows in <see cref="Node.AliveAt"/>.</summary>
-    public void CheckAlive(Node node) => _ = node.CheckAliveAsync(
-        () => sender.SendAsync(node, Request.Probe, _ => true, attemptTimeout, closed), clock);
-
     /// <summary>A string's own hash code differs from process to process.</summary>
     private static uint StableHashOf(string key) =>
         BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(key)));

@@ -8,7 +8,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// <param name="urls">How many the client has. Their uploads share one link, and so one floor.</param>
 internal sealed class UploadWindow(int urls, TimeSpan attemptTimeout)
 {
-    /// <summary>Bodies up to this size take no turn, since the limit on a node's requests bounds them.</summary>
+    /// <summary>Bodies up to this size have a window of their own, and so never wait for a large one.</summary>
     public const int SmallBody = 2 << 10;
 
     /// <summary>A link of 1 Mbit/s carries this much in a second.</summary>

@@ -7,6 +7,7 @@ import ssl
 import sys
 import threading
 import time
+import weakref
 from collections.abc import AsyncGenerator, Callable, Coroutine
 from contextvars import ContextVar
 from types import BuiltinFunctionType, TracebackType
@@ -64,13 +65,15 @@ class ExchangeScope:
     """The limits of one request: it uses one connection, once. As a context, it ends a wait at `deadline` or a stop."""
 
     def __init__(
-        self, loop: asyncio.AbstractEventLoop, deadline: float, stops: Signals, extension: Extension | None
+        self, loop: asyncio.AbstractEventLoop, url: str, deadline: float, stops: Signals, extension: Extension | None
     ) -> None:
         self.loop = loop
+        self.url = url
         self.deadline = deadline
         self.connection: Connection | None = None
         # True only from the moment that aiohttp asks for a connection until it gets one.
         self.is_unsent = False
+        self.has_timed_out = False
         self._stops = stops
         self._extension = extension
         self._body: aiohttp.StreamReader | None = None
@@ -87,8 +90,7 @@ class ExchangeScope:
         # A task that was cancelled may still make calls, as in a `finally` clause.
         if sys.version_info >= (3, 11) and self._task:
             self._earlier_cancellations = self._task.cancelling()
-        look = self._extension.next_look(self.deadline, monotonic()) if self._extension else self.deadline
-        self._timer = call_at(self.loop, look, self._on_timer)
+        self._timer = call_at(self.loop, self.deadline, self._on_timer)
 
     def __exit__(self, kind: object, error: BaseException | None, traceback: TracebackType | None) -> None:
         self._timer.cancel()
@@ -131,11 +133,11 @@ class ExchangeScope:
                 next_look = now + extension.silence / _LOOKS
                 if self._body.total_bytes > self._received:
                     self._received, extension.progress_at = self._body.total_bytes, now
-            self.deadline = extension.prolong(self.deadline, now)
-            next_look = min(next_look, extension.next_look(self.deadline, now))
+            self.deadline = extension.prolong(self.deadline)
         if now < self.deadline:
             self._timer = call_at(self.loop, min(next_look, self.deadline), self._on_timer)
         else:
+            self.has_timed_out = True
             self._abort("no answer in time")
 
     def _on_stop(self) -> None:
@@ -163,14 +165,24 @@ current_scope: ContextVar[ExchangeScope] = ContextVar("akka_kv.scope")
 class _Connector(aiohttp.TCPConnector):
     """Connects only for a scope that is unused, so no version of aiohttp can send a request twice."""
 
+    def __init__(self, **options: Any) -> None:
+        super().__init__(**options)
+        self._taken_at: weakref.WeakKeyDictionary[Any, float] = weakref.WeakKeyDictionary()
+        self.timed_out_at: dict[str, float] = {}
+
     async def connect(self, *args: Any, **kwargs: Any) -> Connection:
         scope = current_scope.get()
         if scope.connection:
             raise aiohttp.ClientConnectionError("the connection broke")
         scope.is_unsent = True
-        scope.connection = await super().connect(*args, **kwargs)
-        scope.is_unsent = False
-        return scope.connection
+        connection = await super().connect(*args, **kwargs)
+        # aiohttp cannot be told to empty its pool.
+        while self._taken_at.get(connection.protocol, math.inf) < self.timed_out_at.get(scope.url, -math.inf):
+            connection.close()
+            connection = await super().connect(*args, **kwargs)
+        self._taken_at[connection.protocol] = monotonic()
+        scope.connection, scope.is_unsent = connection, False
+        return connection
 
 
 class Session:
@@ -178,8 +190,9 @@ class Session:
 
     def __init__(self, tls: ssl.SSLContext | None, on_close: Callable[[], object]) -> None:
         options: dict[str, Any] = {"ssl": tls} if tls else {}
+        self._connector = _Connector(limit=0, keepalive_timeout=IDLE_TIMEOUT, **options)
         self.http = aiohttp.ClientSession(
-            connector=_Connector(limit=0, keepalive_timeout=IDLE_TIMEOUT, **options),
+            connector=self._connector,
             cookie_jar=aiohttp.DummyCookieJar(),
             timeout=aiohttp.ClientTimeout(total=None),
             trust_env=False,
@@ -191,6 +204,10 @@ class Session:
 
     async def open(self) -> None:
         await anext(self._lifetime)
+
+    def timed_out(self, url: str) -> None:
+        """Uses no older connection to the URL again. What has silenced one has usually silenced them all."""
+        self._connector.timed_out_at[url] = monotonic()
 
     async def close(self) -> None:
         await self._lifetime.aclose()

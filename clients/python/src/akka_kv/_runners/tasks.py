@@ -61,7 +61,7 @@ class TaskRuntime:
         session = self._sessions.get(loop) or await self._open(loop)
         url = URL(message.url + message.target, encoded=True)
         body = io.BytesIO(message.body) if message.body and len(message.body) > _LARGE_BODY else message.body
-        scope = ExchangeScope(loop, deadline, stops, message.extension)
+        scope = ExchangeScope(loop, message.url, deadline, stops, message.extension)
         current_scope.set(scope)
         response = stream = None
         session.users += 1
@@ -77,6 +77,8 @@ class TaskRuntime:
             stream = _Stream(response, scope) if is_stream else None
             return Answer(message.url, response.status, response.headers, content, stream)
         except BrokenExchangeError as broken:
+            if scope.has_timed_out:
+                session.timed_out(message.url)
             broken.was_succeeding = response is not None and response.status < 300
             raise
         finally:

@@ -15,8 +15,9 @@ from .._interpreter import is_from_signal_handler
 from .._settings import Settings
 from .._transport.job import Job
 from .._transport.runtime import Answer, BrokenExchangeError, Message, Signal, Signals, Work
+from . import libraries
 from .endpoint import Endpoint
-from .exchange import Exchange, Pool
+from .exchange import Exchange
 
 T = TypeVar("T")
 
@@ -65,18 +66,28 @@ class ThreadRuntime:
         endpoint = self._endpoints[message.url]
         exchange = Exchange(deadline, stops, message.extension)
         limit = message.extension.limit if message.extension else deadline
-        pool = Pool(endpoint.url, exchange, lambda: endpoint.take() or _connect(endpoint, exchange, limit))
         path, headers = endpoint.url.path + message.target, {"Host": endpoint.url.netloc, **message.headers}
         stream, is_reusable = None, False
         try:
-            response = pool.urlopen(message.method, path, message.body, headers, redirect=False, preload_content=False)
-            if message.is_stream(response.status, response.headers):
+            status, head, read_body = libraries.send(
+                endpoint.url,
+                exchange,
+                lambda: endpoint.take() or _connect(endpoint, exchange, limit),
+                message.method,
+                path,
+                message.body,
+                headers,
+            )
+            if message.is_stream(status, head):
                 stream = _Stream(exchange)
-                return Answer(message.url, response.status, response.headers, b"", stream)
-            body = response.read(decode_content=False)
+                return Answer(message.url, status, head, b"", stream)
+            body = read_body()
             is_reusable = exchange.response is not None and not exchange.response.will_close
-            return Answer(message.url, response.status, response.headers, body)
+            return Answer(message.url, status, head, body)
         except _FAILURES as error:
+            # What has silenced one connection, such as a balancer's failover, has usually silenced the idle ones too.
+            if monotonic() >= exchange.deadline:
+                endpoint.close_idle()
             raise _explain(error, exchange) from error
         finally:
             if not stream and (sock := exchange.finish()):

@@ -1,6 +1,5 @@
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import partial
 from typing import TypeVar
 
 from .._clock import monotonic
@@ -13,7 +12,7 @@ from .retry import TRANSIENT, RetryRule, after_failures
 from .ring import TIME_INQUIRY, Ring, stop_error
 from .runtime import Signal, Signals
 from .schedule import Schedule
-from .upload_window import SMALL_BODY, Delivery
+from .upload_window import Delivery
 
 T = TypeVar("T")
 
@@ -71,7 +70,8 @@ class Call:
         self._deadline = options.deadline or now + ring.settings.timeout
         # The latest deadline of any attempt so far. One that fails fast may end before an earlier one would have.
         self.not_after = now
-        self._last_duration = 0.0
+        # That of the last attempt, without its time in queues.
+        self.last_duration = 0.0
         # The time that must be left after a pause for another attempt to be made.
         self._reserve = 0.0
         self._entered: list[Queue] = []
@@ -121,7 +121,7 @@ class Call:
         elif error.retry_after is not None and error.outcome == "not-applied" and error.code != "not-ready":
             self._schedule.refused(node, error.retry_after, now)
             # A busy node holds requests, and a write that the deadline cuts off there has an unknown outcome.
-            self._reserve = min(self._last_duration * 2, self._ring.settings.attempt_timeout / 2)
+            self._reserve = min(self.last_duration * 2, self._ring.settings.attempt_timeout / 2)
         else:
             self._schedule.failed(node, error, now)
 
@@ -132,10 +132,10 @@ class Call:
     async def _send_in_turn(self, best: Node, request: Request[T]) -> tuple[Node, T | KvError] | None:
         try:
             size = len(request.body or b"")
-            node = await self._enter_window(best, size) if size > SMALL_BODY else best
+            node = await self._enter_window(best, size) if size else best
             attempt = None
             if node and await self._enter_any((node.queue,), 1) and self._is_still_best(node):
-                attempt = node, await self._send(node, request, node.uploads.load if size > SMALL_BODY else 0)
+                attempt = node, await self._send(node, request, node.uploads_of(size).load if size else 0)
             # Not in a `finally`, where the exception of a signal handler would leave a place taken for ever.
             self._leave_queues()
             return attempt
@@ -146,7 +146,7 @@ class Call:
     async def _enter_window(self, best: Node, size: int) -> Node | None:
         """Goes to the first node that has room, so that no upload waits for those to a hung node."""
         candidates = (best, *self._schedule.alternatives_to(best, monotonic()))
-        nodes: dict[Queue, Node] = {node.uploads: node for node in candidates}
+        nodes: dict[Queue, Node] = {node.uploads_of(size): node for node in candidates}
         admitting = await self._enter_any(nodes, size)
         for queue in self._entered:
             if queue is not admitting:
@@ -193,13 +193,11 @@ class Call:
         stops = () if options.finishes_attempt else self._stops
         size = len(request.body or b"")
         extension = Extension(
-            node.alive_at,
             sent_at,
             timeout,
             self._deadline,
             is_deadline_fixed=options.deadline is not None,
             follows_answer=options.is_urgent or not options.attempt_timeout,
-            probe_if_overfull=partial(ring.probe_if_overfull, node, size) if in_flight else None,
             call=self,
         )
         try:
@@ -214,7 +212,7 @@ class Call:
             ring.on_link.discard(extension)
         self._deadline = extension.limit
         now = monotonic()
-        self._last_duration = now - sent_at
+        self.last_duration = now - sent_at
         if not isinstance(result, TRANSIENT):
             if in_flight:
                 ring.delivered(node, Delivery(sent_at, size, in_flight), now)

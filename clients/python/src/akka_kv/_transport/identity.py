@@ -19,13 +19,14 @@ class RingIdentity:
     led to one other ring, the `successor`, for a while. `leaving` is set then, and replaced.
     """
 
-    def __init__(self, urls: list[str], timeout: float) -> None:
+    def __init__(self, urls: list[str], timeout: float, may_move: bool) -> None:
         """`timeout` is that of a call. A shorter outage of a URL may be a restart."""
         self.name: str | None = None
         self.successor: str | None = None
         self.leaving = Signal()
         self._urls = urls
         self._timeout = timeout
+        self._may_move = may_move
         self._heard: dict[str, str] = {}
         self._silent_since: dict[str, float] = {}
         self._left: set[str] = set()
@@ -45,16 +46,18 @@ class RingIdentity:
             own = self.name or name
             self._heard[url] = name
             self._silent_since.pop(url, None)
-            if name != own and self._is_only_ring(name, now):
+            if name != own and self._may_move and self._is_only_ring(name, now):
                 self._hear_successor(own, name, now)
             else:
                 self.successor = None
         if name == own:
             return None
-        return (
-            f"{url} belongs to the ring {name}, but this client uses the ring {own}. "
+        advice = (
             "The client changes rings only once most of its URLs lead to the new one, and no other answers."
+            if self._may_move
+            else "Check the URL, or create a new client to use that ring."
         )
+        return f"{url} belongs to the ring {name}, but this client uses the ring {own}. {advice}"
 
     def miss(self, url: str, now: float) -> None:
         """For a request that has got no node's answer."""

@@ -1,10 +1,11 @@
 import math
+from collections.abc import Callable
 
 from .._errors import KvError, log
 from .._interpreter import Mutex
 from .queue import Queue, UploadQueue
 from .retry import after_failures
-from .upload_window import UploadWindow
+from .upload_window import SMALL_BODY, UploadWindow
 
 # Each request takes a connection, so a burst of calls must queue.
 _MAX_REQUESTS = 64
@@ -16,10 +17,11 @@ class Node:
     Threads race for these fields, which only steer the choice of a node.
     """
 
-    def __init__(self, url: str, window: UploadWindow) -> None:
+    def __init__(self, url: str, new_window: Callable[[], UploadWindow]) -> None:
         self.url = url
         self.queue = Queue(lambda: _MAX_REQUESTS)
-        self.uploads = UploadQueue(window)
+        self._small_uploads = UploadQueue(new_window())
+        self._large_uploads = UploadQueue(new_window())
         self.is_avoided = False
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf
@@ -29,8 +31,6 @@ class Node:
         self._heard_at = -math.inf
         self._failures = 0
         self._probe_at = -math.inf
-        self._check_at = -math.inf
-        self._checked_at = -math.inf
         self._mutex = Mutex()
 
     @property
@@ -38,9 +38,8 @@ class Node:
         """For how long the node has been seen failing or silent."""
         return self._failed_at - self._failing_since
 
-    def alive_at(self) -> float:
-        """When the node last served a call, or passed a check."""
-        return max(self.queue.served_at, self._checked_at)
+    def uploads_of(self, body_size: int) -> UploadQueue:
+        return self._large_uploads if body_size > SMALL_BODY else self._small_uploads
 
     def heard(self, now: float) -> None:
         """For a successful answer, even one that a slow link has not delivered whole."""
@@ -74,17 +73,3 @@ class Node:
                 return False
             self._probe_at = now + timeout
             return True
-
-    def begin_check(self, now: float, timeout: float) -> bool:
-        """Whether no check that the node is alive is running. One that never ends delays the next by `timeout`."""
-        with self._mutex:
-            if now < self._check_at:
-                return False
-            self._check_at = now + timeout
-            return True
-
-    def end_check(self, is_alive: bool, now: float) -> None:
-        """A failure is not held against the node, since the probe may have waited behind uploads."""
-        if is_alive:
-            self._checked_at = now
-        self._check_at = now

@@ -28,14 +28,14 @@ class Queue:
             return sum(self._admitted.values())
 
     @property
-    def room(self) -> float:
+    def _room(self) -> float:
         with self._mutex:
             return self._capacity() - self.load
 
     def enter(self, call: object, weight: int) -> Signal | None:
         """Returns None if the call is admitted, or else the signal of its admission."""
         with self._mutex:
-            if not self._waiters and self.room > 0:
+            if not self._waiters and self._room > 0:
                 self._admitted[call] = weight
                 return None
             admission = Signal()
@@ -49,7 +49,7 @@ class Queue:
             self._waiters.pop(call, None)
             while self._waiters:
                 first, (weight, admission) = next(iter(self._waiters.items()))
-                if first not in self._admitted and self.room <= 0:
+                if first not in self._admitted and self._room <= 0:
                     return
                 self._admitted[first] = weight
                 admission.set()
@@ -57,7 +57,7 @@ class Queue:
 
 
 class UploadQueue(Queue):
-    """The uploads to one node. Their weights are bytes, and the capacity is the node's window."""
+    """Uploads to one node. Their weights are bytes, and the capacity is a window."""
 
     def __init__(self, window: UploadWindow) -> None:
         super().__init__(lambda: window.size_at(monotonic()))
@@ -69,12 +69,9 @@ class UploadQueue(Queue):
         with self._mutex:
             self._window.delivered(delivery)
 
-    def overtaken(self, call: object, by_size: int) -> None:
+    def overtaken(self, calls: list[object], by_size: int) -> None:
         """An upload takes no more room once a later one of its size is confirmed, since its node may hang."""
         with self._mutex:
-            if self._admitted.get(call, math.inf) <= by_size:
-                self._admitted[call] = 0
-
-    def is_full_without(self, size: int) -> bool:
-        """Whether a running upload of this size would no longer be admitted, be it overtaken or not."""
-        return size <= -self.room
+            for call in calls:
+                if self._admitted.get(call, math.inf) <= by_size:
+                    self._admitted[call] = 0

@@ -10,6 +10,7 @@ from typing import TypeVar
 from .._clock import monotonic, time
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
+from .batch_size import BatchSize
 from .compression import decompress
 from .extension import Extension
 from .identity import RingIdentity
@@ -57,8 +58,10 @@ class Ring:
         self.settings = settings
         self.runtime = make_runtime(settings)
         self.closed = Signal()
-        self.nodes = [Node(url, UploadWindow(len(settings.urls), settings.attempt_timeout)) for url in settings.urls]
-        self.identity = RingIdentity(settings.urls, settings.timeout)
+        new_window = partial(UploadWindow, len(settings.urls), settings.attempt_timeout)
+        self.nodes = [Node(url, new_window) for url in settings.urls]
+        self.batch_size = BatchSize(settings.attempt_timeout)
+        self.identity = RingIdentity(settings.urls, settings.timeout, settings.follow_new_ring)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
         # The running attempts. A plain set stays whole under threads and signal handlers.
         self.on_link: set[Extension] = set()
@@ -111,19 +114,15 @@ class Ring:
 
     def delivered(self, node: Node, upload: Delivery, now: float) -> None:
         """The attempts that were sent after the upload, to any node, may have waited for it."""
-        node.uploads.delivered(upload, now)
+        uploads, earlier = node.uploads_of(upload.size), []
+        uploads.delivered(upload, now)
         for extension in self.on_link.copy():
             if upload.sent_at <= extension.sent_at:
                 extension.waited = max(extension.waited, now - extension.sent_at)
             else:
-                node.uploads.overtaken(extension.call, upload.size)
-
-    def probe_if_overfull(self, node: Node, size: int) -> bool:
-        """Whether the window would no longer admit a running upload. An answer shows in `Node.alive_at`."""
-        is_overfull = node.uploads.is_full_without(size)
-        if is_overfull and node.begin_check(monotonic(), self.settings.attempt_timeout):
-            self.runtime.spawn(partial(self._check_alive, node))
-        return is_overfull
+                earlier.append(extension.call)
+        if earlier:
+            uploads.overtaken(earlier, upload.size)
 
     def probe_avoided(self, now: float) -> None:
         for node in self.nodes:
@@ -198,10 +197,6 @@ class Ring:
         # A request that was sent before the client had chosen its ring may have been applied in the other.
         kind = UnavailableError if error and error.outcome == "not-applied" else OutcomeUnknownError
         return kind(objection, status=answer.status, code="other-ring")
-
-    async def _check_alive(self, node: Node) -> None:
-        result = await self.send_once(node, _PROBE, monotonic() + self.settings.attempt_timeout, (self.closed,))
-        node.end_check(not isinstance(result, KvError), monotonic())
 
     async def _probe_times(self, node: Node, count: int) -> None:
         """Goes on only while the URLs lead to another ring."""

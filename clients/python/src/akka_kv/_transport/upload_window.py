@@ -3,7 +3,7 @@
 from bisect import bisect_left, insort
 from typing import NamedTuple
 
-# A body up to this size takes no turn in the window: the limit on a node's requests bounds those.
+# Bodies up to this size have a window of their own, and so never wait for a large one.
 SMALL_BODY = 2 * 1024
 # What all nodes together take without any proof. With the default attempt timeout, 30 KB a second carry it.
 FLOOR = 128 * 1024
