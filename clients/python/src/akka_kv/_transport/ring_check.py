@@ -91,7 +91,9 @@ class RingCheck:
             current.is_over.set()
 
     def _conclude(self, current: _Round) -> RefusedError | None:
-        current.is_over.set()
+        # Each call of a burst comes here, and must not wake all the others again.
+        if not current.is_over.is_set:
+            current.is_over.set()
         urls: dict[str, list[str]] = {}
         for node in self._nodes:
             if node not in current.rings and not node.is_avoided:
