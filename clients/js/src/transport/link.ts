@@ -1,4 +1,4 @@
-import type { UploadQueue } from './upload-window.js';
+import { SMALL_BODY, type UploadQueue } from './upload-window.js';
 
 /** A body that has entered a node's upload window. */
 export class Upload {
@@ -40,7 +40,8 @@ export class Link {
   leave(place: Place, confirmedAt = -Infinity): void {
     this.#confirmedAt = Math.max(this.#confirmedAt, confirmedAt);
     const { previous, next, upload } = place;
-    if (upload && confirmedAt > -Infinity) {
+    // A small body is overtaken whenever a full link drops one of its packets.
+    if (upload && upload.bytes > SMALL_BODY && confirmedAt > -Infinity) {
       for (let one = previous; one; one = one.previous) {
         // The link is not what delays an upload that a later one of its size has overtaken.
         if (one.upload?.queue === upload.queue && one.upload.bytes <= upload.bytes) one.upload.leave();

@@ -34,3 +34,14 @@ test('an upload that was overtaken admits others when it ends, and gives its roo
   expect(queue.load).toBe(200);
   expect(await waiting).toBe(queue);
 });
+
+test.each([[2049, 2049], [2048, 4096]])('two uploads of %i bytes hold %i once the later is confirmed', (size, load) => {
+  const link = new Link();
+  const queue = new UploadQueue(new UploadWindow(1, 5000));
+  queue.tryEnter(2 * size);
+  link.enter(0, new Upload(queue, size));
+
+  link.leave(link.enter(1, new Upload(queue, size)), 2);
+
+  expect(queue.load).toBe(load);
+});

@@ -203,13 +203,14 @@ def test_idle_connections_are_not_used_after_a_timeout(connect, server, begin):
     assert repeat.connection not in [exchange.connection for exchange in old]
 
 
-def test_a_hung_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, server, begin):
+@pytest.mark.parametrize(("size", "load"), [(100_000, 0), (2048, 2048)])
+def test_only_a_large_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, server, begin, size, load):
     kv = connect(server.url, attempt_timeout=600, timeout=600)
-    hung = begin(kv.put, "k", bytes(100_000))
+    hung = begin(kv.put, "k", bytes(size))
     held = server.next("PUT")
-    later = begin(kv.put, "k", bytes(100_000))
+    later = begin(kv.put, "k", bytes(size))
     server.next("PUT").answer(201)
     assert later.result(PATIENCE)
-    assert kv._ring().nodes[0].uploads_of(100_000).load == 0
+    assert kv._ring().nodes[0].uploads_of(size).load == load
     held.answer(201)
     assert hung.result(PATIENCE)

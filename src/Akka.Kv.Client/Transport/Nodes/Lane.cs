@@ -68,8 +68,6 @@ internal sealed class Places(Lane? lane, int size, long takenAtEntry) : IDisposa
     /// <summary>The places that were taken once the call had entered, its own included.</summary>
     public long TakenAtEntry => takenAtEntry;
 
-    public bool HasLeft => Volatile.Read(ref _hasLeft) == 1;
-
     /// <summary>An upload that was overtaken leaves again when it ends, as its delivery may have made room.</summary>
     public void Dispose() => lane?.Leave(Interlocked.Exchange(ref _hasLeft, 1) == 0 ? size : 0);
 }

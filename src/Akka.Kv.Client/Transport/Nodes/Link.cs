@@ -59,10 +59,13 @@ internal sealed class Link
             {
                 Volatile.Write(ref _link._confirmedAt, Later(_link.ConfirmedAt, now).Ticks);
                 PassOn(now);
+                // A small body is overtaken whenever a full link drops one of its packets.
+                if (_upload.Size <= UploadWindow.SmallBody)
+                    return;
                 for (var one = _entry.Previous; one is not null; one = one.Previous)
                 {
                     var earlier = one.Value._upload;
-                    if (earlier.Lane == _upload.Lane && earlier.Size <= _upload.Size && !earlier.HasLeft)
+                    if (earlier.Lane == _upload.Lane && earlier.Size <= _upload.Size)
                         earlier.Dispose();
                 }
             }

@@ -69,9 +69,8 @@ class UploadQueue(Queue):
         with self._mutex:
             self._window.delivered(delivery)
 
-    def overtaken(self, calls: list[object], by_size: int) -> None:
+    def overtaken(self, call: object, by_size: int) -> None:
         """An upload takes no more room once a later one of its size is confirmed, since its node may hang."""
         with self._mutex:
-            for call in calls:
-                if self._admitted.get(call, math.inf) <= by_size:
-                    self._admitted[call] = 0
+            if self._admitted.get(call, math.inf) <= by_size:
+                self._admitted[call] = 0

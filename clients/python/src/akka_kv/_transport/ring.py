@@ -19,7 +19,7 @@ from .request import MALFORMED, Request, error_in, failure_of
 from .retry import chance
 from .ring_check import RingCheck
 from .runtime import Answer, BrokenExchangeError, Message, Runtime, Signal, Signals
-from .upload_window import Delivery, UploadWindow
+from .upload_window import SMALL_BODY, Delivery, UploadWindow
 
 T = TypeVar("T")
 
@@ -114,15 +114,14 @@ class Ring:
 
     def delivered(self, node: Node, upload: Delivery, now: float) -> None:
         """The attempts that were sent after the upload, to any node, may have waited for it."""
-        uploads, earlier = node.uploads_of(upload.size), []
+        uploads = node.uploads_of(upload.size)
         uploads.delivered(upload, now)
         for extension in self.on_link.copy():
             if upload.sent_at <= extension.sent_at:
                 extension.waited = max(extension.waited, now - extension.sent_at)
-            else:
-                earlier.append(extension.call)
-        if earlier:
-            uploads.overtaken(earlier, upload.size)
+            # A small body is overtaken whenever a full link drops one of its packets.
+            elif upload.size > SMALL_BODY:
+                uploads.overtaken(extension.call, upload.size)
 
     def probe_avoided(self, now: float) -> None:
         for node in self.nodes:
