@@ -36,6 +36,7 @@ const OPTIONS = {
     attemptTimeout: 'a number',
     watchIdleTimeout: 'a number',
     followNewRing: 'a boolean',
+    autoBatch: 'a boolean',
   },
   KeyvAkkaKv: { prefix: 'a string', failFast: 'a boolean' },
   get: CALL,

@@ -43,6 +43,9 @@ export class OperationRefusedError extends KvRefusedError {
   }
 }
 
+/** @internal A shared request has not run this call, for a reason that may not hold for an ordinary request. */
+export class SendAloneError extends KvRefusedError {}
+
 /** No node has served the request in time. It may be repeated. */
 export class KvUnavailableError extends KvError {
   override readonly name = 'KvUnavailableError';

@@ -26,6 +26,10 @@ export class AttemptTimer implements Disposable {
     this.#timer = this.#watch(this.startedAt + limit.timeout);
   }
 
+  get earliestEnd(): number {
+    return this.startedAt + this.#limit.timeout;
+  }
+
   /** The call's deadline, which does not count the time behind uploads. */
   get deadline(): number {
     const { deadline, isDeadlineFixed, waited } = this.#limit;

@@ -75,8 +75,8 @@ function receive(
 ): void {
   const { statusCode: status = 0, headers } = response;
   const content = decompress(response).on('error', reject);
-  if (request.expectsEvents && status === 200 && headers['content-type']?.startsWith('text/event-stream')) {
-    resolve({ status, headers, body: Buffer.alloc(0), events: content });
+  if (request.streamType && status === 200 && headers['content-type']?.startsWith(request.streamType)) {
+    resolve({ status, headers, body: Buffer.alloc(0), stream: content });
     return;
   }
   const chunks: Buffer[] = [];

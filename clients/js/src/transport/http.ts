@@ -45,7 +45,7 @@ export async function send<T>(
     const objection = ring && identity.hear(url, ring, performance.now());
     if (!objection) return error ?? request.read(answer, url);
 
-    answer.events?.destroy();
+    answer.stream?.destroy();
     // A request that was sent before the client had chosen its ring may have been applied in the other.
     const type = error?.outcome === 'not-applied' ? KvUnavailableError : KvOutcomeUnknownError;
     return new type(objection, { status: answer.status, code: 'other-ring' });
@@ -78,7 +78,7 @@ function errorIn(answer: Answer, node: string, { method = 'GET' }: Request<unkno
   });
 }
 
-function failureOf(node: string, cause: NodeJS.ErrnoException, mayBeSent: boolean): KvError {
+export function failureOf(node: string, cause: NodeJS.ErrnoException, mayBeSent: boolean): KvError {
   const details = { cause, code: cause.code };
   // If all addresses of a name refuse the connection, the error has only a code.
   const reason = cause.message || String(cause.code);

@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import type { Readable } from 'node:stream';
+import type { BatchOperation } from '../operations.js';
 
 /** A versioned write has one version as its condition, and so cannot apply twice. */
 export type Effect = 'read' | 'versioned-write' | 'write';
@@ -16,8 +17,10 @@ export interface Request<T> {
   effect: Effect;
   /** The key of a write that depends on the key's state, and so competes with other such writes. */
   contendedKey?: string;
-  /** An answer with server-sent events is handed over before its end. */
-  expectsEvents?: boolean;
+  /** The same call as an operation of a batch, if it may share a request with others. */
+  operation?: BatchOperation;
+  /** An answer of this media type is handed over before its end. */
+  streamType?: string;
   /** Its connection does not keep the process alive. */
   isBackground?: boolean;
   /** Reads a successful answer. If it throws, the answer counts as lost. */
@@ -27,10 +30,10 @@ export interface Request<T> {
 export interface Answer {
   status: number;
   headers: IncomingHttpHeaders;
-  /** Decompressed, and empty if there are `events`. */
+  /** Decompressed, and empty if there is a `stream`. */
   body: Buffer;
-  /** Whoever gets the stream must destroy it. */
-  events?: Readable;
+  /** Whoever gets the stream must read it to its end, or destroy it. */
+  stream?: Readable;
 }
 
 export function headerOf(answer: Answer, name: string): string | undefined {

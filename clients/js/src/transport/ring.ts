@@ -1,6 +1,7 @@
 import { createHash, randomInt } from 'node:crypto';
-import { KvError } from '../errors.js';
+import { KvError, SendAloneError } from '../errors.js';
 import type { Settings } from '../options.js';
+import { Sharing } from '../sharing/sharing.js';
 import { AbortScope, sleep } from './abort-scope.js';
 import { BatchSize } from './batch-size.js';
 import { Call, type CallContext, type SendOptions } from './call.js';
@@ -24,6 +25,7 @@ export class Ring {
   readonly #nodes: Node[];
   readonly #identity: RingIdentity;
   readonly #context: CallContext;
+  readonly #sharing?: Sharing;
   #turn: number;
   #isSampling = false;
 
@@ -35,12 +37,15 @@ export class Ring {
     this.batchSize = new BatchSize(attemptTimeout);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(attemptTimeout, timeout) / 5;
+    const sendAlone: CallContext['send'] =
+      ({ node, request, scope, onBytes }) => this.#sendOnce(node, request, scope, onBytes);
+    if (settings.autoBatch) this.#sharing = new Sharing({ settings, closed: this.closed, send: sendAlone });
     this.#context = {
       settings,
       closed: this.closed,
       ringCheck: new RingCheck(this.#nodes, this.#identity, (node, signal) => this.#ringOf(node, signal), patience),
       link: new Link(),
-      send: (node, request, scope, onBytes) => this.#sendOnce(node, request, scope, onBytes),
+      send: (transfer) => this.#sharing?.send(transfer) ?? sendAlone(transfer),
     };
   }
 
@@ -55,24 +60,22 @@ export class Ring {
 
   /** Repeats the request, on any node, for as long as that is safe and the deadline allows. */
   async send<T>(request: Request<T>, options: SendOptions): Promise<T> {
-    const call = this.begin(options, request.contendedKey);
+    const call = this.begin(options, this.#turnOf(request));
     const rule = new RetryRule(request.effect);
     while (rule.mayRepeat) {
       const attempt = await call.attempt(request);
       if (!attempt) break;
       if (!(attempt.result instanceof KvError)) return attempt.result;
-      rule.failed(attempt.result);
+      if (!(attempt.result instanceof SendAloneError)) rule.failed(attempt.result);
+      // Only a first attempt shares its request.
+      if (request.operation) request = { ...request, operation: undefined };
     }
     throw rule.finalError(call.shortfall);
   }
 
-  /**
-   * Takes the nodes in turn. But conditional writes through different nodes outbid each other, while one node queues
-   * them. So for a contended key, all clients with the same URLs try the nodes in one order.
-   */
-  begin(options: SendOptions, contendedKey?: string): Call {
+  /** Takes the nodes in turn. */
+  begin(options: SendOptions, turn = this.#turn++): Call {
     for (const node of this.#nodes) void node.probeIfDue(() => this.#whyNotReady(node));
-    const turn = contendedKey ? createHash('sha256').update(contendedKey).digest().readUInt32BE() : this.#turn++;
     const preferred = this.#nodes.findIndex((node) => node.url === options.preferredNode);
     const first = preferred >= 0 ? preferred : turn % this.#nodes.length;
     const order = [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)];
@@ -94,6 +97,14 @@ export class Ring {
 
   close(): void {
     this.#closing.abort(new DOMException('The client is closed.', 'AbortError'));
+  }
+
+  /** Returns `undefined` for a call that can simply take the next turn. */
+  #turnOf(request: Request<unknown>): number | undefined {
+    // Conditional writes through different nodes outbid each other, while one node queues them. So all clients with the
+    // same URLs try the nodes in one order.
+    if (request.contendedKey) return createHash('sha256').update(request.contendedKey).digest().readUInt32BE();
+    return this.#sharing?.laneOf(request)?.turn(() => this.#turn++);
   }
 
   async #sendOnce<T>(node: Node, request: Request<T>, scope: AbortScope, onBytes?: () => void): Promise<T | KvError> {

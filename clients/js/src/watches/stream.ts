@@ -30,7 +30,7 @@ export async function connect(
     'accept-encoding': 'identity',
   };
   const { body, node } = await ring.send(
-    { path: '/v0/watch', query: { prefix }, headers, effect: 'read', expectsEvents: true, read: open },
+    { path: '/v0/watch', query: { prefix }, headers, effect: 'read', streamType: 'text/event-stream', read: open },
     { signal, skipsQueue: true },
   );
   return read(ring, node, eventsOf(body, ring.settings.watchIdleTimeout, [signal, ring.leaving]), signal);
@@ -56,8 +56,8 @@ async function* read(ring: Ring, node: string, events: AsyncIterable<ServerEvent
   }
 }
 
-function open({ events }: Answer, node: string) {
-  if (events) return { body: events, node };
+function open({ stream }: Answer, node: string) {
+  if (stream) return { body: stream, node };
   throw new Error('the answer is not an event stream. Check the URL and any proxy');
 }
 

@@ -1,0 +1,102 @@
+import type { KvError } from '../errors.js';
+import type { BatchOperation } from '../operations.js';
+import type { Transfer } from '../transport/call.js';
+import { failureOf, rootCause } from '../transport/http.js';
+import type { Node } from '../transport/node.js';
+import { type Member, SharedRequest, type SharingContext } from './shared-request.js';
+
+/** One would leave the node idle between requests, and more would make the batches small. */
+const PLACES = 2;
+/** A request gives up its place after this many milliseconds, so that a slow one delays no other call for longer. */
+const LONGEST_HOLD = 10;
+/** A node starts this many operations of a batch at once, however slow some of them are. */
+const MAX_CALLS = 32;
+
+/** Gathers the calls of one kind while earlier requests are on their way, by the rules of docs/design/sharing.md. */
+export class Lane {
+  readonly #context: SharingContext;
+  /** The oldest comes first. */
+  readonly #places = new Set<{ heldUntil: number }>();
+  readonly #waiting = new Set<Member>();
+  #timer?: NodeJS.Timeout;
+  #turn = 0;
+  #callsLeftInTurn = 0;
+
+  constructor(context: SharingContext) {
+    this.#context = context;
+  }
+
+  /** The calls that begin before the next request leaves all get one turn, and so prefer the same node. */
+  turn(takeNext: () => number): number {
+    if (this.#callsLeftInTurn === 0) {
+      this.#turn = takeNext();
+      this.#callsLeftInTurn = MAX_CALLS;
+    }
+    this.#callsLeftInTurn--;
+    return this.#turn;
+  }
+
+  /** Like the sending of an ordinary request, it never rejects. */
+  send<T>(transfer: Transfer<T>, operation: BatchOperation): Promise<T | KvError> {
+    if (this.#waiting.size === 0 && this.#untilFree() === 0) return this.#sendInPlace(transfer);
+    return new Promise((resolve) => {
+      const member = { transfer, operation, end: resolve as Member['end'] };
+      this.#waiting.add(member);
+      transfer.scope.onAbort((reason) => {
+        this.#waiting.delete(member);
+        resolve(failureOf(transfer.node.url, rootCause(reason), false));
+      });
+      if (!this.#timer) this.#leaveWhenFree();
+    });
+  }
+
+  /** Returns the time until a place is free, at the latest. */
+  #untilFree(): number {
+    const now = performance.now();
+    for (const place of this.#places) {
+      if (place.heldUntil > now) return this.#places.size < PLACES ? 0 : place.heldUntil - now;
+      this.#places.delete(place);
+    }
+    return 0;
+  }
+
+  async #sendInPlace<T>(transfer: Transfer<T>): Promise<T | KvError> {
+    const place = { heldUntil: performance.now() + LONGEST_HOLD };
+    this.#places.add(place);
+    this.#callsLeftInTurn = 0;
+    const result = await this.#context.send(transfer);
+    this.#places.delete(place);
+    this.#leaveWhenFree();
+    return result;
+  }
+
+  #leaveWhenFree(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    if (this.#waiting.size === 0) return;
+    const wait = this.#untilFree();
+    if (wait > 0) this.#timer = setTimeout(() => this.#leaveWhenFree(), Math.ceil(wait));
+    else this.#leave();
+  }
+
+  #leave(): void {
+    const byNode = Map.groupBy(this.#waiting, (member) => member.transfer.node);
+    this.#waiting.clear();
+    for (const [node, members] of byNode) {
+      const byKey = new Map<string, Member>();
+      for (const member of members) {
+        // A batch may name a key only once.
+        if (byKey.has(member.operation.key)) this.#sendTogether(node, [member]);
+        else byKey.set(member.operation.key, member);
+      }
+      const distinct = [...byKey.values()];
+      while (distinct.length > 0) this.#sendTogether(node, distinct.splice(0, MAX_CALLS));
+    }
+  }
+
+  #sendTogether(node: Node, members: Member[]): void {
+    const [first, second] = members;
+    if (second) void new SharedRequest(this.#context, node, members).run((transfer) => this.#sendInPlace(transfer));
+    else if (first) void this.#context.send(first.transfer).then(first.end);
+  }
+}
