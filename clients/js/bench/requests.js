@@ -2,11 +2,10 @@
 // Usage: npm run build && KV_URL=http://127.0.0.1:8080 node bench/requests.js
 import { Agent, request } from 'node:http';
 import { Kv } from 'akka-kv';
+import { inTurns, median } from './turns.js';
 
 const CALLERS = 16;
 const REQUESTS = 4000;
-const WARM_UP_ROUNDS = 2;
-const ROUNDS = 7;
 const VALUE = 'x'.repeat(100);
 
 const url = new URL(process.env.KV_URL ?? 'http://localhost:8080');
@@ -35,19 +34,10 @@ async function measure(call) {
   return (user + system) / REQUESTS;
 }
 
-function median(values) {
-  return values.toSorted((a, b) => a - b)[values.length >> 1];
-}
-
 async function compare(name, withHttp, withClient) {
-  const turns = [];
-  for (let round = 0; round < WARM_UP_ROUNDS + ROUNDS; round++) {
-    turns.push({ http: await measure(withHttp), client: await measure(withClient) });
-  }
-  const rounds = turns.slice(WARM_UP_ROUNDS);
-  const http = median(rounds.map((round) => round.http)).toFixed(0);
-  const client = median(rounds.map((round) => round.client)).toFixed(0);
-  const rate = median(rounds.map((round) => round.http / round.client)).toFixed(2);
+  const rounds = await inTurns(() => measure(withHttp), () => measure(withClient));
+  const [http, client] = [0, 1].map((side) => median(rounds.map((round) => round[side])).toFixed(0));
+  const rate = median(rounds.map(([ofHttp, ofClient]) => ofHttp / ofClient)).toFixed(2);
   console.log(`${name}: node:http ${http} µs, client ${client} µs, relative rate ${rate}`);
 }
 
