@@ -1,5 +1,6 @@
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Prefixes;
+using Akka.Kv.Client.Sharing;
 using Akka.Kv.Client.Transactions;
 using Akka.Kv.Client.Transport.SendOnce;
 using Akka.Kv.Client.Watches;
@@ -22,6 +23,7 @@ public sealed class KvClient : IKvClient, IDisposable
 
     private readonly string _quorum;
     private readonly bool _ownsRing;
+    private readonly SharingQueues? _sharing;
     private readonly EntityRequests _requests;
 
     /// <summary>Creates a client with the default options.</summary>
@@ -33,7 +35,7 @@ public sealed class KvClient : IKvClient, IDisposable
 
     /// <summary>Creates a client with connections of its own.</summary>
     /// <exception cref="ArgumentException">The options are not valid.</exception>
-    public KvClient(KvClientOptions options) : this(new Ring(options, clients: null), "", ownsRing: true)
+    public KvClient(KvClientOptions options) : this(new Ring(options, clients: null), options)
     {
     }
 
@@ -47,16 +49,22 @@ public sealed class KvClient : IKvClient, IDisposable
     }
 
     internal KvClient(KvClientOptions options, Func<HttpClient> clients, Func<bool>? mayProxyLoopback = null)
-        : this(new Ring(options, clients, mayProxyLoopback: mayProxyLoopback), "", ownsRing: true)
+        : this(new Ring(options, clients, mayProxyLoopback: mayProxyLoopback), options)
     {
     }
 
-    private KvClient(Ring ring, string quorum, bool ownsRing)
+    private KvClient(Ring ring, KvClientOptions options)
+        : this(ring, options.AutoBatch ? new(ring) : null, "", ownsRing: true)
+    {
+    }
+
+    private KvClient(Ring ring, SharingQueues? sharing, string quorum, bool ownsRing)
     {
         Ring = ring;
         _quorum = quorum;
         _ownsRing = ownsRing;
-        _requests = new(ring, quorum);
+        _sharing = sharing;
+        _requests = new(ring, quorum, sharing);
     }
 
     internal Ring Ring { get; }
@@ -230,7 +238,7 @@ public sealed class KvClient : IKvClient, IDisposable
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(ack);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(ack, from ?? ack);
-        return new(Ring, from is null ? $"&ack={ack}" : $"&ack={ack}&from={from}", ownsRing: false);
+        return new(Ring, _sharing, from is null ? $"&ack={ack}" : $"&ack={ack}&from={from}", ownsRing: false);
     }
 
     IKvClient IKvClient.WithQuorum(int ack, int? from) => WithQuorum(ack, from);

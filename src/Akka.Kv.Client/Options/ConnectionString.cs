@@ -17,6 +17,7 @@ internal static class ConnectionString
             ["WatchIdleTimeout"] = (options, value) => options.WatchIdleTimeout = TimeIn(value),
             ["MaxRequestsPerNode"] =
                 (options, value) => options.MaxRequestsPerNode = int.Parse(value, CultureInfo.InvariantCulture),
+            ["AutoBatch"] = (options, value) => options.AutoBatch = bool.Parse(value),
             ["FollowNewRing"] = (options, value) => options.FollowNewRing = bool.Parse(value),
             ["PreferReplicas"] = (options, value) => options.PreferReplicas = bool.Parse(value),
             ["Zone"] = (options, value) => options.Zone = value,

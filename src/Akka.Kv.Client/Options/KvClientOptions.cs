@@ -43,6 +43,15 @@ public sealed class KvClientOptions
     /// </remarks>
     public int MaxRequestsPerNode { get; set; } = 64;
 
+    /// <summary>Whether concurrent gets, deletes and small puts share requests. The default is false.</summary>
+    /// <remarks>
+    /// It raises the rate of many concurrent calls with small values. A lone call leaves at once; any other may wait up
+    /// to 10 ms. Each keeps its own result, timeout and cancellation. Calls with a condition, and puts of over 2 KiB,
+    /// are always sent alone. A shared request has no caller's <see cref="ExecutionContext"/>, so handlers of the
+    /// <see cref="HttpClient"/> see neither its <see cref="System.Diagnostics.Activity"/> nor other ambient state.
+    /// </remarks>
+    public bool AutoBatch { get; set; }
+
     /// <summary>Whether to go on when the URLs lead to a new ring, as after a restore. The default is true.</summary>
     /// <remarks>Turn it off for a job whose writes must all reach one ring.</remarks>
     public bool FollowNewRing { get; set; } = true;
@@ -108,6 +117,7 @@ public sealed class KvClientOptions
         AttemptTimeout = section.GetValue(nameof(AttemptTimeout), AttemptTimeout);
         WatchIdleTimeout = section.GetValue(nameof(WatchIdleTimeout), WatchIdleTimeout);
         MaxRequestsPerNode = section.GetValue(nameof(MaxRequestsPerNode), MaxRequestsPerNode);
+        AutoBatch = section.GetValue(nameof(AutoBatch), AutoBatch);
         FollowNewRing = section.GetValue(nameof(FollowNewRing), FollowNewRing);
         PreferReplicas = section.GetValue(nameof(PreferReplicas), PreferReplicas);
         Zone = section[nameof(Zone)] ?? Zone;

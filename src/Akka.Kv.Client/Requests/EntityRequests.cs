@@ -1,17 +1,25 @@
+using Akka.Kv.Client.Sharing;
+
 namespace Akka.Kv.Client;
 
 /// <summary>The requests for a single key, and the meaning of their answers.</summary>
 /// <param name="quorum">Parameters of the query; empty for the ring's default.</param>
-internal sealed class EntityRequests(Ring ring, string quorum)
+/// <param name="sharing">Null if no call shares a request.</param>
+internal sealed class EntityRequests(Ring ring, string quorum, SharingQueues? sharing = null)
 {
-    public Task<KvEntry?> GetAsync(string key, Deadline deadline, CancellationToken cancellationToken) =>
-        Call("get", Read(key), answer => EntryIn(answer, key), deadline, cancellationToken);
+    public Task<KvEntry?> GetAsync(string key, Deadline deadline, CancellationToken cancellationToken)
+    {
+        var request = Read(key);
+        request = sharing?.OfGet(request, key, quorum, deadline) ?? request;
+        return Call("get", request, answer => EntryIn(answer, key), deadline, cancellationToken);
+    }
 
     public Task<KvWriteResult> PutAsync(
         string key, ReadOnlyMemory<byte> value, KvCondition? condition, TimeSpan? ttl, Deadline deadline,
         CancellationToken cancellationToken)
     {
         var request = Write(HttpMethod.Put, key, TtlOf(Expiry.ToMilliseconds(ttl)), value, condition);
+        request = sharing?.OfWrite(request, key, quorum, ttl) ?? request;
         return WriteAsync("put", request, deadline, cancellationToken);
     }
 
@@ -22,13 +30,14 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     {
         var expiry = ttl is null ? "&keepExpiry=1" : TtlOf(Expiry.ToMilliseconds(ttl));
         var request = Write(HttpMethod.Put, key, expiry, value, condition);
-        return Call("put", request, answer => (ResultIn(answer), ExpiryIn(answer)), deadline, cancellationToken);
+        return Call("put", request, answer => (ResultIn(answer), answer.ExpiresAt), deadline, cancellationToken);
     }
 
     public Task<KvWriteResult> DeleteAsync(
         string key, KvCondition? condition, Deadline deadline, CancellationToken cancellationToken)
     {
         var request = Write(HttpMethod.Delete, key, "", ReadOnlyMemory<byte>.Empty, condition);
+        request = sharing?.OfWrite(request, key, quorum, ttl: null) ?? request;
         return WriteAsync("delete", request, deadline, cancellationToken);
     }
 
@@ -61,8 +70,8 @@ internal sealed class EntityRequests(Ring ring, string quorum)
     {
         if (answer.Status == HttpStatusCode.NotFound)
             return null;
-        var version = Wire.VersionOf(answer.Header("ETag"));
-        return new(key, ValueIn(answer), version, Expiry.FromUnixMilliseconds(ExpiryIn(answer)));
+        var version = Wire.VersionOf(answer.Version);
+        return new(key, ValueIn(answer), version, Expiry.FromUnixMilliseconds(answer.ExpiresAt));
     }
 
     /// <summary>A handler that decompresses a body removes the header. Other bytes must not pass for a value.</summary>
@@ -84,20 +93,17 @@ internal sealed class EntityRequests(Ring ring, string quorum)
 
     private static KvWriteResult ExpiryChangeIn(Answer answer) => answer.Status switch
     {
-        HttpStatusCode.NoContent => new(true, Wire.VersionOf(answer.Header("ETag")))
+        HttpStatusCode.NoContent => new(true, Wire.VersionOf(answer.Version))
         {
-            ExpiresAt = Expiry.FromUnixMilliseconds(ExpiryIn(answer)),
+            ExpiresAt = Expiry.FromUnixMilliseconds(answer.ExpiresAt),
         },
         HttpStatusCode.NotFound => new(false, null),
         _ => ResultIn(answer),
     };
 
-    private static long? ExpiryIn(Answer answer) =>
-        long.TryParse(answer.Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time) ? time : null;
-
     private static KvWriteResult ResultIn(Answer answer)
     {
-        var tag = answer.Header("ETag");
+        var tag = answer.Version;
         return answer.Status switch
         {
             HttpStatusCode.Created => new(true, Wire.VersionOf(tag)),

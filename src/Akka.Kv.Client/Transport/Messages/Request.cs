@@ -38,6 +38,12 @@ internal sealed record Request(HttpMethod Method, string Target)
     /// <summary>The body is read as it comes, and the reader disposes of the response.</summary>
     public bool IsStream { get; init; }
 
+    /// <summary>Asks for lines of JSON. If the answer has them, this gets each as it comes, and no body.</summary>
+    public Action<Answer, ReadOnlySpan<byte>>? TakeLine { get; init; }
+
+    /// <summary>Null if every attempt is sent as this request.</summary>
+    public ICarrier? Carrier { get; init; }
+
     /// <summary>How long the node may hold the request before it starts to answer.</summary>
     public TimeSpan Wait { get; init; }
 }
@@ -53,7 +59,17 @@ internal readonly record struct Attempt<T>(T Value, Failure? Failure);
 /// <param name="Body">Empty for a stream.</param>
 internal sealed record Answer(Node Node, HttpResponseMessage Response, byte[] Body)
 {
-    public HttpStatusCode Status => Response.StatusCode;
+    /// <summary>In a shared request: the result that stands for one call's status and headers.</summary>
+    public WireResult? Result { get; init; }
+
+    public HttpStatusCode Status => Result is null ? Response.StatusCode : (HttpStatusCode)Result.Status;
+
+    public string? Version => Result is null ? Header("ETag") : Result.Version;
+
+    /// <summary>In Unix milliseconds.</summary>
+    public long? ExpiresAt => Result is not null ? Result.ExpiresAt
+        : long.TryParse(Header("Kv-Expires-At"), CultureInfo.InvariantCulture, out var time) ? time
+        : null;
 
     /// <summary>See <see cref="WriteTicket.MayAnswerRepeat"/>.</summary>
     public bool MayBeOfRepeat { get; init; }

@@ -55,4 +55,4 @@ internal sealed record WireResults(WireResult[] Results);
 
 internal sealed record WireResult(
     string Key, int Status, string? Version = null, byte[]? Value = null, long? ExpiresAt = null,
-    Problem? Problem = null);
+    Problem? Problem = null, int? Index = null);

@@ -1,0 +1,30 @@
+using Akka.Kv.Client.Transport.Http;
+
+namespace Akka.Kv.Client.Sharing;
+
+/// <summary>A call as an operation of a batch, and the queue in which it may wait for one.</summary>
+/// <param name="Quorum">Parameters of the query; empty for the ring's default.</param>
+internal sealed record SharedOperation(SharingQueue Queue, KvOperation Operation, string Quorum) : ICarrier
+{
+    public async Task<Attempt<T>?> SendAsync<T>(
+        Node node, Request request, Func<Answer, T> read, AttemptLimit limit, CancellationToken cancellationToken)
+    {
+        if (!Queue.HasWholeTime(limit))
+            return null;
+        var call = new WaitingCall<T>(this, node, limit, Queue.Ring.Clock.Now, read);
+        using (var place = Queue.TakePlaceOrWait(call))
+        {
+            if (place is not null)
+            {
+                return await Queue.Ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
+                    .ConfigureAwait(false);
+            }
+        }
+
+        using var link = cancellationToken.UnsafeRegister(static call => ((WaitingCall)call!).Cancel(), call);
+        var attempt = await call.Ended.ConfigureAwait(false);
+        if (attempt is null)
+            cancellationToken.ThrowIfCancellationRequested();
+        return attempt;
+    }
+}
