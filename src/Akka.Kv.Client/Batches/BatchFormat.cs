@@ -30,12 +30,19 @@ internal static class BatchFormat
     }
 
     /// <returns>For each operation, its result or its failure.</returns>
-    public static Attempt<KvResult?>[] Read(Answer answer, List<KvOperation> operations)
+    public static Attempt<KvResult?>[] Read(Answer answer, List<KvOperation> operations) =>
+    [
+        .. ResultsIn(answer, operations.Count)
+            .Zip(operations, (result, operation) => Read(answer.Node, operation, result)),
+    ];
+
+    /// <param name="count">The number of operations.</param>
+    public static WireResult[] ResultsIn(Answer answer, int count)
     {
         var results = JsonSerializer.Deserialize(answer.Body, Wire.Default.WireResults)?.Results;
-        return results?.Length == operations.Count
-            ? [.. results.Zip(operations, (result, operation) => Read(answer.Node, operation, result))]
-            : throw new InvalidDataException($"{operations.Count} operations have {results?.Length ?? 0} results");
+        return results?.Length == count
+            ? results
+            : throw new InvalidDataException($"{count} operations have {results?.Length ?? 0} results");
     }
 
     private static void Write(Utf8JsonWriter json, KvOperation operation)

@@ -11,6 +11,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
     private readonly Attempts _attempts = ring.Pool.Begin(key);
     private readonly bool _mayPause = !(deadline.FailsFast && ring.Pool.IsDown);
     private readonly CallDeadline _end = new(ring.Clock, deadline);
+    private bool _hasSent;
     private int _missedQuorums;
     private Failure? _missedQuorum;
     private TimeSpan? _refusedSince;
@@ -90,10 +91,13 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             using var inLane = await EnterAsync(node, IsLongPoll ? null : LaneAt(node), 1).ConfigureAwait(false);
             if (inLane is null)
                 return null;
-            if (!IsStillBest(node))
-                continue;
             var sentAt = ring.Clock.Now;
-            var attempt = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
+            Attempt<T>? sent = null;
+            while (sent is null && IsStillBest(node))
+                sent = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
+            if (sent is not { } attempt)
+                continue;
+            Count++;
             if (upload > 0 && attempt.Failure is null)
                 node.UploadsOf(upload).Delivered(onLink, sentAt);
             return (node, attempt);
@@ -202,9 +206,11 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="upload">What the attempt holds of the node's upload window.</param>
-    private async Task<Attempt<T>> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
+    /// <returns>Null if the request's carrier has handed the attempt back, to be sent alone.</returns>
+    private async Task<Attempt<T>?> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
     {
-        Count++;
+        var carrier = _hasSent ? null : request.Carrier;
+        _hasSent = true;
         Tracing.Attempting(Activity.Current, node);
         var sentAt = ring.Clock.Now;
         var share = TimeSpan.FromTicks(Math.Clamp(Left.Ticks, 0, deadline.PerAttempt.Ticks));
@@ -217,8 +223,11 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         };
         try
         {
-            var attempt = await ring.Sender.SendAsync(node, request, read, limit, cancellationToken)
-                .ConfigureAwait(false);
+            var sent = carrier is null
+                ? await ring.Sender.SendAsync(node, request, read, limit, cancellationToken).ConfigureAwait(false)
+                : await carrier.SendAsync(node, request, read, limit, cancellationToken).ConfigureAwait(false);
+            if (sent is not { } attempt)
+                return null;
             LastAttemptTook = ring.Clock.Now - sentAt - request.Wait;
             _end.ExcludeOvertime(LastAttemptTook, share, granted: time);
             if (WaitsForLink)

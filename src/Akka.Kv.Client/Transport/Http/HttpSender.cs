@@ -28,10 +28,14 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
             response = await http.SendAsync(message, HttpCompletionOption.ResponseHeadersRead, timer.Token)
                 .ConfigureAwait(false);
             var streams = request.IsStream && response.IsSuccessStatusCode;
-            var body = streams ? [] : await AnswerBuffer.ReadAsync(response.Content, timer).ConfigureAwait(false);
+            var takeLine = request.TakeLine is not null && AnswerLines.AreIn(response) ? request.TakeLine : null;
+            var isWhole = !streams && takeLine is null;
+            var body = isWhole ? await AnswerBuffer.ReadAsync(response.Content, timer).ConfigureAwait(false) : [];
             var answer = new Answer(node, response, body) { MayBeOfRepeat = write?.MayAnswerRepeat(response) == true };
             if (AnswerCheck.FailureOf(request, answer, identity, clock.Now) is { } failure)
                 return new(default!, NameProxy(node, Settle(credential.Explain(node.Url, failure), write, response)));
+            if (takeLine is not null)
+                await AnswerLines.ReadAsync(answer, takeLine, timer).ConfigureAwait(false);
             var value = read(answer);
             isHandedOver = streams;
             return new(value, null);
@@ -48,11 +52,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
             cancellationToken.ThrowIfCancellationRequested();
             if (response is null)
                 identity.Missed(node, clock.Now);
-            if (timer.Token.IsCancellationRequested)
-                _connections.CloseIdle(node, since: timer.StartedAt + request.Wait);
-            var wroteNothing = write?.TryWithdraw() != false;
-            var failure = FailureOf(node, e, wroteNothing, timer.Token.IsCancellationRequested ? timer.Allowed : null);
-            return new(default!, NameProxy(node, failure));
+            return new(default!, NameProxy(node, GiveUp(node, request, write, timer, e)));
         }
         finally
         {
@@ -84,6 +84,15 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
             _ => new(kind, $"The request to {node} failed: {reason}."),
         };
         return failure with { Cause = cause };
+    }
+
+    /// <summary>Withdraws the write of an attempt that has thrown, and distrusts a silent node's connections.</summary>
+    private Failure GiveUp(Node node, Request request, WriteTicket? write, AttemptTimer timer, Exception cause)
+    {
+        if (timer.Token.IsCancellationRequested)
+            _connections.CloseIdle(node, since: timer.StartedAt + request.Wait);
+        var wroteNothing = write?.TryWithdraw() != false;
+        return FailureOf(node, cause, wroteNothing, timer.Token.IsCancellationRequested ? timer.Allowed : null);
     }
 
     /// <summary>Any failure but a node's own problem document may be the proxy's doing.</summary>
@@ -120,6 +129,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
                 condition.Expected is { } version ? $"\"{version}\"" : "*");
         }
 
+        if (request.TakeLine is not null)
+            message.Headers.TryAddWithoutValidation("Accept", AnswerLines.MediaType);
         if (request.IfMatch is { } window)
             message.Headers.TryAddWithoutValidation("If-Match", window);
         if (request.LastEventId is { Length: > 0 } id)
