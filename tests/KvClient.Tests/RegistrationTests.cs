@@ -86,6 +86,14 @@ public sealed class RegistrationTests
     }
 
     [Fact]
+    public void AutoBatch_is_read_from_a_section()
+    {
+        var section = new ConfigurationBuilder().AddInMemoryCollection([new("AutoBatch", "true")]).Build();
+
+        Assert.True(new KvClientOptions().Read(section).AutoBatch);
+    }
+
+    [Fact]
     public void A_null_URL_is_a_null_argument()
     {
         string url = null!;

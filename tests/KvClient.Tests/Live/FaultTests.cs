@@ -6,16 +6,22 @@ namespace Akka.Kv.Client.Tests.Live;
 [Collection(nameof(SharedRing))]
 public sealed class FaultTests(SharedRing ring, ITestOutputHelper output)
 {
-    [Fact, Needs(Need.Time)]
-    public async Task The_history_is_linearizable_while_answers_are_lost_and_nodes_hang_and_die()
+    [Theory, Needs(Need.Time)]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_history_is_linearizable_while_answers_are_lost_and_nodes_hang_and_die(bool autoBatch)
     {
         var options = ring.Options();
         options.AttemptTimeout = TimeSpan.FromSeconds(2);
-        using var http = new HttpClient(new LosingAnswers());
+        options.AutoBatch = autoBatch;
+        var batches = new BatchCounter(new LosingAnswers());
+        using var http = new HttpClient(batches);
         using var kv = new KvClient(options, http);
         using var stop = new CancellationTokenSource();
-        var recorder = new Recorder(kv);
-        var callers = Task.WhenAll(Enumerable.Range(0, 6).Select(caller => recorder.Run(caller, stop.Token)));
+        // Only a crowd shares requests. As many keys as callers keep the checker's search small.
+        var crowd = autoBatch ? 48 : 6;
+        var recorder = new Recorder(kv, $"history-{crowd}/", keys: crowd);
+        var callers = Task.WhenAll(Enumerable.Range(0, crowd).Select(caller => recorder.Run(caller, stop.Token)));
         try
         {
             await Progress();
@@ -36,13 +42,15 @@ public sealed class FaultTests(SharedRing ring, ITestOutputHelper output)
         }
 
         output.WriteLine(string.Join(", ", recorder.History.CountBy(operation => operation.Outcome)));
+        output.WriteLine($"{batches.Count} shared requests");
+        Assert.Equal(autoBatch, batches.Count > 0);
         Assert.Empty(HistoryChecker.Objections(recorder.History));
         Assert.Contains(recorder.History, operation => operation.Outcome == Outcome.Unknown);
 
         Task Progress()
         {
-            var goal = Acknowledged() + 300;
-            return Eventually.Holds(() => callers.IsFaulted || Acknowledged() >= goal, "300 more operations");
+            var goal = Acknowledged() + (50 * crowd);
+            return Eventually.Holds(() => callers.IsFaulted || Acknowledged() >= goal, "more operations");
         }
 
         int Acknowledged() => recorder.History.Count(operation => operation.IsAcknowledged);

@@ -4,10 +4,8 @@ using KvHistory;
 namespace Akka.Kv.Client.Tests.Live;
 
 /// <summary>Calls the client at random, and notes only what its callers are told. Retries stay hidden.</summary>
-internal sealed class Recorder(KvClient kv)
+internal sealed class Recorder(KvClient kv, string prefix, int keys)
 {
-    private const int Keys = 6;
-
     private static readonly OperationKind[] Kinds =
         [OperationKind.Get, OperationKind.Get, OperationKind.Put, OperationKind.Put, OperationKind.Delete];
 
@@ -22,7 +20,7 @@ internal sealed class Recorder(KvClient kv)
         var seen = new Dictionary<string, ulong>();
         for (var turn = 0; !stop.IsCancellationRequested; turn++)
         {
-            var key = $"history/{random.Next(Keys)}";
+            var key = $"{prefix}{random.Next(keys)}";
             var kind = Kinds[random.Next(Kinds.Length)];
             var expected = seen.TryGetValue(key, out var tag) ? Precondition.Match(tag) : Precondition.Absent;
             var done = await Call(new()
