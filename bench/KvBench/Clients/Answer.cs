@@ -9,6 +9,8 @@ internal sealed record Answer(string? Failure, bool IsRefusal = false)
     /// <summary>A condition of <see cref="WriteAccounts"/> is false.</summary>
     public static readonly Answer Conflict = new("an account has changed");
 
+    public static readonly Answer NoValue = new("the key has no value");
+
     public static readonly Answer NoAccount = new("an account is missing");
 
     /// <summary>The node does not understand <see cref="AddToAccounts"/>.</summary>

@@ -46,12 +46,12 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
 
     public void Dispose() => channel.Dispose();
 
-    private static PutCall CallOf(Put put) =>
+    public static PutCall CallOf(Put put) =>
         new() { Key = ByteString.CopyFromUtf8(put.Key), Value = UnsafeByteOperations.UnsafeWrap(put.Value) };
 
-    private static Step StepOf(Put put) => new() { Put = CallOf(put) };
+    public static RangeCall RangeOf(string key) => new() { Key = ByteString.CopyFromUtf8(key) };
 
-    private static RangeCall RangeOf(string key) => new() { Key = ByteString.CopyFromUtf8(key) };
+    private static Step StepOf(Put put) => new() { Put = CallOf(put) };
 
     private static TxnCall CallOf(ReadAccounts read) =>
         new() { Steps = { read.Keys.Select(key => new Step { Range = RangeOf(key) }) } };
@@ -86,7 +86,7 @@ internal sealed class EtcdClient(GrpcChannel channel) : IStoreClient
         switch (request)
         {
             case Get when RangeReplies.ParseFrom(reply).Entries.Count != 1:
-                return new Answer("the key has no value");
+                return Answer.NoValue;
             case Put:
                 _revision = PutReplies.ParseFrom(reply).Header.Revision;
                 break;

@@ -67,6 +67,7 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
     private Answer? TakeAnswer(Wire wire, Request request)
     {
         var response = HttpResponse.Read(wire.Unread, _body);
+        (request as SharedBatch)?.TakeLines(response.Body);
         if (response.Length == 0)
             return null;
         wire.Consume(response.Length);
@@ -112,7 +113,8 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             $"GET /v0/keys?prefix={page.Prefix}&after={page.After}&limit={page.Limit}&values=1{_head}\r\n", []),
         Put put => Encode(put, ""),
         PutIfUnchanged write => Encode(write.Put, $"If-Match: {_tag}\r\n"),
-        Batch batch => Encode(batch.Puts),
+        Batch batch => Encode(batch.Puts, ""),
+        SharedBatch shared => Encode(shared.Calls, "Accept: application/x-ndjson\r\n"),
         ReadAccounts read => Post("transaction", TransactionJson.Of(read)),
         WriteAccounts write => Post("transaction", TransactionJson.Of(write)),
         AddToAccounts add => Post("transaction", TransactionJson.Of(add)),
@@ -123,19 +125,21 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
         $"PUT /v0/entity?id={put.Key}{query}{_head}{condition}Content-Length: {put.Value.Length}\r\n\r\n",
         put.Value.Span);
 
-    private ReadOnlyMemory<byte> Encode(IReadOnlyList<Put> puts)
+    private ReadOnlyMemory<byte> Encode(IReadOnlyList<Request> operations, string headers)
     {
         _body.ResetWrittenCount();
         using (var json = new Utf8JsonWriter(_body))
         {
             json.WriteStartObject();
             json.WriteStartArray("operations"u8);
-            foreach (var put in puts)
+            foreach (var operation in operations)
             {
+                var put = operation as Put;
                 json.WriteStartObject();
-                json.WriteString("op"u8, "put"u8);
-                json.WriteString("key"u8, put.Key);
-                json.WriteBase64String("value"u8, put.Value.Span);
+                json.WriteString("op"u8, put is null ? "get"u8 : "put"u8);
+                json.WriteString("key"u8, put?.Key ?? ((Get)operation).Key);
+                if (put is not null)
+                    json.WriteBase64String("value"u8, put.Value.Span);
                 json.WriteEndObject();
             }
 
@@ -143,11 +147,12 @@ internal sealed partial class NodeClient(Uri node, TestSecureFolder? secure, str
             json.WriteEndObject();
         }
 
-        return Post("batch", _body.WrittenSpan);
+        return Post("batch", _body.WrittenSpan, headers);
     }
 
-    private ReadOnlyMemory<byte> Post(string route, ReadOnlySpan<byte> json) => Encode(
-        $"POST /v0/{route}{_head}Content-Type: application/json\r\nContent-Length: {json.Length}\r\n\r\n", json);
+    private ReadOnlyMemory<byte> Post(string route, ReadOnlySpan<byte> json, string headers = "") => Encode(
+        $"POST /v0/{route}{_head}{headers}Content-Type: application/json\r\nContent-Length: {json.Length}\r\n\r\n",
+        json);
 
     private ReadOnlyMemory<byte> Encode(string head, ReadOnlySpan<byte> body)
     {

@@ -5,7 +5,8 @@ internal sealed class ComparisonTables(ComparisonResult result)
 {
     private const string Legend = """
         Figures are means of the rounds. A ratio is our figure over the other's, with its standard error.
-        Loads have 64 callers unless stated; each has a connection of its own unless they are multiplexed.
+        Loads have 64 callers unless stated; each has a connection of its own unless multiplexed or sharing requests.
+        ".NET clients" are Akka.Kv.Client and Grpc.Net.Client. "Shared requests" are those of our option AutoBatch.
         Times in µs are CPU time for one request or entry: of all nodes, or of the load generator.
 
         """;

@@ -12,12 +12,21 @@ internal static class Workloads
         var (small, records) = (new DataSet(keys), new DataSet(keys, 1_000, "user"));
         var own = small with { Prefix = "own" };
         var large = new DataSet(1_000, 100_000, "large");
+        var oneGet = small.Gets with { Title = "GET, one caller", Callers = 1 };
         return new()
         {
             ["put"] = small.Puts,
             ["get"] = small.Gets,
+            ["put-shared"] = Shared(small.Puts),
+            ["get-shared"] = Shared(small.Gets),
+            ["put-dotnet"] = FromDotNet(small.Puts),
+            ["get-dotnet"] = FromDotNet(small.Gets),
+            ["put-dotnet-shared"] = Shared(FromDotNet(small.Puts)),
+            ["get-dotnet-shared"] = Shared(FromDotNet(small.Gets)),
             ["put-one"] = small.Puts with { Title = "PUT, one caller", Callers = 1 },
-            ["get-one"] = small.Gets with { Title = "GET, one caller", Callers = 1 },
+            ["get-one"] = oneGet,
+            ["get-one-dotnet"] = FromDotNet(oneGet),
+            ["get-one-dotnet-shared"] = Shared(FromDotNet(oneGet)),
             ["conditional"] = new("conditional PUT", (caller, random) => new PutIfUnchanged(own.PutOf(caller, random))),
             ["ycsb-a"] = records.Mix("YCSB A: 50 % writes", puts: 0.5, Zipfian.Draw),
             ["ycsb-b"] = records.Mix("YCSB B: 5 % writes", puts: 0.05, Zipfian.Draw),
@@ -30,6 +39,12 @@ internal static class Workloads
             ["large"] = large.Puts with { Title = "PUT of 100 KB, 16 callers", Callers = 16, Data = null },
         };
     }
+
+    private static Workload Shared(Workload load) =>
+        load with { Title = $"{load.Title}, shared requests", SharesRequests = true };
+
+    private static Workload FromDotNet(Workload load) =>
+        load with { Title = $"{load.Title}, .NET clients", UsesLibrary = true };
 
     /// <summary>Neither store lets a batch repeat a key, so each put draws from its own part of them.</summary>
     private static Batch RandomBatch(DataSet data, Random random)

@@ -9,6 +9,12 @@ internal sealed record Workload(string Title, Func<int, Random, Request> Next)
     /// <summary>How many entries a request counts as.</summary>
     public int Entries { get; init; } = 1;
 
+    /// <summary>The callers use a store's client library, and not the generator's own cheap client.</summary>
+    public bool UsesLibrary { get; init; }
+
+    /// <summary>Calls to our nodes share requests. Those to etcd can share a connection in any load.</summary>
+    public bool SharesRequests { get; init; }
+
     /// <summary>What is to be stored beforehand.</summary>
     public DataSet? Data { get; init; }
 

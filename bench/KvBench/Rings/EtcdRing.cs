@@ -48,6 +48,18 @@ internal sealed class EtcdRing(int size) : Ring($"etcd {InstalledVersion()}", si
         return [.. ServersOf(callers, way).Select(server => new EtcdClient(channels[server]))];
     }
 
+    public override IStoreClient[] Connect(Workload load, Way way)
+    {
+        if (!load.UsesLibrary)
+            return Connect(load.Callers, way);
+        var shared = new Dictionary<int, EtcdLibraryClient>();
+        return [.. ServersOf(load.Callers, way).Select(ClientOf)];
+
+        EtcdLibraryClient ClientOf(int member) => way.IsShared && shared.TryGetValue(member, out var client)
+            ? client
+            : shared[member] = new(new Uri(_clients[member]));
+    }
+
     /// <summary>Drops the old revisions, which would otherwise slow etcd down and fill its quota.</summary>
     public override async Task Tidy()
     {

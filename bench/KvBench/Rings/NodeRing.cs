@@ -1,4 +1,5 @@
 using System.Net;
+using Akka.Kv.Client;
 using CliWrap;
 using CliWrap.Buffered;
 
@@ -78,12 +79,30 @@ internal sealed class NodeRing : Ring
             new(Cluster.UrlOf(Nodes[server]), Cluster.Secure, query, _neighbourKey) { Source = NeighbourAddress };
     }
 
+    public override IStoreClient[] Connect(Workload load, Way way)
+    {
+        if (load is { UsesLibrary: false, SharesRequests: false })
+            return Connect(load.Callers, way);
+        var servers = ServersOf(Size, way).Distinct().ToList();
+        IStoreClient client = load.UsesLibrary
+            ? new NodeLibraryClient(OptionsFor(servers, load.SharesRequests))
+            : new SharingClient(servers.ConvertAll<Func<IStoreClient>>(server => () => Connect(server)));
+        return [.. Enumerable.Repeat(client, load.Callers)];
+    }
+
     protected override void End() => Cluster.Dispose();
 
     protected override string FolderOf(int server) => Nodes[server].DataFolder;
 
     /// <summary>A write that needs every replica fails while a node counts one of them as down.</summary>
     protected override Task<Answer> Check() => ProbeAll(server => ClientOf(server, $"&ack={Math.Min(Size, 3)}"));
+
+    private KvClientOptions OptionsFor(List<int> servers, bool sharesRequests) => new KvClientOptions
+    {
+        AutoBatch = sharesRequests,
+        ApiKey = Cluster.Secure?.AdminKey,
+        CertificateAuthorityFile = Cluster.Secure?.CaFile,
+    }.WithNodes(servers.Select(server => Cluster.UrlOf(Nodes[server]).AbsoluteUri));
 
     private NodeClient ClientOf(int server, string query) => new(Cluster.UrlOf(Nodes[server]), Cluster.Secure, query);
 }

@@ -59,6 +59,9 @@ internal abstract class Ring(string name, int size) : IAsyncDisposable
     /// <summary>One client for each caller.</summary>
     public virtual IStoreClient[] Connect(int callers, Way way) => [.. ServersOf(callers, way).Select(Connect)];
 
+    /// <summary>For each caller, a client of the kind that the load asks for. Callers may share one.</summary>
+    public virtual IStoreClient[] Connect(Workload load, Way way) => Connect(load.Callers, way);
+
     /// <summary>Does the upkeep that the store leaves to its operator after writes.</summary>
     public virtual Task Tidy() => Task.CompletedTask;
 

@@ -67,7 +67,7 @@ internal static class RingLoads
 
     public static async Task WithCallers(this Ring ring, Workload load, Way? way, int seed, Func<ClosedLoop, Task> use)
     {
-        var clients = ring.Connect(load.Callers, way ?? ring.Ways[0]);
+        var clients = ring.Connect(load, way ?? ring.Ways[0]);
         try
         {
             await use(load.Over(clients, seed));
