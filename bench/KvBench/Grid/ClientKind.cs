@@ -15,7 +15,8 @@ internal sealed record ClientKind(
     [
         new(
             "dotnet", "dotnet", _ => Repository.OutputOf("bench/KvCaller"),
-            folder => ["dotnet", Path.Combine(folder, "KvCaller.dll")]),
+            // A release may target an older .NET than the one that is installed.
+            folder => ["dotnet", "--roll-forward", "Major", Path.Combine(folder, "KvCaller.dll")]),
         new("javascript", "js", JavaScriptPackage.BuildIn, folder => ["node", "bench/KvCaller/caller.mjs", folder]),
         Python("python", "blocking"),
         Python("asyncio", "asyncio"),

@@ -13,15 +13,16 @@ internal static class GridCommand
         string[] names = [.. ClientKind.All.Select(kind => kind.Name)];
         var clients = options.Add(
             Several("--clients", names).AcceptOnlyFromAmong(names), "'python' is the blocking style");
-        var releases = options.Add(Several("--releases", [LastRelease.Commit]), "the commits to compare with");
+        var releases = options.Add(
+            Several("--releases", [LastRelease.Commit]), "the commits to compare with, or 'none'");
         var cells = options.Add(CellsOption(), "a regular expression for the names of the cells, such as '^get 2KB'");
         var atOnce = options.Number("--at-once", "cells that run side by side", 12);
         var build = options.Build();
         return options.Runs(async () =>
         {
             using var benchmark = new GridBenchmark(Matching(cells()!), atOnce(), options.Cancellation);
-            return await benchmark.Run(
-                ClientKind.All.Where(kind => clients()!.Contains(kind.Name)), releases()!, build());
+            var kinds = ClientKind.All.Where(kind => clients()!.Contains(kind.Name));
+            return await benchmark.Run(kinds, [.. releases()!.Except(["none"])], build());
         });
     }
 
