@@ -10,7 +10,8 @@ public sealed class SearchTests
     {
         var mutant = Mutants.Named("acknowledged-before-committed");
 
-        var finding = await new Search().Find(mutant, firstSeed: 1);
+        using var search = new Search([mutant]);
+        var finding = await search.Find(mutant, firstSeed: 1);
 
         Assert.True(finding.Seeds is not null, finding.Said);
     }

@@ -11,7 +11,7 @@ internal static class SearchCommand
     /// <returns>The exit status.</returns>
     public static async Task<int> Run(IReadOnlyList<Mutant> mutants, ulong firstSeed, int? seeds)
     {
-        var search = new Search();
+        using var search = new Search(mutants);
         var missed = 0;
         Write("bug", "seeds", "seconds", "first objection");
         foreach (var mutant in mutants)

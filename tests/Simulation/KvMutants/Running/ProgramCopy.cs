@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using KvMutants.Building;
 
 namespace KvMutants.Running;
 
@@ -23,6 +24,9 @@ internal sealed class ProgramCopy : IDisposable
     /// <summary>The path of the project's own assembly in the copy.</summary>
     public string Assembly { get; }
 
+    /// <summary>The bug that acts, of those that a <see cref="BugSwitch"/> has put into the copy.</summary>
+    public string? Bug { get; set; }
+
     /// <param name="verb">Of <c>dotnet</c>: <c>exec</c> or <c>test</c>.</param>
     /// <param name="arguments">As on its command line.</param>
     /// <param name="patience">It is killed when it takes longer.</param>
@@ -34,6 +38,7 @@ internal sealed class ProgramCopy : IDisposable
         start.RedirectStandardError = verb == "test";
         // The output is parsed.
         start.Environment["DOTNET_CLI_UI_LANGUAGE"] = "en";
+        start.Environment[BugSwitch.Variable] = Bug;
         using var process = Process.Start(start)!;
         if (start.RedirectStandardError)
             process.BeginErrorReadLine();

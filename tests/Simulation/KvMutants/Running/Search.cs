@@ -1,18 +1,18 @@
 using System.Diagnostics;
 using System.Globalization;
-using KvMutants.Building;
 
 namespace KvMutants.Running;
 
 /// <summary>Builds mutants, and runs the simulation with each until a checker objects, or else its test.</summary>
-internal sealed class Search
+/// <param name="mutants">All that will be looked for, so that they can share builds.</param>
+internal sealed class Search(IReadOnlyList<Mutant> mutants) : IDisposable
 {
     private const string Simulation = "tests/Simulation/KvSimulation";
 
     /// <summary>A bug may be one that lets a run go on for ever.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
 
-    private readonly Dictionary<string, ProjectCompiler> _compilers = [];
+    private readonly MutantBuilds _builds = new(mutants);
 
     /// <param name="mutant">What to look for.</param>
     /// <param name="firstSeed">Where to begin.</param>
@@ -24,7 +24,7 @@ internal sealed class Search
         if (mutant.Test is not null && await FailureOf(mutant.Test, copy) is { } unsound)
             throw new InvalidOperationException($"a test fails even without the bug {mutant.Name}: {unsound}");
         if (mutant.Edits.Count > 0)
-            await (await CompilerOf(mutant.Project)).Compile(mutant.Edits, copy.Folder);
+            await _builds.PutInto(copy, mutant);
         if (mutant.Test is { } test)
             return await FailureOf(test, copy) is var failure and not null
                 ? new Finding(mutant, 0, clock.Elapsed, failure)
@@ -35,6 +35,8 @@ internal sealed class Search
             await DemandPassWithoutBugAsync(mutant, firstSeed + (ulong)count - 1);
         return new Finding(mutant, needed, clock.Elapsed, said);
     }
+
+    public void Dispose() => _builds.Dispose();
 
     /// <returns>The seeds up to the first objection, and its text; or null, and the simulation's last words.</returns>
     private static async Task<(int? Seeds, string Said)> RunSeedsAsync(
@@ -99,12 +101,5 @@ internal sealed class Search
         return failure is not null || said.Any(line => line.StartsWith("Passed!", StringComparison.Ordinal))
             ? failure
             : throw new InvalidOperationException($"{test} has not run: {said[^1]}");
-    }
-
-    private async Task<ProjectCompiler> CompilerOf(string project)
-    {
-        if (!_compilers.TryGetValue(project, out var compiler))
-            _compilers[project] = compiler = await ProjectCompiler.Of(project);
-        return compiler;
     }
 }
