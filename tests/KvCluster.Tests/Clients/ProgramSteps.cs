@@ -24,6 +24,14 @@ internal static class ProgramSteps
             text.Split('\n').FirstOrDefault(line => line.StartsWith(word, StringComparison.Ordinal));
     }
 
+    /// <summary>For a program that prints each line of its input once it has made further progress.</summary>
+    public static async Task Repeats(this ChildProcess program, string line)
+    {
+        await program.Input.WriteAsync(Encoding.UTF8.GetBytes($"{line}\n"));
+        await program.Input.FlushAsync();
+        await program.Says(line);
+    }
+
     /// <returns>All that it has printed, once it has ended by itself.</returns>
     public static async Task<string> Finish(this ChildProcess program, int exitCode = 0)
     {

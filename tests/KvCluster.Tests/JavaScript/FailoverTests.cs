@@ -4,12 +4,15 @@ using Xunit.Abstractions;
 
 namespace KvCluster.Tests.JavaScript;
 
-/// <summary>A service loses the node that serves both its watch and its lock. All time limits are the users'.</summary>
+/// <summary>Programs that use the tarball lose a node. The clients have the users' time limits.</summary>
 [Collection(nameof(UserProject))]
 [Needs(Need.JavaScript)]
 public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
 {
-    /// <summary>Either outage is longer than the lock's ttl of 15 s, and than the watch may lag.</summary>
+    /// <summary>
+    /// The node serves both the service's watch and its lock. Either outage is longer than the lock's ttl of 15 s, and
+    /// than the watch may lag.
+    /// </summary>
     [Theory]
     [InlineData("killed", 22)]
     [InlineData("hanging", 35)]
@@ -36,6 +39,28 @@ public sealed class FailoverTests(UserProject project, ITestOutputHelper output)
             victim.Resume();
 
         output.WriteLine(await service.Finish());
+        await RecordedCall.MustBeLinearizable(Path.Combine(project.Folder, "history.json"));
+    }
+
+    /// <summary>A step needs progress of every caller, so a pause lasts until its requests have timed out.</summary>
+    [Fact]
+    public async Task A_history_of_calls_that_share_requests_is_linearizable_across_a_kill_and_a_pause()
+    {
+        await project.Installed;
+        using var cluster = await Cluster.Start(new RingOptions { JoinsCluster = false });
+        using var program = project.Start(ClientVariables.For(cluster), "sharing.mjs");
+        await program.Repeats("started");
+
+        await cluster[0].Kill();
+        await program.Repeats("killed");
+        await cluster.Restart(cluster[0]);
+        await program.Repeats("restarted");
+        cluster[1].Pause();
+        await program.Repeats("paused");
+        cluster[1].Resume();
+        await program.Repeats("resumed");
+
+        output.WriteLine(await program.Finish());
         await RecordedCall.MustBeLinearizable(Path.Combine(project.Folder, "history.json"));
     }
 }

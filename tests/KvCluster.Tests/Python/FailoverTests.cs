@@ -14,20 +14,13 @@ public sealed class FailoverTests(UserEnvironment environment)
         await environment.Installed;
         using var cluster = await Cluster.Start(new RingOptions { JoinsCluster = false });
         using var program = environment.Start(ClientVariables.For(cluster), "history.py");
-        await MakeProgress("before");
+        await program.Repeats("before");
 
         await cluster[0].Kill();
-        await MakeProgress("after");
+        await program.Repeats("after");
 
         await program.Finish();
         await RecordedCall.MustBeLinearizable(Path.Combine(environment.Folder, "history.json"));
-
-        async Task MakeProgress(string step)
-        {
-            await program.Input.WriteAsync(Encoding.UTF8.GetBytes($"{step}\n"));
-            await program.Input.FlushAsync();
-            await program.Says(step);
-        }
     }
 
     /// <summary>Each node has its turn, so one of them is the node that the site relies on.</summary>

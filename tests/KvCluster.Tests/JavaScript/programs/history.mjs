@@ -2,28 +2,27 @@ import { KvConflictError, KvError } from 'akka-kv';
 
 const ticks = () => Math.round(performance.now() * 10_000);
 
-/** Reads and writes two keys, and records each call for the checker of linearizability. */
+/** Reads and writes a few keys, and records each call for the checker of linearizability. */
 export class History {
   calls = [];
 
-  constructor(kv) {
+  constructor(kv, keys = 2) {
     this.kv = kv;
+    this.keys = keys;
   }
 
+  /** Returns the result of its write. */
   async step(client, round) {
-    const key = `register/${round % 2}`;
+    const key = `register/${round % this.keys}`;
     const { version: ifVersion } = await this.#record({ client, key, kind: 'Get' }, async () => {
       const entry = await this.kv.get(key);
       return { value: entry?.text(), version: entry?.version };
     });
-    if (round % 7 === 6) {
-      await this.#record({ client, key, kind: 'Delete' }, () => this.kv.delete(key));
-    } else {
-      const value = `${client}-${round}`;
-      const condition = ifVersion && round % 3 > 0 ? { ifVersion } : {};
-      const put = async () => ({ version: await this.kv.put(key, value, condition) });
-      await this.#record({ client, key, kind: 'Put', value, ...condition }, put);
-    }
+    if (round % 7 === 6) return this.#record({ client, key, kind: 'Delete' }, () => this.kv.delete(key));
+    const value = `${client}-${round}`;
+    const condition = ifVersion && round % 3 > 0 ? { ifVersion } : {};
+    const put = async () => ({ version: await this.kv.put(key, value, condition) });
+    return this.#record({ client, key, kind: 'Put', value, ...condition }, put);
   }
 
   async #record(call, run) {
