@@ -18,12 +18,13 @@ const OUTCOMES = [
   [KvUnavailableError, 'unavailable'],
   [KvOutcomeUnknownError, 'unknown'],
 ];
+const CANCELLED = new Error('The call was cancelled.');
 
 const print = (message) => process.stdout.write(`${JSON.stringify(message)}\n`);
 const valueOf = (result) => result.counter?.toString() ?? result.entry?.text() ?? null;
 
 function failureOf(error) {
-  const outcome = OUTCOMES.find(([type]) => error instanceof type)?.[1];
+  const outcome = error === CANCELLED ? 'cancelled' : OUTCOMES.find(([type]) => error instanceof type)?.[1];
   return outcome ? { outcome, error: error.message } : { outcome: 'crashed', error: error?.stack ?? String(error) };
 }
 
@@ -35,14 +36,16 @@ class Session {
   #lock;
   #watch;
   #watching;
+  #signals = new Map();
 
   constructor(name) {
     this.#name = name;
   }
 
-  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, failFast = true, followNewRing = true }) {
+  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, autoBatch, failFast = true, followNewRing = true }) {
     this.#kv = new Kv({
       urls,
+      autoBatch,
       timeout: timeoutMs,
       attemptTimeout: attemptTimeoutMs,
       watchIdleTimeout: watchIdleTimeoutMs,
@@ -55,12 +58,16 @@ class Session {
     this.#kv.close();
   }
 
-  async get({ key }) {
-    return (await this.#kv.get(key))?.text();
+  cancel({ signal }) {
+    this.#signals.get(signal)?.abort(CANCELLED);
   }
 
-  async put({ key, value, ...condition }) {
-    await this.#kv.put(key, value, condition);
+  async get({ key, signal }) {
+    return (await this.#kv.get(key, { signal: this.#newSignal(signal) }))?.text();
+  }
+
+  async put({ key, value, signal, ...condition }) {
+    await this.#kv.put(key, value, { ...condition, signal: this.#newSignal(signal) });
   }
 
   async delete({ key, ...condition }) {
@@ -131,6 +138,10 @@ class Session {
     await this.#cached(() => this.#cache.delete(key));
   }
 
+  #newSignal(name) {
+    return name && this.#signals.set(name, new AbortController()).get(name).signal;
+  }
+
   async #follow() {
     for await (const { type, key, entry, expired, at } of this.#watch) {
       if (type !== 'disconnected') this.#report({ event: type, key, value: entry?.text(), expired, at: at?.getTime() });
@@ -163,5 +174,7 @@ async function serve({ id, op, client, ...fields }) {
   }
 }
 
-for await (const line of createInterface({ input: process.stdin })) void serve(JSON.parse(line));
+for await (const line of createInterface({ input: process.stdin })) {
+  for (const request of [JSON.parse(line)].flat()) void serve(request);
+}
 process.exit();

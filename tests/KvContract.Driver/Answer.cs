@@ -26,6 +26,7 @@ internal sealed record Answer(string Outcome, object? Value = null, string? Erro
         KvRefusedException => new("refused", Error: error.Message),
         KvUnavailableException => new("unavailable", Error: error.Message),
         KvOutcomeUnknownException => new("unknown", Error: error.Message),
+        OperationCanceledException => new("cancelled", Error: error.Message),
         _ => new("crashed", Error: error.ToString()),
     };
 }

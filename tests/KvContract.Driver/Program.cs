@@ -4,12 +4,14 @@ using KvContract.Driver;
 
 // Stands in for an HTTP library that repeats an unanswered write behind the client's back. The table must catch that.
 var isCareless = args is ["--careless"];
+var json = JsonSerializerOptions.Web;
 var sessions = new ConcurrentDictionary<string, Session>();
 
 while (Console.ReadLine() is { } line)
 {
     // A call begins on this thread. After a freeze, the pool would first run the timers that are overdue.
-    _ = AnswerAsync(JsonSerializer.Deserialize<Request>(line, JsonSerializerOptions.Web)!);
+    foreach (var request in JsonSerializer.Deserialize<Request[]>(line is ['[', ..] ? line : $"[{line}]", json)!)
+        _ = AnswerAsync(request);
 }
 
 async Task AnswerAsync(Request request)
@@ -35,4 +37,4 @@ async Task<Answer> ServeAsync(Request request)
     }
 }
 
-static void Print(object message) => Console.WriteLine(JsonSerializer.Serialize(message, JsonSerializerOptions.Web));
+void Print(object message) => Console.WriteLine(JsonSerializer.Serialize(message, json));

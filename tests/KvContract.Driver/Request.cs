@@ -4,7 +4,8 @@ namespace KvContract.Driver;
 internal sealed record Request(
     long Id, string Op, string Client, string[] Urls, int TimeoutMs, int AttemptTimeoutMs, int WatchIdleTimeoutMs,
     string Key, string Prefix, string Value, long By, string? IfVersion, bool? IfExists, Request[] Operations,
-    bool Wait, int TtlMs, int? RenewIntervalMs, int? SafetyMarginMs, bool FollowNewRing = true)
+    bool Wait, int TtlMs, int? RenewIntervalMs, int? SafetyMarginMs, string? Signal, bool AutoBatch,
+    bool FollowNewRing = true)
 {
     public KvCondition? Condition => this switch
     {
@@ -23,6 +24,7 @@ internal sealed record Request(
     public void Configure(KvClientOptions options)
     {
         options.WithNodes(Urls);
+        options.AutoBatch = AutoBatch;
         options.Timeout = TimeSpan.FromMilliseconds(TimeoutMs);
         options.AttemptTimeout = TimeSpan.FromMilliseconds(AttemptTimeoutMs);
         options.WatchIdleTimeout = TimeSpan.FromMilliseconds(WatchIdleTimeoutMs);

@@ -9,6 +9,7 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
 {
     private readonly KvClient _kv = new(opening.ToClientOptions());
     private readonly CancellationTokenSource _stopWatch = new();
+    private readonly Dictionary<string, CancellationTokenSource> _signals = [];
     private Task _watching = Task.CompletedTask;
     private IKvLease? _lease;
     private ServiceProvider? _services;
@@ -17,9 +18,9 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
 
     public async Task<Answer> ServeAsync(Request request) => request switch
     {
-        { Op: "get" } => Answer.Ok(await _kv.GetTextAsync(request.Key)),
+        { Op: "get" } => Answer.Ok(await _kv.GetTextAsync(request.Key, TokenOf(request))),
         { Op: "put", Condition: { } met } => Answer.Of(await _kv.TryPutAsync(request.Key, request.Value, met)),
-        { Op: "put" } => await Done(_kv.PutAsync(request.Key, request.Value)),
+        { Op: "put" } => await Done(_kv.PutAsync(request.Key, request.Value, ttl: null, TokenOf(request))),
         { Op: "delete", Condition: { } met } => Answer.Of(await _kv.TryDeleteAsync(request.Key, met)),
         { Op: "delete" } => await Done(_kv.DeleteAsync(request.Key)),
         { Op: "add" } => Answer.Ok($"{await _kv.IncrementAsync(request.Key, request.By)}"),
@@ -35,6 +36,7 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
         { Op: "cacheGet" } => Answer.Ok(await Cache.GetStringAsync(request.Key)),
         { Op: "cacheSet" } => await Done(Cache.SetStringAsync(request.Key, request.Value)),
         { Op: "cacheDelete" } => await Done(Cache.RemoveAsync(request.Key)),
+        { Op: "cancel" } => Cancel(request.Signal!),
         { Op: "close" } => await Done(DisposeAsync().AsTask()),
         _ => throw new NotSupportedException($"The driver does not know the op '{request.Op}'."),
     };
@@ -44,6 +46,8 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
         _kv.Dispose();
         await _watching;
         _stopWatch.Dispose();
+        foreach (var signal in _signals.Values)
+            signal.Dispose();
         _services?.Dispose();
     }
 
@@ -53,6 +57,15 @@ internal sealed class Session(Request opening, Action<object> print) : IAsyncDis
     private static async Task<Answer> Done(Task call)
     {
         await call;
+        return Answer.Ok();
+    }
+
+    private CancellationToken TokenOf(Request request) =>
+        request.Signal is { } name ? (_signals[name] = new()).Token : CancellationToken.None;
+
+    private Answer Cancel(string signal)
+    {
+        _signals.GetValueOrDefault(signal)?.Cancel();
         return Answer.Ok();
     }
 

@@ -20,7 +20,8 @@ internal sealed class FaultRow(Scene scene, Fault fault, FaultSpan span, Call ca
             $"{name} meets {fault.Key}{(span == FaultSpan.Node ? ", beside a healthy URL" : "")}",
             $"{fault.Value.Why} {Contract.Current.Verdicts[fault.Value.Verdict].Why}".Trim(),
             fault.Value.Client,
-            scene => new FaultRow(scene, fault.Value, span, call).Check());
+            scene => new FaultRow(scene, fault.Value, span, call).Check())
+        { MustShare = call.MayShare };
 
     private async Task Check()
     {
@@ -36,6 +37,8 @@ internal sealed class FaultRow(Scene scene, Fault fault, FaultSpan span, Call ca
         await CheckApplications(client, answer);
         CheckAnswer(answer);
         CheckPause(client);
+        if (scene.HasCompany && call.MayShare && client.Proxies.Count > 0)
+            Company.MustHaveShared(client, scene.Prefix);
     }
 
     private string KeyOf(string name) => name.Replace("$", scene.Prefix, StringComparison.Ordinal);
@@ -62,7 +65,9 @@ internal sealed class FaultRow(Scene scene, Fault fault, FaultSpan span, Call ca
         var client = await scene.Open(urls: span == FaultSpan.Node ? 2 : 1);
         if (!fault.IsFirstRequest && span != FaultSpan.Ring)
             await client.Do(new { op = "get", key = "warm-up" });
-        if (span == FaultSpan.Request)
+        if (span == FaultSpan.Request && scene.HasCompany && call.MayShare && _verdict.IsRefusal)
+            RefuseUntilAlone(client.Traffic);
+        else if (span == FaultSpan.Request)
             client.Traffic.InterceptOnce(IsOfCall, Strike);
         else if (span == FaultSpan.Node)
             client.Traffic.InterceptNode(IsOfCall, Strike);
@@ -71,17 +76,28 @@ internal sealed class FaultRow(Scene scene, Fault fault, FaultSpan span, Call ca
         return client;
     }
 
+    /// <summary>The refusal of a shared request may be meant for another call, so the client asks once more.</summary>
+    private void RefuseUntilAlone(Traffic traffic) => traffic.Intercept(exchange =>
+    {
+        if (!IsOfCall(exchange))
+            return exchange.Pass();
+        if (!exchange.IsBatch)
+            traffic.Heal();
+        return Strike(exchange);
+    });
+
     private async Task Strike(Exchange exchange)
     {
         var ofNode = fault.Forwards ? await exchange.Forward() : null;
-        _struck ??= exchange;
+        if (IsOfCall(exchange))
+            _struck ??= exchange;
         await Injection.Run(fault, exchange, ofNode, scene.Rings);
     }
 
     private async Task CheckApplications(Client client, JsonNode answer)
     {
         var expected = _verdict.For(call.Kind).Applied;
-        var applied = client.Traffic.All.Count(exchange => exchange.HasWritten);
+        var applied = client.Traffic.All.Count(exchange => exchange.Wrote(scene.Prefix));
         var required = Keys.Select(key => expected > 0 && call.After!.TryGetValue(key, out var after)
             ? after
             : Contract.Current.Before.GetValueOrDefault(key)).ToList();

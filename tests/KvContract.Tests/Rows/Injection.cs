@@ -51,6 +51,24 @@ internal static class Injection
             status, [("Content-Type", $"{type}; charset=utf-8"), ("Kv-Ring", ring)], body.ToJsonString());
     }
 
+    /// <summary>Answers a streamed batch with a failure for each of these keys. The node runs the others.</summary>
+    public static async Task<Message> FailSome(Exchange batch, Dictionary<string, MadeUpAnswer> failures)
+    {
+        var operations = Upstream.OperationsOf(batch.Request);
+        var others = operations.Where(operation => !failures.ContainsKey(KeyOf(operation!)));
+        var answer = await batch.Forward(
+            batch.Request with { Body = JsonSerializer.Serialize(new { operations = others }) });
+        var ofNode = Upstream.ResultsOf(answer).ToDictionary(KeyOf);
+        var lines = operations.Select((operation, index) =>
+        {
+            var key = KeyOf(operation!);
+            var result = ofNode.GetValueOrDefault(key) ?? ResultOf(failures[key], operation!);
+            result["index"] = index;
+            return $"{result.ToJsonString()}\n";
+        });
+        return answer with { Body = string.Concat(lines) };
+    }
+
     private static Message MessageOf(MadeUpAnswer answer, Exchange exchange, string ring)
     {
         var message = answer switch
@@ -69,11 +87,15 @@ internal static class Injection
 
     private static JsonNode ResultsOf(MadeUpAnswer answer, Exchange batch) => JsonSerializer.SerializeToNode(new
     {
-        results = Upstream.OperationsOf(batch.Request).Select(operation => new
-        {
-            key = (string?)operation!["key"],
-            status = answer.Status,
-            problem = ProblemOf(answer, isRead: (string?)operation["op"] == "get"),
-        }),
+        results = Upstream.OperationsOf(batch.Request).Select(operation => ResultOf(answer, operation!)),
     })!;
+
+    private static JsonObject ResultOf(MadeUpAnswer answer, JsonNode operation) => new()
+    {
+        ["key"] = KeyOf(operation),
+        ["status"] = answer.Status,
+        ["problem"] = ProblemOf(answer, isRead: (string?)operation["op"] == "get"),
+    };
+
+    private static string KeyOf(JsonNode operationOrResult) => (string)operationOrResult["key"]!;
 }

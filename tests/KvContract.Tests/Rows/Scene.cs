@@ -16,6 +16,9 @@ internal sealed class Scene(Rings rings, Driver driver, JsonObject? options)
 
     public Rings Rings => rings;
 
+    /// <inheritdoc cref="Row.HasCompany"/>
+    public bool HasCompany { get; init; }
+
     /// <summary>Reaches the ring without a proxy.</summary>
     public KvClient Store => rings.Own.Client;
 
@@ -83,7 +86,10 @@ internal sealed class Scene(Rings rings, Driver driver, JsonObject? options)
     private async Task<Client> Open(DriverProcess of, Func<Traffic, FaultProxy[]> proxies, params string[] firstUrls)
     {
         var traffic = new Traffic();
-        var client = new Client(of, $"{Prefix}-{_clients.Count}", traffic, proxies(traffic));
+        var client = new Client(of, $"{Prefix}-{_clients.Count}", traffic, proxies(traffic))
+        {
+            HasCompany = HasCompany,
+        };
         _clients.Add(client);
         var urls = firstUrls.Concat(client.Proxies.Select(proxy => proxy.Url));
         await client.Do(new { op = "open", urls }, Contract.Current.Client, options);

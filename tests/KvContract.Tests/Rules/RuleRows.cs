@@ -1,3 +1,5 @@
+using KvContract.Tests.Rules.Sharing;
+
 namespace KvContract.Tests.Rules;
 
 /// <summary>Gives each rule of the table its steps.</summary>
@@ -5,7 +7,7 @@ internal static class RuleRows
 {
     private const string Exclusion = "lock: it excludes holders in other clients";
 
-    private static readonly Dictionary<string, Func<Scene, Rule, Task>> Steps = new()
+    private static readonly Dictionary<string, Func<Scene, Rule, Task>> Steps = new(SharingRows.Steps)
     {
         ["call: URLs of two rings are refused"] = (scene, _) => CallRules.TwoRings(scene),
         ["call: a slow link fails no write"] = BurstRules.SlowLink,
@@ -52,5 +54,12 @@ internal static class RuleRows
     private static IEnumerable<Row> RowsOf(Driver driver, string name, Rule rule) => name == Exclusion
         ? driver.Rivals.Select(rival =>
             new Row($"{name}: {rival.Name}", rule.Why, rule.Client, scene => LockRules.Exclusion(scene, rule, rival)))
-        : [new Row(name, rule.Why, rule.Client, scene => Steps[name](scene, rule))];
+        : [RowOf(name, rule)];
+
+    private static Row RowOf(string name, Rule rule) =>
+        new(name, rule.Why, rule.Client, scene => Steps[name](scene, rule))
+        {
+            HasCompany = rule.HasCompany,
+            IsBurst = rule.Burst is not null,
+        };
 }

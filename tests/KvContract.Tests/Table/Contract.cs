@@ -28,10 +28,17 @@ internal enum CallKind
 /// <param name="Value">That of an answer whose outcome is ok.</param>
 /// <param name="After">The keys that the call changes; null for one that it deletes.</param>
 internal sealed record Call(
-    CallKind Kind, JsonObject Request, JsonNode? Value = null, Dictionary<string, string?>? After = null);
+    CallKind Kind, JsonObject Request, JsonNode? Value = null, Dictionary<string, string?>? After = null)
+{
+    /// <summary>A get, put or delete without a condition.</summary>
+    public bool MayShare => (string?)Request["op"] is "get" or "put" or "delete"
+        && !Request.ContainsKey("ifVersion") && !Request.ContainsKey("ifExists");
+}
 
 internal sealed record Verdict(string Why, Expectation Read, Expectation Write, Expectation Versioned)
 {
+    public bool IsRefusal => Write.Outcomes is ["refused"];
+
     public Expectation For(CallKind kind) => kind switch
     {
         CallKind.Read => Read,
@@ -45,9 +52,11 @@ internal sealed record Expectation(string[] Outcomes, int Applied = 0);
 /// <param name="Tries">How often the caller may send what has failed so far.</param>
 /// <param name="Exempt">The names of the drivers whose clients do not promise it.</param>
 /// <param name="IsLong">It waits for half a minute at little cost, and so runs beside all other rows.</param>
+/// <param name="HasCompany">Calls on other keys begin just before each of its own.</param>
 internal sealed record Rule(
     string Why, JsonObject? Client = null, JsonObject? Lock = null, Burst? Burst = null, int FastMs = 0,
-    int DownMs = 0, int FrozenMs = 0, int Tries = 0, string[]? Exempt = null, bool IsLong = false);
+    int DownMs = 0, int FrozenMs = 0, int GapMs = 0, int Tries = 0, string[]? Exempt = null, bool IsLong = false,
+    bool HasCompany = false);
 
 /// <summary>Calls that begin at once, and the link that they meet.</summary>
 /// <param name="Bytes">Of each value.</param>

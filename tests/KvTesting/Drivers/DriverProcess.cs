@@ -42,12 +42,32 @@ public sealed class DriverProcess : IDisposable
 
     /// <exception cref="TimeoutException">No answer has come.</exception>
     /// <exception cref="InvalidOperationException">The driver has ended, or broken the protocol.</exception>
-    public async Task<JsonNode> Ask(JsonObject request)
+    public Task<JsonNode> Ask(JsonObject request)
+    {
+        var answer = Expect(request);
+        Write(request);
+        return answer;
+    }
+
+    /// <summary>Sends the requests in one line, so that the driver begins them without a pause.</summary>
+    public Task<JsonNode>[] AskAtOnce(JsonObject[] requests)
+    {
+        Task<JsonNode>[] answers = [.. requests.Select(Expect)];
+        Write(new JsonArray(requests));
+        return answers;
+    }
+
+    public void Dispose()
+    {
+        _process.Dispose();
+        _folder.Dispose();
+    }
+
+    private async Task<JsonNode> Expect(JsonObject request)
     {
         var id = Interlocked.Increment(ref _lastId);
         var answer = _asked[id] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         request["id"] = id;
-        Write(request);
         Task first = Task.WhenAny(answer.Task, _broken.Task);
         await first.WaitAsync(Patience).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (answer.Task.IsCompleted)
@@ -57,15 +77,9 @@ public sealed class DriverProcess : IDisposable
             : new TimeoutException($"no answer to '{request["op"]}' within {Patience.TotalSeconds} s");
     }
 
-    public void Dispose()
-    {
-        _process.Dispose();
-        _folder.Dispose();
-    }
-
     private string LastWords() => string.Join('\n', _process.Output.Split('\n').TakeLast(20));
 
-    private void Write(JsonObject request)
+    private void Write(JsonNode request)
     {
         try
         {

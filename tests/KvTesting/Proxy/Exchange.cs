@@ -7,6 +7,7 @@ namespace KvTesting.Proxy;
 public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller, CancellationToken end)
 {
     private volatile string _story = "";
+    private volatile string[] _written = [];
 
     public FaultProxy Proxy => proxy;
 
@@ -18,6 +19,8 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
 
     public bool IsGet => request.StartLine.StartsWith("GET ", StringComparison.Ordinal);
 
+    public bool IsBatch => request.StartLine.StartsWith("POST /v0/batch", StringComparison.Ordinal);
+
     public bool IsStream => request.StartLine.StartsWith("GET /v0/watch", StringComparison.Ordinal)
         && request.StartLine.Contains("prefix=", StringComparison.Ordinal);
 
@@ -27,13 +30,16 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
     public bool IsAtNode { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
 
     /// <summary>A node has answered that it applied a write of this request.</summary>
-    public bool HasWritten { get; private set; }
+    public bool HasWritten => _written.Length > 0;
 
     /// <summary>The client has closed the connection of a stream, or of a request that hangs.</summary>
     public bool IsAbandoned { get => Volatile.Read(ref field); private set => Volatile.Write(ref field, value); }
 
     public bool Mentions(string text) => request.StartLine.Contains(text, StringComparison.Ordinal)
         || request.Body.Contains(text, StringComparison.Ordinal);
+
+    /// <summary>Like <see cref="HasWritten"/>, for the keys that contain this text.</summary>
+    public bool Wrote(string text) => _written.Any(key => key.Contains(text, StringComparison.Ordinal));
 
     /// <summary>Does what a healthy proxy does.</summary>
     public async Task Pass()
@@ -46,13 +52,16 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
 
     /// <param name="node">Null for the proxy's own.</param>
     /// <returns>The node's answer, which the client has not got.</returns>
-    public async Task<Message> Forward(Uri? node = null)
+    public Task<Message> Forward(Uri? node = null) => Forward(request, node);
+
+    /// <param name="altered">Sent in place of the client's request.</param>
+    public async Task<Message> Forward(Message altered, Uri? node = null)
     {
         IsAtNode = true;
         try
         {
-            var answer = await Upstream.Ask(node ?? proxy.Node, request, end);
-            HasWritten = !IsGet && Upstream.HasWritten(request, answer);
+            var answer = await Upstream.Ask(node ?? proxy.Node, altered, end);
+            _written = IsGet ? [] : Upstream.WrittenBy(altered, answer);
             Note($"the node answered {answer.Status}{(HasWritten ? " and wrote" : "")}");
             return answer;
         }
@@ -113,7 +122,7 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
         using var response = await Upstream.Send(proxy.Node, request, end);
         var head = Upstream.HeadOf(response);
         Note($"a stream with {head.Status}, after the id '{request.Header("Last-Event-ID")}'");
-        await Send($"{head.Head}Transfer-Encoding: chunked\r\n\r\n");
+        await BeginChunks(head);
         using var lines = new StreamReader(await response.Content.ReadAsStreamAsync(end), Encoding.Latin1);
         await await Task.WhenAny(UntilAbandoned(), Relay());
 
@@ -125,6 +134,16 @@ public sealed class Exchange(FaultProxy proxy, Message request, TcpClient caller
                     return;
             }
         }
+    }
+
+    /// <summary>Sends an answer without its body, which <see cref="SendLine"/> supplies.</summary>
+    public Task BeginChunks(Message answer) => Send($"{answer.Head}Transfer-Encoding: chunked\r\n\r\n");
+
+    public Task EndChunks()
+    {
+        Note("the client got the answer's end");
+        KeepsConnection = true;
+        return Send("0\r\n\r\n");
     }
 
     /// <returns>True, so that the stream goes on.</returns>

@@ -15,6 +15,9 @@ public sealed record Message(string StartLine, IReadOnlyList<(string Name, strin
     /// <summary>Of a response.</summary>
     public int Status => int.Parse(StartLine.Split(' ')[1], CultureInfo.InvariantCulture);
 
+    public bool IsJsonLines =>
+        Header("Content-Type")?.StartsWith("application/x-ndjson", StringComparison.Ordinal) == true;
+
     /// <summary>Up to the header that says how long the body is.</summary>
     public string Head =>
         $"{StartLine}\r\n{string.Concat(EndToEnd.Select(header => $"{header.Name}: {header.Value}\r\n"))}";
@@ -38,6 +41,12 @@ public sealed record Message(string StartLine, IReadOnlyList<(string Name, strin
 
     public string? Header(string name) =>
         Headers.FirstOrDefault(header => header.Name.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
+
+    /// <summary>Replaces the header, or adds it.</summary>
+    public Message With(string name, string value) => this with
+    {
+        Headers = [.. Headers.Where(old => !old.Name.Equals(name, StringComparison.OrdinalIgnoreCase)), (name, value)],
+    };
 
     public string ToWire() =>
         Status is 204 or 304 ? $"{Head}\r\n" : $"{Head}Content-Length: {Body.Length}\r\n\r\n{Body}";

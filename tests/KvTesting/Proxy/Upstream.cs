@@ -40,14 +40,26 @@ public static class Upstream
             .Select(header => (header.Key, header.Value.ToString())),
         body: "");
 
-    /// <summary>A batch or a transaction has written if any operation but a get or a check has succeeded.</summary>
-    public static bool HasWritten(Message request, Message answer)
+    /// <returns>
+    /// For a batch or a transaction, the keys of the operations that have succeeded, except gets and checks. For
+    /// another write that has succeeded, its start line.
+    /// </returns>
+    public static string[] WrittenBy(Message request, Message answer)
     {
-        if (answer.Status >= 300 || !request.StartLine.StartsWith("POST ", StringComparison.Ordinal))
-            return answer.Status < 300;
-        return OperationsOf(request).Zip(JsonNode.Parse(answer.Body)!["results"]!.AsArray())
-            .Any(pair => (string?)pair.First!["op"] is not ("get" or "check") && (int)pair.Second!["status"]! < 300);
+        if (answer.Status >= 300)
+            return [];
+        if (!request.StartLine.StartsWith("POST ", StringComparison.Ordinal))
+            return [request.StartLine];
+        return [.. OperationsOf(request).Zip(ResultsOf(answer))
+            .Where(pair => (string?)pair.First!["op"] is not ("get" or "check") && (int)pair.Second["status"]! < 300)
+            .Select(pair => (string)pair.First!["key"]!)];
     }
+
+    /// <returns>In the order of the operations, also if they were streamed.</returns>
+    public static IEnumerable<JsonNode> ResultsOf(Message answer) => answer.IsJsonLines
+        ? answer.Body.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(line => JsonNode.Parse(line)!)
+            .OrderBy(result => (int)result["index"]!)
+        : JsonNode.Parse(answer.Body)!["results"]!.AsArray().OfType<JsonNode>();
 
     public static JsonArray OperationsOf(Message request) => JsonNode.Parse(request.Body)!["operations"]!.AsArray();
 }
