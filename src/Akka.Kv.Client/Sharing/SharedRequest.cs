@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Akka.Kv.Client.Batches;
 using Akka.Kv.Client.Transport.Http;
+using Akka.Kv.Client.Transport.SendOnce;
 
 namespace Akka.Kv.Client.Sharing;
 
@@ -11,7 +12,10 @@ namespace Akka.Kv.Client.Sharing;
 internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable place)
 {
     private readonly CancellationTokenSource _unwanted = new();
+    private readonly WriteTicket _ticket = new(isEmpty: false);
     private int _results;
+
+    private bool Writes => calls[0].Operation.Writes;
 
     /// <summary>Runs it outside any caller's execution context, which a handler might take for that of all.</summary>
     public void Start()
@@ -21,8 +25,14 @@ internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable 
         ThreadPool.UnsafeQueueUserWorkItem(static request => _ = request.RunAsync(), this, preferLocal: false);
     }
 
-    public void AbortIfUnwanted()
+    /// <summary>
+    /// A request that still waits for its connection must not take a cancelled write along, which could then replace
+    /// its caller's next one. So the other calls go alone.
+    /// </summary>
+    public void OnCancelled()
     {
+        if (Writes && _ticket.TryWithdrawUntaken())
+            Array.ForEach(calls, call => call.SendAlone());
         if (Array.TrueForAll(calls, call => call.HasEnded))
             _unwanted.Cancel();
     }
@@ -60,7 +70,8 @@ internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable 
     {
         var now = ring.Clock.Now;
         var left = calls.Min(call => call.EndsAt) - now;
-        if (left <= TimeSpan.Zero || ring.Closed.IsCancellationRequested)
+        if (left <= TimeSpan.Zero || ring.Closed.IsCancellationRequested
+            || (Writes && Array.Exists(calls, call => call.HasEnded)))
             return null;
 
         var (node, quorum) = calls[0].Destination;
@@ -76,7 +87,8 @@ internal sealed class SharedRequest(Ring ring, WaitingCall[] calls, IDisposable 
         {
             Body = BatchFormat.Write(Array.ConvertAll(calls, call => call.Operation)),
             IsJson = true,
-            NotAfter = calls[0].Operation.Writes ? BatchExpiry.For(node, limit.Silence, ring.Clock.Provider) : null,
+            Ticket = _ticket,
+            NotAfter = Writes ? BatchExpiry.For(node, limit.Silence, ring.Clock.Provider) : null,
             TakeLine = TakeLine,
         };
         var attempt = await ring.Sender.SendAsync(node, request, Finish, limit, _unwanted.Token).ConfigureAwait(false);

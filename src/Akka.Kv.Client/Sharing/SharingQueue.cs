@@ -122,17 +122,17 @@ internal sealed class SharingQueue(Ring ring, Deadline fresh)
         _expiry = null;
     }
 
-    /// <summary>A batch may have a key only once, so further calls for it are sent alone.</summary>
-    private static IEnumerable<WaitingCall> WithDistinctKeys(IEnumerable<WaitingCall> calls)
+    /// <summary>A batch may have a key only once. Earlier calls for it go ahead alone, and so leave in order.</summary>
+    private static Dictionary<string, WaitingCall>.ValueCollection WithDistinctKeys(IEnumerable<WaitingCall> calls)
     {
-        var keys = new HashSet<string>(MaxCalls, StringComparer.Ordinal);
+        var last = new Dictionary<string, WaitingCall>(MaxCalls, StringComparer.Ordinal);
         foreach (var call in calls)
         {
-            if (keys.Add(call.Operation.Key))
-                yield return call;
-            else
-                call.SendAlone();
+            last.GetValueOrDefault(call.Operation.Key)?.SendAlone();
+            last[call.Operation.Key] = call;
         }
+
+        return last.Values;
     }
 
     /// <summary>Disposing of it frees it, unless it is free already.</summary>

@@ -35,7 +35,7 @@ internal abstract class WaitingCall(SharedOperation shared, Node node, AttemptLi
     {
         // The call looks at its token before it sends anything.
         SendAlone();
-        Request?.AbortIfUnwanted();
+        Request?.OnCancelled();
     }
 }
 

@@ -17,7 +17,7 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
     {
         using var timer = new AttemptTimer(limit, clock, cancellationToken);
         _connections.CloseExpired(timer.StartedAt);
-        var write = request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null;
+        var write = request.Ticket ?? (request.Body is { } bytes ? new WriteTicket(bytes.IsEmpty) : null);
         var exchange = Exchange.Current = new(node, write, _connections);
         var http = clients();
         using var message = MessageFor(http, node, request, write);

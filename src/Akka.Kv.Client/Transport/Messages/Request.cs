@@ -17,6 +17,9 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public int BodySize => Body?.Length ?? 0;
 
+    /// <summary>For a write that its owner may withdraw while it is under way; null = each attempt gets one.</summary>
+    public WriteTicket? Ticket { get; init; }
+
     public bool IsJson { get; init; }
 
     public KvCondition? Condition { get; init; }

@@ -87,6 +87,10 @@ internal sealed class WriteTicket(bool isEmpty)
         return (isUntaken || (_hasMetClosedConnection && !_hasMetOpenConnection)) && !MayBeSentUnseen;
     }
 
+    /// <summary>Like <see cref="TryWithdraw"/>, but leaves a write alone that a sender or a handler has taken.</summary>
+    public bool TryWithdrawUntaken() =>
+        !_isCopied && Interlocked.CompareExchange(ref _uses, Withdrawn, 0) == 0 && !MayBeSentUnseen;
+
     /// <summary>For an answer that a handler may have made up, or a proxy given in place of 100 Continue.</summary>
     /// <returns>True if the write was not sent. Then it never will be.</returns>
     public bool TryWithdrawDespite(HttpResponseMessage response)

@@ -199,6 +199,35 @@ public sealed class DepartureTests : IDisposable
     }
 
     [Fact]
+    public async Task A_write_that_is_cancelled_while_its_request_has_no_connection_is_never_sent()
+    {
+        using var cancel = new CancellationTokenSource();
+        await _nodes.Occupy(key => _kv.PutAsync(key, "v"));
+        var cancelled = _kv.PutAsync("a", "v", cancellationToken: cancel.Token);
+        Array.ForEach(["b", "c"], key => _kv.PutAsync(key, "v"));
+        _nodes.Connecting = cancel.CancelAsync;
+
+        _nodes.Expire();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
+        Assert.Equal(["b", "c"], (await _nodes.Next(2)).Keys.Order());
+        Assert.False(_nodes.HasRequest);
+    }
+
+    [Fact]
+    public async Task Of_two_writes_of_one_key_the_later_is_in_the_batch()
+    {
+        await _nodes.Occupy(key => _kv.PutAsync(key, "v"));
+        Task[] puts = [_kv.PutAsync("a", "1"), _kv.PutAsync("b", "1"), _kv.PutAsync("a", "2")];
+
+        _nodes.Expire();
+
+        await (await _nodes.Next(2))["[a b]"].Succeed();
+        await Task.WhenAll(puts[1..]).WaitAsync(Clients.Patience);
+        Assert.False(puts[0].IsCompleted);
+    }
+
+    [Fact]
     public async Task Calls_that_wait_while_the_client_is_disposed_of_are_never_sent()
     {
         await _nodes.Occupy(key => _kv.PutAsync(key, "v"));

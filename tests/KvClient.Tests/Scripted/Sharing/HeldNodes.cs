@@ -12,6 +12,9 @@ internal sealed class HeldNodes : HttpMessageHandler
     /// <summary>A batch finds no connection, so its body is never taken.</summary>
     public bool RefusesConnections { get; set; }
 
+    /// <summary>Runs while a batch waits for its connection, before its body is taken.</summary>
+    public Func<Task> Connecting { get; set; } = () => Task.CompletedTask;
+
     public bool HasRequest => _requests.Reader.Count > 0;
 
     /// <summary>A call has 15 s, and an attempt 5 s.</summary>
@@ -52,6 +55,8 @@ internal sealed class HeldNodes : HttpMessageHandler
             return new() { Content = new StringContent("""{"partitions":[]}""") };
         if (path is "/v0/batch" && RefusesConnections)
             throw new HttpRequestException("Connection refused");
+        if (path is "/v0/batch")
+            await Connecting();
         var held = await HeldRequest.Of(request, cancellationToken);
         _requests.Writer.TryWrite(held);
         return await held.Response.WaitAsync(cancellationToken);
