@@ -85,9 +85,10 @@ export class Lane {
     for (const [node, members] of byNode) {
       const byKey = new Map<string, Member>();
       for (const member of members) {
-        // A batch may name a key only once.
-        if (byKey.has(member.operation.key)) this.#sendTogether(node, [member]);
-        else byKey.set(member.operation.key, member);
+        // A batch may name a key only once. Earlier calls for it go ahead alone, and so leave in order.
+        const earlier = byKey.get(member.operation.key);
+        if (earlier) this.#sendTogether(node, [earlier]);
+        byKey.set(member.operation.key, member);
       }
       const distinct = [...byKey.values()];
       while (distinct.length > 0) this.#sendTogether(node, distinct.splice(0, MAX_CALLS));

@@ -174,3 +174,12 @@ test.each<[string, Reply, Reply]>([
   }).toMatch('The ring has been failing');
   expect(node.requests.some(isShared)).toBe(true);
 });
+
+test('of two writes of one key, the later is in the batch', async () => {
+  const node = await sharingNode();
+  using kv = clientOf(node.url);
+  const entries = [...keysOf(2).map((key) => [key, 'lone']), ['a', 'first'], ['b', 'other'], ['a', 'last']];
+  await Promise.all(entries.map(([key = '', value = '']) => kv.put(key, value)));
+  const shared = node.requests.filter(isShared).flatMap(operationsOf);
+  expect(shared.map(({ value = '' }) => Buffer.from(value, 'base64').toString())).toEqual(['last', 'other']);
+});
