@@ -21,6 +21,9 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
     /// <summary>True: the pages wait for every node that is up, however slow it is.</summary>
     public bool WaitsForAll { get; init; }
 
+    /// <summary>Is asked first, unless a page has left a node out.</summary>
+    public Node? PreferredNode { get; init; }
+
     /// <summary>Asks for a page only when the caller has read the one before.</summary>
     public async IAsyncEnumerable<T> ReadAsync(
         string? after, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -77,7 +80,7 @@ internal sealed class Listing<T>(Ring ring, string prefix, ListingForm<T> form, 
         var target = $"/v0/keys?prefix={Uri.EscapeDataString(prefix)}&after={Uri.EscapeDataString(after ?? "")}"
             + $"&{form.Query}{_limit}{(view is null ? "" : $"&view={view}")}"
             + (WaitsForAll ? "&waitForAll=1" : "");
-        var request = new Request(HttpMethod.Get, target) { PreferredNode = _leftOut.PreferredNode };
+        var request = new Request(HttpMethod.Get, target) { PreferredNode = _leftOut.PreferredNode ?? PreferredNode };
         try
         {
             return await ring.SendAsync(request, PageIn, NewDeadline(), cancellationToken).ConfigureAwait(false);

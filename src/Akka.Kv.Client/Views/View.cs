@@ -98,6 +98,6 @@ internal sealed class View : IAsyncDisposable
     /// <summary>Not by the client's timeouts, with which one node that hangs could outlive the view.</summary>
     private Task SendAsync(HttpMethod method, TimeSpan limit, CancellationToken cancellationToken) =>
         ViewCalls.RepeatAsync(
-            _ring, new Request(method, $"/v0/view?id={_id}") { Body = ReadOnlyMemory<byte>.Empty },
+            _ring, ViewCalls.RequestFor(method, _id),
             new(_ring.Clock.Now + limit, limit / 3) { IsUrgent = true }, cancellationToken);
 }

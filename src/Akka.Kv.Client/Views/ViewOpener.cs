@@ -16,13 +16,14 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
 
     /// <returns>Null if the ring had never written a transaction when the call began.</returns>
     /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
-    public async Task<View?> OpenAsync()
+    public async Task<View?> OpenAsync(CancellationToken cancellationToken = default)
     {
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, ring.Closed);
         var end = ring.Clock.Now + retryTimeout;
         var unknown = 0;
         for (var attempt = 1; ; attempt++)
         {
-            var (id, failure) = await AskAsync().ConfigureAwait(false);
+            var (id, failure) = await AskAsync(ended.Token).ConfigureAwait(false);
             if (failure is null)
                 return new(ring, prefix, id, note);
             if (failure.ProblemType == "view-not-needed")
@@ -41,7 +42,7 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
                 note($"{failure.Text} Waiting {pause.TotalSeconds:0} s, until any view that it has opened expires.");
             else if (attempt == 2)
                 note($"{failure.Text} {Reason} Trying again for up to {left.TotalSeconds:0} s.");
-            await ring.PauseAsync(pause, CancellationToken.None).ConfigureAwait(false);
+            await ring.PauseAsync(pause, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -49,12 +50,12 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
         Wire.VersionOf(JsonSerializer.Deserialize(answer.Body, Wire.Default.WireView)?.View).ToString();
 
     /// <summary>Asks a node that has just listed a key, so no open is lost at one that is down or hangs.</summary>
-    private async Task<Attempt<string>> AskAsync()
+    private async Task<Attempt<string>> AskAsync(CancellationToken ended)
     {
         var page = new Request(HttpMethod.Get, $"/v0/keys?{_query}&limit=1");
-        var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ring.Closed).ConfigureAwait(false);
+        var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ended).ConfigureAwait(false);
         var open = new Request(HttpMethod.Post, $"/v0/view?{_query}") { Body = ReadOnlyMemory<byte>.Empty };
         var timeout = ring.Timeouts.Attempt * Transaction.AttemptsPerTransaction;
-        return await ring.Sender.SendAsync(node, open, IdIn, timeout, ring.Closed).ConfigureAwait(false);
+        return await ring.Sender.SendAsync(node, open, IdIn, timeout, ended).ConfigureAwait(false);
     }
 }

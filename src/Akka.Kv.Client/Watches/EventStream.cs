@@ -65,17 +65,15 @@ internal sealed class EventStream : IAsyncDisposable
         "reset" => new KvChange.Reset(),
         "put" => new KvChange.Put(EntryIn(data).ToEntry()),
         "delete" => DeleteOf(EntryIn(data)),
-        "synced" => new KvChange.Synced { At = TimeIn(data) },
+        "synced" => SyncedOf(data.IsEmpty ? null : JsonSerializer.Deserialize(data, Wire.Default.WireSynced)),
         "end" => Problem.Parse(data),
         _ => null,
     };
 
     private static KvChange.Delete DeleteOf(WireEntry entry) => new(entry.Key) { IsExpired = entry.Expired };
 
-    private static DateTimeOffset? TimeIn(ReadOnlySpan<byte> data) =>
-        !data.IsEmpty && JsonSerializer.Deserialize(data, Wire.Default.WireSynced)?.At is > 0 and var at
-            ? Expiry.FromUnixMilliseconds(at)
-            : null;
+    private static KvChange.Synced SyncedOf(WireSynced? synced) =>
+        new() { At = synced?.At > 0 ? Expiry.FromUnixMilliseconds(synced.At) : null, Cut = synced?.Cut };
 
     private static WireEntry EntryIn(ReadOnlySpan<byte> data) =>
         JsonSerializer.Deserialize(data, Wire.Default.WireEntry) ?? throw new InvalidDataException("An entry is null");

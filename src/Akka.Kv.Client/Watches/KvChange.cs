@@ -41,6 +41,9 @@ public abstract record KvChange
         /// </summary>
         public DateTimeOffset? At { get; init; }
 
+        /// <summary>Only a follower's watch has any.</summary>
+        internal WireCut? Cut { get; init; }
+
         /// <summary>True for any other <see cref="Synced"/>.</summary>
         public bool Equals(Synced? other) => other is not null;
 

@@ -8,13 +8,26 @@ internal static class PrefixWatch
     public static async IAsyncEnumerable<KvChange> FollowAsync(
         Ring ring, string prefix, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
+        var isSynced = false;
+        await foreach (var (change, _, _) in
+            ReadAsync(ring, RequestFor(prefix), cancellationToken).ConfigureAwait(false))
+        {
+            var isHeartbeat = isSynced && change is KvChange.Synced;
+            isSynced = change is KvChange.Synced;
+            if (!isHeartbeat)
+                yield return change;
+        }
+    }
+
+    public static Request RequestFor(string prefix) =>
+        new(HttpMethod.Get, $"/v0/watch?prefix={Uri.EscapeDataString(prefix)}") { IsStream = true };
+
+    /// <summary>Yields every event, with its id and the node that has sent it.</summary>
+    public static async IAsyncEnumerable<(KvChange Change, string? Id, Node Node)> ReadAsync(
+        Ring ring, Request request, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, ring.Closed);
         var reconnection = new Reconnection(ring);
-        var request = new Request(HttpMethod.Get, $"/v0/watch?prefix={Uri.EscapeDataString(prefix)}")
-        {
-            IsStream = true,
-        };
-        var isSynced = false;
         var leaving = ring.Identity.Leaving;
         while (true)
         {
@@ -26,11 +39,8 @@ internal static class PrefixWatch
                 && !leaving.IsCancellationRequested)
             {
                 request = id is null ? request : request with { LastEventId = id };
-                var isHeartbeat = isSynced && change is KvChange.Synced;
-                isSynced = change is KvChange.Synced;
-                if (!isHeartbeat)
-                    yield return change;
-                if (isSynced)
+                yield return (change, id, answer.Node);
+                if (change is KvChange.Synced)
                     reconnection.Succeeded();
                 else if (change is KvChange.Put)
                     reconnection.Progressed();

@@ -135,6 +135,8 @@ internal sealed class HttpSender(Func<HttpClient> clients, Credential credential
             message.Headers.TryAddWithoutValidation("If-Match", window);
         if (request.LastEventId is { Length: > 0 } id)
             message.Headers.TryAddWithoutValidation("Last-Event-ID", id);
+        if (request.IsStrict)
+            message.Headers.TryAddWithoutValidation("Prefer", "handling=strict");
         if (request.NotAfter is { } expiry)
             message.Headers.TryAddWithoutValidation("Kv-Not-After", expiry.ToString(CultureInfo.InvariantCulture));
         return message;

@@ -35,6 +35,9 @@ internal sealed record Request(HttpMethod Method, string Target)
 
     public string? LastEventId { get; init; }
 
+    /// <summary>A node refuses the request if it does not know one of its parameters.</summary>
+    public bool IsStrict { get; init; }
+
     /// <summary>When a batch expires, in Unix milliseconds.</summary>
     public long? NotAfter { get; init; }
 

@@ -41,9 +41,13 @@ internal sealed record WireEntry(
     public KvKeySize ToKeySize() => new(Key, Size ?? throw new InvalidDataException("An entry has no size"));
 }
 
-internal sealed record WirePage(WireEntry[] Entries, string? Next = null, string[]? Folders = null);
+internal sealed record WirePage(
+    WireEntry[] Entries, string? Next = null, string[]? Folders = null, string[]? Absent = null);
 
-internal sealed record WireSynced(long? At = null);
+internal sealed record WireSynced(long? At = null, WireCut? Cut = null);
+
+/// <param name="View">Null if the ring had never written a transaction.</param>
+internal sealed record WireCut(long CompleteUntil, string? View = null);
 
 internal sealed record WireView(string View);
 
