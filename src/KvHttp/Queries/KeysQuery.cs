@@ -25,6 +25,8 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
 
     public Version? View { get; } = query.View("view");
 
+    public bool ImagesOnly { get; } = query.Switch("images");
+
     public bool WaitsForAll { get; } = query.Switch("waitForAll");
 
     /// <summary>Null without a delimiter.</summary>
@@ -39,6 +41,8 @@ internal sealed class KeysQuery(QueryReader query, int maxLimit)
         parsed.Ignored = reader.Ignored();
         if (reader.Error is { } error)
             return error;
+        if (parsed is { ImagesOnly: true, View: null })
+            return new ParameterError("images", "only a view has images: send view too");
         return parsed.View is not null && parsed._delimiter is not null
             ? new ParameterError("delimiter", "a listing through a view has no folders: omit delimiter")
             : null;

@@ -4,7 +4,7 @@ namespace KvHttp.Queries;
 internal sealed class WatchQuery(QueryReader query, TimeSpan maxWait)
 {
     private static readonly string[] OfPoll = ["id", "seen", "wait"];
-    private static readonly string[] OfStream = ["prefix", "values", "resume"];
+    private static readonly string[] OfStream = ["prefix", "values", "resume", "backup"];
 
     private readonly Key? _id = query.Key("id");
     private readonly Key? _prefix = query.KeyOrEmpty("prefix");
@@ -22,6 +22,8 @@ internal sealed class WatchQuery(QueryReader query, TimeSpan maxWait)
     public TimeSpan? Wait { get; } = query.Milliseconds("wait", min: 0, maxWait);
 
     public bool WantsValues { get; } = query.Switch("values", byDefault: true);
+
+    public bool IsBackup { get; } = query.Switch("backup");
 
     public ValueEncoding Encoding { get; private set; }
 

@@ -40,14 +40,15 @@ internal sealed class KeysRoute(
         var request = ListingRequest.Of(query.Prefix, query.After, query.Limit, quorum, settings.RangePageTimeout);
         return request with
         {
-            // A view is for saving, which must not leave a node out.
-            WaitsForAll = query.WaitsForAll || query.View is not null,
+            // A view is for saving, which must not leave a node out. But a majority has each image.
+            WaitsForAll = query.WaitsForAll || (query.View is not null && !query.ImagesOnly),
             Listing = request.Listing! with
             {
                 KeysOnly = !query.WantsValues,
                 Folders = query.Folders,
                 WantsSizes = query.WantsSizes,
                 View = query.View,
+                ImagesOnly = query.ImagesOnly,
             },
         };
     }
@@ -76,10 +77,10 @@ internal sealed class KeysRoute(
         await using var json = new Utf8JsonWriter(body, EntryJson.Options);
         json.WriteStartObject();
         json.WriteStartArray("entries"u8);
-        var folders = new List<Key>();
+        var names = new List<Key>();
         var listing = request.Listing!;
         var reply =
-            await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, encoding, chunk, folders));
+            await pages.ReadAsync(context, request, chunk => WriteEntries(json, listing, encoding, chunk, names));
         if (reply is not RangeChunk last)
             return reply;
         context.Response.Headers["Kv-Acks"] = $"{last.Acks}/{last.From}";
@@ -87,31 +88,33 @@ internal sealed class KeysRoute(
         // A proxy may drop the parameter, which the client must be able to tell.
         if (listing.View is { } view)
             context.Response.Headers["Kv-View"] = view.ToString();
-        WriteEnd(json, listing.Folders is null ? null : folders, last.Next);
+        WriteEnd(json, listing, names, last.Next);
         return null;
     }
 
-    /// <param name="folders">Gets the folders, for each of which the chunk has one entry.</param>
+    /// <param name="names">Gets the folders or the absent keys, for each of which the chunk has one entry.</param>
     private static void WriteEntries(
-        Utf8JsonWriter json, ListingPage listing, ValueEncoding encoding, RangeChunk chunk, List<Key> folders)
+        Utf8JsonWriter json, ListingPage listing, ValueEncoding encoding, RangeChunk chunk, List<Key> names)
     {
         for (var i = 0; i < chunk.Entries.Count; i++)
         {
             if (listing.Folders?.FolderOf(chunk.Entries[i].Key) is { } folder)
-                folders.Add(folder);
+                names.Add(folder);
+            else if (listing.ImagesOnly && chunk.Entries[i].IsTombstone)
+                names.Add(chunk.Entries[i].Key);
             else
                 EntryJson.Write(json, chunk.Entries[i], listing.KeysOnly ? null : encoding, chunk.Sizes?[i]);
         }
     }
 
-    private static void WriteEnd(Utf8JsonWriter json, List<Key>? folders, Key? next)
+    private static void WriteEnd(Utf8JsonWriter json, ListingPage listing, List<Key> names, Key? next)
     {
         json.WriteEndArray();
-        if (folders is not null)
+        if (listing.Folders is not null || listing.ImagesOnly)
         {
-            json.WriteStartArray("folders"u8);
-            foreach (var folder in folders)
-                json.WriteStringValue(folder.Utf8.Span);
+            json.WriteStartArray(listing.ImagesOnly ? "absent"u8 : "folders"u8);
+            foreach (var name in names)
+                json.WriteStringValue(name.Utf8.Span);
             json.WriteEndArray();
         }
 

@@ -34,6 +34,15 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
         }
     }
 
+    private static void WriteCut(Utf8JsonWriter json, WatchCut cut)
+    {
+        json.WriteStartObject("cut"u8);
+        json.WriteNumber("completeUntil"u8, cut.CompleteUntil);
+        if (cut.View is { } view)
+            json.WriteString("view"u8, view.ToString());
+        json.WriteEndObject();
+    }
+
     private (string Type, string? Id) FieldsOf(WatchEvent change) => change switch
     {
         WatchReset => ("reset", _resetId),
@@ -58,6 +67,8 @@ internal sealed class EventWriter(IBufferWriter<byte> body, WatchQuery query)
             json.WriteBoolean("expired"u8, true);
         if (change is WatchSynced { At: { } at })
             json.WriteNumber("at"u8, at);
+        if (change is WatchSynced { Cut: { } cut })
+            WriteCut(json, cut);
         json.WriteEndObject();
     }
 }

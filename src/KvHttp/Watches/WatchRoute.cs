@@ -13,9 +13,14 @@ internal sealed class WatchRoute(
         settings.MaxConnections / 2,
         $"the node has reached its limit of {settings.MaxConnections / 2} open watches, half of its connection limit");
 
+    /// <summary>Their views take turns on one hidden key, where no crowd may hold up those of a higher rank.</summary>
+    private readonly Dictionary<ViewRank, Ceiling> _followers = Enum.GetValues<ViewRank>().ToDictionary(
+        rank => rank,
+        _ => new Ceiling(ViewRequest.MaxOpen, $"the node has reached its limit of {ViewRequest.MaxOpen} backups"));
+
     public async ValueTask HandleAsync(HttpContext context)
     {
-        var problem = WatchCheck.Check(context.Request, settings, out var query, out var request)
+        var problem = WatchCheck.Check(context.Request, settings, grants.RankOf(context), out var query, out var request)
             ?? context.Warn(query.Ignored) ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
         if (problem is not null)
         {
@@ -23,28 +28,40 @@ internal sealed class WatchRoute(
             return;
         }
 
-        if (!_watches.TryTake(1))
+        await WithinAsync(_watches, context, () => request is WatchPrefix { FollowerRank: { } rank }
+            ? WithinAsync(_followers[rank], context, () => WatchAsync(context, query, request))
+            : WatchAsync(context, query, request!));
+    }
+
+    /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
+    private static Func<ApiKey, bool> MayRead(Key? watched) => caller => caller.MayRead(KeyPrefix.Of(watched));
+
+    private async Task WithinAsync(Ceiling ceiling, HttpContext context, Func<Task> watch)
+    {
+        if (!ceiling.TryTake(1))
         {
-            await context.RefuseAsync(Unavailable(_watches.WhyFull));
+            await context.RefuseAsync(Unavailable(ceiling.WhyFull));
             return;
         }
 
         try
         {
-            Exchange.Of(context).Slot.BeginWatch();
-            using var permit = grants.Follow(context, MayRead(query.Key));
-            await (request is WatchKey poll
-                ? PollAsync(context, poll, permit)
-                : StreamAsync(context, query, request!, permit));
+            await watch();
         }
         finally
         {
-            _watches.Return(1);
+            ceiling.Return(1);
         }
     }
 
-    /// <summary>A key and a prefix of the same text need the same grant. A resume token selects no keys.</summary>
-    private static Func<ApiKey, bool> MayRead(Key? watched) => caller => caller.MayRead(KeyPrefix.Of(watched));
+    private async Task WatchAsync(HttpContext context, WatchQuery query, WatchRequest request)
+    {
+        Exchange.Of(context).Slot.BeginWatch();
+        using var permit = grants.Follow(context, MayRead(query.Key));
+        await (request is WatchKey poll
+            ? PollAsync(context, poll, permit)
+            : StreamAsync(context, query, request, permit));
+    }
 
     private ProblemDocument? WhyUnavailable()
     {

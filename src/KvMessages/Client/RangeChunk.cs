@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace KvMessages.Client;
 
 /// <summary>The next entries of a range; none when there was much to skip.</summary>
-/// <param name="Entries">Live ones, in the order of their keys.</param>
+/// <param name="Entries">In the order of their keys; live ones, unless <see cref="ListingPage.ImagesOnly"/>.</param>
 /// <param name="IsLast">True if the range is complete; the reader must not ask for more.</param>
 /// <param name="Stream">Whom to ask for the next chunk.</param>
 /// <param name="Acks">Nodes that were scanned for a cluster's range; 0 for a node's own.</param>

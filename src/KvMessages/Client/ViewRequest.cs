@@ -23,6 +23,9 @@ internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKey
 internal sealed record OpenView(KeyPrefix Prefix, TimeSpan Timeout) : ViewRequest(Timeout)
 {
     public ViewRank Rank { get; init; }
+
+    /// <summary>Such a view never takes the last place of its rank, which is kept for a save, copy or export.</summary>
+    public bool IsOfFollower { get; init; }
 }
 
 /// <summary>Gets <see cref="ViewOpen"/>, <see cref="ViewClosed"/> or <see cref="ViewForbidden"/>.</summary>

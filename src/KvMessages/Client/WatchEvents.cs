@@ -10,7 +10,10 @@ public sealed record WatchEvents(IReadOnlyList<WatchEvent> Events, IActorRef Str
 
 public abstract record WatchEvent;
 
-/// <summary>The client drops its copy and its token. A <see cref="WatchPut"/> for each key follows.</summary>
+/// <summary>
+/// The client drops its copy and its token. A <see cref="WatchPut"/> for each key follows,
+/// except to a follower.
+/// </summary>
 public sealed record WatchReset : WatchEvent;
 
 /// <summary>A quorum read found this value. Clients see its <see cref="Entry.Tag"/> as the version.</summary>
@@ -32,4 +35,12 @@ public sealed record WatchSynced(string Token) : WatchEvent
     /// epoch; null = unknown.
     /// </summary>
     internal long? At { get; init; }
+
+    /// <summary>Only a follower's stream has any.</summary>
+    internal WatchCut? Cut { get; init; }
 }
+
+/// <summary>The events so far, corrected by the view's images, split no transaction.</summary>
+/// <param name="View">Null = the ring had never written a transaction, which the follower must confirm.</param>
+/// <param name="CompleteUntil">A ring time before the view opened, in milliseconds since the Unix epoch.</param>
+internal sealed record WatchCut(Version? View, long CompleteUntil);

@@ -25,7 +25,14 @@ public sealed record WatchKey(Key Key, Version? Seen, TimeSpan Wait, TimeSpan Ti
 /// <param name="Resume">The client's text, unchecked. Unless it is a usable <see cref="WatchSynced.Token"/>, the
 /// stream begins with <see cref="WatchReset"/>.</param>
 public sealed record WatchPrefix(Key? Prefix, string? Resume, TimeSpan Timeout)
-    : WatchRequest(Prefix ?? Key.Of("\0"), Timeout);
+    : WatchRequest(Prefix ?? Key.Of("\0"), Timeout)
+{
+    /// <summary>
+    /// Set for a follower, which saves the keys itself and gets a <see cref="WatchCut"/> every few seconds: the rank of
+    /// its views.
+    /// </summary>
+    internal ViewRank? FollowerRank { get; init; }
+}
 
 /// <summary>A long poll's wait is over, or its node is stopping.</summary>
 public sealed record Unchanged() : ClientReply(0, 0);

@@ -66,6 +66,9 @@ internal sealed class Coordinators : ICoordinators
         StartTogether(front, writes);
     }
 
+    /// <summary>For the views of followers. Any thread may call it, also while the front refuses requests.</summary>
+    public void Start(ViewRequest request, IActorRef replyTo) => _transactions.Start(request, replyTo);
+
     public void StopAll() => _parent?.Stop();
 
     public Props OfRange(RangeEntities range, IActorRef replyTo) => range.Listing?.View is null

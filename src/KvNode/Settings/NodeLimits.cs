@@ -98,6 +98,9 @@ internal sealed record NodeLimits
     /// <summary>The entries that a watch's listing asks of the fullest node, while it finds many keys.</summary>
     public int BackfillPage { get; init; } = 256;
 
+    /// <summary>How often a follower's stream opens a view, and so how far apart a backup's points are.</summary>
+    public TimeSpan CutInterval { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>
     /// The reads of watches that share a coordinator, as in a client's batch. A coordinator uses one core, and its
     /// reads wait for each other's start.

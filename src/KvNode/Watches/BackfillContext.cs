@@ -12,6 +12,9 @@ internal sealed record BackfillContext(
 
     public required RecentReads Recent { get; init; }
 
+    /// <inheritdoc cref="ClientCopy.IsSaved"/>
+    public required bool IsSaved { get; init; }
+
     /// <summary>Whether the rest of a page has to be fetched again later.</summary>
     public bool IsFull => Keys.FoundBytes >= Host.Allowance;
 

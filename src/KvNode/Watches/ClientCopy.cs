@@ -14,7 +14,10 @@ internal sealed class ClientCopy(Checkpoint synced, IWatchHost host, WatchLimits
     private (HashRing Ring, Quorum Quorum) _syncedIn = (host.Ring, host.Feeds.Quorum);
     private int _longestTtl = synced.LongestTtl;
 
-    public bool MayHaveExpiringValues => _longestTtl > 0;
+    /// <summary>The copy is a follower's, and begins with a snapshot whose values the stream never sees.</summary>
+    public required bool IsSaved { get; init; }
+
+    public bool MayHaveExpiringValues => _longestTtl > 0 || IsSaved;
 
     public void Add(Entry value)
     {
@@ -44,8 +47,8 @@ internal sealed class ClientCopy(Checkpoint synced, IWatchHost host, WatchLimits
         var collectedBelow = limits.Grace() is { } grace
             ? host.RingTime - (long)grace.TotalMilliseconds + MarginMilliseconds
             : long.MinValue;
-        // The tombstone of an expired value is as old as the value.
-        var areTombstonesKept = _synced.At - 1000L * _longestTtl > collectedBelow;
+        // The tombstone of an expired value is as old as the value. And a follower saves anew rather than get all keys.
+        var areTombstonesKept = !IsSaved && _synced.At - 1000L * _longestTtl > collectedBelow;
         // Every owner commits a tombstone before it is collected, so one that reported those is enough.
         return areTombstonesKept || sources.HaveAnOwner(source =>
             isHeard(source) && source.KnownBelow > Version.None && source.KnownBelow.Milliseconds > collectedBelow);

@@ -17,6 +17,10 @@ internal sealed class PrefixStream : Watch
     private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(1);
 
     private readonly Outbox _outbox;
+
+    /// <summary>Null unless the client is a follower.</summary>
+    private readonly Cuts? _cuts;
+
     private RecentReads _recent = new();
 
     /// <summary>Null while a reset is due.</summary>
@@ -45,11 +49,12 @@ internal sealed class PrefixStream : Watch
         Prefix = KeyPrefix.Of(request.Prefix);
         _outbox = new Outbox(limits.Range.ChunkSize);
         _turnEnds = host.Now + request.Timeout;
+        _cuts = request.FollowerRank is { } rank ? new Cuts(Prefix, rank, host, limits, AwaitNewPolls) : null;
         var token = new ResumeToken(host.Feeds, Prefix).Read(request.Resume, host.Ring);
         // Without the logs, mending a copy also sends every tombstone. After a long absence a reset is cheaper.
         if (host.RingTime - token?.At > (limits.Watch.Linger + limits.Watch.Heartbeat).TotalMilliseconds)
             token = token! with { At = null };
-        _copy = token is null ? null : new ClientCopy(token, host, limits);
+        _copy = token is null ? null : NewCopy(token);
         Resume(token?.Cursors);
     }
 
@@ -65,6 +70,12 @@ internal sealed class PrefixStream : Watch
         var heartbeat = Limits.Watch.Heartbeat;
         var interval = Limits.Watch.Interval;
         _turnEnds = Host.Now + (heartbeat > 2 * interval ? heartbeat - interval : heartbeat / 2);
+    }
+
+    public override void Release()
+    {
+        base.Release();
+        _cuts?.End();
     }
 
     protected override bool IsNews(Change change) => _recent.IsNews(change);
@@ -87,13 +98,14 @@ internal sealed class PrefixStream : Watch
         var isCopyEmpty = _copy is null;
         if (isCopyEmpty && _outbox.LastMark is not WatchReset)
             _outbox.Add(new WatchReset());
-        _copy ??= new ClientCopy(new Checkpoint([], Host.RingTime), Host, Limits);
+        _copy ??= NewCopy(new Checkpoint([], Host.RingTime));
         var context = new BackfillContext(Prefix, Sources, Keys, Host, Limits)
         {
             HasCome = HasCome,
             CountFailure = CountFailure,
             Charge = FitMemory,
             Recent = _recent,
+            IsSaved = _copy.IsSaved,
         };
         _backfill = new Backfill(context, _copy, isCopyEmpty);
         _tokens = new ResumeToken(Sources.Feeds, Prefix);
@@ -127,6 +139,8 @@ internal sealed class PrefixStream : Watch
 
     protected override void Answer()
     {
+        if (_cuts is not null && Last is null)
+            KeepView(_cuts);
         if (_outbox.IsAsked && Last is not null)
         {
             Host.Close(Last);
@@ -172,6 +186,24 @@ internal sealed class PrefixStream : Watch
 
         _recent.Add(key, outcome.Newest, value?.Tag, isBusy: Credit.IsAmple);
         return Delivery.Done;
+    }
+
+    private ClientCopy NewCopy(Checkpoint synced) => new(synced, Host, Limits) { IsSaved = _cuts is not null };
+
+    private void KeepView(Cuts cuts)
+    {
+        if (cuts.IsOverheld)
+            End(Limits.Refusal($"the follower has not closed its view within {Cuts.MaxHold.TotalMinutes} minutes"));
+        else
+            cuts.RenewIfDue();
+        HasCome(cuts.Due);
+    }
+
+    /// <summary>The next sync will follow all writes and intents that a majority holds by now.</summary>
+    private void AwaitNewPolls()
+    {
+        Sources.RaiseBarrier();
+        _checkpoint = null;
     }
 
     /// <param name="cursors">Null = with a reset.</param>
@@ -223,14 +255,15 @@ internal sealed class PrefixStream : Watch
         MarkRecovered();
         var token = _copy!.Sync(reached);
         var logs = token.Cursors.Values.Select(static cursor => cursor.Log);
+        var cut = _cuts?.Sync();
         if (HasCome(_turnEnds))
             _recent.Age();
         // A member that is followed again must be in the client's token before the next one restarts.
-        else if (_outbox.LastMark is WatchSynced && _logsInToken.IsSupersetOf(logs))
+        else if (cut is null && _outbox.LastMark is WatchSynced && _logsInToken.IsSupersetOf(logs))
             return;
         _logsInToken = [.. logs];
         // Ring time may have stepped back since the polls began.
         var at = reached.At > Host.RingTime ? Host.RingTime : reached.At;
-        _outbox.Add(new WatchSynced(_tokens!.Write(token, Host.Ring)) { At = at });
+        _outbox.Add(new WatchSynced(_tokens!.Write(token, Host.Ring)) { At = at, Cut = cut });
     }
 }

@@ -19,11 +19,16 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
     private readonly WatchLimits _limits;
     private readonly ReplicaCalls _calls;
     private readonly QuorumReads _reads;
+    private readonly Action<ViewRequest, IActorRef> _startView;
     private readonly Dictionary<WatchRequest, WatchSession> _sessions = new(ReferenceEqualityComparer.Instance);
     private bool _isStopping;
 
-    public WatchHub(NodeContext node, Replication replication, WatchLimits limits, WatchMetrics metrics)
+    /// <param name="startView">Starts a request, and sends its reply to the actor.</param>
+    public WatchHub(
+        NodeContext node, Replication replication, WatchLimits limits, WatchMetrics metrics,
+        Action<ViewRequest, IActorRef> startView)
     {
+        _startView = startView;
         _status = node.Status;
         Replication = replication;
         _limits = limits;
@@ -48,6 +53,8 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     /// <summary>When the present message was taken.</summary>
     public TimeSpan Now { get; private set; }
+
+    public void Ask(ViewRequest request, Action<ClientReply> then) => _startView(request, new ViewCall(Self, then));
 
     public void Remove(WatchRequest request)
     {
@@ -76,6 +83,9 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
                 break;
             case ReplicaAnswer:
                 _calls.Complete(Sender, message);
+                break;
+            case ViewAnswer answer:
+                answer.Then(answer.Reply);
                 break;
             case Tick:
                 _calls.FailOverdue();
@@ -148,5 +158,16 @@ internal sealed class WatchHub : UntypedActor, IWithTimers
 
     private sealed record Tick;
 
+    private sealed record ViewAnswer(ClientReply Reply, Action<ClientReply> Then);
+
     internal sealed record NodeStopping;
+
+    /// <summary>A reply does not name its request, so each request has an address of its own.</summary>
+    private sealed class ViewCall(IActorRef hub, Action<ClientReply> then) : ReplyRef
+    {
+        protected override IActorRef Owner => hub;
+
+        protected override void OnMessage(object message, IActorRef? sender) =>
+            hub.Tell(new ViewAnswer((ClientReply)message, then), ActorRefs.NoSender);
+    }
 }

@@ -31,7 +31,7 @@ internal sealed class WatchTable
         _alarms.Remove(alarm);
         _awaitingPoll.Remove(watch);
         _index.Remove(watch.Prefix, watch);
-        watch.Unsubscribe();
+        watch.Release();
     }
 
     public void Wake(Watch watch) => _awake.Add(watch);

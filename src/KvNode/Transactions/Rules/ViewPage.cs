@@ -7,14 +7,18 @@ namespace KvNode.Transactions.Rules;
 /// </summary>
 internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedureHost host)
 {
-    private readonly ListingPage _listing = request.Listing! with { View = null };
+    private readonly ListingPage _listing = request.Listing! with { View = null, ImagesOnly = false };
+    private readonly bool _imagesOnly = request.Listing.ImagesOnly;
+
+    /// <summary>A page of images scans an empty range of keys.</summary>
+    private Key? KeysEnd => _imagesOnly ? request.Start : request.End;
 
     /// <returns>The whole page as a last <see cref="RangeChunk"/>, or why there is none.</returns>
     public async Task<ClientReply> ReadAsync()
     {
         try
         {
-            var keys = await ListAsync(request with { Listing = _listing });
+            var keys = await ListAsync(request with { Listing = _listing, End = KeysEnd });
             // The scan has brought this node's ring up to date. If that still allows no intents, no view is open.
             if (!host.UsesTransactions)
                 return new ViewClosed();
@@ -68,7 +72,7 @@ internal sealed class ViewPage(RangeEntities request, Version viewId, IProcedure
         // An image's expiry is not judged again: the transaction that kept it may have extended the key's expiry.
         foreach (var saved in images.Entries.Select(Images.Read))
         {
-            if (!saved.IsTombstone)
+            if (!saved.IsTombstone || _imagesOnly)
                 rows[saved.Key] = (_listing.KeysOnly ? saved.WithoutValue() : saved, saved.Value.Length);
             else
                 rows.Remove(saved.Key);
