@@ -20,7 +20,8 @@ internal sealed class WatchRoute(
 
     public async ValueTask HandleAsync(HttpContext context)
     {
-        var problem = WatchCheck.Check(context.Request, settings, grants.RankOf(context), out var query, out var request)
+        var rank = grants.RankOf(context);
+        var problem = WatchCheck.Check(context.Request, settings, rank, out var query, out var request)
             ?? context.Warn(query.Ignored) ?? grants.Check(context, MayRead(query.Key)) ?? WhyUnavailable();
         if (problem is not null)
         {
@@ -28,7 +29,7 @@ internal sealed class WatchRoute(
             return;
         }
 
-        await WithinAsync(_watches, context, () => request is WatchPrefix { FollowerRank: { } rank }
+        await WithinAsync(_watches, context, () => request is WatchPrefix { FollowerRank: not null }
             ? WithinAsync(_followers[rank], context, () => WatchAsync(context, query, request))
             : WatchAsync(context, query, request!));
     }

@@ -42,6 +42,8 @@ public sealed class ViewTests : IAsyncLifetime
     [InlineData("DELETE", "/v0/view?id=ab", "id")]
     [InlineData("DELETE", $"/v0/view?id={Id}&id={Id}", "id")]
     [InlineData("GET", "/v0/keys?view=", "view")]
+    [InlineData("GET", "/v0/keys?images=1", "images")]
+    [InlineData("GET", "/v0/watch?id=a&seen=none&backup=1", "backup")]
     [InlineData("GET", "/v0/keys?view=000000000000000g", "view")]
     [InlineData("GET", $"/v0/keys?view={Id}&delimiter=/", "delimiter")]
     [InlineData("DELETE", $"/v0/keys?prefix=a&view={Id}", "view")]
@@ -104,6 +106,36 @@ public sealed class ViewTests : IAsyncLifetime
         Assert.Null(plain["Kv-View"]);
         Assert.Equal(View, Assert.IsType<RangeEntities>(_listener.Front.Requests.Last()).Listing!.View);
         Assert.Equal(2 * charges[0], charges[1]);
+    }
+
+    [Theory]
+    [InlineData(false, "[]")]
+    [InlineData(true, """["b"]""")]
+    public async Task A_page_of_images_always_has_the_list_of_absent_keys(bool hasAbsent, string absent)
+    {
+        var value = ScriptedRange.Entry("a", "");
+        _listener.Front.Answer =
+            _ => ScriptedRange.Of([value], hasAbsent ? [ScriptedRange.Entry("b", "").Expire()] : []);
+
+        var page = await _listener.SendAsync("GET", $"/v0/keys?view={Id}&images=1");
+
+        Assert.Equal($$"""{"entries":[{"key":"a","version":"1a1fc30134807e32"}],"absent":{{absent}}}""", page.Text);
+        var request = Assert.IsType<RangeEntities>(_listener.Front.Requests.Single());
+        Assert.Equal((true, false), (request.Listing!.ImagesOnly, request.WaitsForAll));
+    }
+
+    [Fact]
+    public async Task The_views_of_a_backup_have_the_rank_of_its_caller()
+    {
+        await using var listener = await Listener.StartAsync(new FakeAccess().Settings);
+        listener.Front.Answer = _ => new Unavailable("it is only a test", TimeSpan.Zero);
+
+        foreach (var caller in new[] { "reader", "all", "admin" })
+            await listener.SendAsync("GET", "/v0/watch?prefix=a/&backup=1", null, FakeAccess.As(caller));
+
+        Assert.Equal(
+            [ViewRank.Ordinary, ViewRank.ReadsAll, ViewRank.Admin],
+            listener.Front.Requests.Cast<WatchPrefix>().Select(watch => watch.FollowerRank));
     }
 
     [Theory]

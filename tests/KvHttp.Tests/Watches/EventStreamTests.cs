@@ -42,6 +42,23 @@ public sealed class EventStreamTests
     }
 
     [Fact]
+    public async Task Only_a_backup_asks_for_cuts_and_a_cut_names_its_view_if_it_has_one()
+    {
+        var synced = new WatchSynced("T") { Cut = new WatchCut(new Version(0xab), CompleteUntil: 5) };
+        await using var listener = await Listener.StartAsync();
+        Script(listener, [synced, synced with { Cut = new WatchCut(null, CompleteUntil: 6) }]);
+
+        await ReadAsync(listener, Target);
+        var events = await ReadAsync(listener, $"{Target}&backup=1", "Prefer: handling=strict");
+
+        Assert.Equal(
+            [null, ViewRank.Ordinary], listener.Front.Requests.Cast<WatchPrefix>().Select(watch => watch.FollowerRank));
+        Assert.Equal(
+            ["""{"cut":{"completeUntil":5,"view":"00000000000000ab"}}""", """{"cut":{"completeUntil":6}}"""],
+            events[..2].Select(item => item.Data.ToJsonString()));
+    }
+
+    [Fact]
     public async Task A_proxy_that_speaks_HTTP_1_0_gets_unbuffered_events_without_chunks()
     {
         await using var listener = await Listener.StartAsync();

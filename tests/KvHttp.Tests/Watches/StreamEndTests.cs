@@ -25,6 +25,28 @@ public sealed class StreamEndTests
     }
 
     [Fact]
+    public async Task A_backup_beyond_the_limit_is_refused_until_another_has_left_and_an_ordinary_watch_is_not()
+    {
+        const string Target = "/v0/watch?prefix=&backup=1";
+        await using var listener = await Listener.StartAsync();
+        listener.Front.Answer = _ => new ScriptedRange([Synced]);
+        var clients = new List<RawClient>();
+        for (var backup = 0; backup < ViewRequest.MaxOpen; backup++)
+        {
+            clients.Add(await listener.ConnectAsync());
+            await clients[^1].SendAsync(Listener.Request("GET", Target));
+            Assert.Equal(200, (await clients[^1].ReadAsync()).Status);
+        }
+
+        Assert.Equal(503, (await listener.SendAsync("HEAD", Target)).Status);
+        Assert.Equal(200, (await listener.SendAsync("HEAD", "/v0/watch?prefix=")).Status);
+
+        clients.ForEach(client => client.Dispose());
+        await Eventually.Holds(
+            async () => (await listener.SendAsync("HEAD", Target)).Status == 200, "a backup is served again");
+    }
+
+    [Fact]
     public async Task A_client_that_does_not_read_holds_the_stream_back_and_is_cut_off()
     {
         var time = new FakeTimeProvider();

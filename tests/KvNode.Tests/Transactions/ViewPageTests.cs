@@ -33,6 +33,27 @@ public sealed class ViewPageTests : ViewStoryTest
     }
 
     [Fact]
+    public void Pages_of_images_have_only_what_later_transactions_have_replaced_and_the_absent_keys()
+    {
+        var view = Open();
+        Begin(Put("a", "1"), Put("aa", "1"), Put("c", "1")).Finish();
+        var request = Listing(view) with { Limit = 2 };
+        request = request with { Listing = request.Listing! with { ImagesOnly = true } };
+
+        var first = ReplyOf<RangeChunk>(Other.Send(request));
+        var second = ReplyOf<RangeChunk>(
+            Other.Send(request with { Start = first.Next!, Listing = request.Listing with { AfterStart = true } }));
+
+        Assert.Equal("a=0", Texts.Pairs([first.Entries[0]]));
+        Assert.Equal(
+            [("a", false), ("aa", true), ("c", true)],
+            first.Entries.Concat(second.Entries).Select(entry => ($"{entry.Key}", entry.IsTombstone)));
+        Assert.Null(second.Next);
+        Close(view).Finish();
+        Assert.Equal(nameof(ViewClosed), Other.Send(request).Finish());
+    }
+
+    [Fact]
     public void A_page_without_values_has_the_sizes_and_tags_of_the_cut()
     {
         Write("b", "four");

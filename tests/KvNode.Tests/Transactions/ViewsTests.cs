@@ -38,6 +38,17 @@ public sealed class ViewsTests : ViewStoryTest
     }
 
     [Fact]
+    public void Followers_leave_the_last_view_to_a_save()
+    {
+        var open = new OpenView(KeyPrefix.Empty, Patience) { IsOfFollower = true };
+        for (var follower = 1; follower < ViewRequest.MaxOnKey; follower++)
+            ReplyOf<ViewOpen>(Other.Send(open));
+
+        ReplyOf<Unavailable>(Other.Send(open));
+        Assert.Equal(nameof(ViewOpen), Opening().Finish());
+    }
+
+    [Fact]
     public void The_list_of_views_is_bounded_even_if_they_are_apart()
     {
         for (var part = 0; part < ViewRequest.MaxOpen; part++)

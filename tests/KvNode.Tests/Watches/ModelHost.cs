@@ -54,6 +54,9 @@ internal sealed class ModelHost : IWatchHost
     /// <summary>Runs after each read or page is made, and before its result arrives.</summary>
     public Action Meanwhile { get; set; } = () => { };
 
+    /// <summary>Answers a follower's requests; null = the answer is lost.</summary>
+    public Func<ViewRequest, ClientReply?> Views { get; set; } = _ => throw new NotSupportedException();
+
     public List<string> Tokens { get; } = [];
 
     /// <summary>All events so far.</summary>
@@ -114,6 +117,12 @@ internal sealed class ModelHost : IWatchHost
         Dictionary<RingMember, ReplicaRequest> requests, Action<Dictionary<RingMember, ReplicaReply>> then) =>
         Call(() => requests.ToDictionary(ask => ask.Key, ask => _ring.Ask(ask.Key.Ordinal, ask.Value)), then);
 
+    public void Ask(ViewRequest request, Action<ClientReply> then) => _calls.Enqueue(() =>
+    {
+        if (Views(request) is { } reply)
+            then(reply);
+    });
+
     public bool TryCharge(long bytes)
     {
         if (bytes <= Budget)
@@ -134,6 +143,7 @@ internal sealed class ModelHost : IWatchHost
             WatchPut put => $"{put.Entry.Key}={put.Entry.Tag.Milliseconds}",
             WatchDelete delete => $"-{delete.Key}",
             WatchReset => "reset",
+            WatchSynced { Cut: not null } => "cut",
             _ => "synced",
         }));
     }
@@ -153,7 +163,7 @@ internal sealed class ModelHost : IWatchHost
 
     private void Work()
     {
-        for (_table.Advance(); !IsClosed && (_calls.Count > 0 || (_mustAsk && IsReading)); _table.Advance())
+        for (_table.Advance(); _calls.Count > 0 || (_mustAsk && IsReading && !IsClosed); _table.Advance())
         {
             if (_calls.TryDequeue(out var call))
             {

@@ -35,7 +35,8 @@ public sealed class WatchHubTests : ActorTest
             {
                 Grace = () => null,
                 IsDurable = true,
-            });
+            },
+            startView: (request, _) => Assert.Fail($"a watch without a follower has sent {request}"));
     }
 
     [Fact]
