@@ -16,6 +16,7 @@ internal static class Mutants
         .. TransactionMutants.All, .. OutcomeMutants.All, .. ViewMutants.All, .. VetoMutants.All,
         .. HealthMutants.All, .. OverloadMutants.All, .. VerdictMutants.All, .. CopyMutants.All,
         .. LeaseMutants.All, .. LedgerMutants.All, .. EvidenceMutants.All, .. BlindSpotMutants.All,
+        .. BackupMutants.All,
     ];
 
     public static Mutant Named(string name) => All.Single(mutant => mutant.Name == name);

@@ -102,7 +102,7 @@ internal static class WatchMutants
         new(
             "synced-dated-when-sent",
             "A synced claims the time of its sending, not that of the polls behind it",
-            new Edit(Folder + "PrefixStream.cs", "{ At = at }", "{ At = Math.Max(at ?? 0, Host.RingTime) }"))
+            new Edit(Folder + "PrefixStream.cs", "{ At = at,", "{ At = Math.Max(at ?? 0, Host.RingTime),"))
         {
             HasWatches = true,
             Options = "--nodes 3 --faults none",

@@ -76,6 +76,13 @@ internal static class Api
         return request with { Timeout = range.Timeout };
     }
 
+    /// <inheritdoc cref="Scan" path="/param"/>
+    public static ApiRequest Images(PlannedRange range, Version view, string? after)
+    {
+        var page = Scan(range, waitsForAll: false, view, after);
+        return page with { Query = $"{page.Query}&images=1" };
+    }
+
     /// <summary>A page of all keys, without values, from all nodes that answer.</summary>
     public static ApiRequest AllKeys(Key? after, TimeSpan timeout) =>
         new("GET", "/v0/keys", Query(("after", after), ("limit", 1000), ("waitForAll", true))) { Timeout = timeout };
@@ -96,7 +103,7 @@ internal static class Api
     /// <param name="token">For a stream; null = it does not resume.</param>
     public static ApiRequest Watch(PlannedWatch watch, ulong? seen, string? token) => new(
         "GET", "/v0/watch", watch.Wait is null
-            ? Query(("prefix", watch.Key), ("resume", token))
+            ? Query(("prefix", watch.Key), ("resume", token), ("backup", watch.Backup is not null))
             : Query(("id", watch.Key), ("seen", seen is null ? "none" : $"{seen:x16}"), ("wait", watch.Wait)))
     {
         Timeout = watch.Timeout,

@@ -14,6 +14,7 @@ internal static class FeatureOptions
         [Feature.Transactions] = Of("--transactions", "clients run transactions and save snapshots"),
         [Feature.Crowds] = Of("--crowds", "runs with transactions have crowds and adds too"),
         [Feature.Watches] = Of("--watches", "clients watch keys and prefixes"),
+        [Feature.Followers] = Of("--followers", "runs with watches have continuous backups too"),
         [Feature.Batches] = Of("--batches", "clients send batches too"),
         [Feature.Windows] = Of("--windows", "some plain writes have a window"),
         [Feature.Members] = Of("--change-members", "nodes come, go and lose their data"),

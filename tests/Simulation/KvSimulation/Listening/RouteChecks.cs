@@ -110,7 +110,9 @@ internal sealed class RouteChecks(HttpSettings settings, LiveRing ring, RequestC
 
     private WatchRequest ReadWatch(HttpContext context, HttpSettings http)
     {
-        Require(WatchCheck.Check(context.Request, http, out var query, out var request) ?? context.Warn(query.Ignored));
+        var rank = GrantCheck.AllowAll.RankOf(context);
+        Require(WatchCheck.Check(context.Request, http, rank, out var query, out var request));
+        Require(context.Warn(query.Ignored));
         return request! with { Memory = memory.Lease() };
     }
 

@@ -22,6 +22,7 @@ internal enum Feature
     Members,
     Calm,
     Crowds,
+    Followers,
     Zones,
     Async,
     Snapshot,

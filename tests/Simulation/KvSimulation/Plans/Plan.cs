@@ -29,6 +29,7 @@ internal sealed record Plan(RunOptions Options, IReadOnlyList<PlanElement> Eleme
             .. options.HasStorms ? Load(options).Select(StormPlanner.Crowd) : Load(options),
             .. options.HasStorms ? new StormPlanner(options).Plan() : [],
             .. options.HasWatches ? new WatchPlanner(options).Requests() : [],
+            .. options.HasFollowers ? new FollowerPlanner(options).Requests() : [],
             .. options.IsCalm
                 ? FaultsInTurn(options).Select(fault => options.Ambushes ? ambushes.Aim(fault) : fault)
                 : OverlappingFaults(options),

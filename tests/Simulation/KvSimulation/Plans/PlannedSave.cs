@@ -1,6 +1,6 @@
 namespace KvSimulation.Plans;
 
-/// <summary>A client saves a snapshot of some of the <see cref="TransactionKeys"/>.</summary>
+/// <summary>A client saves a snapshot of some of the <see cref="TransactionKeys"/>, or a follower its own.</summary>
 /// <param name="PageSize">The most entries of a page.</param>
 /// <param name="Timeout">Of each of its requests.</param>
 internal sealed record PlannedSave(
@@ -18,4 +18,13 @@ internal sealed record PlannedSave(
 
     /// <inheritdoc cref="PlannedTransaction.MustSucceed"/>
     public bool MustSucceed { get; init; }
+
+    /// <summary>Its listing through that node.</summary>
+    public PlannedRange RangeOn(int node) => new(
+        Number, At, Client, node, IsCluster: true, Prefix, Prefix is "" ? null : $"{KeyPrefix.Of(Prefix).End}",
+        Limit: null, Chunks: null)
+    {
+        Timeout = Timeout,
+        PageSize = PageSize,
+    };
 }

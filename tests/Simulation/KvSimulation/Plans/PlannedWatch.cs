@@ -16,4 +16,7 @@ internal sealed record PlannedWatch(
 
     /// <summary>Whether the stream begins with the client's token.</summary>
     public bool Resumes { get; init; } = true;
+
+    /// <summary>How the client saves after a reset; null = it is no follower.</summary>
+    public PlannedSave? Backup { get; init; }
 }

@@ -68,6 +68,11 @@ internal sealed record RunOptions
     /// <inheritdoc cref="HasConditions"/>
     public bool HasWatches => Watches && Members is not { DefaultShare: 0 };
 
+    public bool Followers { get; init; }
+
+    /// <summary>Whether the <see cref="FollowerPlanner"/> adds its backups.</summary>
+    public bool HasFollowers => Followers && HasWatches;
+
     public bool HasBatches { get; init; }
 
     public bool HasWindows { get; init; }
@@ -183,6 +188,7 @@ internal sealed record RunOptions
         .. Snapshot || HasOldBackups ? DrawnSettings.NoDatabase : [],
         .. Snapshot ? SnapshotPlanner.TinyCaches : [],
         .. HasWatches ? DrawnSettings.OfWatches(Seed) : [],
+        .. HasFollowers ? FollowerPlanner.Settings : [],
         .. HasAsyncDurability ? ["kv.storage.durability = async"] : Array.Empty<string>(),
         .. KeepsTombstones ? DrawnSettings.LongGrace : [],
         .. Latencies.IsSlow ? DrawnSettings.OnSlowHardware : [],
@@ -232,6 +238,7 @@ internal sealed record RunOptions
         ["expiry"] = IsConcentrated && HasExpiry ? "true" : "false",
         ["fault-interval"] = Text(FaultInterval.TotalSeconds),
         ["faults"] = Faults.ToString().Replace(" ", "", StringComparison.Ordinal).ToLowerInvariant(),
+        ["followers"] = HasFollowers ? "true" : "false",
         ["health"] = AuditsVerdict ? "true" : "false",
         ["hot-keys"] = Text(HotKeys),
         ["increments"] = HasIncrements ? "true" : "false",

@@ -15,6 +15,7 @@ internal sealed record Swarm(ulong Seed)
         [Feature.Members] = 0.6,
         [Feature.Calm] = 0.35,
         [Feature.Crowds] = 0.7,
+        [Feature.Followers] = 0.5,
         [Feature.Zones] = 0.15,
         [Feature.Async] = 0.2,
         [Feature.Snapshot] = 0.15,
@@ -71,7 +72,7 @@ internal sealed record Swarm(ulong Seed)
     {
         Feature.Expiry or Feature.Ranges when GivenFaults is not null => true,
         Feature.Refusals or Feature.SmallLimits when GivenFaults is not (null or FaultKinds.All) => false,
-        Feature.Storms when GivenFaults is not null => false,
+        Feature.Storms or Feature.Followers when GivenFaults is not null => false,
         // Nodes with a database make no backups, and load no snapshots.
         Feature.Snapshot or Feature.OldBackups when DrawnSettings.HasDatabase(Seed) => false,
         _ when Shares.TryGetValue(feature, out var share) => new SimulationRandom(Seed, $"{feature}").Chance(share),
@@ -91,6 +92,7 @@ internal sealed record Swarm(ulong Seed)
             Transactions = Has(Feature.Transactions),
             Crowds = Has(Feature.Crowds),
             Watches = Has(Feature.Watches),
+            Followers = Has(Feature.Followers),
             HasBatches = Has(Feature.Batches),
             HasWindows = Has(Feature.Windows),
             HasAsyncDurability = Has(Feature.Async),

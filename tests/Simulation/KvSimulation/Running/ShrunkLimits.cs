@@ -39,6 +39,7 @@ internal static class ShrunkLimits
                 ChangePage = Read("change-page", usual.ChangePage),
                 ChangePageBytes = Read("change-page-bytes", usual.ChangePageBytes),
                 BackfillPage = Read("backfill-page", usual.BackfillPage),
+                CutInterval = config.GetTimeSpan(DrawnLimits.Prefix + "cut-interval", usual.CutInterval),
                 WatchReads = Read("watch-reads", usual.WatchReads),
                 SkippedHints = Read("skipped-hints", usual.SkippedHints),
             },

@@ -1,5 +1,6 @@
 using KvHistory;
 using KvHistory.Promises;
+using KvSimulation.Backups;
 using KvSimulation.Clients;
 using KvSimulation.Faults;
 using KvSimulation.Health;
@@ -60,7 +61,7 @@ internal sealed class SimulationRun
         RarePathTally.Begin(_cluster);
         world.Network.Sent = messages.Sent;
         _cluster.Answered = messages.Answered;
-        _watchers = new Watchers(world, _cluster, _history);
+        _watchers = new Watchers(world);
         _clients = [.. Enumerable.Range(0, plan.Options.AllClients).Select(_ => NewClient(skips: IsSlow))];
     }
 
@@ -211,7 +212,7 @@ internal sealed class SimulationRun
         var isHeld = PlannedBatch.Gather([.. _plan.Requests]).ToLookup(request => request.AwaitsStep is not null);
         for (var client = 0; client < _clients.Length; client++)
             _clients[client].Plan(isHeld[false].Where(request => request.Client == client));
-        _watchers.Plan(_plan.Requests.OfType<PlannedWatch>());
+        _watchers.Plan(_plan.Requests.OfType<PlannedWatch>(), NewWatcher);
         foreach (var request in isHeld[true].Where(request => request.At + Spread < _plan.Options.Length))
             _world.After(request.At, () => Hold(request));
     }
@@ -259,6 +260,10 @@ internal sealed class SimulationRun
 
     private Client NewClient(bool skips) =>
         new(_world, _cluster, _history, _tags) { Skips = skips, Ended = _cluster.Progress.Observe };
+
+    private IWatcher NewWatcher(PlannedWatch first) => first.Backup is null
+        ? new Watcher(_world, _cluster, _history, first)
+        : new Follower(_world, _cluster, _history, first, Keys);
 
     private void Wait(Func<bool> condition, string complaint)
     {

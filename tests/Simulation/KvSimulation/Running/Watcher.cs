@@ -6,7 +6,7 @@ using KvSimulation.Plans;
 namespace KvSimulation.Running;
 
 /// <summary>A client that keeps a copy of a prefix, or of single keys, over many connections to any nodes.</summary>
-internal sealed class Watcher(SimulationWorld world, Cluster cluster, History history, PlannedWatch first)
+internal sealed class Watcher(SimulationWorld world, Cluster cluster, History history, PlannedWatch first) : IWatcher
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(300);
 
@@ -34,7 +34,6 @@ internal sealed class Watcher(SimulationWorld world, Cluster cluster, History hi
             world.After(length, Leave);
     }
 
-    /// <summary>Reads on without pauses, and leaves once its copy must reflect all that has happened by now.</summary>
     public void CatchUp()
     {
         _leavesWith = world.Ticks;

@@ -1,29 +1,29 @@
-using KvHistory;
 using KvSimulation.Plans;
 
 namespace KvSimulation.Running;
 
 /// <summary>All clients of a run that watch.</summary>
-internal sealed class Watchers(SimulationWorld world, Cluster cluster, History history)
+internal sealed class Watchers(SimulationWorld world)
 {
     /// <summary>In a ring that has healed.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    private readonly List<Watcher> _watchers = [];
+    private readonly List<IWatcher> _watchers = [];
 
     /// <summary>Begins each at its time from now on.</summary>
-    public void Plan(IEnumerable<PlannedWatch> watches)
+    /// <param name="create">Makes the client of a first watch.</param>
+    public void Plan(IEnumerable<PlannedWatch> watches, Func<PlannedWatch, IWatcher> create)
     {
         foreach (var own in watches.GroupBy(watch => watch.Client))
         {
-            var watcher = new Watcher(world, cluster, history, own.First());
+            var watcher = create(own.First());
             _watchers.Add(watcher);
             foreach (var watch in own)
                 world.After(watch.At, () => watcher.Begin(watch));
         }
     }
 
-    /// <inheritdoc cref="Watcher.CatchUp"/>
+    /// <inheritdoc cref="IWatcher.CatchUp"/>
     public void CatchUp() => _watchers.ForEach(watcher => watcher.CatchUp());
 
     /// <exception cref="SimulationException">A watcher does not catch up.</exception>

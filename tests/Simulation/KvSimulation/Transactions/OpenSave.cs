@@ -28,6 +28,22 @@ internal sealed class OpenSave(
             Open(listed: null);
     }
 
+    /// <summary>A complete listing between two times, in ticks.</summary>
+    public static RangeRead ReadOf(
+        PlannedRange range, long start, long end, ClockReadings clocks, IReadOnlyList<RangeItem> items) => new()
+    {
+        Client = range.Client,
+        Node = range.Node,
+        IsCluster = true,
+        FirstKey = range.FirstKey,
+        EndKey = range.EndKey,
+        Outcome = RangeOutcome.Complete,
+        Start = start,
+        End = end,
+        Clocks = clocks,
+        Items = items,
+    };
+
     private bool OpenAtPivot(Cue pivot)
     {
         // Not within the turn of the transaction's node.
@@ -78,16 +94,11 @@ internal sealed class OpenSave(
             return;
         }
 
-        var range = new PlannedRange(
-            planned.Number, planned.At, planned.Client, machine.Number, IsCluster: true, planned.Prefix,
-            $"{KeyPrefix.Of(planned.Prefix).End}", Limit: null, Chunks: null)
-        {
-            Timeout = planned.Timeout,
-            PageSize = planned.PageSize,
-        };
+        var range = planned.RangeOn(machine.Number);
         var (clocks, refusal) = (cluster.Expiry.ObserveReads(machine), (ClientReply?)null);
         var open = new OpenRange(world, machine, range, cluster.Way, (outcome, items) => Listed(
-            outcome == RangeOutcome.Complete ? ReadOf(range, clocks(_start), items) : null, refusal))
+            outcome == RangeOutcome.Complete ? ReadOf(range, _start.Ticks, world.Ticks, clocks(_start), items) : null,
+            refusal))
         {
             Ended = (_, reply) => refusal = reply,
             Ledger = cluster.Ledger.Pages,
@@ -96,20 +107,6 @@ internal sealed class OpenSave(
         // Older clients send only the view.
         open.Begin(after => Api.Scan(range, waitsForAll: _view is null || planned.Number % 2 == 0, _view, after));
     }
-
-    private RangeRead ReadOf(PlannedRange range, ClockReadings clocks, IReadOnlyList<RangeItem> items) => new()
-    {
-        Client = range.Client,
-        Node = range.Node,
-        IsCluster = true,
-        FirstKey = range.FirstKey,
-        EndKey = range.EndKey,
-        Outcome = RangeOutcome.Complete,
-        Start = _start.Ticks,
-        End = world.Ticks,
-        Clocks = clocks,
-        Items = items,
-    };
 
     /// <param name="listed">Null = the listing has broken off.</param>
     private void Listed(RangeRead? listed, ClientReply? refusal)
