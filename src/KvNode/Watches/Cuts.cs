@@ -74,6 +74,11 @@ internal sealed class Cuts(KeyPrefix prefix, ViewRank rank, IWatchHost host, Wat
                 _cut = new WatchCut(view, before);
                 opened();
             }
+            else
+            {
+                // Sooner than the others, or the same followers would always compete for the free views.
+                Due = host.Now + (limits.CutInterval / 5);
+            }
         });
     }
 
@@ -84,7 +89,7 @@ internal sealed class Cuts(KeyPrefix prefix, ViewRank rank, IWatchHost host, Wat
             host.Ask(new CloseView(id, static _ => true, Timeout), static _ => { });
     }
 
-    /// <summary>A request that has failed, or whose procedure has crashed, is made again when it is due.</summary>
+    /// <summary>A request whose procedure has crashed gets no reply, and is made again when it is due.</summary>
     private void Ask(ViewRequest request, Action<ClientReply> then)
     {
         var next = host.Now + limits.CutInterval;

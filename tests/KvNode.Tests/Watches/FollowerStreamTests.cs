@@ -109,9 +109,9 @@ public sealed class FollowerStreamTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void After_a_failed_view_the_stream_goes_on_and_tries_again(bool isAnswered)
+    [InlineData(true, 1)]
+    [InlineData(false, 20)]
+    public void After_a_failed_view_the_stream_goes_on_and_tries_again(bool isAnswered, int seconds)
     {
         var host = Follow();
         host.Views = _ => isAnswered ? new Unavailable("no room", TimeSpan.Zero) : null;
@@ -121,7 +121,7 @@ public sealed class FollowerStreamTests
 
         host.Views = Serve;
 
-        Assert.Contains("cut", host.Run(20), StringComparison.Ordinal);
+        Assert.Contains("cut", host.Run(seconds), StringComparison.Ordinal);
     }
 
     [Fact]
