@@ -10,6 +10,10 @@ internal abstract class WatchConnection(SimulationWorld world, Cluster cluster, 
     protected static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
     private readonly IActorRef _front = machine.Node!.Front;
+
+    private readonly TimeSpan _idleTimeout = machine.Node.System.Settings.Config.GetTimeSpan("kv.range.idle-timeout");
+
+    private TimeSpan _repliedAt = world.Now;
     private WorldEvent? _patience;
     private bool _isDelivered;
 
@@ -104,14 +108,16 @@ internal abstract class WatchConnection(SimulationWorld world, Cluster cluster, 
         if (IsClosed)
             return;
         world.Cancel(_patience!);
+        _repliedAt = world.Now;
         Take(reply);
     }
 
-    /// <summary>A node that was paused may have taken its client for idle.</summary>
+    /// <summary>A node drops the stream of an idle client, and after a pause may take any client for idle.</summary>
     private void GiveUp()
     {
         var isLost = cluster.Answers.HasFailedSince(machine, "front", AskedAt)
-            || cluster.Answers.HasFailedSince(machine, "watches", Start);
+            || cluster.Answers.HasFailedSince(machine, "watches", Start)
+            || AskedAt - _repliedAt + Grace >= _idleTimeout;
         if (Process is { IsDead: false, IsStopped: false } && Process.GoesOnSince < Start && !machine.IsEnding
             && !isLost)
             cluster.Answers.Object($"n{machine.Number} has not answered {Client} from {AskedAt} to {world.Now}");
