@@ -30,19 +30,20 @@ internal sealed class OpenSave(
 
     /// <summary>A complete listing between two times, in ticks.</summary>
     public static RangeRead ReadOf(
-        PlannedRange range, long start, long end, ClockReadings clocks, IReadOnlyList<RangeItem> items) => new()
-    {
-        Client = range.Client,
-        Node = range.Node,
-        IsCluster = true,
-        FirstKey = range.FirstKey,
-        EndKey = range.EndKey,
-        Outcome = RangeOutcome.Complete,
-        Start = start,
-        End = end,
-        Clocks = clocks,
-        Items = items,
-    };
+        PlannedRange range, long start, long end, ClockReadings clocks, IReadOnlyList<RangeItem> items) =>
+        new()
+        {
+            Client = range.Client,
+            Node = range.Node,
+            IsCluster = true,
+            FirstKey = range.FirstKey,
+            EndKey = range.EndKey,
+            Outcome = RangeOutcome.Complete,
+            Start = start,
+            End = end,
+            Clocks = clocks,
+            Items = items,
+        };
 
     private bool OpenAtPivot(Cue pivot)
     {
