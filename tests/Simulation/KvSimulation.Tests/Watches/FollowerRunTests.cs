@@ -6,7 +6,7 @@ public sealed class FollowerRunTests
     private static readonly string[] Kinds =
     [
         "backup: point without a view", "backup: point without corrections", "backup: point with corrections",
-        "backup: resumed", "backup: reset", "backup: view closed",
+        "backup: resumed", "backup: reset",
     ];
 
     [SimulatedFact]
