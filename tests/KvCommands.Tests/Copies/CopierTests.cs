@@ -110,8 +110,32 @@ public sealed class CopierTests : CopyTest
 
         await Copy(to: "b/", settings: new(ExistingKeys.Overwrite) { DryRunOutput = lines.AddRange });
 
-        Assert.Equal(["create\tb/0000", "overwrite\tb/0001"], lines.Take(2));
+        Assert.Equal(["create\tb/0000", "overwrite\tb/0001\tvalue differs"], lines.Take(2));
         Assert.Equal((Count, 0), (lines.Count, Target.Puts.Count));
+    }
+
+    [Fact]
+    public async Task Overwriting_skips_only_equal_values_that_do_not_expire_and_a_dry_run_names_the_differences()
+    {
+        await Copy();
+        Target.Puts.Clear();
+        var later = Time.GetUtcNow().AddYears(100).ToUnixTimeMilliseconds();
+        Target.Values["a/0001"] = "other";
+        (Source.Expiries["a/0002"], Target.Expiries["a/0003"]) = (later, later);
+        (Source.Expiries["a/0004"], Target.Expiries["a/0004"]) = (later, later + 50);
+        var lines = new List<string>();
+
+        await Copy(settings: new(ExistingKeys.Overwrite) { DryRunOutput = lines.AddRange });
+        var tally = await Copy(settings: new(ExistingKeys.Overwrite));
+
+        Assert.Equal(
+            [
+                "skip\ta/0000\tunchanged", "overwrite\ta/0001\tvalue differs", "overwrite\ta/0002\texpiry differs",
+                "overwrite\ta/0003\texpiry differs", "overwrite\ta/0004",
+            ],
+            lines.Take(5));
+        Assert.Equal(["a/0001", "a/0002", "a/0003", "a/0004"], Target.Puts.Select(put => put.Key));
+        Assert.Equal(["Copied 4 entries. Skipped: 2,496 unchanged."], tally.Describe("Copied"));
     }
 
     [Fact]

@@ -17,17 +17,18 @@ internal sealed class DryRun(
     {
         var now = time.GetUtcNow();
         var keys = batch.Entries.Where(item => !item.IsExpiredAt(now)).Select(item => item.Key);
-        var present = new HashSet<string>(StringComparer.Ordinal);
+        var present = new Dictionary<string, Difference?>(StringComparer.Ordinal);
+        var compared = settings.Compares ? batch.Entries.ToDictionary(item => item.Key, StringComparer.Ordinal) : null;
         await foreach (var entry in CurrentValues.ReadAsync(client, keys.Distinct(StringComparer.Ordinal)))
-            present.Add(entry.Key);
+            present[entry.Key] = compared is null ? null : Differences.Between(compared[entry.Key], entry);
 
         var lines = new List<string>();
         var lastWritten = new Dictionary<string, Item>(StringComparer.Ordinal);
         foreach (var item in batch.Entries)
         {
-            var effect = EffectOf(item, present.Contains(item.Key), now);
+            var effect = EffectOf(item, present.TryGetValue(item.Key, out var difference), difference, now);
             Count(effect, batch.Tally);
-            lines.Add(LineOf(effect, Escaping.Field(item.Key)));
+            lines.Add(LineOf(effect, Escaping.Field(item.Key)) + FieldOf(difference));
             if (effect is Effect.Create or Effect.Overwrite)
                 lastWritten[item.Key] = item;
         }
@@ -37,13 +38,15 @@ internal sealed class DryRun(
         print(lines);
     }
 
-    private Effect EffectOf(Item item, bool isInRing, DateTimeOffset now)
+    private Effect EffectOf(Item item, bool isInRing, Difference? difference, DateTimeOffset now)
     {
         if (item.IsExpiredAt(now))
             return Effect.SkipExpired;
         if (!isInRing && (settings.HasUniqueKeys || _created.Add(HashOf(item.Key))))
             return Effect.Create;
-        return settings.NoOverwrite ? Effect.SkipPresent : Effect.Overwrite;
+        if (settings.NoOverwrite)
+            return Effect.SkipPresent;
+        return difference == Difference.None ? Effect.SkipUnchanged : Effect.Overwrite;
     }
 
     private static UInt128 HashOf(string key) =>
@@ -54,6 +57,7 @@ internal sealed class DryRun(
         tally.Written += effect is Effect.Create or Effect.Overwrite ? 1 : 0;
         tally.Created += effect is Effect.Create ? 1 : 0;
         tally.Kept += effect is Effect.SkipPresent ? 1 : 0;
+        tally.Unchanged += effect is Effect.SkipUnchanged ? 1 : 0;
         tally.Expired += effect is Effect.SkipExpired ? 1 : 0;
     }
 
@@ -62,7 +66,15 @@ internal sealed class DryRun(
         Effect.Create => $"create\t{key}",
         Effect.Overwrite => $"overwrite\t{key}",
         Effect.SkipPresent => $"skip\t{key}\talready present",
+        Effect.SkipUnchanged => $"skip\t{key}\tunchanged",
         _ => $"skip\t{key}\texpired",
+    };
+
+    private static string FieldOf(Difference? difference) => difference switch
+    {
+        Difference.Value => "\tvalue differs",
+        Difference.Expiry => "\texpiry differs",
+        _ => "",
     };
 
     private enum Effect
@@ -70,6 +82,7 @@ internal sealed class DryRun(
         Create,
         Overwrite,
         SkipPresent,
+        SkipUnchanged,
         SkipExpired,
     }
 }

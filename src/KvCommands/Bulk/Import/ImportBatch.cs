@@ -14,12 +14,6 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     private const int MaxRecords = 1024;
     private const int MaxSize = 4 << 20;
 
-    /// <summary>
-    /// An expiry is sent as a ttl. A slow link only makes the stored one later, but it is earlier if the node that told
-    /// ring time was ahead of the node that wrote.
-    /// </summary>
-    private static readonly TimeSpan ExpirySlack = TimeSpan.FromSeconds(2);
-
     /// <summary>The lines for each key. Only the one that wins is sent, and the next if the ring refuses it.</summary>
     private readonly Dictionary<string, List<Item>> _lines = new(StringComparer.Ordinal);
 
@@ -80,6 +74,8 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     /// <exception cref="KvException">Some of the entries may not be written.</exception>
     public async Task WriteAsync(KvClient client)
     {
+        if (settings is { Compares: true, KeepsValues: false })
+            await SkipUnchangedAsync(client);
         await PutAllAsync(client);
         // An earlier attempt or run may have stored the value.
         await foreach (var found in CurrentValues.ReadAsync(client, [.. _present.Keys]))
@@ -93,6 +89,18 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         Taken.AddRange(_present.Values.Where(item => !item.IsExpiredAt(now)).Select(item => item.Key));
         Tally.Expired += _present.Count - Taken.Count;
         Tally.Taken += Taken.Count;
+    }
+
+    private async Task SkipUnchangedAsync(KvClient client)
+    {
+        var lasting = _lines.Where(lines => lines.Value is [{ ExpiresAt: null }]).Select(lines => lines.Key);
+        await foreach (var found in CurrentValues.ReadAsync(client, [.. lasting]))
+        {
+            if (Differences.Between(_lines[found.Key][0], found) != Difference.None)
+                continue;
+            _lines[found.Key].Clear();
+            Tally.Unchanged++;
+        }
     }
 
     private async Task PutAllAsync(KvClient client)
@@ -132,7 +140,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
 
     private static bool Holds(KvEntry found, Item item) =>
         found.Value.AsSpan().SequenceEqual(item.Value)
-        && (item.ExpiresAt is { } end ? found.ExpiresAt >= end - ExpirySlack : found.ExpiresAt is null);
+        && (item.ExpiresAt is { } end ? found.ExpiresAt >= end - Differences.ExpirySlack : found.ExpiresAt is null);
 
     private static bool IsTooLarge(KvResult result) =>
         result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };

@@ -22,6 +22,12 @@ internal sealed record ImportSettings(
 
     public bool KeepsValues => NoOverwrite || ExpectsNoKeys;
 
+    /// <summary>
+    /// Each key is read first. One that has the value already is not written, so its watchers are not woken, and a dry
+    /// run says how the others differ.
+    /// </summary>
+    public bool Compares { get; init; }
+
     /// <summary>An input without values may replace those in the ring with empty ones.</summary>
     public bool AllowBlanking { get; init; }
 

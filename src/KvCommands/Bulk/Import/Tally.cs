@@ -15,6 +15,9 @@ internal sealed class Tally
     /// <summary>Their key had a value, which was not to be overwritten.</summary>
     public long Kept { get; set; }
 
+    /// <summary>Their key had the same value already, and neither expires.</summary>
+    public long Unchanged { get; set; }
+
     /// <summary>A client has written their key during the run, or the one that it resumes.</summary>
     public long Taken { get; set; }
 
@@ -30,7 +33,7 @@ internal sealed class Tally
     /// <summary>Puts that were sent again because their outcome was unknown.</summary>
     public long Repeated { get; set; }
 
-    public long Done => Written + Kept + Taken + Expired + OtherPrefix + Bad;
+    public long Done => Written + Kept + Unchanged + Taken + Expired + OtherPrefix + Bad;
 
     public void Lose(string loss, long count = 1) => _losses[loss] = _losses.GetValueOrDefault(loss) + count;
 
@@ -38,6 +41,7 @@ internal sealed class Tally
     {
         Written += other.Written;
         Kept += other.Kept;
+        Unchanged += other.Unchanged;
         Taken += other.Taken;
         Expired += other.Expired;
         OtherPrefix += other.OtherPrefix;
@@ -72,7 +76,7 @@ internal sealed class Tally
     {
         (long Count, string What)[] others =
         [
-            (Earlier, "done earlier"), (Kept, "already present"), (Expired, "expired"),
+            (Earlier, "done earlier"), (Kept, "already present"), (Unchanged, "unchanged"), (Expired, "expired"),
             (OtherPrefix, "outside the prefix"), (Bad, "bad"),
         ];
         var skipped = string.Join(", ", others.Where(o => o.Count > 0).Select(o => $"{o.Count:N0} {o.What}"));
