@@ -108,11 +108,20 @@ internal sealed class BulkCommand(
         return Connect(options, Parsed.GetValue(Runner.Timeout), Progress);
     }
 
-    private static KvClient Connect(KvClientOptions options, TimeSpan? givenTimeout, Progress progress)
+    /// <summary>A client for a command that never ends: it follows a new ring, and tells of outages.</summary>
+    public KvClient ConnectForGood()
+    {
+        var options = Runner.ClientOptionsIn(Parsed);
+        options.LoggerFactory = new WarningLog(Progress.Note) { HidesRetries = true };
+        return Connect(options, Parsed.GetValue(Runner.Timeout), Progress, followsNewRing: true);
+    }
+
+    private static KvClient Connect(
+        KvClientOptions options, TimeSpan? givenTimeout, Progress progress, bool followsNewRing = false)
     {
         // A node that hangs must leave time for the others.
         options.AttemptTimeout = options.Timeout / 3;
-        options.FollowNewRing = false;
+        options.FollowNewRing = followsNewRing;
         var client = CommandRunner.Connect(options);
         if (givenTimeout is null)
             WaitWhileBusy(client, progress.Note);

@@ -6,6 +6,8 @@ namespace KvCommands.Snapshots;
 /// <summary><c>akka-kv snapshot restore</c>.</summary>
 internal static class RestoreCommand
 {
+    private static readonly Option<DateTimeOffset?> At = PointOption.Create("restore");
+
     private static readonly Option<string> Prefix =
         new("--prefix") { Description = "restore only keys with this prefix", HelpName = "TEXT" };
 
@@ -33,7 +35,7 @@ internal static class RestoreCommand
     public static Command Create() => BulkCommand.Running(
         StoreOptions.AddTo(new("restore", "Verifies a snapshot, and writes its entries into a running ring")
         {
-            StoreOptions.Id, Prefix, Key, NoOverwrite, Overwrite, AllowLowerTokens, DryRunOption.Flag, Resume,
+            StoreOptions.Id, At, Prefix, Key, NoOverwrite, Overwrite, AllowLowerTokens, DryRunOption.Flag, Resume,
             ImportCommand.AssumeStopped, State,
         }),
         RunAsync);
@@ -77,13 +79,11 @@ internal static class RestoreCommand
         };
 
         using var store = StoreOptions.Open(parsed, progress.Note);
-        var snapshot = new SnapshotCatalog(store).Open(StoreOptions.IdIn(parsed), progress.Note);
+        var found = SavedState.Find(store, StoreOptions.IdIn(parsed), parsed.GetValue(At), progress.Note);
+        using var snapshot = SavedState.Open(store, found);
         // Restoring a few keys must not erase the progress of an interrupted, larger restore.
-        var state = StateOf(parsed, store, settings.Keys is null ? snapshot.Id : $"{snapshot.Id}.keys");
-        progress.Note($"Using the snapshot {snapshot.Id}: {SnapshotText.Summary(snapshot.Manifest)}.");
-        if (!snapshot.Manifest.WholeTransactions)
-            progress.Note($"{SnapshotText.EarlierRelease}.");
-        progress.Warn(SnapshotText.LeftOutWarning(snapshot.Id, snapshot.Manifest));
+        var state = StateOf(parsed, store, settings.Keys is null ? found.Snapshot.Id : $"{found.Snapshot.Id}.keys");
+        SnapshotText.Introduce(snapshot, progress);
         var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
         command.Aftermath = () => restorer.Aftermath;
         var tally = await restorer.RunAsync(snapshot, state);

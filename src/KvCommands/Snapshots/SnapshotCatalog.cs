@@ -5,46 +5,61 @@ namespace KvCommands.Snapshots;
 /// <summary>Finds, opens and deletes the snapshots of a store.</summary>
 internal sealed class SnapshotCatalog(ISnapshotStore store)
 {
+    private readonly SnapshotInspector _inspector = new(store);
+
     /// <returns>The oldest first.</returns>
     public IReadOnlyList<StoredSnapshot> List() => [.. Ids().Select(id => Find(id)).OfType<StoredSnapshot>()];
 
+    /// <summary>Looks at each only when it is asked for.</summary>
+    public IEnumerable<StoredSnapshot> NewestFirst() =>
+        IdsIfAny().Reverse().Select(id => Find(id)).OfType<StoredSnapshot>();
+
     /// <summary>Reads no manifest, so an unreadable one does not hold it up.</summary>
-    public IReadOnlyList<StoredSnapshot> ListUnfinished()
-    {
-        try
-        {
-            return
-            [
-                .. Ids().Select(id => Find(id, skipFinished: true)).OfType<StoredSnapshot>()
-                    .Where(snapshot => snapshot.Status == SnapshotStatus.Unfinished),
-            ];
-        }
-        catch (DirectoryNotFoundException)
-        {
-            // The first save creates the store.
-            return [];
-        }
-    }
+    public IReadOnlyList<StoredSnapshot> ListUnfinished() =>
+    [
+        .. IdsIfAny().Select(id => Find(id, skipFinished: true)).OfType<StoredSnapshot>()
+            .Where(snapshot => snapshot.Status == SnapshotStatus.Unfinished),
+    ];
+
+    /// <returns>Null if there is no such snapshot.</returns>
+    public StoredSnapshot? Find(string id, bool skipFinished = false) =>
+        _inspector.Inspect(id, skipFinished) is { } found && !(store.MayApplyLate && found.IsDiscarded) ? found : null;
 
     /// <exception cref="CommandFailure">There is no such snapshot.</exception>
     public StoredSnapshot Get(string id) => Find(id) ?? throw Unusable($"{store.Name} holds no snapshot {id}.");
 
-    /// <param name="id">Null for the newest.</param>
-    /// <exception cref="CommandFailure">There is no such snapshot, or it has no usable manifest.</exception>
-    public SnapshotReader Open(string? id, Action<string> note) => ReaderOf(id is null ? Newest(note) : Get(id));
+    /// <param name="id">Null for all.</param>
+    /// <exception cref="CommandFailure">There is no such snapshot.</exception>
+    public IReadOnlyList<StoredSnapshot> Candidates(string? id) => id is null ? List() : [Get(id)];
 
-    /// <summary>Like <see cref="Open"/>, but also fails if a part is missing or has the wrong size.</summary>
-    public SnapshotReader OpenWhole(string? id, Action<string> note)
+    /// <param name="id">Null for the newest.</param>
+    /// <exception cref="CommandFailure">There is no such snapshot.</exception>
+    public StoredSnapshot Choose(string? id, Action<string> note) => id is null ? Newest(note) : Get(id);
+
+    /// <exception cref="CommandFailure">It has no usable manifest.</exception>
+    public SnapshotReader ReaderOf(StoredSnapshot found) => found switch
     {
-        var found = id is null ? Newest(note) : Get(id);
-        return found.Problem is { } problem ? throw Unusable(problem) : ReaderOf(found);
+        { Manifest: { } manifest } => new(store, found.Id, manifest),
+        { Problem: { } problem } => throw Unusable(problem),
+        _ => throw Unusable(
+            $"{store.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
+    };
+
+    public static CommandFailure Unusable(string why) =>
+        new(ExitCode.Failure, $"{why} To choose another with --id, see 'akka-kv snapshot list'.");
+
+    /// <summary>Follows the deletion of the snapshot itself, without which its changes are mere remains.</summary>
+    public void DeleteChanges(StoredSnapshot snapshot)
+    {
+        foreach (var file in snapshot.Changes.Stored)
+            store.Delete(SnapshotNames.ChangesOf(snapshot.Id), file.Name);
     }
 
     /// <summary>Deletes a snapshot that cannot displace another: it is surplus, or will never get a manifest.</summary>
     public Removal Delete(string id)
     {
         var removal = DeleteContent(id, needsMark: false);
-        if (FilesOf(id).Exists(file => file.Name == SnapshotNames.Abandoned))
+        if (_inspector.FilesOf(id).Exists(file => file.Name == SnapshotNames.Abandoned))
             store.Delete(id, SnapshotNames.Abandoned);
         return removal;
     }
@@ -71,7 +86,7 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     {
         if (!snapshot.IsMarkedAbandoned)
             TryMark(snapshot.Id);
-        return !FilesOf(snapshot.Id).Exists(file => file.Name == SnapshotNames.Manifest);
+        return !_inspector.FilesOf(snapshot.Id).Exists(file => file.Name == SnapshotNames.Manifest);
     }
 
     /// <summary>Discards the snapshot of a save that has failed after sending its manifest.</summary>
@@ -94,7 +109,7 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     {
         // In this order: a mark that is gone again has outlasted the parts.
         if (store.Read(id, SnapshotNames.Abandoned, limit: 0) is not null
-            || manifest.Parts.Select(part => part.Name).Except(FilesOf(id).Select(file => file.Name)).Any())
+            || manifest.Parts.ExceptBy(_inspector.FilesOf(id).Select(file => file.Name), part => part.Name).Any())
         {
             throw new IOException(
                 $"The snapshot {id} was removed while it was being saved, for example by a later save that needed the "
@@ -102,29 +117,11 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         }
     }
 
-    /// <summary>Tells an outage of the whole store from the trouble of one snapshot.</summary>
-    /// <exception cref="IOException">The store cannot be listed either.</exception>
-    public void RequireReachable(Exception failure)
-    {
-        if (failure is StoreFailure { Trouble: StoreTrouble.Outage })
-            store.Folders();
-    }
-
-    private static CommandFailure Unusable(string why) =>
-        new(ExitCode.Failure, $"{why} To choose another with --id, see 'akka-kv snapshot list'.");
-
-    private SnapshotReader ReaderOf(StoredSnapshot found) => found switch
-    {
-        { Manifest: { } manifest } => new(store, found.Id, manifest),
-        { Problem: { } problem } => throw Unusable(problem),
-        _ => throw Unusable(
-            $"{store.PathOf(found.Id, SnapshotNames.Manifest)} is missing, so the snapshot is unfinished."),
-    };
-
     /// <summary>The manifest goes first, so that what an interruption leaves does not pass for complete.</summary>
     private Removal DeleteContent(string id, bool needsMark)
     {
-        var files = FilesOf(id).Select(file => file.Name).OrderBy(file => file != SnapshotNames.Manifest).ToList();
+        var files = _inspector.FilesOf(id).Select(file => file.Name)
+            .OrderBy(file => file != SnapshotNames.Manifest).ToList();
         var isMarkDue = !files.Remove(SnapshotNames.Abandoned) && needsMark && !TryMark(id);
         var removal = Removal.Deleted;
         foreach (var file in files)
@@ -151,15 +148,28 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         }
     }
 
-    private IEnumerable<string> Ids() => store.Folders().Where(SnapshotNames.IsId).Order(StringComparer.Ordinal);
+    private IEnumerable<string> Ids() =>
+        store.Folders().Select(SnapshotNames.IdOf).OfType<string>().Distinct().Order(StringComparer.Ordinal);
 
-    private List<StoredFile> FilesOf(string id) => [.. store.Files(id).Where(file => SnapshotNames.IsFile(file.Name))];
+    private IEnumerable<string> IdsIfAny()
+    {
+        try
+        {
+            return Ids();
+        }
+        catch (DirectoryNotFoundException)
+        {
+            // The first save creates the store.
+            return [];
+        }
+    }
 
     private StoredSnapshot Newest(Action<string> note)
     {
         var all = List();
         var newest = SnapshotChoice.Newest(all, store.Name);
-        foreach (var later in all.SkipWhile(snapshot => snapshot.Id != newest.Id).Skip(1))
+        foreach (var later in all.SkipWhile(snapshot => snapshot.Id != newest.Id)
+            .Where(snapshot => snapshot.Status == SnapshotStatus.Unfinished))
             note($"Skipping the later snapshot {later.Id}, which is unfinished.");
         if (all.LastOrDefault(old => SnapshotRetention.IsSharpDrop(old, newest)) is { } larger)
         {
@@ -168,56 +178,5 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         }
 
         return newest;
-    }
-
-    private StoredSnapshot? Find(string id, bool skipFinished = false) =>
-        Inspect(id, skipFinished) is { } found && !(store.MayApplyLate && found.IsDiscarded) ? found : null;
-
-    private StoredSnapshot? Inspect(string id, bool skipFinished)
-    {
-        List<StoredFile> files = [];
-        try
-        {
-            files = FilesOf(id);
-            var isFinished = files.Exists(file => file.Name == SnapshotNames.Manifest);
-            if (files.Count == 0 || (isFinished && skipFinished))
-                return null;
-            return isFinished && ReadManifest(id) is { } manifest
-                ? new(id, files, manifest, FirstFault(id, files, manifest))
-                : new(id, files);
-        }
-        catch (FormatException e)
-        {
-            return new(id, files, Problem: $"{store.PathOf(id, SnapshotNames.Manifest)} {e.Message}");
-        }
-        catch (UnauthorizedAccessException e)
-        {
-            return new(id, files, Problem: $"{e.Message} Only the user who saved a snapshot can read it.");
-        }
-        catch (IOException e)
-        {
-            RequireReachable(e);
-            return new(id, files, Problem: e.Message);
-        }
-    }
-
-    private SnapshotManifest? ReadManifest(string id) =>
-        store.Read(id, SnapshotNames.Manifest, SnapshotManifest.MaxSize) switch
-        {
-            null => null,
-            { Size: > SnapshotManifest.MaxSize and var size } =>
-                throw new FormatException($"has {size:N0} bytes; the limit is {SnapshotManifest.MaxSize:N0}."),
-            var content => SnapshotManifest.Parse(content.Bytes),
-        };
-
-    private string? FirstFault(string id, List<StoredFile> files, SnapshotManifest manifest)
-    {
-        var byName = files.ToLookup(file => file.Name);
-        var faults =
-            from part in manifest.Parts
-            let fault = part.FaultOfSize(byName[part.Name].FirstOrDefault()?.Size)
-            where fault is not null
-            select $"{store.PathOf(id, part.Name)} {fault}";
-        return faults.FirstOrDefault();
     }
 }

@@ -54,6 +54,7 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
     {
         var isUnfinished = snapshot.Status == SnapshotStatus.Unfinished;
         var name = isUnfinished ? $"the unfinished snapshot {snapshot.Id}" : snapshot.Id;
+        name += snapshot.Changes.Stored.Count > 0 ? " and its changes" : "";
         if (isUnfinished && !IsDryRun && !_catalog.TryAbandon(snapshot))
         {
             note($"Keeping {snapshot.Id}, which has just been finished.");
@@ -61,11 +62,18 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
         }
 
         if (IsDryRun)
+        {
             note($"Would {verb} {name}.");
-        else if (remove(snapshot.Id) == Removal.Deleted)
-            note($"{pastTense} {name}.");
+        }
         else
-            note($"Hid {name} behind delete markers. The bucket keeps its data until a lifecycle rule expires it.");
+        {
+            var removal = remove(snapshot.Id);
+            _catalog.DeleteChanges(snapshot);
+            note(removal == Removal.Deleted
+                ? $"{pastTense} {name}."
+                : $"Hid {name} behind delete markers. The bucket keeps its data until a lifecycle rule expires it.");
+        }
+
         Removed++;
     }
 
@@ -78,7 +86,7 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            _catalog.RequireReachable(e);
+            new SnapshotInspector(store).RequireReachable(e);
             _failures++;
             note($"{snapshot.Id} could not be removed. {e.Message}");
         }

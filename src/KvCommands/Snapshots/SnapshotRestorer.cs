@@ -23,7 +23,7 @@ internal sealed class SnapshotRestorer(
     public string Aftermath => _importer?.Aftermath ?? "Nothing was written.";
 
     /// <param name="state">Null to keep no progress.</param>
-    public async Task<Tally> RunAsync(SnapshotReader snapshot, StateFile<ImportState>? state)
+    public async Task<Tally> RunAsync(SavedState snapshot, StateFile<ImportState>? state)
     {
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
@@ -31,13 +31,13 @@ internal sealed class SnapshotRestorer(
         if (settings.Keys is null)
             await CheckKeysAsync(prefix, canResume);
         var total = settings.Keys is null
-            ? snapshot.VerifyChecksums(prefix, progress)
+            ? snapshot.Verify(prefix, progress)
             : RequireAll(settings.Keys, snapshot);
-        await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot.Manifest);
+        await new TokenOrder(_ring, settings, progress).EnsureAsync(snapshot);
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
-        var import = ImportOf(snapshot.Id, prefix);
+        var import = ImportOf(snapshot.Choice, prefix);
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
@@ -67,16 +67,16 @@ internal sealed class SnapshotRestorer(
 
     /// <returns>The number of keys.</returns>
     /// <exception cref="CommandFailure">The snapshot lacks one of them.</exception>
-    private int RequireAll(KeySet keys, SnapshotReader snapshot)
+    private int RequireAll(KeySet keys, SavedState snapshot)
     {
-        var missing = snapshot.FindMissing(keys, progress);
+        var missing = snapshot.Verify(keys, progress);
         if (missing.Count == 0)
             return keys.Sorted.Count;
         var saved = snapshot.Manifest.Prefix;
         // The keys are not shortened, since a typing mistake may lie at the end.
         throw new CommandFailure(
             ExitCode.Failure,
-            $"The snapshot {snapshot.Id} does not have the {(missing.Count == 1 ? "key" : "keys")} "
+            $"The snapshot {snapshot.Choice} does not have the {(missing.Count == 1 ? "key" : "keys")} "
             + $"{string.Join(", ", missing.Select(key => $"'{key}'"))}. "
             + (saved == "" ? "" : $"It holds only keys under {Cells.Quote(saved)}. ")
             + "Check the spelling, or choose another snapshot with --id; 'akka-kv snapshot list' shows them.");
@@ -99,6 +99,7 @@ internal sealed class SnapshotRestorer(
             + "or --overwrite to also replace existing values.");
     }
 
+    /// <param name="id">See <see cref="SavedState.Choice"/>.</param>
     private ImportSettings ImportOf(string id, string prefix) =>
         new(prefix, NoOverwrite: settings.Existing == ExistingKeys.Keep, AssumeStopped: settings.AssumeStopped)
         {

@@ -51,7 +51,7 @@ internal static class StoreOptions
     {
         null or "" or "-" =>
             throw CommandFailure.Usage("Name a folder or s3://bucket/path. For a pipe, use export or import."),
-        var store when Path.GetFileName(store.TrimEnd('/')) is var id && SnapshotNames.IsId(id) =>
+        var store when SnapshotNames.IdOf(Path.GetFileName(store.TrimEnd('/'))) is { } id =>
             throw CommandFailure.Usage($"{id} is one snapshot. Name the place that holds it, and choose it with --id."),
         var store when store.StartsWith(S3Address.Scheme, StringComparison.OrdinalIgnoreCase) =>
             OpenS3(store, parsed, note),

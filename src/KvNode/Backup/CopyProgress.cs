@@ -25,9 +25,8 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
     }
 
     /// <summary>Reports a step of a snapshot's load, with the time that is left at the step's pace so far.</summary>
-    /// <param name="done">In entries.</param>
     /// <exception cref="OperationCanceledException">The load was cancelled.</exception>
-    public void ReportStep(string step, long done, long total)
+    public void ReportStep(string step, long done, long total, string unit = "entries")
     {
         if (step != _step.Name)
         {
@@ -39,7 +38,7 @@ internal sealed class CopyProgress(ILogger log, TimeProvider time, Func<bool> is
             return;
         var seconds = time.GetElapsedTime(_step.BeganAt).TotalSeconds * (total - done) / done;
         var left = TimeSpan.FromSeconds(Math.Max(1, seconds));
-        SnapshotLog.Progress(log, step, done, total, Display.Share(done, total), Display.Duration(left));
+        SnapshotLog.Progress(log, step, done, total, unit, Display.Share(done, total), Display.Duration(left));
     }
 
     private bool IsDue()

@@ -19,12 +19,22 @@ internal interface ISnapshotSource
 /// <summary>A snapshot whose manifest is intact, and whose parts all exist.</summary>
 internal interface ISnapshot : IDisposable
 {
+    /// <summary>It names the point too, if changes are loaded with the snapshot.</summary>
     string Id { get; }
 
+    /// <summary>For showing progress. With changes, a key may count twice.</summary>
     long Entries { get; }
 
     /// <summary>The time in its highest version.</summary>
     DateTimeOffset LastWrite { get; }
+
+    /// <summary>Verifies and sorts the changes, if there are any. Call it once, before <see cref="Read"/>.</summary>
+    /// <param name="report">Gets the number of files that are read, and of all.</param>
+    /// <exception cref="InvalidDataException">A file is missing or damaged.</exception>
+    /// <exception cref="IOException">A file cannot be fetched, or the temporary folder is unusable.</exception>
+    void Prepare(Action<long, long> report)
+    {
+    }
 
     /// <summary>All entries in key order. Each part is verified before its entries are read.</summary>
     /// <exception cref="InvalidDataException">While it is read: a part is damaged.</exception>

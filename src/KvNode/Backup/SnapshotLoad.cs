@@ -65,6 +65,7 @@ internal sealed class SnapshotLoad(ISnapshot snapshot, LoadPlan plan, StorageSet
         var isOwned = new bool[Key.Partitions];
         foreach (var partition in plan.Share.Partitions)
             isOwned[partition] = true;
+        snapshot.Prepare((done, total) => progress.ReportStep("Reading the changes of", done, total, "files"));
         var read = 0L;
         foreach (var (text, value, expiresAt) in snapshot.Read())
         {

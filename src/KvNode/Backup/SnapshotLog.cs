@@ -12,8 +12,9 @@ internal static partial class SnapshotLog
     public static partial void Warning(ILogger log, string warning);
 
     [LoggerMessage(
-        42, LogLevel.Information, "{Step} the snapshot: {Done} of {Total} entries ({Share}), about {Left} left")]
-    public static partial void Progress(ILogger log, string step, long done, long total, string share, string left);
+        42, LogLevel.Information, "{Step} the snapshot: {Done} of {Total} {Unit} ({Share}), about {Left} left")]
+    public static partial void Progress(
+        ILogger log, string step, long done, long total, string unit, string share, string left);
 
     [LoggerMessage(
         43, LogLevel.Information,

@@ -33,13 +33,15 @@ internal static class RestoreOptions
         HelpName = "ID",
     };
 
+    private static readonly Option<DateTimeOffset?> At = PointOption.Create("load");
+
     private static readonly Option<bool> AllowLowerTokens = new("--allow-lower-tokens")
     {
         Description = "load a snapshot that is ahead of this machine's clock; fencing tokens go backwards",
         Arity = ArgumentArity.Zero,
     };
 
-    private static readonly Option[] OfSnapshots = [Id, AllowLowerTokens, .. StoreOptions.S3Options];
+    private static readonly Option[] OfSnapshots = [Id, At, AllowLowerTokens, .. StoreOptions.S3Options];
 
     public static void AddToRun(Command run) => Add(run, OfNode);
 
@@ -52,7 +54,7 @@ internal static class RestoreOptions
             return null;
         var isCertain = Given(parsed.CommandResult).Any() || NamesSnapshots(place);
         var id = parsed.GetValue(Id);
-        var snapshots = new SnapshotSource(place, id == Newest ? null : id, parsed)
+        var snapshots = new SnapshotSource(place, id == Newest ? null : id, parsed.GetValue(At), parsed)
         {
             IsCertain = isCertain,
             AllowsLowerTokens = parsed.GetValue(AllowLowerTokens),

@@ -9,8 +9,10 @@ namespace KvNode.Commands;
 
 /// <summary>Reads a founder's snapshot with the code of <c>akka-kv snapshot</c>.</summary>
 /// <param name="id">Null for the newest.</param>
+/// <param name="at">Null for the newest point, if the snapshot has points.</param>
 /// <param name="parsed">Has the options for S3.</param>
-internal sealed class SnapshotSource(string place, string? id, ParseResult parsed) : ISnapshotSource
+internal sealed class SnapshotSource(string place, string? id, DateTimeOffset? at, ParseResult parsed)
+    : ISnapshotSource
 {
     public required bool IsCertain { get; init; }
 
@@ -21,14 +23,16 @@ internal sealed class SnapshotSource(string place, string? id, ParseResult parse
         var store = OpenStore(log);
         try
         {
-            var reader = Find(store, log);
-            var manifest = reader.Manifest;
-            SnapshotLog.Note(log, $"Loading the snapshot {reader.Id} from {place}: {SnapshotText.Summary(manifest)}");
+            var saved = Find(store, log);
+            var (manifest, name) = (saved.Manifest, saved.SnapshotId);
+            SnapshotLog.Note(log, $"Loading the snapshot {name} from {place}: {SnapshotText.Summary(manifest)}");
+            if (saved.PointNote is { } note)
+                SnapshotLog.Note(log, note);
             if (!manifest.WholeTransactions)
                 SnapshotLog.Warning(log, SnapshotText.EarlierRelease);
-            if (SnapshotText.LeftOutWarning(reader.Id, manifest) is { } warning)
+            if (SnapshotText.LeftOutWarning(name, manifest) is { } warning)
                 SnapshotLog.Warning(log, warning);
-            return new Snapshot(store, reader);
+            return new Snapshot(store, saved);
         }
         catch
         {
@@ -50,11 +54,14 @@ internal sealed class SnapshotSource(string place, string? id, ParseResult parse
     }
 
     /// <summary>No failure here is one of the configuration: at its next start, the node may find its ring.</summary>
-    private SnapshotReader Find(ISnapshotStore store, ILogger log)
+    private SavedState Find(ISnapshotStore store, ILogger log)
     {
         try
         {
-            return new SnapshotCatalog(store).OpenWhole(id, note => SnapshotLog.Note(log, note));
+            var found = SavedState.Find(store, id, at, note => SnapshotLog.Note(log, note));
+            return found.Snapshot.Problem is { } problem
+                ? throw SnapshotCatalog.Unusable(problem)
+                : SavedState.Open(store, found);
         }
         catch (CommandFailure e)
         {
@@ -62,17 +69,24 @@ internal sealed class SnapshotSource(string place, string? id, ParseResult parse
         }
     }
 
-    private sealed class Snapshot(ISnapshotStore store, SnapshotReader reader) : ISnapshot
+    private sealed class Snapshot(ISnapshotStore store, SavedState saved) : ISnapshot
     {
-        public string Id => reader.Id;
+        public string Id => saved.Name;
 
-        public long Entries => reader.Manifest.Entries;
+        public long Entries { get; private set; } = saved.Manifest.Entries;
 
-        public DateTimeOffset LastWrite => reader.Manifest.LastWrite();
+        public DateTimeOffset LastWrite => saved.LastWrite;
 
-        public IEnumerable<SnapshotEntry> Read() => reader.ReadAhead()
+        public void Prepare(Action<long, long> report) =>
+            Entries += saved.VerifyChanges(_ => true, step => report(step.Files, step.AllFiles));
+
+        public IEnumerable<SnapshotEntry> Read() => saved.ReadAhead()
             .Select(item => new SnapshotEntry(item.Key, item.Value, item.ExpiresAt?.ToUnixTimeMilliseconds()));
 
-        public void Dispose() => store.Dispose();
+        public void Dispose()
+        {
+            saved.Dispose();
+            store.Dispose();
+        }
     }
 }

@@ -13,7 +13,7 @@ internal sealed class SnapshotVote
 {
     private const string StartOver =
         "If the ring has not served yet, stop all founders, move their data folders aside, and start each with the "
-        + "same --restore and --id";
+        + "same --restore and --id, and for the snapshot of a follower the same --at";
 
     private readonly RingState _ring;
     private readonly IReadOnlyDictionary<string, RestoreRecord?> _answers;

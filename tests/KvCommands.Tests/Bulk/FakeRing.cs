@@ -18,6 +18,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Every put that has arrived, in order.</summary>
     public List<(string Key, string Value, long? Ttl)> Puts { get; } = [];
 
+    /// <summary>The condition of every put and delete that had one: the version, or "absent".</summary>
+    public Dictionary<string, string> Conditions { get; } = [];
+
     /// <summary>The <c>Kv-Not-After</c> of every batch that had one.</summary>
     public List<DateTimeOffset> Deadlines { get; } = [];
 
@@ -133,6 +136,10 @@ internal sealed class FakeRing : HttpMessageHandler
     private object Run(JsonNode? operation)
     {
         var key = (string)operation!["key"]!;
+        if (((string?)operation["ifMatch"] ?? (operation["ifNoneMatch"] is null ? null : "absent")) is { } condition)
+            Conditions[key] = condition.Trim('"');
+        if ((string?)operation["op"] == "delete")
+            return new { key, status = Values.Remove(key) ? 202 : 412, version = AnyVersion };
         if ((string?)operation["op"] != "get")
             return Put(operation);
         if (key == Unreadable)

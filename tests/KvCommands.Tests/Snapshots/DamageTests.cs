@@ -88,7 +88,7 @@ public sealed class DamageTests : SnapshotTest
 
     private async Task AssertFoundByParsing(string message)
     {
-        var snapshot = Catalog.Open(null, Said.WriteLine);
+        var snapshot = Catalog.ReaderOf(Catalog.Choose(null, Said.WriteLine));
         Assert.Throws<InvalidDataException>(() => snapshot.Verify("", new(Said, false, Time)));
         Assert.Contains(message, Said.ToString());
         Assert.Contains(message, (await Assert.ThrowsAsync<InvalidDataException>(() => Restore())).Message);

@@ -129,7 +129,8 @@ public sealed class KeyRestoreTests : S3Test
         Assert.NotEmpty(store.Folders());
         foreach (var id in store.Folders())
         {
-            var item = new SnapshotCatalog(store).Open(id, Said.WriteLine).Read("").ElementAt(100);
+            var catalog = new SnapshotCatalog(store);
+            var item = catalog.ReaderOf(catalog.Choose(id, Said.WriteLine)).Read("").ElementAt(100);
             Target.Values.Clear();
 
             await Restore(Keys(item.Key), id, store);

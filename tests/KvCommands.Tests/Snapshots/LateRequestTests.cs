@@ -166,6 +166,6 @@ public sealed class LateRequestTests : S3Test
     private async Task AssertRestores(string id, S3Store store)
     {
         Assert.Equal(3000, (await Restore(store: store)).Written);
-        Assert.Equal(id, new SnapshotCatalog(store).Open(id: null, Said.WriteLine).Id);
+        Assert.Equal(id, new SnapshotCatalog(store).Choose(id: null, Said.WriteLine).Id);
     }
 }

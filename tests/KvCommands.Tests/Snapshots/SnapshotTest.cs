@@ -83,12 +83,14 @@ public abstract class SnapshotTest : IDisposable
     }
 
     internal async Task<Tally> Restore(
-        RestoreSettings? settings = null, string? id = null, ISnapshotStore? store = null, bool keepsProgress = true)
+        RestoreSettings? settings = null, string? id = null, ISnapshotStore? store = null, bool keepsProgress = true,
+        DateTimeOffset? at = null)
     {
         using var client = Target.Connect();
         using var probe = Target.Probe();
         var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
-        var snapshot = new SnapshotCatalog(store ?? Store).Open(id, Said.WriteLine);
+        store ??= Store;
+        using var snapshot = SavedState.Open(store, SavedState.Find(store, id, at, Said.WriteLine));
         return await restorer.RunAsync(snapshot, keepsProgress ? State : null);
     }
 }

@@ -10,6 +10,9 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
     /// <summary>Gets the call, as in "write ID/FILE".</summary>
     public Action<string> Before { get; init; } = _ => { };
 
+    /// <summary>Gets the folder and the name of each file that was written.</summary>
+    public Action<string, string> After { get; init; } = (_, _) => { };
+
     public string Name => folder.Name;
 
     public long Used => Directory.Exists(Name) ? Folders().SelectMany(Files).Sum(file => file.Size) : 0;
@@ -36,6 +39,7 @@ internal sealed class WatchedStore(FolderStore folder, TimeProvider time) : ISna
             throw new StoreFailure(StoreTrouble.Full, "No room.", new IOException());
         folder.Write(id, file, content);
         File.SetLastWriteTimeUtc(PathOf(id, file), time.GetUtcNow().UtcDateTime);
+        After(id, file);
     }
 
     public Removal Delete(string id, string file)

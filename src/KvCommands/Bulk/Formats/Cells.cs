@@ -53,12 +53,15 @@ internal static class Cells
     {
         if (string.IsNullOrWhiteSpace(text))
             return null;
-        return DateTimeOffset.TryParseExact(
-            text.Trim(), TimeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+        return TryParseTime(text, out var time)
             ? time
             : throw new FormatException(
                 $"The expiry {Quote(text)} is not an ISO 8601 time with a zone. Write it as 2030-01-31T12:00:00Z.");
     }
+
+    /// <inheritdoc cref="ParseTime"/>
+    public static bool TryParseTime(string text, out DateTimeOffset time) => DateTimeOffset.TryParseExact(
+        text.Trim(), TimeFormats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out time);
 
     /// <summary>Makes <c>expiresAt</c>, <c>Expires At</c> and <c>EXPIRES_AT</c> one name.</summary>
     public static string Name(string text) => string.Concat(

@@ -20,7 +20,7 @@ internal static class DryRunOption
         return isGiven;
     }
 
-    private static void Print(IEnumerable<string> lines, Progress progress)
+    public static void Print(IEnumerable<string> lines, Progress progress)
     {
         using var output = new Output();
         if (output.IsTerminal)

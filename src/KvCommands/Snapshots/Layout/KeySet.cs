@@ -3,15 +3,13 @@ namespace KvCommands.Snapshots.Layout;
 /// <summary>The keys that a restore is limited to.</summary>
 internal sealed class KeySet
 {
-    private static readonly Comparer<string> RingOrder = Comparer<string>.Create(SnapshotPart.Compare);
-
     private readonly HashSet<string> _keys;
     private readonly List<string> _sorted;
 
     public KeySet(IEnumerable<string> keys)
     {
         _keys = new(keys, StringComparer.Ordinal);
-        _sorted = [.. _keys.Order(RingOrder)];
+        _sorted = [.. _keys.Order(SnapshotPart.KeyOrder)];
     }
 
     /// <summary>Each key once, in the order of a snapshot.</summary>
@@ -22,7 +20,7 @@ internal sealed class KeySet
     /// <summary>Whether any of the keys lies in the part's range.</summary>
     public bool Overlaps(SnapshotPart part)
     {
-        var found = _sorted.BinarySearch(part.FirstKey, RingOrder);
+        var found = _sorted.BinarySearch(part.FirstKey, SnapshotPart.KeyOrder);
         var next = found >= 0 ? found : ~found;
         return next < _sorted.Count && !SnapshotPart.Precedes(part.LastKey, _sorted[next]);
     }

@@ -7,25 +7,60 @@ internal static class SnapshotChoice
     /// <exception cref="CommandFailure">There is none, or the newest may not be the one that is meant.</exception>
     public static StoredSnapshot Newest(IReadOnlyList<StoredSnapshot> snapshots, string store)
     {
-        var manifests = snapshots.Select(snapshot => snapshot.Manifest).OfType<SnapshotManifest>().ToList();
-        // After a disaster, the newest may be of the empty ring that has replaced the lost one.
-        RequireOne(manifests.DistinctBy(manifest => manifest.Ring).Count(), "rings");
-        RequireOne(manifests.DistinctBy(manifest => manifest.Prefix).Count(), "prefixes");
+        RequireOneSeries(snapshots, store);
         var finished = snapshots.Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished);
-        return finished.MaxBy(snapshot => snapshot.Id, StringComparer.Ordinal) ?? throw new CommandFailure(
+        return finished.MaxBy(Recency, StringComparer.Ordinal) ?? throw new CommandFailure(
             ExitCode.Failure,
             snapshots.Count == 0
                 ? $"{store} holds no snapshots. Name the place that was given to 'akka-kv snapshot save'."
                 : $"{store} holds only unfinished snapshots. Their saves are still running, or were interrupted.");
+    }
 
-        void RequireOne(int count, string what)
+    /// <param name="text">A key or a prefix.</param>
+    /// <param name="warn">Is told of each snapshot that may have points, but cannot be read.</param>
+    /// <returns>The snapshots that have points, and hold all keys that begin with the text.</returns>
+    /// <exception cref="CommandFailure">There is none.</exception>
+    public static List<StoredSnapshot> Covering(
+        IReadOnlyList<StoredSnapshot> snapshots, string text, string store, Action<string> warn)
+    {
+        foreach (var unreadable in snapshots.Where(snapshot => snapshot.Status == SnapshotStatus.Unreadable))
+            warn($"Skipping {unreadable.Id}, which is unreadable: {unreadable.Problem}");
+        var followed = snapshots.Where(snapshot => snapshot is { Manifest: not null, LastPoint: not null }).ToList();
+        if (followed.Count == 0)
+            throw new CommandFailure(ExitCode.Failure, PointChoice.NoneIn(store));
+        var covering = followed.FindAll(
+            snapshot => text.StartsWith(snapshot.Manifest!.Prefix, StringComparison.Ordinal));
+        var prefixes = followed.Select(snapshot => Cells.Quote(snapshot.Manifest!.Prefix)).Distinct();
+        return covering.Count > 0 ? covering : throw CommandFailure.Usage(
+            $"The points in {store} hold only keys under {string.Join(" and ", prefixes)}, which does not cover "
+            + $"{Cells.Quote(text)}.");
+    }
+
+    /// <exception cref="CommandFailure">The snapshots are of several rings or prefixes.</exception>
+    public static void RequireOneSeries(IReadOnlyList<StoredSnapshot> snapshots, string store)
+    {
+        RequireOneRing(snapshots, store);
+        RequireOne(snapshots, manifest => manifest.Prefix, "prefixes", store);
+    }
+
+    /// <summary>After a disaster, the newest may be of the empty ring that has replaced the lost one.</summary>
+    public static void RequireOneRing(IReadOnlyList<StoredSnapshot> snapshots, string store) =>
+        RequireOne(snapshots, manifest => manifest.Ring, "rings", store);
+
+    /// <summary>Sorts by the last point, or else by the start. An id begins with that time.</summary>
+    private static string Recency(StoredSnapshot snapshot) =>
+        snapshot.LastPoint is { } point ? SnapshotNames.Stamp(point) : snapshot.Id;
+
+    private static void RequireOne(
+        IReadOnlyList<StoredSnapshot> snapshots, Func<SnapshotManifest, string?> trait, string what, string store)
+    {
+        var manifests = snapshots.Select(snapshot => snapshot.Manifest).OfType<SnapshotManifest>();
+        var count = manifests.DistinctBy(trait).Count();
+        if (count > 1)
         {
-            if (count > 1)
-            {
-                throw CommandFailure.Usage(
-                    $"{store} holds snapshots of {count} {what}, so the newest may not be the one you want. "
-                    + "Choose one with --id; 'akka-kv snapshot list' shows them.");
-            }
+            throw CommandFailure.Usage(
+                $"{store} holds snapshots of {count} {what}, so the newest may not be the one you want. "
+                + "Choose one with --id; 'akka-kv snapshot list' shows them.");
         }
     }
 }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace KvCommands.Snapshots.Layout;
 
 /// <summary>The content of <c>snapshot.json</c>. It is written last, and makes a snapshot complete.</summary>
@@ -32,6 +34,10 @@ internal sealed record SnapshotManifest
 
     /// <summary>The nodes that the save went on without. Null from an earlier release, which ignores it.</summary>
     public IReadOnlyList<string>? LeftOut { get; init; }
+
+    /// <summary>A follower has saved it, and stores changes beside it. Earlier releases ignore both.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Followed { get; init; }
 
     /// <summary>In hexadecimal, as in an ETag; zero without entries.</summary>
     public required string HighestVersion { get; init; }
@@ -69,9 +75,11 @@ internal sealed record SnapshotManifest
 
     public byte[] ToJson() => [.. JsonSerializer.SerializeToUtf8Bytes(this, Json), (byte)'\n'];
 
-    /// <summary>The time in the highest version, which is all but its lowest 20 bits.</summary>
-    public DateTimeOffset LastWrite() =>
-        DateTimeOffset.FromUnixTimeMilliseconds((long)(Convert.ToUInt64(HighestVersion, 16) >> 20));
+    public static DateTimeOffset TimeOf(KvVersion version) =>
+        DateTimeOffset.FromUnixTimeMilliseconds(VersionTime.Of(version));
+
+    /// <summary>The time in the highest version.</summary>
+    public DateTimeOffset LastWrite() => TimeOf(new(Convert.ToUInt64(HighestVersion, 16)));
 
     /// <returns>Why <see cref="ToJson"/> could not be read again; null if it could.</returns>
     public string? WhyUnreadable() => Fault() ?? (ToJson().Length is > MaxSize and var size

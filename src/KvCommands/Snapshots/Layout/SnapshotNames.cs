@@ -16,9 +16,31 @@ internal static partial class SnapshotNames
     /// <summary>With more digits, a shell would no longer sort the parts.</summary>
     public const int MaxParts = 99_999;
 
+    private const string ChangesSuffix = ".changes";
+    private const string StampFormat = "yyyyMMdd'T'HHmmss.fff'Z'";
+
     /// <summary>Ids sort by time.</summary>
-    public static string Id(DateTimeOffset start, int chance) => string.Create(
-        CultureInfo.InvariantCulture, $"{start.UtcDateTime:yyyyMMdd'T'HHmmss.fff}Z-{chance & 0xFFFFFF:x6}");
+    public static string Id(DateTimeOffset start, int chance) => $"{Stamp(start)}-{chance & 0xFFFFFF:x6}";
+
+    /// <summary>A time as it stands in a name.</summary>
+    public static string Stamp(DateTimeOffset time) =>
+        time.UtcDateTime.ToString(StampFormat, CultureInfo.InvariantCulture);
+
+    /// <returns>Null if it is no <see cref="Stamp"/>.</returns>
+    public static DateTimeOffset? TimeIn(string stamp) => DateTimeOffset.TryParseExact(
+        stamp, StampFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+        ? time
+        : null;
+
+    /// <summary>The folder of a snapshot's changes, which lies beside its own.</summary>
+    public static string ChangesOf(string id) => id + ChangesSuffix;
+
+    /// <returns>The snapshot whose parts or changes the folder holds; null if it has another name.</returns>
+    public static string? IdOf(string folder) =>
+        (folder.EndsWith(ChangesSuffix, StringComparison.Ordinal) ? folder[..^ChangesSuffix.Length] : folder) is var id
+        && IsId(id)
+            ? id
+            : null;
 
     /// <param name="number">From 1.</param>
     public static string Part(int number) => $"{number:D5}.jsonl.gz";

@@ -14,11 +14,21 @@ internal sealed record SnapshotPart(
     /// <summary>How many parts a command works on at once, and so holds in memory.</summary>
     public const int AtOnce = 2;
 
+    /// <inheritdoc cref="Compare"/>
+    public static Comparer<string> KeyOrder { get; } = Comparer<string>.Create(Compare);
+
     public static string ChecksumOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
     /// <summary>The ring sorts by UTF-8, which differs from the order of .NET's strings beyond U+FFFF.</summary>
-    public static int Compare(string key, string other) =>
-        Encoding.UTF8.GetBytes(key).AsSpan().SequenceCompareTo(Encoding.UTF8.GetBytes(other));
+    public static int Compare(string key, string other)
+    {
+        var common = key.AsSpan().CommonPrefixLength(other);
+        return common == key.Length || common == other.Length
+            ? key.Length - other.Length
+            : Rank(key[common]) - Rank(other[common]);
+
+        static int Rank(char unit) => char.IsSurrogate(unit) ? unit + 0x10000 : unit;
+    }
 
     public static bool Precedes(string key, string other) => Compare(key, other) < 0;
 

@@ -6,6 +6,21 @@ namespace KvCommands.Snapshots.Layout;
 internal sealed record StoredSnapshot(
     string Id, IReadOnlyList<StoredFile> Files, SnapshotManifest? Manifest = null, string? Problem = null)
 {
+    public ChangeChain Changes { get; init; } = ChangeChain.None;
+
+    /// <summary>That of the last linked point. Only a listing for the user reads it.</summary>
+    public DateTimeOffset? CompleteUntil { get; init; }
+
+    /// <summary>Why its newest points cannot be restored, as far as a listing for the user has noticed.</summary>
+    public string? ChainProblem { get; init; }
+
+    /// <summary>Its own files and those of its changes.</summary>
+    public IEnumerable<StoredFile> AllFiles => Files.Concat(Changes.Stored);
+
+    /// <summary>The time of its newest point, whether or not that is intact; null if it has none.</summary>
+    public DateTimeOffset? LastPoint => Changes.Points is [.., var last] ? last.Point : null;
+
+    /// <summary>The status of the snapshot itself, whatever has become of its changes.</summary>
     public SnapshotStatus Status => (Manifest, Problem) switch
     {
         (null, null) => SnapshotStatus.Unfinished,
@@ -16,10 +31,20 @@ internal sealed record StoredSnapshot(
 
     public bool IsMarkedAbandoned => Files.Any(file => file.Name == SnapshotNames.Abandoned);
 
+    /// <summary>
+    /// How far its last linked point lags behind; null without such a point. The file's date counts too, since ring
+    /// time may have been far ahead.
+    /// </summary>
+    public TimeSpan? LagAt(DateTimeOffset now) => IsUsable && CompleteUntil is { } until
+        ? now - new[] { until, Changes.LastLinkedPoint!.WrittenAt }.Min()
+        : null;
+
+    public bool IsUsable => Status == SnapshotStatus.Complete && !IsMarkedAbandoned;
+
     /// <summary>Whether only the mark is left, and perhaps a manifest that arrived after the parts had gone.</summary>
     public bool IsDiscarded =>
         IsMarkedAbandoned && Status is SnapshotStatus.Unfinished or SnapshotStatus.Damaged
-        && Files.All(file => file.Name is SnapshotNames.Abandoned or SnapshotNames.Manifest);
+        && AllFiles.All(file => file.Name is SnapshotNames.Abandoned or SnapshotNames.Manifest);
 }
 
 internal sealed record StoredFile(string Name, long Size, DateTimeOffset WrittenAt);

@@ -1,0 +1,114 @@
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Snapshots.Archive;
+
+/// <summary>
+/// Reads the files of a snapshot's chain. No line is read before the checksum of its file. For a missing or damaged
+/// file it throws an <see cref="InvalidDataException"/> that names the last point before that file.
+/// </summary>
+internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
+{
+    /// <summary>Most files are tiny, and a day has 17,000, so S3's round trips must overlap.</summary>
+    private const int FilesAtOnce = 32;
+
+    private readonly string _folder = SnapshotNames.ChangesOf(snapshot.Id);
+    private readonly ChangeChain _chain = snapshot.Changes;
+
+    /// <returns>All files that lead to this one, oldest first, and the file itself.</returns>
+    public List<ChangeFile> PathTo(ChangeFile last)
+    {
+        var path = _chain.PathTo(last);
+        return _chain.IsLinked(last) ? path : throw Hole(path[0]);
+    }
+
+    /// <summary>Says which file is missing; null if none is.</summary>
+    public string? HoleText => _chain.AfterHole is { } after ? Hole(after).Message : null;
+
+    public ChangeTrailer TrailerOf(ChangeFile file) => Read([file], _ => false).Single().Trailer;
+
+    /// <summary>Fetches a few files at once, and unpacks one at a time.</summary>
+    public IEnumerable<(ChangeFile File, ChangeTrailer Trailer, List<Change> Changes)> Read(
+        IEnumerable<ChangeFile> files, Func<string, bool> isWanted)
+    {
+        using var buffer = new MemoryStream();
+        foreach (var (file, content) in Groups(files).SelectMany(Fetch))
+            yield return Unpack(file, content, buffer, isWanted);
+    }
+
+    /// <summary>Checks every line of every branch.</summary>
+    public void Verify(Progress progress)
+    {
+        progress.Begin("Verifying changes");
+        var linked = _chain.Files.Where(_chain.IsLinked).ToList();
+        var (files, lines) = (0, 0L);
+        foreach (var (_, trailer, _) in Read(linked, _ => true))
+            progress.Show(lines += trailer.Lines, (double)++files / linked.Count);
+        if (_chain.AfterHole is { } after)
+            throw Hole(after);
+    }
+
+    /// <summary>Adds what a listing tells of the chain. It reads only the file of the last point.</summary>
+    public StoredSnapshot Describe()
+    {
+        var described = snapshot with { ChainProblem = HoleText };
+        try
+        {
+            return _chain.LastLinkedPoint is { } last
+                ? described with { CompleteUntil = TrailerOf(last).CompleteUntil }
+                : described;
+        }
+        catch (InvalidDataException e)
+        {
+            return described with { ChainProblem = e.Message };
+        }
+    }
+
+    private static IEnumerable<List<ChangeFile>> Groups(IEnumerable<ChangeFile> files)
+    {
+        var (group, size) = (new List<ChangeFile>(), 0L);
+        foreach (var file in files)
+        {
+            group.Add(file);
+            size += file.Size;
+            if (group.Count < FilesAtOnce && size < SnapshotPart.FullLength)
+                continue;
+            yield return group;
+            (group, size) = ([], 0);
+        }
+
+        yield return group;
+    }
+
+    private List<(ChangeFile File, FileContent? Content)> Fetch(List<ChangeFile> group)
+    {
+        var fetched = new List<(ChangeFile, FileContent?)>();
+        using var workers = new PartWorkers<(ChangeFile, FileContent?)>(FilesAtOnce, fetched.Add);
+        foreach (var file in group)
+            workers.Start(() => (file, store.Read(_folder, file.Name, ChangeLines.MaxLength)));
+        workers.Finish();
+        return fetched;
+    }
+
+    private (ChangeFile, ChangeTrailer, List<Change>) Unpack(
+        ChangeFile file, FileContent? content, MemoryStream buffer, Func<string, bool> isWanted)
+    {
+        try
+        {
+            var packed = content?.Bytes ?? throw new FormatException("is missing.");
+            var lines = ChangeLines.Unpack(snapshot.Id, file, packed, buffer);
+            return (file, lines.Trailer, lines.Changes(isWanted));
+        }
+        catch (FormatException e)
+        {
+            throw new InvalidDataException($"{store.PathOf(_folder, file.Name)} {e.Message} {WayBack(file)}", e);
+        }
+    }
+
+    private InvalidDataException Hole(ChangeFile after) =>
+        new($"{store.PathOf(_folder, $"{after.Number - 1:D8}-*")} is missing or empty. {WayBack(after)}");
+
+    private string WayBack(ChangeFile file) => _chain.PointBefore(file)?.Point is { } time
+        ? $"The last intact point before it is {Cells.Time(time)}, which a restore with --at can still use."
+        : $"The snapshot {snapshot.Id} has no point before it. 'akka-kv snapshot list' shows the points of the others. "
+            + $"To use the snapshot without its changes, move {_folder} aside.";
+}

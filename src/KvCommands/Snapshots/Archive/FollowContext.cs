@@ -1,0 +1,33 @@
+using System.Net;
+using Akka.Kv.Client.Backups;
+using Akka.Kv.Client.Views;
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Snapshots.Archive;
+
+/// <summary>What the parts of a <see cref="Follower"/> share.</summary>
+/// <param name="Client">It follows a ring that replaces its own.</param>
+/// <param name="Chance">Returns a random number that is not negative.</param>
+internal sealed record FollowContext(
+    KvClient Client, RingChecks Ring, ISnapshotStore Store, FollowSettings Settings, Progress Progress,
+    TimeProvider Time, Func<int> Chance)
+{
+    public SnapshotCatalog Catalog { get; } = new(Store);
+
+    public IAsyncEnumerable<BackupEvent> Watch(string? position, CancellationToken stop) =>
+        Client.WatchForBackupAsync(Settings.Prefix, position, stop);
+
+    public SnapshotSaver NewSaver() => new(Client, Ring, Store, Progress, Time) { ViewTimeout = Settings.ViewTimeout };
+
+    public ChainWriter NewWriter(string id) =>
+        new(Store, id, $"{1 + (Chance() % 0xFFFFFF):x6}", Settings.FileLength);
+
+    /// <summary>Whether the failure may pass by itself. Only a refusal of the API key or of an option cannot.</summary>
+    public static bool MayPass(Exception failure) => failure switch
+    {
+        KvException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } => false,
+        KvRefusedException refusal => refusal.ProblemType is "other-ring" or View.ClosedProblem,
+        _ => failure is KvException or CommandFailure or IOException or InvalidDataException
+            or UnauthorizedAccessException,
+    };
+}

@@ -1,0 +1,116 @@
+namespace KvCommands.Snapshots.Archive;
+
+/// <summary>Returns the keys under a prefix to a point, one conditional write for each key that differs.</summary>
+/// <param name="print">Gets the lines of one batch of steps.</param>
+internal sealed class Reverter(
+    KvClient client, bool isDryRun, Action<IEnumerable<string>> print, Progress progress, TimeProvider time)
+{
+    private const int MaxSteps = 1024;
+    private const int MaxSize = 4 << 20;
+
+    private readonly RingTime _ringTime = new(client, time);
+    private readonly Dictionary<RevertAction, long> _counts = [];
+    private long _changedMeanwhile;
+    private bool _hasBegun;
+
+    /// <summary>What an early end leaves behind, for the user.</summary>
+    public string Aftermath =>
+        _hasBegun ? "The revert is incomplete. To finish it, repeat the command." : "Nothing was written.";
+
+    /// <summary>The keys that still differ from the point.</summary>
+    public long Left => Count(RevertAction.Leave) + _changedMeanwhile;
+
+    /// <exception cref="InvalidDataException">A file is damaged. All are checked before a write.</exception>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task RunAsync(SavedState saved, string prefix)
+    {
+        saved.Verify(prefix, progress);
+        await _ringTime.RefreshAsync();
+        using var leftOut = new LeftOutNodes(client);
+        progress.Begin(isDryRun ? "Comparing" : "Reverting");
+        var listing = client.ListOfAllNodesAsync(prefix).Select((entry, index) =>
+        {
+            progress.Show(index + 1, share: null);
+            return entry;
+        });
+        var (steps, size) = (new List<RevertStep>(), 0L);
+        await foreach (var step in RevertStep.Between(listing, saved.Read(prefix), _ringTime))
+        {
+            steps.Add(step);
+            size += (step.Current?.Value.Length ?? 0L) + (step.Saved?.Value.Length ?? 0L);
+            if (steps.Count < MaxSteps && size < MaxSize)
+                continue;
+            await TakeAsync(steps);
+            (steps, size) = ([], 0);
+        }
+
+        await TakeAsync(steps);
+        progress.Warn(leftOut.ListingWarning);
+    }
+
+    public IEnumerable<string> Describe()
+    {
+        var (created, overwritten, deleted) =
+            (Count(RevertAction.Create), Count(RevertAction.Overwrite), Count(RevertAction.Delete));
+        yield return isDryRun
+            ? $"Would create {Progress.Entries(created)}, overwrite {overwritten:N0} and delete {deleted:N0}."
+            : $"Created {Progress.Entries(created)}, overwrote {overwritten:N0} and deleted {deleted:N0}.";
+        if (Count(RevertAction.Leave) is > 0 and var expiring)
+        {
+            yield return $"{(isDryRun ? "Would leave" : "Left")} {Progress.Entries(expiring)} with an expiry, since "
+                + "that may be a lease. To revert such a key, delete it first.";
+        }
+
+        if (_changedMeanwhile > 0)
+            yield return $"Left {Progress.Entries(_changedMeanwhile)} that clients wrote or deleted meanwhile.";
+        if (isDryRun)
+            yield return "Nothing was written.";
+    }
+
+    private long Count(RevertAction action) => _counts.GetValueOrDefault(action);
+
+    private async Task TakeAsync(List<RevertStep> steps)
+    {
+        if (isDryRun)
+        {
+            steps.ForEach(step => _counts[step.Action] = Count(step.Action) + 1);
+            print(steps.SelectMany(step => step.ToLinesWithValues()));
+            return;
+        }
+
+        var results = await WriteAsync([.. steps.Where(step => step.Action != RevertAction.Leave)]);
+        print([.. steps.Select(step => Settle(step, results.GetValueOrDefault(step.Key))).OfType<string>()]);
+        var failed = results.Values.Where(result => result.Error is not null).ToList();
+        if ((failed.Find(result => result.Outcome == KvOutcome.Unknown) ?? failed.FirstOrDefault()) is { } first)
+        {
+            progress.Note($"{Progress.Entries(failed.Count)} failed, such as {Cells.Quote(first.Key)}.");
+            throw first.Error!;
+        }
+    }
+
+    private async Task<Dictionary<string, KvResult>> WriteAsync(List<RevertStep> steps)
+    {
+        if (steps.Count == 0)
+            return [];
+        await _ringTime.RefreshAsync();
+        _hasBegun = true;
+        var results = await client.BatchAsync(steps.Select(step => step.Operation(_ringTime)));
+        return results.ToDictionary(result => result.Key, StringComparer.Ordinal);
+    }
+
+    /// <param name="result">Null if nothing was sent.</param>
+    /// <returns>The step's line; null if its write has failed.</returns>
+    private string? Settle(RevertStep step, KvResult? result)
+    {
+        if (result?.Error is not null)
+            return null;
+        if (result is { Outcome: not KvOutcome.Succeeded })
+        {
+            _changedMeanwhile++;
+            return $"leave\t{Escaping.Field(step.Key)}\tchanged meanwhile";
+        }
+
+        _counts[step.Action] = Count(step.Action) + 1;
+        return result is null ? $"{step.ToLine()}\texpires" : step.ToLine();
+    }
+}

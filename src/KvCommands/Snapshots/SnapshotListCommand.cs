@@ -1,0 +1,65 @@
+using KvCommands.Snapshots.Archive;
+using KvCommands.Snapshots.Stores;
+
+namespace KvCommands.Snapshots;
+
+/// <summary><c>akka-kv snapshot list</c>.</summary>
+internal static class SnapshotListCommand
+{
+    private static readonly Option<bool> Json = DataCommand.Flag("--json", "print one JSON object a line");
+
+    private static readonly Option<TimeSpan?> MaxLag = Duration.Option(
+        "--max-lag",
+        "exit with 8 unless a follower's last point has all writes up to this long ago, such as 60s",
+        longest: TimeSpan.FromDays(36_500));
+
+    public static Command Create() => BulkCommand.RunningWithoutRing(
+        StoreOptions.AddTo(new("list", "Lists the snapshots, oldest first") { Json, MaxLag }), Run);
+
+    /// <returns>The oldest first, with what their last points tell.</returns>
+    public static List<StoredSnapshot> Describe(ISnapshotStore store) =>
+    [
+        .. new SnapshotCatalog(store).List()
+            .Select(found => found.Manifest is null ? found : new ChainReader(store, found).Describe()),
+    ];
+
+    /// <exception cref="CommandFailure">No unbroken chain is that recent.</exception>
+    public static void RequireRecent(
+        IEnumerable<StoredSnapshot> snapshots, TimeSpan maxLag, DateTimeOffset now, string store)
+    {
+        var lag = snapshots.Min(snapshot => snapshot.LagAt(now));
+        if (lag <= maxLag)
+            return;
+        var finding = lag is { } behind
+            ? $"The newest intact point in {store} lacks the writes of the last {behind.TotalSeconds:N0} s, and "
+                + $"--max-lag allows {maxLag.TotalSeconds:0.###} s."
+            : $"{store} holds no intact point.";
+        throw new CommandFailure(
+            ExitCode.Degraded, $"{finding} Check that 'akka-kv snapshot follow' runs, and read its messages.");
+    }
+
+    private static void Run(ParseResult parsed, Progress progress)
+    {
+        using var store = StoreOptions.Open(parsed, progress.Note);
+        var snapshots = Describe(store);
+        var now = TimeProvider.System.GetUtcNow();
+        if (snapshots.Count == 0)
+            progress.Note($"{store.Name} holds no snapshots.");
+        else
+            Print(snapshots, parsed.GetValue(Json), progress);
+        if (parsed.GetValue(MaxLag) is { } maxLag)
+            RequireRecent(snapshots, maxLag, now, store.Name);
+    }
+
+    private static void Print(List<StoredSnapshot> snapshots, bool asJson, Progress progress)
+    {
+        using (var output = new Output())
+            output.WriteLine(asJson ? SnapshotText.JsonLines(snapshots) : SnapshotText.Table(snapshots));
+        foreach (var problem in snapshots.Select(found => found.Problem ?? found.ChainProblem).OfType<string>())
+            progress.Note(problem);
+        if (SnapshotText.Caveat(snapshots) is { } caveat)
+            progress.Note(caveat);
+        foreach (var snapshot in snapshots)
+            progress.Warn(SnapshotText.LeftOutWarning(snapshot.Id, snapshot.Manifest));
+    }
+}

@@ -1,0 +1,107 @@
+using KvCommands.Snapshots.Archive;
+
+namespace KvCommands.Tests.Snapshots.Archive;
+
+public sealed class HistoryTests : ArchiveTest
+{
+    [Fact]
+    public async Task Each_state_comes_once_newest_first_with_the_last_point_before_it()
+    {
+        using var writer = await Begin();
+        var first = Point(writer);
+        Point(writer, "a=good b=other");
+        var good = Point(writer, "a=good", corrections: "a=hidden");
+        var bad = Point(writer, "a=bad");
+        Point(writer, "-a -a");
+
+        Assert.Equal([("deleted", bad), ("bad", good), ("good", first), ("0", null)], History("a"));
+        Assert.Equal("a=bad b=other c=0", StateAt(bad));
+    }
+
+    [Fact]
+    public async Task A_key_has_no_history_from_before_it_was_created()
+    {
+        using var writer = await Begin();
+        var before = Point(writer, "-d -e");
+        Point(writer, "d=1");
+
+        Assert.Equal([("1", before)], History("d"));
+        Assert.Empty(History("e"));
+    }
+
+    [Fact]
+    public async Task Changes_that_two_chains_and_a_snapshot_share_are_not_repeated()
+    {
+        using var old = await Begin();
+        var first = Point(old);
+        var last = Point(old, "a=1");
+        Source.Values["a"] = "3";
+        using var next = await Begin();
+        Point(old, "a=2 a=3");
+        var resumed = Point(next, "a=2 a=3");
+        Point(next, "a=4");
+
+        Assert.Equal([("4", resumed), ("3", last), ("2", last), ("1", first), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task During_a_save_the_earlier_chain_tells_the_points_and_the_overlap_is_not_repeated()
+    {
+        using var old = await Begin();
+        var first = Point(old);
+        Source.Values["a"] = "2";
+        using var next = await Begin();
+        var one = Point(old, "a=1");
+        Point(old, "a=2");
+        var begun = Point(next, "a=2");
+        Change[] overlap = [new("a", "3"u8.ToArray()) { Version = new(ulong.MaxValue - 1) }, new("a", Value: null)];
+        Array.ForEach(overlap, old.Add);
+        var before = Catalog.Get(old.Id).LastPoint;
+        Point(old);
+        Array.ForEach(overlap, next.Add);
+        Point(next);
+
+        Assert.Equal([("deleted", begun), ("3", before), ("2", one), ("1", first), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task A_missing_file_hides_only_the_changes_after_it_and_is_named()
+    {
+        using var writer = await Begin();
+        Point(writer, "a=1");
+        Point(writer, "a=2");
+        Point(writer, "a=3");
+        File.Delete(PathOf(writer.Id, 2));
+
+        Assert.Equal([("1", null), ("0", null)], History("a"));
+        Assert.Contains("Some changes are left out", Said.ToString());
+    }
+
+    [Fact]
+    public async Task A_change_between_two_chains_is_undone_by_the_last_point_of_the_earlier()
+    {
+        using var old = await Begin();
+        var last = Point(old);
+        Source.Values.Remove("a");
+        using var next = await Begin();
+        Point(next);
+
+        Assert.Equal([("deleted", last), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public void A_value_cannot_steer_the_terminal()
+    {
+        var version = new KvVersion((ulong)Samples.Now.ToUnixTimeMilliseconds() << 20);
+        var state = new KeyState(new("k", "\e[2J\n"u8.ToArray()) { Version = version }, UndoAt: null);
+
+        Assert.Matches(@"^put +2030-01-31T00:00:00\.000Z  - +\\x1b\[2J\\n$", HistoryCommand.RowOf(state));
+        Assert.StartsWith("""{"valueBase64":"G1sySgo=","version":""", HistoryCommand.JsonOf(state));
+    }
+
+    private List<(string, DateTimeOffset?)> History(string key) =>
+    [
+        .. new KeyHistory(Store, key, Progress).Read(Catalog.List()).Select(state =>
+            (state.Change.Value is { } value ? Encoding.UTF8.GetString(value) : "deleted", state.UndoAt)),
+    ];
+}

@@ -1,0 +1,138 @@
+using KvCommands.Snapshots.Archive;
+using KvPlatform;
+
+namespace KvCommands.Tests.Snapshots.Archive;
+
+public sealed class RevertTests : ArchiveTest
+{
+    private const string Listed = "1a1fc30134807e32";
+
+    private readonly List<string> _printed = [];
+
+    public RevertTests() => (Target.Identity, Target.ListedVersion) = (Source.Identity, Listed);
+
+    [Fact]
+    public async Task Only_keys_that_differ_are_written_each_if_it_is_still_as_listed()
+    {
+        var at = await Archive("k/gone=1 k/same=2 k/wrong=3 k/z=4");
+        Fill("a=other k/new=5 k/same=2 k/wrong=6");
+
+        var reverter = await Revert(at);
+
+        Assert.Equal("a=other k/gone=1 k/same=2 k/wrong=3 k/z=4", TargetText());
+        Assert.Equal(["create\tk/gone", "delete\tk/new", "overwrite\tk/wrong", "create\tk/z"], _printed);
+        Assert.Equal(
+            ["k/gone absent", $"k/new {Listed}", $"k/wrong {Listed}", "k/z absent"],
+            Target.Conditions.Select(entry => $"{entry.Key} {entry.Value}").Order(StringComparer.Ordinal));
+        Assert.Equal(0, reverter.Left);
+        Assert.Equal(["Created 2 entries, overwrote 1 and deleted 1."], reverter.Describe());
+    }
+
+    [Fact]
+    public async Task A_dry_run_shows_both_values_and_writes_nothing()
+    {
+        var at = await Archive("k/gone=1 k/wrong=3");
+        Fill("k/new=5 k/wrong=\e6");
+
+        await Revert(at, isDryRun: true);
+
+        Assert.Equal(
+            ["create\tk/gone", "+\t1", "delete\tk/new", "-\t5", "overwrite\tk/wrong", "-\t\\x1b6", "+\t3"], _printed);
+        Assert.Empty(Target.Conditions);
+    }
+
+    [Fact]
+    public async Task A_live_value_that_expires_and_a_key_that_changes_meanwhile_are_left()
+    {
+        var at = await Archive("k/busy=1 k/lease=old k/renewed=same");
+        Fill("k/busy=2 k/lease=held k/new-lease=held k/renewed=same");
+        foreach (var key in Target.Values.Keys.Skip(1))
+            Target.Expiries[key] = Samples.Now.AddDays(1).ToUnixTimeMilliseconds();
+        Target.Fault = (_, _) => 412;
+
+        var reverter = await Revert(at);
+
+        Assert.Equal("k/busy=2 k/lease=held k/new-lease=held k/renewed=same", TargetText());
+        Assert.Equal(["leave\tk/busy\tchanged meanwhile", "leave\tk/lease\texpires"], _printed[..2]);
+        Assert.Equal(4, reverter.Left);
+    }
+
+    [Fact]
+    public async Task A_saved_value_keeps_its_expiry_and_is_gone_once_that_has_passed()
+    {
+        using var writer = await Begin();
+        writer.Add(new("k/alive", [49], Samples.Now.AddHours(1)));
+        writer.Add(new("k/expired", [49], Samples.Now));
+        var at = Point(writer);
+        Target.RingTime = Samples.Now.AddMinutes(59);
+
+        await Revert(at);
+
+        Assert.Equal([("k/alive", "1", 60_000)], Target.Puts);
+    }
+
+    [Fact]
+    public async Task An_unknown_outcome_ends_it_and_a_repeat_finishes_it()
+    {
+        var at = await Archive("k/1=1 k/2=2");
+        Target.Fault = (key, _) => key == "k/1" ? 504 : null;
+        await Assert.ThrowsAsync<KvOutcomeUnknownException>(() => Revert(at));
+        Target.Fault = (_, _) => null;
+
+        await Revert(at);
+
+        Assert.Equal(["create\tk/2", "create\tk/1"], _printed);
+    }
+
+    [Fact]
+    public async Task More_differences_than_fit_a_batch_are_all_reverted()
+    {
+        var at = await Archive(string.Join(' ', Enumerable.Range(0, 1500).Select(i => $"k/{2 * i:D4}=v")));
+        Fill(string.Join(' ', Enumerable.Range(0, 1500).Select(i => $"k/{2 * i + 1:D4}=v")));
+
+        await Revert(at);
+
+        Assert.Equal(Enumerable.Range(0, 1500).Select(i => $"k/{2 * i:D4}"), Target.Values.Keys);
+    }
+
+    [Fact]
+    public async Task A_prefix_that_is_not_wholly_covered_and_another_ring_are_refused()
+    {
+        using var writer = await Begin("k/");
+        var at = Point(writer);
+
+        Assert.Contains("only keys under 'k/', which does not cover 'k'", Refusal("k", Source.Identity));
+        Assert.Contains("of the ring source, not of this one", Refusal("k/", "other"));
+        using var saved = RevertCommand.Find(Store, "k/sub", at, writer.Id, "other", Said.WriteLine);
+        Assert.Equal(writer.Id, saved.SnapshotId);
+
+        string Refusal(string prefix, string? ring)
+        {
+            var refusal = Assert.Throws<CommandFailure>(
+                () => RevertCommand.Find(Store, prefix, at, id: null, ring, Said.WriteLine));
+            Assert.Equal(ExitCode.BadUsage, refusal.Code);
+            return refusal.Message;
+        }
+    }
+
+    private async Task<DateTimeOffset> Archive(string changes)
+    {
+        using var writer = await Begin();
+        return Point(writer, changes);
+    }
+
+    private void Fill(string entries)
+    {
+        foreach (var entry in entries.Split(' ').Select(word => word.Split('=')))
+            Target.Values[entry[0]] = entry[1];
+    }
+
+    private async Task<Reverter> Revert(DateTimeOffset at, bool isDryRun = false)
+    {
+        using var client = Target.Connect();
+        using var saved = RevertCommand.Find(Store, "k/", at, id: null, Target.Identity, Said.WriteLine);
+        var reverter = new Reverter(client, isDryRun, _printed.AddRange, Progress, Time);
+        await reverter.RunAsync(saved, "k/");
+        return reverter;
+    }
+}
