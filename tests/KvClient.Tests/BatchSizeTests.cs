@@ -26,4 +26,15 @@ public sealed class BatchSizeTests
 
         Assert.Equal((name, limit), (name, size.Limit));
     }
+
+    [Fact]
+    public void A_batch_that_leaves_nothing_to_repeat_ends_the_cut()
+    {
+        var size = new BatchSize(TimeSpan.FromSeconds(5));
+        size.Record(400_000, TimeSpan.FromSeconds(5), isServed: false);
+
+        size.Recover();
+
+        Assert.Equal(BatchSize.Max, size.Limit);
+    }
 }

@@ -34,4 +34,11 @@ public sealed class UploadWindowTests
 
         Assert.Equal((name, Floor + (credit * 3 / 2)), (name, window.Limit(TimeSpan.FromMilliseconds(now))));
     }
+
+    [Theory]
+    [InlineData(1, 2048)]
+    [InlineData(3, 682)]
+    public void Bodies_of_up_to_2_KiB_divided_by_the_URLs_need_no_window(int urls, int largest) =>
+        Assert.Equal(
+            (false, true), (UploadWindow.IsNeededBy(largest, urls), UploadWindow.IsNeededBy(largest + 1, urls)));
 }

@@ -22,6 +22,8 @@ internal sealed class Batch(Ring ring, string quorum)
         };
         foreach (var wave in WavesOf(slots))
             await Parallel.ForEachAsync(ChunksOf(wave), parallel, RunAsync).ConfigureAwait(false);
+        if (!slots.Exists(slot => slot.Result!.Error is KvOutcomeUnknownException))
+            ring.BatchSize.Recover();
         return [.. slots.Select(slot => slot.Result!)];
     }
 

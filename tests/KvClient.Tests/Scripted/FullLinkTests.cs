@@ -10,12 +10,12 @@ public sealed class FullLinkTests : IDisposable
     private readonly FakeTimeProvider _time = new();
     private readonly HeldRequests _node = new();
     private readonly HttpClient _http;
-    private readonly KvClient _kv;
+    private KvClient _kv;
 
     public FullLinkTests()
     {
         _http = new(_node);
-        _kv = new(new KvClientOptions { TimeProvider = _time }.WithNodes(["http://a.test"]), _http);
+        _kv = Connect("http://a.test");
     }
 
     [Theory]
@@ -82,6 +82,9 @@ public sealed class FullLinkTests : IDisposable
     [Fact]
     public async Task A_small_write_outlasts_its_attempt_timeout_behind_small_ones_that_are_confirmed()
     {
+        // With one URL, bodies of this size are no uploads.
+        _kv.Dispose();
+        _kv = Connect("http://a.test", "http://b.test");
         var writes = await Upload(count: 3, size: 2000);
 
         foreach (var write in writes)
@@ -107,6 +110,9 @@ public sealed class FullLinkTests : IDisposable
         _http.Dispose();
         _node.Dispose();
     }
+
+    private KvClient Connect(params string[] urls) =>
+        new(new KvClientOptions { TimeProvider = _time }.WithNodes(urls), _http);
 
     private async Task<Write> Put(string key, int size) =>
         new(_kv.PutAsync(key, new byte[size]), await _node.Next(key));

@@ -35,4 +35,9 @@ export class BatchSize {
       this.#limit = Math.min(Math.max(bytes / 4, MIN), this.#limit);
     }
   }
+
+  /** For a batch that leaves its caller nothing to repeat. The timeout may have had another cause than size. */
+  recover(): void {
+    this.#limit = Math.max(this.#limit, FIRST);
+  }
 }

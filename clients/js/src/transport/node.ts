@@ -11,6 +11,8 @@ const MAX_REQUESTS = 64;
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
   readonly queue = new Queue(() => MAX_REQUESTS);
+  /** When it last served a call. */
+  servedAt = -Infinity;
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
   readonly #smallUploads: UploadQueue;
@@ -53,8 +55,8 @@ export class Node {
 
   /** For calls, and not for probes. */
   served(): void {
-    this.queue.servedAt = performance.now();
-    this.heard(this.queue.servedAt);
+    this.servedAt = performance.now();
+    this.heard(this.servedAt);
     this.#restore();
   }
 

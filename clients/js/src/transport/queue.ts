@@ -7,8 +7,6 @@ interface Waiter {
 
 /** Admits requests in order of arrival, while their total weight is below a limit. */
 export class Queue {
-  /** When an admitted request was last served. */
-  servedAt = -Infinity;
   readonly #waiters = new Set<Waiter>();
   readonly #limit: () => number;
   #load = 0;

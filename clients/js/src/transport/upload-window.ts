@@ -9,6 +9,11 @@ const MEMORY = 0.4;
 /** With `MEMORY`, a full window needs 0.6 attempt timeouts at the speed that was proved. */
 const GROWTH = 1.5;
 
+/** The limit on a node's requests keeps smaller bodies within the floor. */
+export function needsWindow(bodySize: number, urls: number): boolean {
+  return bodySize * urls > SMALL_BODY;
+}
+
 /** An upload that a node has served. */
 export interface Delivery {
   bytes: number;

@@ -66,6 +66,62 @@ test('bodies of up to 2 KiB pass larger ones, and take turns in a window of thei
   await expect.poll(() => [200_000, 2049, 2048].map((size) => count(size).length)).toEqual([2, 0, 64]);
 });
 
+test('bodies of up to 2 KiB divided by the number of URLs skip the window', async () => {
+  const nodes = [await fakeNode(hang), await fakeNode(hang)];
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  void Promise.allSettled([...range(64).map(() => 2048), 1025, 1024].map((size) => kv.put('a', 'x'.repeat(size))));
+  const count = (size: number) => nodes.flatMap(({ requests }) => requests).filter(({ body }) => body.length === size);
+  await expect.poll(() => [2048, 1025, 1024].map((size) => count(size).length)).toEqual([64, 0, 1]);
+});
+
+test('conditional uploads of one key wait for one node', async () => {
+  const nodes = [await fakeNode(answer(201)), await fakeNode(answer(201))];
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  await Promise.all(range(4).map(() => kv.put('a', 'x'.repeat(SIZE), { ifVersion: VERSION })));
+  expect(nodes.map(({ requests }) => requests.length).toSorted()).toEqual([0, 4]);
+});
+
+test('an upload waits for as long as its node serves other calls', async () => {
+  const held: ServerResponse[] = [];
+  const node = await fakeNode((response, request) => {
+    if (request.body.length > SIZE) held.push(response);
+    else answer(200)(response, request);
+  });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
+  const puts = [kv.put('a', 'x'.repeat(2 * SIZE)), kv.put('b', 'x'.repeat(SIZE))];
+  while (held.length < 1) await setImmediate();
+  for (const step of [400_000, 400_000]) {
+    vi.advanceTimersByTime(step);
+    await kv.get('c');
+  }
+  held[0]?.writeHead(201, { etag: `"${VERSION}"` }).end();
+  expect(await Promise.all(puts)).toEqual([VERSION, VERSION]);
+});
+
+test('a timeout shrinks the requests of batches only until one has no unknown outcome', async () => {
+  const node = await fakeNode(hang, (response, request) => {
+    const { operations } = JSON.parse(request.body) as { operations: unknown[] };
+    // Too slow to earn a larger request.
+    vi.advanceTimersByTime(2100);
+    answer(200, JSON.stringify({ results: operations.map(() => ({ status: 201 })) }))(response, request);
+  });
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  using kv = new Kv({ urls: node.url });
+  const batch = () => kv.batch(range(3).map((index) => ({ op: 'put', key: `${index}`, value: 'x'.repeat(3000) })));
+  const lost = batch();
+  while (node.requests.length < 1) await setImmediate();
+  vi.advanceTimersByTime(5001);
+  await lost;
+  await vi.advanceTimersByTimeAsync(10_000);
+
+  await batch();
+  await batch();
+  expect(node.requests.filter(({ body }) => body.includes('operations'))).toHaveLength(1 + 3 + 1);
+});
+
 test('a renewal that waits behind uploads is not given up while they are confirmed', async () => {
   const held: ServerResponse[] = [];
   const node = await fakeNode(problem(404, 'not-found'), answer(201), (response) => held.push(response));

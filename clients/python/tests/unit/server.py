@@ -23,7 +23,7 @@ class Exchange(BaseHTTPRequestHandler):
         self.server.seen.append(self.command)
         if self.server.script:
             self.server.script(self)
-        elif self.path == "/health/ready":
+        elif self.path.endswith("/health/ready"):
             self.answer()
         elif self.body == b'{"operations":[]}':
             self.answer(200, {"results": []}, {"Kv-Time": RING_TIME})

@@ -1,5 +1,6 @@
 import json
 import random
+from time import monotonic
 
 import pytest
 from support.styles import PATIENCE, eventually
@@ -64,6 +65,38 @@ def test_an_upload_that_never_gets_its_turn_is_not_applied(connect, server):
     assert server.seen == []
 
 
+def test_only_a_body_above_its_share_of_2_kib_waits_for_other_small_ones(connect, server):
+    server.script = lambda exchange: exchange.answer(201)
+    kv = connect([server.url, f"{server.url}/second"], timeout=2)
+    for node in kv._ring().nodes:
+        node.uploads_of(1025).enter("small writes that hang", FLOOR)
+    assert kv.put("k", bytes(1024))
+    with pytest.raises(UnavailableError):
+        kv.put("k", bytes(1025))
+    assert server.seen.count("PUT") == 1
+
+
+def test_an_upload_waits_for_as_long_as_its_node_serves_other_calls(connect, server, begin):
+    server.script = lambda exchange: exchange.answer(200, b"v")
+    kv = connect(server.url, timeout=1)
+    queue = kv._ring().nodes[0].uploads_of(10_000)
+    queue.enter("uploads behind gets", FLOOR)
+    upload, end = begin(kv.put, "k", bytes(10_000)), monotonic() + 1.5
+    while monotonic() < end:
+        kv.get("k")
+    queue.leave("uploads behind gets")
+    assert upload.result(PATIENCE)
+
+
+def test_a_conditional_upload_waits_for_the_node_of_its_key(connect, server):
+    server.script = lambda exchange: exchange.answer(201)
+    kv = connect([server.url, f"{server.url}/second"], timeout=0.5)
+    kv._ring().order("k", None)[0].uploads_of(10_000).enter("other uploads", FLOOR)
+    with pytest.raises(UnavailableError):
+        kv.put("k", bytes(10_000), if_version=VERSION)
+    assert "PUT" not in server.seen
+
+
 def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, begin):
     with Server() as hung:
         server.script = lambda exchange: exchange.answer(201)
@@ -112,12 +145,23 @@ def test_the_size_of_a_batch_falls_with_a_slow_failure_and_grows_until_a_pause(s
     assert (batch_size.limit_at(2), batch_size.limit_at(2.01)) == (limit, min(limit, 2**17))
 
 
-def test_a_small_write_waits_for_other_small_ones_that_fill_their_window(connect, server):
-    kv = connect(server.url, timeout=0.5)
-    kv._ring().nodes[0].uploads_of(2000).enter("small writes that hang", FLOOR)
-    with pytest.raises(UnavailableError):
-        kv.put("k", bytes(2000))
-    assert server.seen == []
+def test_a_timeout_shrinks_batches_only_until_one_has_no_unknown_outcome(connect, server):
+    kv, counts = connect(server.url, attempt_timeout=600, timeout=600), []
+
+    def script(exchange):
+        operations = json.loads(exchange.body)["operations"]
+        if operations and not counts:
+            counts.append(len(operations))
+            return exchange.hang_up()
+        return exchange.answer(200, {"results": [{"status": 201}] * len(operations)})
+
+    server.script = script
+    size = kv._ring().batch_size
+    size.record(16_000, 600, is_served=False, now=0)
+    assert not kv.batch([Put("k", "v")])[0].ok
+    assert size.limit_at(0) == 4096
+    assert kv.batch([Put("k", "v")])[0].ok
+    assert size.limit_at(0) == 2**17
 
 
 def test_an_answer_that_keeps_arriving_may_outlast_the_attempt_timeout(connect, server, begin):
@@ -203,14 +247,29 @@ def test_idle_connections_are_not_used_after_a_timeout(connect, server, begin):
     assert repeat.connection not in [exchange.connection for exchange in old]
 
 
-@pytest.mark.parametrize(("size", "load"), [(100_000, 0), (2048, 2048)])
+def test_a_connection_that_has_worked_since_an_attempt_began_outlives_its_timeout(connect, server, begin):
+    kv = connect(server.url, attempt_timeout=1, timeout=600)
+    call = begin(kv.get, "k")
+    server.next()
+    other = begin(kv.get, "other")
+    healthy = server.next()
+    healthy.answer(200, b"v")
+    assert other.result(PATIENCE)
+
+    repeat = server.next()
+    repeat.answer(200, b"v")
+    assert call.result(PATIENCE)
+    assert repeat.connection is healthy.connection
+
+
+@pytest.mark.parametrize(("size", "load"), [(50_000, 0), (2048, 2048)])
 def test_only_a_large_upload_leaves_the_window_once_a_later_one_is_confirmed(connect, server, begin, size, load):
-    kv = connect(server.url, attempt_timeout=600, timeout=600)
-    hung = begin(kv.put, "k", bytes(size))
+    kv = connect([server.url, f"{server.url}/second"], attempt_timeout=600, timeout=600)
+    hung = begin(kv.put, "k", bytes(size), if_version=VERSION)
     held = server.next("PUT")
-    later = begin(kv.put, "k", bytes(size))
+    later = begin(kv.put, "k", bytes(size), if_version=VERSION)
     server.next("PUT").answer(201)
     assert later.result(PATIENCE)
-    assert kv._ring().nodes[0].uploads_of(size).load == load
+    assert sum(node.uploads_of(size).load for node in kv._ring().nodes) == load
     held.answer(201)
     assert hung.result(PATIENCE)

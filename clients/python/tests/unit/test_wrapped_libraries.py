@@ -2,6 +2,7 @@
 
 import contextlib
 import http.client
+import logging
 import re
 from pathlib import Path
 
@@ -85,6 +86,17 @@ def test_calls_work_while_http_client_prints_its_traffic(connect, server, monkey
     server.script = lambda exchange: exchange.answer(200, b"v")
     assert connect(server.url, api_key="secret").get("k").value == b"v"
     assert "secret" not in capsys.readouterr().out
+
+
+def test_urllib3_logs_the_requests_of_others_but_not_the_clients(server, caplog):
+    caplog.set_level(logging.DEBUG)
+    server.script = lambda exchange: exchange.answer(200, b"v")
+    with Kv(server.url, **PATIENT) as kv:
+        kv.get("secret")
+    assert caplog.messages == []
+    with urllib3.PoolManager() as pools:
+        pools.request("GET", f"{server.url}/other")
+    assert "GET /other" in caplog.text
 
 
 def test_both_styles_work_where_urllib3_future_has_replaced_urllib3(server):

@@ -80,7 +80,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
 
-        var upload = deadline.IsUrgent ? 0 : bodySize;
+        var upload = !deadline.IsUrgent && UploadWindow.IsNeededBy(bodySize, ring.Pool.Nodes.Count) ? bodySize : 0;
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
             // The link comes first, so that writes which wait for it keep no read from its place.

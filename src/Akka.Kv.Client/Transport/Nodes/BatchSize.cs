@@ -28,4 +28,11 @@ internal sealed class BatchSize(TimeSpan attemptTimeout)
                 Limit = Math.Clamp(bytes / 4, Min, Limit);
         }
     }
+
+    /// <summary>For a batch that leaves its caller nothing to repeat. A timeout may have had any cause.</summary>
+    public void Recover()
+    {
+        lock (_gate)
+            Limit = Max;
+    }
 }

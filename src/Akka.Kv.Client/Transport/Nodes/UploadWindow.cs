@@ -21,6 +21,9 @@ internal sealed class UploadWindow(int urls, TimeSpan attemptTimeout)
     private long _deliveredBytes;
     private long _deliveries;
 
+    /// <summary>The default limit on a node's requests keeps smaller bodies within the floor.</summary>
+    public static bool IsNeededBy(int bodySize, int urls) => bodySize > SmallBody / urls;
+
     /// <summary>Records an upload that the node has served.</summary>
     /// <param name="inFlight">The bytes in flight to the node when the upload began, its own included.</param>
     public void Delivered(int bytes, TimeSpan sentAt, long inFlight)

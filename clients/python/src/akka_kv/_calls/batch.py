@@ -49,7 +49,10 @@ async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
             _fail_request(list(rest), outage)
             break
     fails_fast = ring.fails_fast
-    return [item.result(fails_fast) for item in items]
+    results = [item.result(fails_fast) for item in items]
+    if not any(isinstance(result.error, OutcomeUnknownError) for result in results):
+        ring.batch_size.recover()
+    return results
 
 
 async def _send(call: Call, chunk: list[_Item], size: BatchSize) -> bool:

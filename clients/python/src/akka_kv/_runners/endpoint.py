@@ -1,4 +1,5 @@
 import contextlib
+import math
 import os
 import socket
 import weakref
@@ -50,10 +51,10 @@ class Endpoint:
         else:
             sock.close()
 
-    def close_idle(self) -> None:
+    def close_idle(self, released_before: float = math.inf) -> None:
         with contextlib.suppress(IndexError):
-            while True:
-                self._idle.pop()[0].close()
+            while self._idle[0][1] < released_before:
+                self._idle.popleft()[0].close()
 
     __del__ = close_idle
 

@@ -1,5 +1,6 @@
 """Takes a request through urllib3 and http.client, where tracing libraries see it, to the client's own socket."""
 
+import logging
 import socket
 from collections.abc import Callable, Mapping
 from functools import partial
@@ -104,6 +105,18 @@ class _Source:
         pass
 
 
+class _Scheme(str):
+    """Marks the client's own pools in urllib3's log records, which begin with a pool's scheme."""
+
+
+def _is_of_another_pool(record: logging.LogRecord) -> bool:
+    return not any(isinstance(argument, _Scheme) for argument in record.args or ())
+
+
+# urllib3 logs each request with its key. That would leak keys, and make a handler that writes to the store call itself.
+logging.getLogger("urllib3.connectionpool").addFilter(_is_of_another_pool)
+
+
 class _Pool(urllib3.HTTPConnectionPool):
     """Serves one exchange. It skips the inherited constructor, which registers a finalizer."""
 
@@ -111,4 +124,4 @@ class _Pool(urllib3.HTTPConnectionPool):
     ResponseCls = _Response
 
     def __init__(self, url: SplitResult, source: _Source) -> None:
-        self.__dict__.update(_POOL_DEFAULTS, pool=source, scheme=url.scheme, host=url.hostname, port=url.port)
+        self.__dict__.update(_POOL_DEFAULTS, pool=source, scheme=_Scheme(url.scheme), host=url.hostname, port=url.port)

@@ -69,6 +69,7 @@ class ExchangeScope:
     ) -> None:
         self.loop = loop
         self.url = url
+        self.began_at = monotonic()
         self.deadline = deadline
         self.connection: Connection | None = None
         # True only from the moment that aiohttp asks for a connection until it gets one.
@@ -168,7 +169,7 @@ class _Connector(aiohttp.TCPConnector):
     def __init__(self, **options: Any) -> None:
         super().__init__(**options)
         self._taken_at: weakref.WeakKeyDictionary[Any, float] = weakref.WeakKeyDictionary()
-        self.timed_out_at: dict[str, float] = {}
+        self.silent_since: dict[str, float] = {}
 
     async def connect(self, *args: Any, **kwargs: Any) -> Connection:
         scope = current_scope.get()
@@ -177,7 +178,7 @@ class _Connector(aiohttp.TCPConnector):
         scope.is_unsent = True
         connection = await super().connect(*args, **kwargs)
         # aiohttp cannot be told to empty its pool.
-        while self._taken_at.get(connection.protocol, math.inf) < self.timed_out_at.get(scope.url, -math.inf):
+        while self._taken_at.get(connection.protocol, math.inf) < self.silent_since.get(scope.url, -math.inf):
             connection.close()
             connection = await super().connect(*args, **kwargs)
         self._taken_at[connection.protocol] = monotonic()
@@ -205,9 +206,10 @@ class Session:
     async def open(self) -> None:
         await anext(self._lifetime)
 
-    def timed_out(self, url: str) -> None:
-        """Uses no older connection to the URL again. What has silenced one has usually silenced them all."""
-        self._connector.timed_out_at[url] = monotonic()
+    def timed_out(self, scope: ExchangeScope) -> None:
+        """Drops the URL's connections that have not worked since the request began, as after a balancer's failover."""
+        silent_since = self._connector.silent_since
+        silent_since[scope.url] = max(scope.began_at, silent_since.get(scope.url, -math.inf))
 
     async def close(self) -> None:
         await self._lifetime.aclose()

@@ -78,7 +78,7 @@ class TaskRuntime:
             return Answer(message.url, response.status, response.headers, content, stream)
         except BrokenExchangeError as broken:
             if scope.has_timed_out:
-                session.timed_out(message.url)
+                session.timed_out(scope)
             broken.was_succeeding = response is not None and response.status < 300
             raise
         finally:

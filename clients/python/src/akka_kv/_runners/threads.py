@@ -67,7 +67,7 @@ class ThreadRuntime:
         exchange = Exchange(deadline, stops, message.extension)
         limit = message.extension.limit if message.extension else deadline
         path, headers = endpoint.url.path + message.target, {"Host": endpoint.url.netloc, **message.headers}
-        stream, is_reusable = None, False
+        stream, is_reusable, began_at = None, False, monotonic()
         try:
             status, head, read_body = libraries.send(
                 endpoint.url,
@@ -85,9 +85,9 @@ class ThreadRuntime:
             is_reusable = exchange.response is not None and not exchange.response.will_close
             return Answer(message.url, status, head, body)
         except _FAILURES as error:
-            # What has silenced one connection, such as a balancer's failover, has usually silenced the idle ones too.
+            # A balancer's failover silences all connections, but a hung node behind it only its own.
             if monotonic() >= exchange.deadline:
-                endpoint.close_idle()
+                endpoint.close_idle(released_before=began_at)
             raise _explain(error, exchange) from error
         finally:
             if not stream and (sock := exchange.finish()):

@@ -34,3 +34,7 @@ class BatchSize:
             self._limit, self._proved_at = min(2 * size, _MAX), now
         elif not is_served and not is_quick and size > _MIN:
             self._limit = min(max(size // 4, _MIN), self._limit)
+
+    def recover(self) -> None:
+        """For a batch that leaves its caller nothing to repeat. The timeout may have had another cause than size."""
+        self._limit = max(self._limit, _FIRST)

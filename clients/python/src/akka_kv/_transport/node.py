@@ -23,6 +23,8 @@ class Node:
         self._small_uploads = UploadQueue(new_window())
         self._large_uploads = UploadQueue(new_window())
         self.is_avoided = False
+        # When it last served a call.
+        self.served_at = -math.inf
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf
         # Only the answer to a call ends the failing, since a ready node may lack a quorum.
@@ -47,7 +49,7 @@ class Node:
         self._failing_since = math.inf
 
     def served(self, now: float) -> None:
-        self.queue.served_at = now
+        self.served_at = now
         self.heard(now)
         self.restore()
 

@@ -15,8 +15,6 @@ class Queue:
     """
 
     def __init__(self, capacity: Callable[[], float]) -> None:
-        # When an admitted call was last served.
-        self.served_at = -math.inf
         self._capacity = capacity
         self._admitted: dict[object, int] = {}
         self._waiters: OrderedDict[object, tuple[int, Signal]] = OrderedDict()
@@ -63,9 +61,8 @@ class UploadQueue(Queue):
         super().__init__(lambda: window.size_at(monotonic()))
         self._window = window
 
-    def delivered(self, delivery: Delivery, now: float) -> None:
+    def delivered(self, delivery: Delivery) -> None:
         """A larger window takes effect when the call leaves."""
-        self.served_at = now
         with self._mutex:
             self._window.delivered(delivery)
 

@@ -115,7 +115,7 @@ class Ring:
     def delivered(self, node: Node, upload: Delivery, now: float) -> None:
         """The attempts that were sent after the upload, to any node, may have waited for it."""
         uploads = node.uploads_of(upload.size)
-        uploads.delivered(upload, now)
+        uploads.delivered(upload)
         for extension in self.on_link.copy():
             if upload.sent_at <= extension.sent_at:
                 extension.waited = max(extension.waited, now - extension.sent_at)

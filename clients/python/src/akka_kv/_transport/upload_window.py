@@ -13,6 +13,11 @@ _MEMORY = 0.4
 _GROWTH = 1.5
 
 
+def needs_window(body_size: int, urls: int) -> bool:
+    """The limit on a node's requests keeps smaller bodies within the floor."""
+    return body_size * urls > SMALL_BODY
+
+
 class Delivery(NamedTuple):
     """An upload that a node has served. `in_flight` is the bytes on their way there when it began, with its own."""
 
