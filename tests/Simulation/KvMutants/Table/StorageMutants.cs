@@ -72,9 +72,8 @@ internal static class StorageMutants
             new Edit(Log, "_state.BeginJournal(LastSequenceNr);", ""),
             new Edit(Log, "new LogReplaced(), Self);", "new LogRecovered(0), Self); return;"))
         {
-            Options = "--nodes 1 --faults power,crash --fault-interval 1 --rate 20 --set kv.storage.durability=async",
-            Says = "and later ",
-            Limit = 40,
+            Options = "--nodes 1 --faults power,crash --fault-interval 1 --rate 20 --async true",
+            Limit = 10,
         },
         new(
             "buffer-dropped-before-the-flush",

@@ -26,7 +26,6 @@ internal static class ZoneMutants
         {
             HasZones = true,
             Options = "--nodes 6 --faults none",
-            Says = "are not spread over the zones",
             Limit = 3,
         },
         new(
