@@ -87,7 +87,7 @@ internal sealed class WriteTicket(bool isEmpty)
         return (isUntaken || (_hasMetClosedConnection && !_hasMetOpenConnection)) && !MayBeSentUnseen;
     }
 
-    /// <summary>Like <see cref="TryWithdraw"/>, but leaves a write alone that a sender or a handler has taken.</summary>
+    /// <summary>Like <see cref="TryWithdraw"/>, but spares a write that a sender or a handler has taken.</summary>
     public bool TryWithdrawUntaken() =>
         !_isCopied && Interlocked.CompareExchange(ref _uses, Withdrawn, 0) == 0 && !MayBeSentUnseen;
 

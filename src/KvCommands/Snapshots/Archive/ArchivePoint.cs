@@ -23,8 +23,7 @@ internal sealed class ArchivePoint
     public DateTimeOffset CompleteUntil => _trailer.CompleteUntil!.Value;
 
     /// <summary>Its own time counts too: a lease that came and went between two events left no version.</summary>
-    public DateTimeOffset LastWrite =>
-        new[] { Time, SnapshotManifest.TimeOf(KvVersion.Parse(_trailer.HighestVersion)) }.Max();
+    public DateTimeOffset LastWrite => new[] { Time, SnapshotManifest.TimeOf(_trailer.HighestVersion) }.Max();
 
     /// <summary>Checks all its files, and adds the changes of the wanted keys in order, its corrections last.</summary>
     /// <exception cref="InvalidDataException">A file is damaged.</exception>

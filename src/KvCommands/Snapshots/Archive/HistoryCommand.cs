@@ -67,7 +67,7 @@ internal static class HistoryCommand
         $"{change,-7}  {writtenAt ?? "-",-TimeWidth}  {undoAt ?? "-",-TimeWidth}" + (value == "" ? "" : $"  {value}");
 
     private static DateTimeOffset? WrittenAt(Change change) =>
-        change.Version is { } version ? SnapshotManifest.TimeOf(version) : null;
+        change.Version is { } version ? SnapshotManifest.TimeOf(version.ToString()) : null;
 
     private static string? TimeOf(DateTimeOffset? time) => time is { } known ? Cells.Time(known) : null;
 }

@@ -75,11 +75,13 @@ internal sealed record SnapshotManifest
 
     public byte[] ToJson() => [.. JsonSerializer.SerializeToUtf8Bytes(this, Json), (byte)'\n'];
 
-    public static DateTimeOffset TimeOf(KvVersion version) =>
-        DateTimeOffset.FromUnixTimeMilliseconds(VersionTime.Of(version));
+    /// <summary>The time in a version, which is all but its lowest 20 bits.</summary>
+    /// <param name="version">In hexadecimal.</param>
+    public static DateTimeOffset TimeOf(string version) =>
+        DateTimeOffset.FromUnixTimeMilliseconds((long)(Convert.ToUInt64(version, 16) >> 20));
 
     /// <summary>The time in the highest version.</summary>
-    public DateTimeOffset LastWrite() => TimeOf(new(Convert.ToUInt64(HighestVersion, 16)));
+    public DateTimeOffset LastWrite() => TimeOf(HighestVersion);
 
     /// <returns>Why <see cref="ToJson"/> could not be read again; null if it could.</returns>
     public string? WhyUnreadable() => Fault() ?? (ToJson().Length is > MaxSize and var size
