@@ -3,8 +3,8 @@ using KvCommands.Snapshots.Stores;
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>
-/// Reads the files of a snapshot's chain. No line is read before the checksum of its file. For a missing or damaged
-/// file it throws an <see cref="InvalidDataException"/> that names the last point before that file.
+/// Reads the files of a snapshot's chain. No line is read before the checksum of its file. For a missing, damaged or
+/// unreadable file it throws an <see cref="InvalidDataException"/> that names the last point before that file.
 /// </summary>
 internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
 {
@@ -31,7 +31,7 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         IEnumerable<ChangeFile> files, Func<string, bool> isWanted)
     {
         using var buffer = new MemoryStream();
-        foreach (var (file, content) in Groups(files).SelectMany(Fetch))
+        foreach (var (file, content) in Groups(files).SelectMany(FetchAll))
             yield return Unpack(file, content, buffer, isWanted);
     }
 
@@ -79,14 +79,27 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         yield return group;
     }
 
-    private List<(ChangeFile File, FileContent? Content)> Fetch(List<ChangeFile> group)
+    private List<(ChangeFile File, FileContent? Content)> FetchAll(List<ChangeFile> group)
     {
         var fetched = new List<(ChangeFile, FileContent?)>();
         using var workers = new PartWorkers<(ChangeFile, FileContent?)>(FilesAtOnce, fetched.Add);
         foreach (var file in group)
-            workers.Start(() => (file, store.Read(_folder, file.Name, ChangeLines.MaxLength)));
+            workers.Start(() => (file, Fetch(file)));
         workers.Finish();
         return fetched;
+    }
+
+    private FileContent? Fetch(ChangeFile file)
+    {
+        try
+        {
+            return store.Read(_folder, file.Name, ChangeLines.MaxLength);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            new SnapshotInspector(store).RequireReachable(e);
+            throw new InvalidDataException($"{e.Message} {WayBack(file)}", e);
+        }
     }
 
     private (ChangeFile, ChangeTrailer, List<Change>) Unpack(
