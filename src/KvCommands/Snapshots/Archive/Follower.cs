@@ -20,6 +20,8 @@ internal sealed class Follower(FollowContext context)
     /// <summary>The chains that have turned out not to be resumable.</summary>
     private readonly HashSet<string> _ended = new(StringComparer.Ordinal);
 
+    private SeriesPruner Pruner => new(context, _ringTime);
+
     /// <summary>Runs until it is stopped.</summary>
     /// <exception cref="KvException">The ring refuses the API key, or knows no followers.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
@@ -87,6 +89,7 @@ internal sealed class Follower(FollowContext context)
             var ring = await context.Ring.ToldIdentityAsync() ?? throw new CommandFailure(
                 ExitCode.Unreachable, "The ring has no identity yet. It draws one once all its members have started.");
             await _ringTime.RefreshAsync();
+            await MakeRoomAsync(ring);
             var now = _ringTime.GetUtcNow();
             if (_current is not null || FindChain(ring) is not { } chain)
                 return (Recording.OfNewSnapshot(context, ring, now, stop), TimeSpan.Zero);
@@ -135,23 +138,21 @@ internal sealed class Follower(FollowContext context)
     private async Task RetireAsync(Recording? former, Recording next, Task earlier)
     {
         await Task.WhenAll(earlier, former?.RetireAsync() ?? Task.CompletedTask);
-        if (next.Saver is { } saver)
-            await StartPruning(saver, next.Id);
+        if (next.Saver is not null)
+            await Pruner.RunAsync(next.Ring, verified: next.Id);
     }
 
-    private Task StartPruning(SnapshotSaver saver, string id) => Task.Factory.StartNew(
-        () =>
-        {
-            try
-            {
-                saver.Prune(id, new SnapshotRetention(Keep: null, context.Settings.KeepFor));
-            }
-            catch (Exception e) when (FollowContext.MayPass(e))
-            {
-                context.Progress.Warn($"{e.Message} Pruning is tried again after the next snapshot.");
-            }
-        },
-        CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    /// <summary>
+    /// Prunes before a recording begins, so that a place that is full needs no help. It waits for that only while
+    /// another recording stores points.
+    /// </summary>
+    private async Task MakeRoomAsync(string ring)
+    {
+        if (_upkeep.IsCompletedSuccessfully)
+            _upkeep = Pruner.RunAsync(ring, verified: null);
+        if (_current is not null)
+            await Task.WhenAny(_upkeep, _current.Ended);
+    }
 
     private async Task PauseAsync(CancellationToken stop)
     {

@@ -1,5 +1,4 @@
 using Akka.Kv.Client.Backups;
-using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots.Archive;
 
@@ -10,18 +9,20 @@ internal sealed class Recording : IAsyncDisposable
     private readonly FollowContext _context;
     private readonly ChainWriter _writer;
     private readonly ChainRecorder _recorder;
-    private readonly string _ring;
 
     private Recording(FollowContext context, string ring, string id, CancellationToken stop)
     {
         _context = context;
-        _ring = ring;
+        Ring = ring;
         _stop = CancellationTokenSource.CreateLinkedTokenSource(stop);
         _writer = context.NewWriter(id);
         _recorder = new(context, ring, _writer);
     }
 
     public string Id => _writer.Id;
+
+    /// <summary>The identity of the snapshot's ring.</summary>
+    public string Ring { get; }
 
     /// <summary>Null if the snapshot was there already.</summary>
     public SnapshotSaver? Saver { get; private init; }
@@ -80,12 +81,6 @@ internal sealed class Recording : IAsyncDisposable
         {
             _context.Progress.Note($"{e.Message} A new snapshot follows; the earlier points stay.");
             return false;
-        }
-        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Full)
-        {
-            _context.Progress.Warn(
-                $"{e.Message} A follower prunes only after a new snapshot, so run 'akka-kv snapshot prune' with a "
-                + "shorter --keep-for. Trying again.");
         }
         catch (Exception e) when (FollowContext.MayPass(e))
         {
@@ -148,7 +143,7 @@ internal sealed class Recording : IAsyncDisposable
     private async Task SaveAsync(CancellationToken stop)
     {
         await Task.Yield();
-        var saved = await Saver!.SaveFollowedAsync(Id, _context.Settings.Prefix, _ring, beforeEach: () =>
+        var saved = await Saver!.SaveFollowedAsync(Id, _context.Settings.Prefix, Ring, beforeEach: () =>
         {
             stop.ThrowIfCancellationRequested();
             _recorder.RequireSameRing();

@@ -1,0 +1,82 @@
+namespace KvCommands.Tests.Snapshots.Archive;
+
+public sealed class FollowerPruningTests : FollowerTest
+{
+    public FollowerPruningTests() => Settings = Settings with { KeepFor = TimeSpan.FromMinutes(30) };
+
+    [Fact]
+    public async Task The_old_watch_goes_on_until_the_new_snapshot_has_a_point()
+    {
+        var old = await Chain();
+        Settings = Settings with { SnapshotEvery = TimeSpan.FromMinutes(30) };
+        Clock.Advance(Settings.SnapshotEvery);
+        Advance();
+        var resumed = await Start();
+        await Reach(resumed, "old");
+
+        var fresh = await Watches.NextAsync();
+        await fresh.ResetAsync();
+        await Reach(resumed, "still");
+        await Reach(fresh, "new");
+
+        await Eventually.Holds(async () => !await resumed.CutAsync("last", Advance()), "the old watch goes on");
+        Assert.Contains("last", Points);
+        Assert.Contains(old, Ids);
+    }
+
+    [Fact]
+    public async Task The_newest_snapshot_is_pruned_only_once_its_successor_has_a_point()
+    {
+        var old = await Chain();
+        await (await Start()).ResetAsync();
+        var fresh = await Watches.NextAsync();
+        await fresh.ResetAsync();
+        Assert.True(IsStored(old));
+
+        await Reach(fresh, "new");
+
+        await Eventually.Holds(() => !IsStored(old), "nothing is pruned");
+    }
+
+    [Fact]
+    public async Task A_full_place_is_pruned_without_a_new_snapshot()
+    {
+        var (older, old) = (await Chain(), await Chain());
+        Settings = Settings with { KeepFor = TimeSpan.FromHours(2) };
+        var stream = await Start();
+        await Reach(stream, "stored");
+        BeforeStore = call => _ = call.StartsWith("write") && IsStored(older)
+            ? throw new StoreFailure(StoreTrouble.Full, "No room.", new IOException())
+            : 0;
+        Clock.Advance(TimeSpan.FromHours(2));
+
+        await Eventually.Holds(async () => !await stream.CutAsync("lost", Advance()), "the watch goes on");
+        await Eventually.Holds(() => !IsStored(older), "nothing is pruned");
+        await Reach(await Watches.NextAsync(), "later");
+
+        Assert.Equal([old], Ids);
+    }
+
+    [Fact]
+    public async Task Nothing_is_pruned_for_a_snapshot_that_was_damaged_after_its_save()
+    {
+        var (older, old) = (await Chain(), await Chain());
+        var part = Store.PathOf(old, SnapshotNames.Part(1));
+        File.WriteAllBytes(part, new byte[new FileInfo(part).Length]);
+
+        await Start();
+
+        await Eventually.Holds(() => Said.ToString().Contains("Pruning is tried again"), "no warning");
+        Assert.Equal([older, old], Ids);
+    }
+
+    /// <returns>The id of a snapshot with one point.</returns>
+    private async Task<string> Chain()
+    {
+        using var writer = await Begin();
+        Point(writer);
+        return writer.Id;
+    }
+
+    private bool IsStored(string id) => Store.Folders().Any(folder => folder.StartsWith(id));
+}
