@@ -21,6 +21,10 @@ internal static class Differences
     /// </summary>
     public static readonly TimeSpan ExpirySlack = TimeSpan.FromSeconds(2);
 
+    /// <summary>Whether an expiry is the same as an older one, or only extends it. Null means none.</summary>
+    public static bool IsKept(DateTimeOffset? older, DateTimeOffset? newer) =>
+        older is { } end ? newer >= end - ExpirySlack : newer is null;
+
     public static Difference Between(Item item, KvEntry found) => (item.ExpiresAt, found.ExpiresAt) switch
     {
         _ when !found.Value.AsSpan().SequenceEqual(item.Value) => Difference.Value,

@@ -139,8 +139,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
     }
 
     private static bool Holds(KvEntry found, Item item) =>
-        found.Value.AsSpan().SequenceEqual(item.Value)
-        && (item.ExpiresAt is { } end ? found.ExpiresAt >= end - Differences.ExpirySlack : found.ExpiresAt is null);
+        found.Value.AsSpan().SequenceEqual(item.Value) && Differences.IsKept(item.ExpiresAt, found.ExpiresAt);
 
     private static bool IsTooLarge(KvResult result) =>
         result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };

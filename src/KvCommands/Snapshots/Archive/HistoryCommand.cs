@@ -43,9 +43,9 @@ internal static class HistoryCommand
         var asJson = parsed.GetValue(DataCommand.Json);
         using var store = StoreOptions.Open(parsed, progress.Note);
         var id = parsed.GetValue(Id) is { } given ? StoreOptions.CheckId(given) : null;
-        var snapshots = SnapshotChoice.Covering(
+        var covering = SnapshotChoice.Covering(
             new SnapshotCatalog(store).Candidates(id), key, SnapshotText.Source(store.Name, id), progress.Warn);
-        SnapshotChoice.RequireOneRing(snapshots, store.Name);
+        var snapshots = SnapshotChoice.OfLatestRing(covering, progress.Warn);
 
         using var output = new Output();
         var isFirst = true;

@@ -1,3 +1,4 @@
+using KvCommands.Bulk.Import;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots.Archive;
@@ -14,19 +15,23 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     {
         progress.Begin("Reading changes");
         KeyState? newer = null;
+        Change? next = null;
         foreach (var state in Observe(snapshots))
         {
-            if (newer is not null && IsRepeat(newer.Change, state.Change))
+            if (newer is not null && IsRepeat(next!, state.Change))
             {
                 // The first sight of a state tells when it began.
                 var change = newer.Change with { Version = state.Change.Version ?? newer.Change.Version };
                 newer = state with { Change = change };
-                continue;
+            }
+            else
+            {
+                if (newer is not null)
+                    yield return newer;
+                newer = state;
             }
 
-            if (newer is not null)
-                yield return newer;
-            newer = state;
+            next = state.Change;
         }
 
         if (newer?.Change.Value is not null)
@@ -34,9 +39,9 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     }
 
     /// <summary>A later expiry is no news, or the renewals of a lease would hide its holders.</summary>
-    private static bool IsRepeat(Change one, Change other) => one.Value is null || other.Value is null
-        ? one.Value == other.Value
-        : one.Value.AsSpan().SequenceEqual(other.Value) && one.ExpiresAt.HasValue == other.ExpiresAt.HasValue;
+    private static bool IsRepeat(Change newer, Change older) => newer.Value is null || older.Value is null
+        ? newer.Value == older.Value
+        : newer.Value.AsSpan().SequenceEqual(older.Value) && Differences.IsKept(older.ExpiresAt, newer.ExpiresAt);
 
     /// <summary>Goes through the chains' spans, and drops the states that a later span has shown too.</summary>
     private IEnumerable<KeyState> Observe(IReadOnlyList<StoredSnapshot> snapshots)

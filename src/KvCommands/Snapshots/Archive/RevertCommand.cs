@@ -29,12 +29,21 @@ internal static class RevertCommand
         var source = SnapshotText.Source(store.Name, id);
         var covering = SnapshotChoice.Covering(new SnapshotCatalog(store).Candidates(id), prefix, source, warn);
         var usable = covering.Where(snapshot => id is not null || snapshot.Manifest!.Ring == ring).ToList();
+        var atTime = covering.FindAll(snapshot => PointChoice.Covers(snapshot, time));
+        // Only another ring has that time, as after a restore. This ring's nearest point would be the wrong advice.
+        if (atTime is [.., var other] && !atTime.Exists(usable.Contains))
+            throw OfOtherRing(other, $"The points at {Cells.Time(time)}", $"add --id {other.Id}");
         return usable.Count > 0
             ? SavedState.Open(store, PointChoice.At(usable, time, source))
-            : throw CommandFailure.Usage(
-                $"The points in {store.Name} are of the ring {covering[^1].Manifest!.Ring}, not of this one. Check "
-                + "--url. To use them all the same, choose a snapshot with --id; 'akka-kv snapshot list' shows them.");
+            : throw OfOtherRing(
+                covering[^1], $"The points in {store.Name}",
+                "choose a snapshot with --id; 'akka-kv snapshot list' shows them");
     }
+
+    private static CommandFailure OfOtherRing(StoredSnapshot snapshot, string points, string remedy) =>
+        CommandFailure.Usage(
+            $"{points} are of the ring {snapshot.Manifest!.Ring}, not of this one. Check --url. "
+            + $"To use them all the same, {remedy}.");
 
     private static async Task RunAsync(BulkCommand command)
     {

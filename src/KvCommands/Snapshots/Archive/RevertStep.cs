@@ -1,3 +1,5 @@
+using KvCommands.Bulk.Import;
+
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>How one key differs from a point, and what a revert does about that.</summary>
@@ -15,7 +17,7 @@ internal sealed record RevertStep(string Key, KvEntry? Current, Item? Saved)
 
     /// <summary>Pairs the keys of two sequences in key order.</summary>
     /// <param name="time">Tells ring time.</param>
-    /// <returns>The steps for the keys that differ in their values, or in whether those expire.</returns>
+    /// <returns>The steps for the keys that differ in their values, or in their expiries but for a renewal.</returns>
     public static async IAsyncEnumerable<RevertStep> Between(
         IAsyncEnumerable<KvEntry> current, IEnumerable<Item> saved, TimeProvider time)
     {
@@ -58,7 +60,7 @@ internal sealed record RevertStep(string Key, KvEntry? Current, Item? Saved)
     }
 
     private static bool AreAlike(KvEntry entry, Item item) =>
-        entry.Value.AsSpan().SequenceEqual(item.Value) && entry.ExpiresAt.HasValue == item.ExpiresAt.HasValue;
+        entry.Value.AsSpan().SequenceEqual(item.Value) && Differences.IsKept(item.ExpiresAt, entry.ExpiresAt);
 
     private static string ValueLine(char sign, byte[] value, DateTimeOffset? expiresAt) =>
         $"{sign}\t{Escaping.Field(value)}" + (expiresAt is { } time ? $"\texpires {Cells.Time(time)}" : "");

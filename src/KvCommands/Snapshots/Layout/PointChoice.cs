@@ -17,7 +17,7 @@ internal static class PointChoice
             .Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished && snapshot.Changes.Points.Count > 0)
             .ToList();
         var candidates = followed
-            .Where(snapshot => snapshot.Changes.Points[0].Point <= time && time <= snapshot.Changes.Points[^1].Point)
+            .Where(snapshot => Covers(snapshot, time))
             .Select(snapshot => (Snapshot: snapshot, Point: snapshot.Changes.Points.Last(file => file.Point <= time)))
             .ToList();
         if (candidates.Count == 0)
@@ -27,6 +27,9 @@ internal static class PointChoice
             throw new CommandFailure(ExitCode.Failure, WhyUnclear(followed, chosen.Point, time, lead));
         return chosen;
     }
+
+    public static bool Covers(StoredSnapshot snapshot, DateTimeOffset time) =>
+        snapshot.Changes.Points is [var first, ..] && first.Point <= time && time <= snapshot.LastPoint;
 
     public static string NoneIn(string store) =>
         $"Found no points in {store}. Only the snapshots of 'akka-kv snapshot follow' have points.";

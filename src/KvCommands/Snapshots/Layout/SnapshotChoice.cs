@@ -39,13 +39,24 @@ internal static class SnapshotChoice
     /// <exception cref="CommandFailure">The snapshots are of several rings or prefixes.</exception>
     public static void RequireOneSeries(IReadOnlyList<StoredSnapshot> snapshots, string store)
     {
-        RequireOneRing(snapshots, store);
+        // After a disaster, the newest may be of the empty ring that has replaced the lost one.
+        RequireOne(snapshots, manifest => manifest.Ring, "rings", store);
         RequireOne(snapshots, manifest => manifest.Prefix, "prefixes", store);
     }
 
-    /// <summary>After a disaster, the newest may be of the empty ring that has replaced the lost one.</summary>
-    public static void RequireOneRing(IReadOnlyList<StoredSnapshot> snapshots, string store) =>
-        RequireOne(snapshots, manifest => manifest.Ring, "rings", store);
+    /// <summary>For a command that writes nothing, and so may guess which ring is meant.</summary>
+    /// <param name="followed">At least one. Each has a manifest and a point.</param>
+    public static List<StoredSnapshot> OfLatestRing(List<StoredSnapshot> followed, Action<string> warn)
+    {
+        var ring = followed.MaxBy(snapshot => snapshot.LastPoint)!.Manifest!.Ring;
+        if (followed.FindLast(snapshot => snapshot.Manifest!.Ring != ring) is { } other)
+        {
+            warn($"Reading only the ring {ring}, which has the newest point. To read a snapshot of another ring, "
+                + $"such as {other.Id}, name it with --id.");
+        }
+
+        return followed.FindAll(snapshot => snapshot.Manifest!.Ring == ring);
+    }
 
     /// <summary>Sorts by the last point, or else by the start. An id begins with that time.</summary>
     private static string Recency(StoredSnapshot snapshot) =>

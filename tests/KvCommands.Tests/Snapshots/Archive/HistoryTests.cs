@@ -19,6 +19,20 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
+    public async Task An_expiry_that_was_shortened_is_a_change_but_one_that_was_extended_is_none()
+    {
+        using var writer = await Begin();
+        var points = new List<DateTimeOffset> { Point(writer) };
+        foreach (var days in new[] { 20, 30, 1, 40 })
+        {
+            writer.Add(new("d", [49], Samples.Now.AddDays(days)));
+            points.Add(Point(writer));
+        }
+
+        Assert.Equal([("1", points[2]), ("1", points[0])], History("d"));
+    }
+
+    [Fact]
     public async Task A_key_has_no_history_from_before_it_was_created()
     {
         using var writer = await Begin();
@@ -87,6 +101,23 @@ public sealed class HistoryTests : ArchiveTest
         Point(next);
 
         Assert.Equal([("deleted", last), ("0", null)], History("a"));
+    }
+
+    [Fact]
+    public async Task Of_several_rings_that_with_the_newest_point_is_read_and_the_others_are_mentioned()
+    {
+        using var lost = await Begin();
+        Point(lost);
+        Source.Identity = "restored";
+        using var first = await Begin();
+        Point(first);
+        using var second = await Begin();
+        Point(second);
+
+        var chosen = SnapshotChoice.OfLatestRing([.. Catalog.List()], Said.WriteLine);
+
+        Assert.Equal([first.Id, second.Id], chosen.Select(snapshot => snapshot.Id));
+        Assert.Contains($"such as {lost.Id}", Said.ToString());
     }
 
     [Fact]

@@ -72,6 +72,24 @@ public sealed class RevertTests : ArchiveTest
     }
 
     [Fact]
+    public async Task An_expiry_that_was_shortened_is_a_difference_but_one_that_was_extended_is_none()
+    {
+        using var writer = await Begin();
+        writer.Add(new("k/extended", [49], Samples.Now.AddDays(2)));
+        writer.Add(new("k/shortened", [49], Samples.Now.AddDays(2)));
+        var at = Point(writer);
+        Target.RingTime = Samples.Now;
+        Fill("k/extended=1 k/shortened=1");
+        Target.Expiries["k/extended"] = Samples.Now.AddDays(3).ToUnixTimeMilliseconds();
+        Target.Expiries["k/shortened"] = Samples.Now.AddDays(1).ToUnixTimeMilliseconds();
+
+        var reverter = await Revert(at);
+
+        Assert.Equal(["leave\tk/shortened\texpires"], _printed);
+        Assert.Equal(1, reverter.Left);
+    }
+
+    [Fact]
     public async Task An_unknown_outcome_ends_it_and_a_repeat_finishes_it()
     {
         var at = await Archive("k/1=1 k/2=2");
@@ -113,6 +131,20 @@ public sealed class RevertTests : ArchiveTest
             Assert.Equal(ExitCode.BadUsage, refusal.Code);
             return refusal.Message;
         }
+    }
+
+    [Fact]
+    public async Task A_time_that_only_an_earlier_ring_covers_is_answered_with_its_snapshot()
+    {
+        using var earlier = await Begin();
+        var at = Point(earlier);
+        Source.Identity = Target.Identity = "restored";
+        await Archive("");
+
+        var refusal = await Assert.ThrowsAsync<CommandFailure>(() => Revert(at));
+
+        Assert.Contains("of the ring source, not of this one", refusal.Message);
+        Assert.Contains($"add --id {earlier.Id}", refusal.Message);
     }
 
     private async Task<DateTimeOffset> Archive(string changes)
