@@ -14,7 +14,18 @@ public sealed class ManifestTests
     public void Format_1_is_read() => Assert.Equivalent(Samples.Manifest, Parse(FormatOne), strict: true);
 
     [Theory]
-    [InlineData("\"format\":1", "\"format\":2", "has format 2")]
+    [InlineData(false, 1)]
+    [InlineData(true, 2)]
+    public void Only_a_snapshot_of_a_follower_has_format_2(bool isFollowed, int format)
+    {
+        var json = (Samples.Manifest with { Followed = isFollowed }).ToJson();
+
+        Assert.Contains($"\"format\": {format},", Encoding.UTF8.GetString(json));
+        Assert.Equal(isFollowed, SnapshotManifest.Parse(json).Followed);
+    }
+
+    [Theory]
+    [InlineData("\"format\":1", "\"format\":3", "has format 3")]
     [InlineData("\"format\":1,", "", "is damaged")]
     [InlineData("]}", "", "cut off at line 4")]
     [InlineData("\"k\"", "null", "is damaged")]

@@ -5,9 +5,11 @@ namespace KvCommands.Snapshots.Layout;
 /// <summary>The content of <c>snapshot.json</c>. It is written last, and makes a snapshot complete.</summary>
 internal sealed record SnapshotManifest
 {
-    public const int CurrentFormat = 1;
     public const int MaxSize = 64 << 20;
     public const int MaxLine = 256 << 20;
+
+    private const int PlainFormat = 1;
+    private const int FollowedFormat = 2;
 
     private static readonly JsonSerializerOptions Json =
         new(JsonSerializerDefaults.Web)
@@ -18,7 +20,8 @@ internal sealed record SnapshotManifest
             NewLine = "\n",
         };
 
-    public int Format { get; init; } = CurrentFormat;
+    /// <summary>A reader that knows no changes must neither restore nor prune a follower's snapshot.</summary>
+    public int Format => Followed ? FollowedFormat : PlainFormat;
 
     /// <summary>The ring's identity; null if it had none yet.</summary>
     public required string? Ring { get; init; }
@@ -35,7 +38,7 @@ internal sealed record SnapshotManifest
     /// <summary>The nodes that the save went on without. Null from an earlier release, which ignores it.</summary>
     public IReadOnlyList<string>? LeftOut { get; init; }
 
-    /// <summary>A follower has saved it, and stores changes beside it. Earlier releases ignore both.</summary>
+    /// <summary>A follower has saved it, and stores changes beside it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Followed { get; init; }
 
@@ -57,10 +60,10 @@ internal sealed record SnapshotManifest
         {
             // Another format may have other members.
             var format = JsonSerializer.Deserialize<Header>(json, Json)?.Format ?? throw new JsonException();
-            if (format != CurrentFormat)
+            if (format is not (PlainFormat or FollowedFormat))
             {
                 throw new FormatException(
-                    $"has format {format}, but this release reads format {CurrentFormat}. "
+                    $"has format {format}, but this release reads formats {PlainFormat} and {FollowedFormat}. "
                     + "Use the release that saved it.");
             }
 
