@@ -10,7 +10,7 @@ internal static class SnapshotListCommand
 
     private static readonly Option<TimeSpan?> MaxLag = Duration.Option(
         "--max-lag",
-        "exit with 8 unless a follower's last point has all writes up to this long ago, such as 60s",
+        "list back only to a point with all writes up to this long ago, such as 60s; exit with 8 if there is none",
         longest: TimeSpan.FromDays(36_500));
 
     public static Command Create() => BulkCommand.RunningWithoutRing(
@@ -18,10 +18,22 @@ internal static class SnapshotListCommand
 
     /// <returns>The oldest first, with what their last points tell.</returns>
     public static List<StoredSnapshot> Describe(ISnapshotStore store) =>
-    [
-        .. new SnapshotCatalog(store).List()
-            .Select(found => found.Manifest is null ? found : new ChainReader(store, found).Describe()),
-    ];
+        [.. new SnapshotCatalog(store).List().Select(found => Describe(store, found))];
+
+    /// <summary>For a probe, which must not list a week's files of changes every few seconds.</summary>
+    /// <returns>The newest snapshot that is recent enough and all later ones, oldest first; all if none is.</returns>
+    public static List<StoredSnapshot> DescribeRecent(ISnapshotStore store, TimeSpan maxLag, TimeProvider time)
+    {
+        var snapshots = new List<StoredSnapshot>();
+        foreach (var found in new SnapshotCatalog(store).NewestFirst())
+        {
+            snapshots.Insert(0, Describe(store, found));
+            if (snapshots[0].LagAt(time.GetUtcNow()) <= maxLag)
+                break;
+        }
+
+        return snapshots;
+    }
 
     /// <exception cref="CommandFailure">No unbroken chain is that recent.</exception>
     public static void RequireRecent(
@@ -38,17 +50,21 @@ internal static class SnapshotListCommand
             ExitCode.Degraded, $"{finding} Check that 'akka-kv snapshot follow' runs, and read its messages.");
     }
 
+    private static StoredSnapshot Describe(ISnapshotStore store, StoredSnapshot found) =>
+        found.Manifest is null ? found : new ChainReader(store, found).Describe();
+
     private static void Run(ParseResult parsed, Progress progress)
     {
         using var store = StoreOptions.Open(parsed, progress.Note);
-        var snapshots = Describe(store);
+        var maxLag = parsed.GetValue(MaxLag);
+        var snapshots = maxLag is null ? Describe(store) : DescribeRecent(store, maxLag.Value, TimeProvider.System);
         var now = TimeProvider.System.GetUtcNow();
         if (snapshots.Count == 0)
             progress.Note($"{store.Name} holds no snapshots.");
         else
             Print(snapshots, parsed.GetValue(Json), progress);
-        if (parsed.GetValue(MaxLag) is { } maxLag)
-            RequireRecent(snapshots, maxLag, now, store.Name);
+        if (maxLag is not null)
+            RequireRecent(snapshots, maxLag.Value, now, store.Name);
     }
 
     private static void Print(List<StoredSnapshot> snapshots, bool asJson, Progress progress)

@@ -65,8 +65,7 @@ internal sealed class FolderStore(string root) : ISnapshotStore
             DiskSync.CreateFolder(folder, isPrivate: true);
             // An earlier attempt may have left it.
             BusyFiles.Delete(partial);
-            WriteFile(partial, content);
-            BusyFiles.Move(partial, path);
+            Publish(partial, path, content);
             DiskSync.SyncFolder(folder);
         }
         catch (IOException e) when (DiskSpace.WasLacking(e))
@@ -96,6 +95,21 @@ internal sealed class FolderStore(string root) : ISnapshotStore
 
     public void Dispose()
     {
+    }
+
+    /// <summary>What a failed attempt has written would keep the room that the next one needs.</summary>
+    private static void Publish(string partial, string path, ReadOnlySpan<byte> content)
+    {
+        try
+        {
+            WriteFile(partial, content);
+            BusyFiles.Move(partial, path);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException && File.Exists(partial))
+        {
+            BusyFiles.Delete(partial);
+            throw;
+        }
     }
 
     private static void WriteFile(string path, ReadOnlySpan<byte> content)

@@ -53,6 +53,20 @@ public sealed class UpkeepTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_probe_of_the_lag_looks_no_further_back_than_a_recent_point()
+    {
+        using var older = await Begin();
+        Point(older);
+        using var current = await Begin();
+        Point(current);
+        using var next = await Begin();
+
+        var listed = SnapshotListCommand.DescribeRecent(Store, Minute, Time);
+
+        Assert.Equal([current.Id, next.Id], listed.Select(snapshot => snapshot.Id));
+    }
+
+    [Fact]
     public async Task A_point_that_is_dated_in_the_future_does_not_hide_a_dead_follower()
     {
         using var writer = await Begin();
@@ -117,8 +131,18 @@ public sealed class UpkeepTests : ArchiveTest
         Assert.Equal([saved.Id], Store.Folders());
     }
 
-    private void RequireRecent() =>
-        SnapshotListCommand.RequireRecent(SnapshotListCommand.Describe(Store), Minute, Time.GetUtcNow(), Store.Name);
+    [Fact]
+    public void A_file_that_could_not_be_stored_leaves_nothing_behind()
+    {
+        Directory.CreateDirectory(Store.PathOf("id", "taken"));
+
+        Assert.NotNull(Record.Exception(() => Store.Write("id", "taken", new byte[100])));
+
+        Assert.Empty(Store.Files("id"));
+    }
+
+    private void RequireRecent() => SnapshotListCommand.RequireRecent(
+        SnapshotListCommand.DescribeRecent(Store, Minute, Time), Minute, Time.GetUtcNow(), Store.Name);
 
     private void Prune(string id, TimeSpan ringLead = default)
     {
