@@ -19,6 +19,15 @@
 {{- fail "fromSnapshot and ring.restoreFrom both say what an empty pod starts from: clear one of them" -}}
 {{- end -}}
 {{- end -}}
+{{- with .Values.fromSnapshotAt -}}
+{{- if not $.Values.fromSnapshot -}}
+{{- fail "fromSnapshotAt needs fromSnapshot, or the pods would found an empty ring: set both, or clear both" -}}
+{{- end -}}
+{{- /* No node starts with a time that it cannot read, even if it has data. */ -}}
+{{- if (toDate "2006-01-02T15:04:05Z07:00" .).IsZero -}}
+{{- fail (printf "fromSnapshotAt = %s: there is no such date or time" .) -}}
+{{- end -}}
+{{- end -}}
 {{- range $label, $_ := .Values.podLabels -}}
 {{- if hasKey (include "akka-kv.selector" $ | fromYaml) $label -}}
 {{- fail (printf "podLabels must not set %s, by which the chart selects its pods" $label) -}}

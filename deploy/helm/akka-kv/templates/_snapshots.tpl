@@ -7,6 +7,29 @@
 {{ $name }}-snapshot
 {{- end -}}
 
+{{/* The third label keeps the followers of one release's rings apart. */}}
+{{- define "akka-kv.snapshotSelector" -}}
+app.kubernetes.io/name: akka-kv-snapshot
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- if .Values.snapshots.follow }}
+akka-kv/follows: {{ include "akka-kv.name" . | quote }}
+{{- end }}
+{{- end -}}
+
+{{/* Takes the values under snapshots. After --reuse-values from an older chart, their defaults are missing. */}}
+{{- define "akka-kv.saveSeconds" -}}
+{{ .deadlineSeconds | default 21600 | int }}
+{{- end -}}
+
+{{/* Takes the values under snapshots, and gives the items of a list on one line. */}}
+{{- define "akka-kv.snapshotCommand" -}}
+akka-kv, snapshot,
+{{- if .follow }} follow{{ with .snapshotEvery }}, --snapshot-every={{ . }}{{ end }}
+{{- else }} save{{ with .keep }}, --keep={{ int . }}{{ end }}
+{{- end }}
+{{- with .keepFor }}, --keep-for={{ . }}{{ end }}
+{{- end -}}
+
 {{/* Each pod's own name, so that the command can skip a node that fails. */}}
 {{- define "akka-kv.snapshotUrls" -}}
 {{- $url := ternary "http://%s-%d.%s:8080" "https://%s-%d.%s:8443" (empty (include "akka-kv.secret" .)) -}}
@@ -33,9 +56,15 @@
 {{- end }}
 {{- end -}}
 
+{{/* The place and its options, as the lines of a list. */}}
+{{- define "akka-kv.placeArguments" -}}
+- {{ include "akka-kv.argument" .Values.snapshots.place }}
+{{- include "akka-kv.s3Arguments" . }}
+{{- end -}}
+
 {{- define "akka-kv.checkPlace" -}}
 {{- $snapshots := .Values.snapshots | default dict -}}
-{{- $place := required "snapshots.schedule or fromSnapshot needs snapshots.place: s3://bucket/path, or /snapshots with snapshots.claim" $snapshots.place -}}
+{{- $place := required "snapshots.schedule, snapshots.follow or fromSnapshot needs snapshots.place: s3://bucket/path, or /snapshots with snapshots.claim" $snapshots.place -}}
 {{- if hasPrefix "s3://" $place -}}
   {{- if $snapshots.claim -}}
   {{- fail "snapshots.claim is for a folder, but snapshots.place is in S3: remove one of them" -}}
@@ -51,5 +80,11 @@
 {{- include "akka-kv.checkPlace" . -}}
 {{- if and (include "akka-kv.secret" .) (not .Values.snapshots.secret) -}}
 {{- fail "a secured ring needs snapshots.secret: a Secret whose KV_API_KEY has the roles read and monitor" -}}
+{{- end -}}
+{{- if and .Values.snapshots.follow .Values.snapshots.schedule -}}
+{{- fail "snapshots.follow replaces snapshots.schedule, since a follower saves its own snapshots: clear one of them" -}}
+{{- end -}}
+{{- if and .Values.snapshots.follow .Values.snapshots.keep -}}
+{{- fail "a follower prunes by age, not by number: set snapshots.keep=0, and use snapshots.keepFor" -}}
 {{- end -}}
 {{- end -}}

@@ -64,6 +64,9 @@ spec:
           args:
             - {{ include "akka-kv.argument" (printf "--restore=%s" $snapshots.place) }}
             - --id={{ . }}
+            {{- with $.Values.fromSnapshotAt }}
+            - --at={{ . }}
+            {{- end }}
             {{- with include "akka-kv.s3Arguments" $ | trim }}
             {{- . | nindent 12 }}
             {{- end }}
