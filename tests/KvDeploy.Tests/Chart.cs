@@ -31,7 +31,11 @@ internal sealed class Chart(string yaml)
 
     public V1CronJob Snapshots => All<V1CronJob>("CronJob").Single();
 
-    public V1PodSpec SnapshotPod => Snapshots.Spec.JobTemplate.Spec.Template.Spec;
+    public V1Deployment Follower => All<V1Deployment>("Deployment").Single();
+
+    /// <summary>That of the CronJob, or else of the follower.</summary>
+    public V1PodSpec SnapshotPod =>
+        (All<V1CronJob>("CronJob").SingleOrDefault()?.Spec.JobTemplate.Spec.Template ?? Follower.Spec.Template).Spec;
 
     /// <summary>Each as <c>kind/name</c>.</summary>
     public IEnumerable<string> Objects => Regex.Matches(yaml, @"(?m)^kind: (\w+)\nmetadata:\n  name: (.+)")

@@ -62,7 +62,22 @@ public sealed class ChartFoundingSpecs
         Assert.Equal(["--restore=/snapshots", "--id=newest"], chart.Container.Args);
     }
 
+    [Fact]
+    public async Task Founders_get_the_time_of_their_point_and_a_disk_on_which_to_sort_its_changes()
+    {
+        var chart = await Chart.Render(
+            "--set=fromSnapshot=newest,fromSnapshotAt=2027-01-04T10:31:04.118+01:00,snapshots.place=s3://b/kv");
+
+        Assert.Equal(
+            ["--restore=s3://b/kv", "--id=newest", "--at=2027-01-04T10:31:04.118+01:00"], chart.Container.Args);
+        var mount = chart.Container.VolumeMounts.Single(one => one.MountPath == "/tmp");
+        Assert.True(chart.Pod.Volumes.Single(one => one.Name == mount.Name).EmptyDir is { Medium: null });
+    }
+
     [Theory]
+    [InlineData("fromSnapshotAt=2027-01-04T10:31:04Z", "needs fromSnapshot")]
+    [InlineData("fromSnapshot=newest,snapshots.place=s3://b/kv,fromSnapshotAt=2027-01-04T10:31:04", "not match")]
+    [InlineData("fromSnapshot=newest,snapshots.place=s3://b/kv,fromSnapshotAt=2027-02-30T10:31:04Z", "no such date")]
     [InlineData("fromSnapshot=newest", "needs snapshots.place")]
     [InlineData("fromSnapshot=monday,snapshots.place=s3://b/kv", "fromSnapshot")]
     [InlineData("fromSnapshot=newest,snapshots.place=s3://b/kv,ring.restoreFrom=/backups", "clear one of them")]

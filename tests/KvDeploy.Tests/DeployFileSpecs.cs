@@ -26,6 +26,8 @@ public sealed class DeployFileSpecs
     {
         Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"]));
         Assert.Contains("0 chart(s) failed", await Chart.Helm(["lint", "--strict"], Options));
+        Assert.Contains("0 chart(s) failed", await Chart.Helm(
+            ["lint", "--strict"], [.. Options, "--set=snapshots.schedule=,snapshots.follow=true"]));
     }
 
     [Fact, Needs(Need.Helm)]
@@ -184,7 +186,8 @@ public sealed class DeployFileSpecs
     public async Task Systemd_has_no_objection_to_the_units()
     {
         using var folder = new TestFolder();
-        string[] units = ["akka-kv.service", "akka-kv-snapshot.service", "akka-kv-snapshot.timer"];
+        string[] units =
+            ["akka-kv.service", "akka-kv-follow.service", "akka-kv-snapshot.service", "akka-kv-snapshot.timer"];
         foreach (var unit in units)
         {
             var text = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy", unit));

@@ -6,10 +6,12 @@ namespace KvDeploy.Tests;
 internal static class Manual
 {
     /// <summary>The first shell block after a heading.</summary>
-    public static string Commands(string page, string heading)
+    /// <param name="skip">How many blocks to pass over.</param>
+    public static string Commands(string page, string heading, int skip = 0)
     {
         var text = File.ReadAllText(Path.Combine(Repository.Root, "docs", page));
-        var block = Regex.Match(text, $"# {heading}\n.*?```sh\n(.*?)```", RegexOptions.Singleline);
+        var block = Regex.Match(
+            text, $"# {heading}\n(?:.*?```sh\n){{{skip + 1}}}(.*?)```", RegexOptions.Singleline);
         Assert.True(block.Success, $"{page} has no commands under '{heading}'");
         return block.Groups[1].Value;
     }

@@ -71,9 +71,18 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         return await host.Answers(this[pod], port, probe.HttpGet.Path);
     }
 
-    /// <summary>Runs a pod of the CronJob to its end, which must be a success.</summary>
-    /// <param name="command">In place of the container's own.</param>
+    /// <summary>Runs the pod of <see cref="StartSnapshotPod"/> to its end, which must be a success.</summary>
     public async Task<string> RunSnapshotJob(string[]? command = null)
+    {
+        var job = await StartSnapshotPod(command);
+        await job.Process.WaitForExit(Sandbox.Limit);
+        Assert.True(job.Process.ExitCode == 0, job.Process.Output);
+        return job.Process.StandardOutput;
+    }
+
+    /// <summary>Starts a pod of the CronJob or of the follower.</summary>
+    /// <param name="command">In place of the container's own.</param>
+    public async Task<Sandbox> StartSnapshotPod(string[]? command = null)
     {
         var pod = Chart.SnapshotPod;
         var container = pod.Containers.Single();
@@ -83,12 +92,10 @@ internal sealed class Pods(SandboxHost host, Chart chart)
         var variables = (container.EnvFrom ?? []).SelectMany(from => Directory.GetFiles(Secrets[from.SecretRef.Name]))
             .Select(file => (Path.GetFileName(file), File.ReadAllText(file)))
             .Concat(container.Env.Select(variable => (variable.Name, variable.Value)));
-        var job = await host.Start(new(
-            Chart.Snapshots.Name(), $"{pod.SecurityContext.RunAsUser}:{pod.SecurityContext.RunAsGroup}",
-            [.. command ?? container.Command, .. container.Args], variables.ToDictionary(), mounts));
-        await job.Process.WaitForExit(Sandbox.Limit);
-        Assert.True(job.Process.ExitCode == 0, job.Process.Output);
-        return job.Process.StandardOutput;
+        return await host.Start(new(
+            $"{Chart.Set.Name()}-snapshot", $"{pod.SecurityContext.RunAsUser}:{pod.SecurityContext.RunAsGroup}",
+            [.. command ?? container.Command, .. container.Args], variables.ToDictionary(), mounts,
+            HasInit: pod.ShareProcessNamespace is true));
     }
 
     public Task UpdateSecrets() => Task.WhenAll(_projections.Select(one => Project(one.Key, one.Value)));

@@ -3,7 +3,7 @@ using k8s.Models;
 
 namespace KvDeploy.Tests;
 
-/// <summary>The Jobs that Kubernetes' own controller and the manual's commands make of the chart's CronJob.</summary>
+/// <summary>The Jobs that Kubernetes' own controller and the manual's commands make of the snapshots' pod.</summary>
 [Needs(Need.Kubernetes), Collection(nameof(ControlPlane))]
 public sealed class SnapshotJobSpecs(ControlPlane plane) : IAsyncLifetime
 {
@@ -37,10 +37,15 @@ public sealed class SnapshotJobSpecs(ControlPlane plane) : IAsyncLifetime
         Assert.Equal("running-snapshot", Assert.Single(jobs.Items).GetController().Name);
     }
 
-    [Fact]
-    public async Task The_manual_s_restore_has_no_deadline_reaches_the_same_store_and_keeps_its_progress_on_a_claim()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_manual_s_restore_has_no_deadline_reaches_the_same_store_and_keeps_its_progress_on_a_claim(
+        bool follows)
     {
         await _tenant.Install($"{Suspended},snapshots.s3.addressing=virtual,snapshots.s3.caSecret=roots");
+        if (follows)
+            await _tenant.Upgrade("snapshots.schedule=,snapshots.follow=true,snapshots.suspend=false");
 
         await _tenant.Shell($"ID=monday\n{Manual.Commands("operate/kubernetes.md", "Restoring a snapshot")}");
 
@@ -55,6 +60,8 @@ public sealed class SnapshotJobSpecs(ControlPlane plane) : IAsyncLifetime
                 "s3://bucket/kv", "--s3-addressing=virtual", "--s3-ca=/etc/akka-kv/s3/ca.pem",
             ],
             container.Command.Concat(container.Args));
+        Assert.Null(container.ReadinessProbe);
+        Assert.True(VolumeAt("/tmp").EmptyDir is { Medium: null });
         Assert.Equal("roots", VolumeAt("/etc/akka-kv/s3").Secret.SecretName);
         var claims = await _tenant.Api.CoreV1.ListNamespacedPersistentVolumeClaimAsync(_tenant.Name);
         Assert.Contains(VolumeAt("/progress").PersistentVolumeClaim.ClaimName, claims.Items.Select(one => one.Name()));
