@@ -46,7 +46,7 @@ spec:
             - list
             - --max-lag={{ $snapshots.maxLag | default "60s" }}
             {{- include "akka-kv.placeArguments" . | nindent 12 }}
-        # Each probe starts .NET and lists all changes: for a week's, seconds of CPU time and 140 requests to S3.
+        # Each probe starts .NET and lists up to a day's 17,000 files. One that fails lists all changes.
         periodSeconds: 60
         timeoutSeconds: 300
         failureThreshold: 2
