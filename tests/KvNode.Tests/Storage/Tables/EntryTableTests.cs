@@ -164,6 +164,22 @@ public abstract class EntryTableTests : IDisposable
         Assert.Equal(64, Scan("k1000", "k1064").Split(' ').Length);
     }
 
+    [Theory]
+    [InlineData(1, 100_000)]
+    [InlineData(3, 300_000)]
+    [InlineData(70, 5_000)]
+    public void A_scan_has_every_row_once_whatever_their_sizes(int largeEvery, int size)
+    {
+        Entry[] entries =
+            [.. Enumerable.Range(1, 80).Select(i => Put($"k{i:d2}", i, size: i % largeEvery == 0 ? size : 1))];
+        Merge(entries);
+        using var reader = _table.OpenReader();
+        using var cursor = reader.Scan(Key.Of("k"), null);
+
+        Assert.All(entries, entry => Assert.Equal(entry, cursor.Next()));
+        Assert.Null(cursor.Next());
+    }
+
     [Fact]
     public void A_key_may_be_asked_for_twice()
     {
