@@ -51,11 +51,23 @@ internal sealed class ScrubRun(long maxBytes, Action<Key>? onDamagedRow, Key? af
     {
         var before = Bytes;
         var hadWrapped = _hasWrapped;
-        using var cursor = reader.Scan(_last ?? First, null);
+        using var cursor = reader.Scan(StartOfPage(), null);
         // A page ends with a good row, where the next one can begin.
         while (!IsDone && _hasWrapped == hadWrapped && (Bytes - before < maxBytes || _spots > 0))
             TakeNext(cursor);
         return Bytes - before;
+    }
+
+    /// <summary>
+    /// The last good row may be larger than a page, so it is read again only to tell known damage from new damage, or
+    /// if its key is too long to extend.
+    /// </summary>
+    private Key StartOfPage()
+    {
+        if (_last is null)
+            return First;
+        byte[] next = [.. _last.Utf8.Span, 0];
+        return DamagedRows == 0 && Key.HasValidLength(next) ? Key.FromUtf8(next) : _last;
     }
 
     private void TakeNext(IEntryCursor cursor)

@@ -40,6 +40,14 @@ public sealed class ScrubRunTests
     }
 
     [Fact]
+    public void A_page_may_end_with_the_longest_key()
+    {
+        var run = RunOf(new ScriptedTable(Good("a"), Good(new string('b', Key.MaxBytes)), Good("c")), 1);
+
+        Assert.Equal((3, 0), (run.Rows, run.DamagedRows));
+    }
+
+    [Fact]
     public void An_empty_table_is_healthy() => Assert.Empty(RunOf(new ScriptedTable(), 1).Ranges);
 
     [Theory]
