@@ -84,7 +84,8 @@ internal sealed class RangeReader : UntypedActor, IWithTimers
     }
 
     private bool Continues(ScanPage page) =>
-        _scan is { IsUsedUp: false } && page.AfterStart && _position == (page.Start, page.End);
+        _scan is { IsUsedUp: false } && page.AfterStart && _position == (page.Start, page.End)
+        && _scan.CanRead(page);
 
     private void Begin(ScanPage page)
     {

@@ -4,7 +4,8 @@ using KvNode.Storage.Tables;
 namespace KvNode.Ranges;
 
 /// <summary>
-/// Reads a range page by page, from the rows of the state as they were when the scan began.
+/// Reads a range page by page, from the rows of the state as they were when the scan began. A scan for keys
+/// alone may also show later writes.
 /// </summary>
 internal sealed class SnapshotScan : IDisposable
 {
@@ -13,14 +14,21 @@ internal sealed class SnapshotScan : IDisposable
     /// <summary>A range of clients' keys ends where the hidden ones begin.</summary>
     private readonly bool _isOfClients;
 
+    private readonly bool _hasValues;
+
     /// <summary>The key whose row is left out, if any.</summary>
     private Key? _after;
 
     private Entry? _next;
     private bool _hasNext;
 
-    private SnapshotScan(ISeekingCursor rows, ScanPage first) =>
-        (_rows, _after, _isOfClients) = (rows, first.AfterStart ? first.Start : null, !first.Start.IsHidden);
+    private SnapshotScan(ISeekingCursor rows, ScanPage first)
+    {
+        _rows = rows;
+        _after = first.AfterStart ? first.Start : null;
+        _isOfClients = !first.Start.IsHidden;
+        _hasValues = NeedsValues(first);
+    }
 
     /// <summary>True when the scan has reached the end of the range.</summary>
     public bool IsUsedUp { get; private set; }
@@ -31,8 +39,11 @@ internal sealed class SnapshotScan : IDisposable
     public static SnapshotScan Begin(IEntryReader reader, ScanPage first)
     {
         var end = first.End ?? (first.Start.IsHidden ? null : reader.EndOfClientKeys);
-        return new(ReopeningCursor.Scan(reader, first.Start, end), first);
+        return new(ReopeningCursor.Scan(reader, first.Start, end, NeedsValues(first)), first);
     }
+
+    /// <summary>False if the page needs values, and the scan was begun without them.</summary>
+    public bool CanRead(ScanPage page) => _hasValues || !NeedsValues(page);
 
     /// <param name="page">What is asked for; its start has to be where the page before ended.</param>
     /// <param name="maxRows">The page ends after examining this many entries, however few it returns.</param>
@@ -68,6 +79,8 @@ internal sealed class SnapshotScan : IDisposable
     }
 
     public void Dispose() => _rows.Dispose();
+
+    private static bool NeedsValues(ScanPage page) => !page.KeysOnly || page.WantsSizes;
 
     /// <summary>The next entry; null at the end.</summary>
     private Entry? Peek()

@@ -38,6 +38,20 @@ public sealed class RangeReaderTests : ActorTest
     }
 
     [Fact]
+    public void A_page_with_values_does_not_continue_a_scan_for_keys()
+    {
+        _table.Put(Rows(0, 10));
+        var reader = Reader(keepsSnapshot: true);
+
+        var first = Ask(reader, Page(1) with { KeysOnly = true });
+        var second = Ask(reader, Page(1) with { Start = first.Next!, AfterStart = true, KeysOnly = true });
+        Assert.Equal(1, _table.Scans);
+
+        Ask(reader, Page(1) with { Start = second.Next!, AfterStart = true });
+        Assert.Equal(2, _table.Scans);
+    }
+
+    [Fact]
     public void A_snapshot_that_is_too_old_is_given_back_and_the_range_goes_on_from_a_new_one()
     {
         _table.Put(Rows(0, 10));

@@ -20,18 +20,9 @@ internal sealed class MonitoredReader(IEntryReader reader, ReadErrors errors) : 
         }
     }
 
-    public IEntryCursor Scan(Key from, Key? to)
-    {
-        try
-        {
-            return new Cursor(ReopeningCursor.Scan(reader, from, to), from, to, errors);
-        }
-        catch (Exception e)
-        {
-            errors.Report(e, new FailedScan(from, to));
-            throw;
-        }
-    }
+    public IEntryCursor Scan(Key from, Key? to) => Scan(from, to, needsValues: true);
+
+    IEntryCursor IEntryReader.ScanHeaders(Key from, Key? to) => Scan(from, to, needsValues: false);
 
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit)
     {
@@ -47,6 +38,19 @@ internal sealed class MonitoredReader(IEntryReader reader, ReadErrors errors) : 
     }
 
     public void Dispose() => reader.Dispose();
+
+    private Cursor Scan(Key from, Key? to, bool needsValues)
+    {
+        try
+        {
+            return new Cursor(ReopeningCursor.Scan(reader, from, to, needsValues), from, to, errors);
+        }
+        catch (Exception e)
+        {
+            errors.Report(e, new FailedScan(from, to));
+            throw;
+        }
+    }
 
     private sealed class Cursor(ISeekingCursor rows, Key from, Key? to, ReadErrors errors) : ISeekingCursor
     {

@@ -7,7 +7,8 @@ namespace KvNode.Storage.Rocks;
 
 /// <summary>
 /// Scans rows in key order, as of the start of the scan. Rows after a damaged block are read as of the moment when the
-/// scan passes the damage. Closing the database waits for open cursors.
+/// scan passes the damage, and the header of a blob when the scan reaches it. Closing the database waits for open
+/// cursors.
 /// </summary>
 /// <remarks>
 /// An iterator is consistent on its own, so the cursor takes no snapshot. Releasing a snapshot makes RocksDB compact
@@ -22,6 +23,7 @@ internal sealed class RocksCursor : ISeekingCursor
     private readonly RocksDatabase _database;
     private readonly RocksHandles _handles;
     private readonly TombstoneRuns.Scan? _runs;
+    private readonly RowHeaders? _headers;
     private readonly TombstoneTrail _trail = new();
 
     /// <summary>Holds the bounds, which RocksDB reads for as long as an iterator lives.</summary>
@@ -42,13 +44,16 @@ internal sealed class RocksCursor : ISeekingCursor
     /// <param name="to">Excluded; null = to the end.</param>
     /// <param name="lost">Ranges that have lost rows.</param>
     /// <param name="runs">Those of the database; null = every tombstone is read.</param>
+    /// <param name="headers">Stand in for the blobs, which then stay unread; null = every value is read.</param>
     /// <exception cref="EntryTableException">The database is closed.</exception>
     public RocksCursor(
-        RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost, TombstoneRuns? runs = null)
+        RocksDatabase database, Key from, Key? to, IEnumerable<DamagedRange> lost, TombstoneRuns? runs = null,
+        RowHeaders? headers = null)
     {
         _database = database;
         _last = from;
-        _options = OptionsOf(from, to);
+        _headers = headers;
+        _options = headers is null ? OptionsOf(from, to) : RowHeaders.LeaveBlobsUnread(OptionsOf(from, to));
         _lost = new Queue<DamagedRange>(lost.Where(range => range.Meets(from, to)));
         _handles = database.Enter();
         _runs = runs?.Begin(from, to);
@@ -71,17 +76,24 @@ internal sealed class RocksCursor : ISeekingCursor
 
     public Entry? Next()
     {
-        var previous = _position == Position.BehindRow ? _last : null;
-        if (!TryMove())
-            return null;
-        var key = Key.FromUtf8(_rows.GetKeySpan());
-        ThrowIfLost(key);
-        _last = key;
-        _position = Position.BehindRow;
-        var entry = RocksRow.Read(_database.Place, key, _rows.GetValueSpan().ToArray());
-        if (entry.IsTombstone && previous is not null && MayPass(key.Utf8.Span))
-            _trail.Add(previous, entry);
-        return entry;
+        for (var previous = _position == Position.BehindRow ? _last : null; TryMove(); previous = _last)
+        {
+            var key = Key.FromUtf8(_rows.GetKeySpan());
+            ThrowIfLost(key);
+            _last = key;
+            _position = Position.BehindRow;
+            var row = _rows.GetValueSpan();
+            var entry = row.IsEmpty && _headers is not null
+                ? _headers.OfBlob(key)
+                : RocksRow.Read(_database.Place, key, row.ToArray());
+            if (entry is null)
+                continue;
+            if (entry.IsTombstone && previous is not null && MayPass(key.Utf8.Span))
+                _trail.Add(previous, entry);
+            return entry;
+        }
+
+        return null;
     }
 
     public void Seek(Key key)
@@ -159,7 +171,7 @@ internal sealed class RocksCursor : ISeekingCursor
     /// </summary>
     private Entry? LastBefore(Key end)
     {
-        var options = OptionsOf(_last, end);
+        var options = RowHeaders.LeaveBlobsUnread(OptionsOf(_last, end));
         using var rows = _handles.Db.NewIterator(_handles[RocksFamily.Entries], options).SeekToLast();
         var last = rows.Valid() && !rows.GetKeySpan().SequenceEqual(_last.Utf8.Span)
             && EntryCodec.IsTombstone(rows.GetValueSpan())

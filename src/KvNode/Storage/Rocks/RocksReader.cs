@@ -3,7 +3,8 @@ using RocksDbSharp;
 namespace KvNode.Storage.Rocks;
 
 /// <summary>Reads a <see cref="RocksTable"/>, from any thread.</summary>
-internal sealed class RocksReader(RocksTable table, RocksDatabase database, TombstoneRuns runs) : IEntryReader
+internal sealed class RocksReader(RocksTable table, RocksDatabase database, TombstoneRuns runs, RowHeaders headers)
+    : IEntryReader
 {
     private static readonly Key BeforeHiddenKeys = Key.FromUtf8([HiddenKeys.Marker]);
 
@@ -16,6 +17,9 @@ internal sealed class RocksReader(RocksTable table, RocksDatabase database, Tomb
     }
 
     public IEntryCursor Scan(Key from, Key? to) => new RocksCursor(database, from, to, table.Lost, runs);
+
+    IEntryCursor IEntryReader.ScanHeaders(Key from, Key? to) =>
+        new RocksCursor(database, from, to, table.Lost, runs, headers);
 
     public IReadOnlyList<Entry> Expired(Entry? after, long now, int limit) =>
         ListExpired(after, now, limit, static (_, _) => { });

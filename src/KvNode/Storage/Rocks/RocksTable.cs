@@ -134,7 +134,7 @@ internal sealed class RocksTable : IDirectTable
     /// <inheritdoc cref="RocksDatabase.Save"/>
     public void Save(string folder) => _database.Save(folder);
 
-    public IEntryReader OpenReader() => new RocksReader(this, _database, _runs);
+    public IEntryReader OpenReader() => new RocksReader(this, _database, _runs, _headers);
 
     public IEntryWriter OpenWriter() => new RocksWriter(this);
 

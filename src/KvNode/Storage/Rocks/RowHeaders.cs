@@ -37,12 +37,28 @@ internal sealed class RowHeaders(RocksDatabase database, HeaderSeal seal, Lock? 
     {
         if (HeaderOf(key) is { } header)
             return FindUnlessBlob(key, header);
-        if (database.Get(RocksFamily.Entries, key.Utf8.Span) is not { } stored)
+        if (FindWhole(key) is not { } entry)
             return null;
-        var entry = RocksRow.Read(database.Place, key, stored);
         if (IsLarge(entry))
             AddMissing(entry);
         return entry.WithoutValue();
+    }
+
+    /// <summary>
+    /// Returns the entry of a row that an iterator has shown as a blob, or a later entry of its key. A row without a
+    /// header comes with its value, so that the caller can limit how much it reads. Nothing is written, since scans
+    /// must work on a full disk.
+    /// </summary>
+    /// <returns>Null if the key has been purged since.</returns>
+    /// <exception cref="EntryTableException">The row cannot be read.</exception>
+    public Entry? OfBlob(Key key) =>
+        HeaderOf(key) is { } header ? RocksRow.Read(database.Place, key, header) : FindWhole(key);
+
+    /// <summary>An iterator with these options shows a blob as an empty value, which no row has.</summary>
+    public static ReadOptions LeaveBlobsUnread(ReadOptions options)
+    {
+        Native.Instance.rocksdb_readoptions_set_allow_unprepared_value(options.Handle, 1);
+        return options;
     }
 
     private static bool IsLarge(Entry entry) => EntryCodec.SizeOf(entry) >= RocksOptions.BlobSize;
@@ -55,6 +71,10 @@ internal sealed class RowHeaders(RocksDatabase database, HeaderSeal seal, Lock? 
         byte[] header = [.. seal.Generation, .. EntryCodec.ToBytes(entry.WithoutValue())];
         batch.Put(RocksFamily.Expiry, RowOf(entry.Key), header);
     }
+
+    private Entry? FindWhole(Key key) => database.Get(RocksFamily.Entries, key.Utf8.Span) is { } stored
+        ? RocksRow.Read(database.Place, key, stored)
+        : null;
 
     private byte[]? HeaderOf(Key key) =>
         seal.IsInUse && database.Get(RocksFamily.Expiry, RowOf(key)) is { } row
@@ -95,11 +115,11 @@ internal sealed class RowHeaders(RocksDatabase database, HeaderSeal seal, Lock? 
         }
     }
 
-    /// <summary>Only an iterator can leave a blob unread. It then shows an empty value, which no row has.</summary>
+    /// <summary>Only an iterator can leave a blob unread.</summary>
     private Entry? FindUnlessBlob(Key key, byte[] header)
     {
-        var options = new ReadOptions().SetFillCache(false).SetIterateUpperBound([.. key.Utf8.Span, 0]);
-        Native.Instance.rocksdb_readoptions_set_allow_unprepared_value(options.Handle, 1);
+        var options = LeaveBlobsUnread(new ReadOptions().SetFillCache(false))
+            .SetIterateUpperBound([.. key.Utf8.Span, 0]);
         var handles = database.Enter();
         try
         {

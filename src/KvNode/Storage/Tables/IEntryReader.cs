@@ -26,6 +26,12 @@ public interface IEntryReader : IDisposable
     IEntryCursor Scan(Key from, Key? to);
 
     /// <summary>
+    /// Like <see cref="Scan"/>, for a caller that needs neither the values nor their sizes. Any entry may be
+    /// <see cref="Entry.WithoutValue"/>, and a key that is written during the scan may show that write.
+    /// </summary>
+    internal IEntryCursor ScanHeaders(Key from, Key? to) => Scan(from, to);
+
+    /// <summary>
     /// Returns one page of expired values for a sweep, ordered by expiry time and then by key. The values themselves
     /// are not needed, so an entry may be <see cref="Entry.WithoutValue"/>.
     /// </summary>

@@ -17,9 +17,10 @@ internal sealed class ReopeningCursor : ISeekingCursor
     }
 
     /// <summary>As <see cref="IEntryReader.Scan"/>. A cursor that can seek is returned as it is.</summary>
-    public static ISeekingCursor Scan(IEntryReader reader, Key from, Key? to)
+    /// <param name="needsValues">False: as <see cref="IEntryReader.ScanHeaders"/>.</param>
+    public static ISeekingCursor Scan(IEntryReader reader, Key from, Key? to, bool needsValues = true)
     {
-        var rows = reader.Scan(from, to);
+        var rows = needsValues ? reader.Scan(from, to) : reader.ScanHeaders(from, to);
         return rows as ISeekingCursor ?? new ReopeningCursor(reader, rows, to);
     }
 
