@@ -1,5 +1,6 @@
 using KvNode.Commands;
 using KvPlatform;
+using KvPlatform.Processes;
 
 namespace KvNode;
 
@@ -8,6 +9,7 @@ internal static class Program
 {
     private static Task<int> Main(string[] args)
     {
+        FirstProcess.EndOnSignals();
         ConsoleText.Prepare();
         return CommandLine.RunAsync(args, CommandLine.Invocation);
     }

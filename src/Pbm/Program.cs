@@ -1,4 +1,5 @@
 using KvPlatform;
+using KvPlatform.Processes;
 
 namespace Pbm;
 
@@ -14,6 +15,7 @@ internal static class Program
 
     private static async Task<int> Main(string[] args)
     {
+        FirstProcess.EndOnSignals();
         ConsoleText.Prepare();
         var options =
             PbmOptions.Read(args, Environment.GetEnvironmentVariable, Console.Out, Console.Error, out var exitCode);

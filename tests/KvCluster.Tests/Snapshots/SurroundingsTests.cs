@@ -41,6 +41,23 @@ public sealed class SurroundingsTests(SharedRing ring) : IDisposable
         Assert.InRange(after.ExpiresAt!.Value - before.ExpiresAt!.Value, -1000, 60_000);
     }
 
+    [Fact, Needs(Need.Bubblewrap, Need.Jq)]
+    public async Task SIGTERM_ends_a_follower_that_is_process_1_of_its_container()
+    {
+        using var follower = _shell.Start(
+            """
+            exec bwrap --unshare-pid --as-pid-1 --die-with-parent --dev-bind / / --proc /proc --info-fd 3 \
+                akka-kv snapshot follow place --prefix first/ 3> sandbox.json
+            """);
+        await Shell.Says(follower, "Reached the point");
+
+        await _shell.Run("""kill $(jq '."child-pid"' sandbox.json)""");
+        await follower.WaitForExit(Shell.Limit);
+
+        Assert.Equal(143, follower.ExitCode);
+        Assert.Contains("Terminated.", follower.Output);
+    }
+
     [Fact, Needs(Need.ShellTools)]
     public async Task A_cancelled_restore_is_resumed_and_a_second_one_is_refused()
     {
