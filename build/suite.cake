@@ -6,12 +6,8 @@ using Threads = System.Threading.Tasks;
 
 const string ResultsFolder = "artifacts/test-results";
 
-// Written by the tests of KvCluster.Tests that run each client's own tests.
-var clientReports = new Dictionary<string, string>
-{
-    ["clients/js"] = ResultsFolder + "/javascript.xml",
-    ["clients/python"] = ResultsFolder + "/python.xml",
-};
+// JUnit files, written by the tests of KvCluster.Tests that run each client's own tests.
+const string ClientReports = ResultsFolder + "/*.xml";
 
 var defaultLimits = Filter.Name(".Defaults.");
 var runAlone = Filter.Name("KvCluster.Tests.Health.") | Filter.Name(".JavaScript.FailoverTests.")
@@ -82,8 +78,7 @@ void RunOtherTests(List<string> candidates, Selection selection)
 {
     var projects = candidates.Where(HasNeeds).ToList();
     var hasProcesses = projects.Contains("KvCluster.Tests");
-    foreach (var report in clientReports.Values.Where(report => FileExists(report)))
-        DeleteFile(report);
+    DeleteFiles(ClientReports);
     var installed = Threads.Task.Run(() => phases.Time("install tools", () => InstallTools(selection.Tools)));
     if (withRings.Intersect(projects).Any())
         PublishForTests();
@@ -112,8 +107,8 @@ void RunOtherTests(List<string> candidates, Selection selection)
     Compute();
     background.Wait();
     // A run that was cut off leaves an empty file.
-    foreach (var (client, report) in clientReports.Where(pair => FileExists(pair.Value) && FileSize(pair.Value) > 0))
-        Console.WriteLine($"{client}: {results.AddJUnit(report)}");
+    foreach (var report in GetFiles(ClientReports).Where(report => FileSize(report) > 0))
+        Console.WriteLine($"{report.GetFilenameWithoutExtension()}: {results.AddJUnit(report.FullPath)}");
 
     void Compute()
     {

@@ -14,6 +14,13 @@ public sealed class ClientSuiteTests(SharedRing ring)
         "--config", "pyproject.toml", ".", "../contract", "../../bench/KvCaller", "../../tests/KvCluster.Tests/Python",
     ];
 
+    /// <summary>Together they would come close to the five minutes after which the runner calls a test hung.</summary>
+    public static TheoryData<string> FoldersOfTests => [.. Directory
+        .EnumerateFiles(Tests, "test_*.py", SearchOption.AllDirectories)
+        .Select(file => Path.GetRelativePath(Tests, file).Split(Path.DirectorySeparatorChar)[0]).Distinct()];
+
+    private static string Tests => Repository.PathOf("clients/python/tests");
+
     [Fact]
     [Needs(Need.Ruff)]
     public async Task Ruff_finds_nothing()
@@ -26,15 +33,14 @@ public sealed class ClientSuiteTests(SharedRing ring)
     public Task The_source_passes_strict_mypy() => Run(Programs.Python, "-m", "mypy").MustPass();
 
     /// <summary>build/suite.cake adds the tests in the report to its totals.</summary>
-    [Fact]
+    [Theory, MemberData(nameof(FoldersOfTests))]
     [Needs(Need.Redis)]
-    public Task The_tests_of_the_client_pass()
+    public Task The_tests_of_the_client_pass(string folder)
     {
-        var report = Repository.PathOf("artifacts/test-results/python.xml");
+        var report = Repository.PathOf($"artifacts/test-results/python-{folder}.xml");
         var variables = ClientVariables.For(ring.Cluster).ToDictionary(pair => pair.Key, string? (pair) => pair.Value);
-        // Hundreds of tests, which need four minutes while the packages are built beside them.
-        return Run(Programs.Python, "-m", "pytest", "-q", $"--junitxml={report}")
-            .WithEnvironmentVariables(variables).MustPass(minutes: 10);
+        return Run(Programs.Python, "-m", "pytest", "-q", $"--junitxml={report}", $"tests/{folder}")
+            .WithEnvironmentVariables(variables).MustPass();
     }
 
     private static Command Run(string program, params string[] arguments) =>
