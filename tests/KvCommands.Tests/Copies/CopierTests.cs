@@ -115,6 +115,17 @@ public sealed class CopierTests : CopyTest
     }
 
     [Fact]
+    public async Task A_dry_run_of_a_resumed_copy_skips_the_value_that_the_real_run_would_keep()
+    {
+        Target.Values["a/0001"] = "a client's";
+        var lines = new List<string>();
+
+        await Copy(settings: new() { Resume = true, DryRunOutput = lines.AddRange });
+
+        Assert.Equal(["create\ta/0000", "skip\ta/0001\talready present\tvalue differs"], lines.Take(2));
+    }
+
+    [Fact]
     public async Task Overwriting_skips_only_equal_values_that_do_not_expire_and_a_dry_run_names_the_differences()
     {
         await Copy();

@@ -44,7 +44,7 @@ internal sealed class DryRun(
             return Effect.SkipExpired;
         if (!isInRing && (settings.HasUniqueKeys || _created.Add(HashOf(item.Key))))
             return Effect.Create;
-        if (settings.NoOverwrite)
+        if (settings.KeepsValues)
             return Effect.SkipPresent;
         return difference == Difference.None ? Effect.SkipUnchanged : Effect.Overwrite;
     }
