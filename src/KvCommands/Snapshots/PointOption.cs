@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace KvCommands.Snapshots;
 
 /// <summary><c>--at</c>. It takes no relative time, which would move between a dry run and the real one.</summary>
-internal static class PointOption
+internal static partial class PointOption
 {
     /// <param name="verb">What the command does with the point.</param>
     public static Option<DateTimeOffset?> Create(string verb, bool isRequired = false) => new("--at")
@@ -13,7 +15,7 @@ internal static class PointOption
         CustomParser = given =>
         {
             var text = given.Tokens[^1].Value;
-            if (Cells.TryParseTime(text, out var time))
+            if (Cells.TryParseTime(Simplified(text), out var time))
                 return time;
             given.AddError(
                 $"--at is {Cells.Quote(text)}, but must be an ISO 8601 time with a zone, "
@@ -21,4 +23,13 @@ internal static class PointOption
             return null;
         },
     };
+
+    /// <summary>The command <c>date</c> prints nanoseconds, and PostgreSQL a zone without minutes.</summary>
+    private static string Simplified(string time) => WholeHours().Replace(Fraction().Replace(time, ".$1"), "$0:00");
+
+    [GeneratedRegex("[.,]([0-9]{1,7})[0-9]*")]
+    private static partial Regex Fraction();
+
+    [GeneratedRegex("[+-][0-9]{2}$")]
+    private static partial Regex WholeHours();
 }
