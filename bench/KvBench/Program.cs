@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Net;
 using KvBench;
 using KvBench.Comparison;
+using KvBench.Following;
 using KvBench.Grid;
 using KvBench.Growth;
 using KvBench.Overload;
@@ -18,7 +19,7 @@ var root = ComparisonCommand.Create();
 Command[] careful =
 [
     RateCommand.Create(), OverloadCommand.Create(), TransferCommand.Create(), GrowthCommand.Create(),
-    VolumeCommand.Create(), SnapshotCommand.Create(), GridCommand.Create(),
+    VolumeCommand.Create(), SnapshotCommand.Create(), FollowCommand.Create(), GridCommand.Create(),
 ];
 foreach (var command in careful.Concat(Subcommands.All))
     root.Add(command);
