@@ -11,6 +11,7 @@ internal sealed class Reverter(
     private readonly RingTime _ringTime = new(client, time);
     private readonly Dictionary<RevertAction, long> _counts = [];
     private long _changedMeanwhile;
+    private long _compared;
     private bool _hasBegun;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
@@ -28,13 +29,9 @@ internal sealed class Reverter(
         await _ringTime.RefreshAsync();
         using var leftOut = new LeftOutNodes(client);
         progress.Begin(isDryRun ? "Comparing" : "Reverting");
-        var listing = client.ListOfAllNodesAsync(prefix).Select((entry, index) =>
-        {
-            progress.Show(index + 1, share: null);
-            return entry;
-        });
+        var listing = client.ListOfAllNodesAsync(prefix).Select(Counted);
         var (steps, size) = (new List<RevertStep>(), 0L);
-        await foreach (var step in RevertStep.Between(listing, saved.Read(prefix), _ringTime))
+        await foreach (var step in RevertStep.Between(listing, saved.Read(prefix).Select(Counted), _ringTime))
         {
             steps.Add(step);
             size += (step.Current?.Value.Length ?? 0L) + (step.Saved?.Value.Length ?? 0L);
@@ -68,6 +65,13 @@ internal sealed class Reverter(
     }
 
     private long Count(RevertAction action) => _counts.GetValueOrDefault(action);
+
+    /// <summary>Shows the progress of whichever side is ahead. The ring may have none of the keys.</summary>
+    private T Counted<T>(T entry, int index)
+    {
+        progress.Show(_compared = Math.Max(_compared, index + 1L), share: null);
+        return entry;
+    }
 
     private async Task TakeAsync(List<RevertStep> steps)
     {

@@ -114,6 +114,14 @@ public sealed class RevertTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_terminal_shows_progress_though_the_ring_has_none_of_the_keys()
+    {
+        await Revert(await Archive("k/gone=1"), isTerminal: true);
+
+        Assert.Matches(@"Reverting \[.*\] 1 entry", Said.ToString());
+    }
+
+    [Fact]
     public async Task A_prefix_that_is_not_wholly_covered_and_another_ring_are_refused()
     {
         using var writer = await Begin("k/");
@@ -159,11 +167,11 @@ public sealed class RevertTests : ArchiveTest
             Target.Values[entry[0]] = entry[1];
     }
 
-    private async Task<Reverter> Revert(DateTimeOffset at, bool isDryRun = false)
+    private async Task<Reverter> Revert(DateTimeOffset at, bool isDryRun = false, bool isTerminal = false)
     {
         using var client = Target.Connect();
         using var saved = RevertCommand.Find(Store, "k/", at, id: null, Target.Identity, Said.WriteLine);
-        var reverter = new Reverter(client, isDryRun, _printed.AddRange, Progress, Time);
+        var reverter = new Reverter(client, isDryRun, _printed.AddRange, new(Said, isTerminal, Time), Time);
         await reverter.RunAsync(saved, "k/");
         return reverter;
     }
