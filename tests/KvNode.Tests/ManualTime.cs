@@ -32,17 +32,27 @@ internal sealed class ManualTime : TimeProvider
 
     public void FireTimers() => _timers.ForEach(timer => timer.Fire());
 
+    /// <summary>Fires only the timers that were changed to be due at once.</summary>
+    public void FireDueTimers() => _timers.FindAll(timer => timer.IsDue).ForEach(timer => timer.Fire());
+
     private sealed class ManualTimer(TimerCallback callback, object? state) : ITimer
     {
         private bool _disposed;
 
+        public bool IsDue { get; private set; }
+
         public void Fire()
         {
+            IsDue = false;
             if (!_disposed)
                 callback(state);
         }
 
-        public bool Change(TimeSpan dueTime, TimeSpan period) => true;
+        public bool Change(TimeSpan dueTime, TimeSpan period)
+        {
+            IsDue = dueTime == TimeSpan.Zero;
+            return true;
+        }
 
         public void Dispose() => _disposed = true;
 

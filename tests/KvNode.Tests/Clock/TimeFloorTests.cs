@@ -37,6 +37,35 @@ public sealed class TimeFloorTests : IDisposable
     }
 
     [Fact]
+    public void A_jump_that_no_poll_has_seen_does_not_take_effect_at_the_next_start()
+    {
+        AllShow(1, 0);
+        _time.Set(Hour);
+        _time.FireTimers();
+        AllShow(1, 0);
+
+        _clock = Start();
+        AllShow(1, 0);
+
+        Assert.Equal(0, Judged);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void A_jump_that_the_ring_follows_is_saved_at_once(int members)
+    {
+        AllShow(members, 0);
+        long? saved = null;
+        _ceiling.OnSave = () => saved = _ceiling.Reached?.Time;
+
+        AllShow(members, Hour);
+        _time.FireDueTimers();
+
+        Assert.Equal(True + Hour, saved);
+    }
+
+    [Fact]
     public void A_ring_of_one_writes_between_the_step_and_its_next_poll()
     {
         AllShow(1, 0);
