@@ -32,10 +32,13 @@ internal sealed class Decider(
     {
         if (rules.AnswerAtOnce(request, isCached: false) is { } reply)
             return reply;
-        if (row.Fault is { } fault && !row.IsReplaceableBy(request))
+        var watermark = WatermarkFor(request);
+        // A write that needs no row has only joined the lookup to keep its place. It is what repairs a damaged row.
+        if (row.Fault is { } fault && !row.IsReplaceableBy(request)
+            && rules.LookupFor(request, watermark) != KeyLookup.None)
             return new ReplicaFailed(fault);
         var held = row.Failure is null ? row.Entry : InPlaceOfDamage(request);
-        return Decide(request, new StoredKey(held, row.Promise, WatermarkFor(request)));
+        return Decide(request, new StoredKey(held, row.Promise, watermark));
     }
 
     /// <summary>The lookup has checked that a damaged row has the version which a purge names.</summary>

@@ -67,6 +67,18 @@ public sealed class DiskLookupTests : PartitionTest
     }
 
     [Fact]
+    public void A_damaged_row_is_overwritten_although_the_write_shares_its_lookup_with_a_read()
+    {
+        _table.AroundFind = _ => throw new EntryDamagedException(Key, "the row is damaged");
+        var reader = CreateTestProbe();
+
+        _replicas.Tell(new RequestList([(new ReadReplica(Key), reader), (new WriteReplica(Value(6)), TestActor)]));
+
+        reader.ExpectMsg<ReplicaFailed>();
+        Assert.Equal(Value(6), _journal.ExpectMsg<JournalWrite>().Entry);
+    }
+
+    [Fact]
     public void A_lookup_that_hangs_delays_no_other_key_of_its_partition()
     {
         var neighbour = Enumerable.Range(0, 100_000).Select(number => Key.Of($"n{number}"))
