@@ -51,8 +51,21 @@ internal sealed class RowHeaders(RocksDatabase database, HeaderSeal seal, Lock? 
     /// </summary>
     /// <returns>Null if the key has been purged since.</returns>
     /// <exception cref="EntryTableException">The row cannot be read.</exception>
-    public Entry? OfBlob(Key key) =>
-        HeaderOf(key) is { } header ? RocksRow.Read(database.Place, key, header) : FindWhole(key);
+    public Entry? OfBlob(Key key)
+    {
+        byte[]? header;
+        try
+        {
+            header = HeaderOf(key);
+        }
+        catch (TableDamagedException)
+        {
+            // The row may be whole. The sweep reports damage in the headers' family when it meets it.
+            header = null;
+        }
+
+        return header is null ? FindWhole(key) : RocksRow.Read(database.Place, key, header);
+    }
 
     /// <summary>An iterator with these options shows a blob as an empty value, which no row has.</summary>
     public static ReadOptions LeaveBlobsUnread(ReadOptions options)

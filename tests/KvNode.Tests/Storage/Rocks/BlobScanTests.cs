@@ -67,6 +67,18 @@ public sealed class BlobScanTests : IDisposable
     }
 
     [Fact]
+    public void Blobs_whose_headers_are_damaged_are_read_instead()
+    {
+        Entry[] entries = [Put("a", 1, size: Large), Put("b", 1, size: Large)];
+        Store(entries);
+        _table.Dispose();
+        RocksFolder.Damage(RocksFolder.Largest(_folder.State, family: "expiry"), place: 0.01);
+        _table = _folder.Open();
+
+        Assert.Equal(entries.Select(entry => entry.WithoutValue()), Read(Keys, blobs: 2).Entries);
+    }
+
+    [Fact]
     public void A_scan_of_headers_shows_no_key_older_than_it_was_at_the_start()
     {
         Store([.. "abcd".Select(key => Put(key.ToString(), 1, size: Large))]);
