@@ -12,15 +12,13 @@ internal sealed class Sandbox : IDisposable
     public static readonly TimeSpan Limit = TimeSpan.FromSeconds(90);
 
     private readonly string[] _entry;
-    private readonly bool _hasInit;
 
     public Sandbox(NetworkNamespace space, string address, SandboxSpec spec)
     {
         var ids = spec.User.Split(':');
         _entry =
         [
-            "netns", "exec", space.Name, "bwrap", "--unshare-pid", "--unshare-uts",
-            .. spec.HasInit ? [] : (string[])["--as-pid-1"],
+            "netns", "exec", space.Name, "bwrap", "--unshare-pid", "--as-pid-1", "--unshare-uts",
             "--hostname", spec.Host.Split('.')[0], "--proc", "/proc", "--dev", "/dev", .. Image.Files,
             .. spec.Mounts.SelectMany(mount =>
                 (string[])["--dir", Path.GetDirectoryName(mount.Key)!, "--bind", mount.Value, mount.Key]),
@@ -32,7 +30,6 @@ internal sealed class Sandbox : IDisposable
             "RESOLV_MULTI=on", .. Image.Environment,
             .. spec.Environment.Select(variable => $"{variable.Key}={variable.Value}"),
         ];
-        _hasInit = spec.HasInit;
         Address = address;
         Process = Begin(spec.Command);
     }
@@ -58,13 +55,12 @@ internal sealed class Sandbox : IDisposable
         return output;
     }
 
-    public async Task Stop(int exitCode = 0)
+    public async Task Stop()
     {
         // bwrap passes no signal on.
-        var first = Assert.Single(LinuxProcess.Of(Process.Id).Children);
-        Signal.Send(_hasInit ? Assert.Single(LinuxProcess.Of(first).Children) : first, Signal.Terminate);
+        Signal.Send(Assert.Single(LinuxProcess.Of(Process.Id).Children), Signal.Terminate);
         await Process.WaitForExit(Limit);
-        Assert.Equal(exitCode, Process.ExitCode);
+        Assert.Equal(0, Process.ExitCode);
     }
 
     public void Dispose() => Process.Dispose();
@@ -72,7 +68,6 @@ internal sealed class Sandbox : IDisposable
 
 /// <param name="User">As <c>uid:gid</c>.</param>
 /// <param name="Mounts">For each path inside, the one outside.</param>
-/// <param name="HasInit">The command is not process 1, as in a pod whose containers share their processes.</param>
 internal sealed record SandboxSpec(
     string Host, string User, IEnumerable<string> Command, Dictionary<string, string> Environment,
-    Dictionary<string, string> Mounts, bool HasInit = false);
+    Dictionary<string, string> Mounts);

@@ -69,6 +69,24 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
         Assert.Equal([new("k", "/wA=")], await _entries.Under("exported/"));
     }
 
+    [Fact, Needs(Need.ShellTools, Need.Curl, Need.Jq)]
+    public async Task Only_an_export_without_a_view_reads_a_ring_that_opens_none()
+    {
+        using var shell = new Shell(ring.Cluster[0].Url);
+
+        var said = await shell.Run(
+            """
+            echo '{"operations":[{"op":"put","key":"viewless/k","text":"v"}]}' | akka-kv transaction > /dev/null
+            view() { curl -sS -X "$1" "${KV_URL}v0/view?$2"; }
+            views=$(for _ in 1 2 3 4; do view POST prefix=viewless/ | jq -r .view; done)
+            akka-kv export --prefix viewless/ --timeout 1s; echo "exit $?"
+            akka-kv export --prefix viewless/ --no-view --timeout 1m
+            for id in $views; do view DELETE "id=$id"; done
+            """);
+
+        Assert.Matches("(?s)exit 3\n.*\"viewless/k\".*Exported 1 entry.$", said);
+    }
+
     private static (string, string, bool) Untimed(Entries.Entry entry) =>
         (entry.Key, entry.Value, entry.ExpiresAt is null);
 }

@@ -16,10 +16,16 @@ internal static class ExportCommand
         "--format", "[default: csv for a file named *.csv, otherwise jsonl]", FileFormat.Jsonl, FileFormat.Csv);
 
     private static readonly Option<bool> Resume =
-        DataCommand.Flag("--resume", "continue an interrupted export to this file, unless the ring has transactions");
+        DataCommand.Flag("--resume", "continue an interrupted export to this file, unless it needs a view");
+
+    private static readonly Option<bool> NoView = DataCommand.Flag(
+        "--no-view", "also read a ring that cannot write; the export may then hold part of a transaction");
 
     public static Command Create() => BulkCommand.Running(
-        new("export", "Writes entries to a file or pipe, as JSON Lines or CSV") { Target, Prefix, Format, Resume },
+        new("export", "Writes entries to a file or pipe, as JSON Lines or CSV")
+        {
+            Target, Prefix, Format, Resume, NoView,
+        },
         RunAsync);
 
     private static async Task RunAsync(BulkCommand command)
@@ -32,15 +38,24 @@ internal static class ExportCommand
             parsed.GetValue(Format) ?? (isCsv ? FileFormat.Csv : FileFormat.Jsonl));
         using var target = await OpenAsync(command, path, start);
         command.Aftermath = () => target.Aftermath;
+        var exporter = new Exporter(target, command.Progress);
+        var client = command.Client;
+        var count = parsed.GetValue(NoView)
+            ? await exporter.RunAsync(client, client.ListOfAllNodesAsync(start.Prefix, target.Start.After))
+            : await ExportWholeAsync(command, exporter, target.Start);
+        command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
+    }
+
+    private static async Task<long> ExportWholeAsync(BulkCommand command, Exporter exporter, ExportState start)
+    {
         var listing = new WholeListing(
             command.Client, start.Prefix, command.ViewTimeout, command.Progress.Note, TimeProvider.System)
         {
             Noun = "export",
-            After = target.Start.After,
+            After = start.After,
         };
         using var notice = new StopNotice(_ => listing.Interrupt(), keepsRunning: false);
-        var count = await new Exporter(target, command.Progress).RunAsync(command.Client, listing);
-        command.Progress.Note($"Exported {Progress.Entries(count)}{(path is null ? "" : $" to {path}")}.");
+        return await exporter.RunAsync(command.Client, listing);
     }
 
     private static async Task<IExportTarget> OpenAsync(BulkCommand command, string? path, ExportState start)
