@@ -131,6 +131,7 @@ public sealed class InputTests
     [Theory]
     [InlineData("a,1\nb,2\n", "add the line key,value")]
     [InlineData("key,value,key\n", "'key' twice")]
+    [InlineData("key,value,\"my\nnote\"\na,1,z\n", "Line 1: A quoted cell of the header runs over 2 lines")]
     [InlineData("key,value,TTL\n", "name it expiresAt")]
     [InlineData("key,value\na,\"1\nb,2\n", "Line 2: A quote is not closed")]
     [InlineData("[\n{\"key\":\"a\",\"flags\":0,\"value\":\"\"},\n{\"key\"", "entry 2: The JSON is broken")]

@@ -22,11 +22,12 @@ internal sealed class CsvInput(InputText text, Action<string> note)
         {
             var location = new Location(line);
             var lines = LinesIn(raw);
-            line += lines;
             // The reader begins at the header, since it would drop a U+FEFF that begins the first key.
-            if (line == header.Line + 1)
-                continue;
-            if (quoting.ProblemIn(raw) is { } problem)
+            var isHeader = line == header.Line;
+            line += lines;
+            if (isHeader)
+                RequireOneLine(location, lines);
+            else if (quoting.ProblemIn(raw) is { } problem)
                 yield return StrayQuote(location, lines, problem);
             else if (!row.All(string.IsNullOrWhiteSpace) && !header.IsRepeatedIn(row))
                 yield return Item.Parse(location, () => Parse(header, location, row, raw));
@@ -84,6 +85,16 @@ internal sealed class CsvInput(InputText text, Action<string> note)
         foreach (var column in header.Ignored)
             note($"The column {Cells.Quote(column)} is ignored.");
         return header;
+    }
+
+    /// <summary>Only the columns of the header's first line are known.</summary>
+    private static void RequireOneLine(Location header, int lines)
+    {
+        if (lines > 1)
+        {
+            throw new InvalidDataException(
+                $"{header}: A quoted cell of the header runs over {lines:N0} lines. Put the header on one line.");
+        }
     }
 
     /// <summary>A quote that has swallowed other lines cannot be skipped: they would be lost with it.</summary>
