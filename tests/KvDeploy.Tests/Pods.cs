@@ -94,8 +94,7 @@ internal sealed class Pods(SandboxHost host, Chart chart)
             .Concat(container.Env.Select(variable => (variable.Name, variable.Value)));
         return await host.Start(new(
             $"{Chart.Set.Name()}-snapshot", $"{pod.SecurityContext.RunAsUser}:{pod.SecurityContext.RunAsGroup}",
-            [.. command ?? container.Command, .. container.Args], variables.ToDictionary(), mounts,
-            HasInit: pod.ShareProcessNamespace is true));
+            [.. command ?? container.Command, .. container.Args], variables.ToDictionary(), mounts));
     }
 
     public Task UpdateSecrets() => Task.WhenAll(_projections.Select(one => Project(one.Key, one.Value)));

@@ -55,12 +55,12 @@ internal sealed class Sandbox : IDisposable
         return output;
     }
 
-    public async Task Stop()
+    public async Task Stop(int exitCode = 0)
     {
         // bwrap passes no signal on.
         Signal.Send(Assert.Single(LinuxProcess.Of(Process.Id).Children), Signal.Terminate);
         await Process.WaitForExit(Limit);
-        Assert.Equal(0, Process.ExitCode);
+        Assert.Equal(exitCode, Process.ExitCode);
     }
 
     public void Dispose() => Process.Dispose();

@@ -11,10 +11,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 spec:
-  {{- if $snapshots.follow }}
-  # As process 1, the follower would outlive SIGTERM, and its successor would wait for the kill.
-  shareProcessNamespace: true
-  {{- else }}
+  {{- if not $snapshots.follow }}
   restartPolicy: Never
   {{- end }}
   {{- with .Values.serviceAccountName }}
