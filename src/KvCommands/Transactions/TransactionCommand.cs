@@ -5,7 +5,7 @@ internal static class TransactionCommand
 {
     private static readonly Option<string> Source = new("--file")
     {
-        Description = "JSON as for /v0/transaction: text and ifText are text, valueBase64 and ifValueBase64 bytes "
+        Description = "JSON as for /v0/transaction, but value and ifValue are named valueBase64 and ifValueBase64 "
             + "[default: standard input]",
         HelpName = "FILE",
     };

@@ -20,8 +20,8 @@ internal static class QuorumRule
         {
             return new ParameterError(
                 "from",
-                $"from is {from}, but the ring's number of copies is {defaultFrom}: leave from out, or raise that "
-                + "number with 'pbm kv copies'");
+                $"from is {from}, but the ring's number of copies is {defaultFrom}: leave from and ack out, or "
+                + "raise that number with 'pbm kv copies'");
         }
 
         if (from > nodes)

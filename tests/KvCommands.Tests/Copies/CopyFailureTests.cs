@@ -96,7 +96,7 @@ public sealed class CopyFailureTests : CopyTest
 
         Assert.StartsWith("The source left out c:1 for", await Fails(1, Copy()));
         Assert.Equal(Source.Values, Target.Values);
-        Assert.Matches("^All that was read is copied.*A repeat needs --overwrite", Aftermath);
+        Assert.Matches("^All that was read is copied.*A repeat needs --resume", Aftermath);
     }
 
     [Fact]
