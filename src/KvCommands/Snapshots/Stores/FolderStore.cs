@@ -3,6 +3,9 @@ namespace KvCommands.Snapshots.Stores;
 /// <summary>Snapshots in a folder. Only their owner can read them.</summary>
 internal sealed class FolderStore(string root) : ISnapshotStore
 {
+    /// <summary>Keeps a write that has failed from removing the folder in which another is about to begin.</summary>
+    private readonly Lock _folders = new();
+
     public string Name { get; } = Path.TrimEndingDirectorySeparator(Path.GetFullPath(root));
 
     public bool MayApplyLate => false;
@@ -57,16 +60,10 @@ internal sealed class FolderStore(string root) : ISnapshotStore
 
     public void Write(string id, string file, ArraySegment<byte> content)
     {
-        var folder = Path.Combine(Name, id);
-        var path = PathOf(id, file);
-        var partial = path + SnapshotNames.PartialSuffix;
         try
         {
-            DiskSync.CreateFolder(folder, isPrivate: true);
-            // An earlier attempt may have left it.
-            BusyFiles.Delete(partial);
-            Publish(partial, path, content);
-            DiskSync.SyncFolder(folder);
+            Publish(id, file, content);
+            DiskSync.SyncFolder(Path.Combine(Name, id));
         }
         catch (IOException e) when (DiskSpace.WasLacking(e))
         {
@@ -97,24 +94,38 @@ internal sealed class FolderStore(string root) : ISnapshotStore
     {
     }
 
-    /// <summary>What a failed attempt has written would keep the room that the next one needs.</summary>
-    private static void Publish(string partial, string path, ReadOnlySpan<byte> content)
+    /// <summary>What a failed attempt leaves would keep the room that the next one needs, or an empty folder.</summary>
+    private void Publish(string id, string file, ReadOnlySpan<byte> content)
     {
+        var partial = PathOf(id, file + SnapshotNames.PartialSuffix);
         try
         {
             WriteFile(partial, content);
-            BusyFiles.Move(partial, path);
+            BusyFiles.Move(partial, PathOf(id, file));
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException && File.Exists(partial))
+        catch (Exception e) when ((e is IOException failure && DiskSpace.WasLacking(failure))
+            || (e is IOException or UnauthorizedAccessException && File.Exists(partial)))
         {
-            BusyFiles.Delete(partial);
+            lock (_folders)
+                Delete(id, file + SnapshotNames.PartialSuffix);
             throw;
         }
     }
 
-    private static void WriteFile(string path, ReadOnlySpan<byte> content)
+    private FileStream Create(string path)
     {
-        using var stream = OwnerOnly.CreateFile(path);
+        lock (_folders)
+        {
+            DiskSync.CreateFolder(Path.GetDirectoryName(path)!, isPrivate: true);
+            // An earlier attempt may have left it.
+            BusyFiles.Delete(path);
+            return OwnerOnly.CreateFile(path);
+        }
+    }
+
+    private void WriteFile(string path, ReadOnlySpan<byte> content)
+    {
+        using var stream = Create(path);
         try
         {
             stream.Write(content);

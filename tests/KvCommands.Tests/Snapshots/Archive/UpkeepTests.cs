@@ -141,6 +141,15 @@ public sealed class UpkeepTests : ArchiveTest
         Assert.Empty(Store.Files("id"));
     }
 
+    [Fact]
+    public void A_first_file_that_could_not_be_stored_leaves_no_folder()
+    {
+        // The partial file is written, but cannot get this name.
+        Assert.NotNull(Record.Exception(() => Store.Write("id", ".", new byte[100])));
+
+        Assert.Empty(Store.Folders());
+    }
+
     private void RequireRecent() => SnapshotListCommand.RequireRecent(
         SnapshotListCommand.DescribeRecent(Store, Minute, Time), Minute, Time.GetUtcNow(), Store.Name);
 
