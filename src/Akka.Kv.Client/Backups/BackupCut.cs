@@ -63,7 +63,10 @@ internal sealed class BackupCut(Ring ring, string prefix, WireCut cut, Node node
 
     private async Task RequireNoTransactionsAsync(CancellationToken cancellationToken)
     {
-        var opener = new ViewOpener(ring, prefix, retryTimeout: TimeSpan.Zero, note: static _ => { });
+        var opener = new ViewOpener(ring, prefix, retryTimeout: TimeSpan.Zero, note: static _ => { })
+        {
+            IsOfFollower = true,
+        };
         if (await opener.OpenAsync(cancellationToken).ConfigureAwait(false) is { } view)
         {
             await view.DisposeAsync().ConfigureAwait(false);

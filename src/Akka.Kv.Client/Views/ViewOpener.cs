@@ -14,6 +14,9 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
 
     private readonly string _query = $"prefix={Uri.EscapeDataString(prefix)}";
 
+    /// <summary>A follower never gets the last view, which the ring keeps for a save, a copy or an export.</summary>
+    public bool IsOfFollower { get; init; }
+
     /// <returns>Null if the ring had never written a transaction when the call began.</returns>
     /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
     public async Task<View?> OpenAsync(CancellationToken cancellationToken = default)
@@ -54,7 +57,8 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
     {
         var page = new Request(HttpMethod.Get, $"/v0/keys?{_query}&limit=1");
         var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ended).ConfigureAwait(false);
-        var open = new Request(HttpMethod.Post, $"/v0/view?{_query}") { Body = ReadOnlyMemory<byte>.Empty };
+        var target = $"/v0/view?{_query}{(IsOfFollower ? "&backup=1" : "")}";
+        var open = new Request(HttpMethod.Post, target) { Body = ReadOnlyMemory<byte>.Empty };
         var timeout = ring.Timeouts.Attempt * Transaction.AttemptsPerTransaction;
         return await ring.Sender.SendAsync(node, open, IdIn, timeout, ended).ConfigureAwait(false);
     }

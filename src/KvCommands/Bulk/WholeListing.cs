@@ -17,7 +17,6 @@ internal sealed class WholeListing(
 
     private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(10);
 
-    private readonly ViewOpener _opener = new(client.Ring, prefix, timeout, note);
     private volatile View? _view;
     private volatile bool _isInterrupted;
     private DateTimeOffset _askedAt;
@@ -27,6 +26,9 @@ internal sealed class WholeListing(
 
     /// <summary>The key after which a listing begins, unless it <see cref="HasView"/>.</summary>
     public string? After { get; init; }
+
+    /// <inheritdoc cref="ViewOpener.IsOfFollower"/>
+    public bool IsOfFollower { get; init; }
 
     /// <summary>Whether the current attempt reads through a view.</summary>
     public bool HasView => _view is not null;
@@ -109,7 +111,7 @@ internal sealed class WholeListing(
     private async Task OpenAsync()
     {
         _askedAt = time.GetUtcNow();
-        _view = await _opener.OpenAsync();
+        _view = await new ViewOpener(client.Ring, prefix, timeout, note) { IsOfFollower = IsOfFollower }.OpenAsync();
     }
 
     private async IAsyncEnumerable<KvEntry> ReadAsync(View? view)

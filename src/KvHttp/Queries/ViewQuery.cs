@@ -7,6 +7,9 @@ internal sealed class ViewQuery(QueryReader query, TimeSpan maxTimeout)
 
     public KeyPrefix Prefix { get; } = KeyPrefix.Of(query.KeyOrEmpty("prefix"));
 
+    /// <inheritdoc cref="OpenView.IsOfFollower"/>
+    public bool IsBackup { get; } = query.Switch("backup");
+
     /// <summary>Only after a success, if it was needed.</summary>
     public Version Id => _id.GetValueOrDefault();
 
@@ -22,6 +25,8 @@ internal sealed class ViewQuery(QueryReader query, TimeSpan maxTimeout)
         var reader = new QueryReader(text);
         parsed = new ViewQuery(reader, maxTimeout);
         reader.Ignore(needsId ? "prefix" : "id");
+        if (needsId)
+            reader.Ignore("backup");
         parsed.Ignored = reader.Ignored();
         return reader.Error ?? (needsId, parsed._id) switch
         {

@@ -42,7 +42,11 @@ internal sealed class ViewRoute(
         var timeout = query.Timeout ?? settings.TransactionTimeout;
         ViewRequest request = context.Request.Method switch
         {
-            "POST" => new OpenView(query.Prefix, timeout) { Rank = grants.RankOf(context) },
+            "POST" => new OpenView(query.Prefix, timeout)
+            {
+                Rank = grants.RankOf(context),
+                IsOfFollower = query.IsBackup,
+            },
             "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
             _ => new CloseView(query.Id, grants.MayRead(context), timeout),
         };

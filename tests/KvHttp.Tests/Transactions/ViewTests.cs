@@ -34,6 +34,15 @@ public sealed class ViewTests : IAsyncLifetime
         Assert.Equal([10.0, 20.0, 10.0], requests.Select(request => request.Timeout.TotalSeconds));
     }
 
+    [Fact]
+    public async Task Only_the_view_of_a_backup_is_that_of_a_follower()
+    {
+        await _listener.SendAsync("POST", "/v0/view");
+        await _listener.SendAsync("POST", "/v0/view?backup=1");
+
+        Assert.Equal([false, true], _listener.Front.Requests.Cast<OpenView>().Select(open => open.IsOfFollower));
+    }
+
     [Theory]
     [InlineData("POST", "/v0/view?prefix=%C3", "prefix")]
     [InlineData("POST", $"/v0/view?id={Id}", "id")]

@@ -108,6 +108,20 @@ public sealed class FollowerTests : FollowerTest
     }
 
     [Fact]
+    public async Task Only_a_follower_asks_for_views_that_leave_the_last_one_free()
+    {
+        await Save();
+        Assert.Equal([false], Views.AreOfFollower.Distinct());
+        Views.AreOfFollower.Clear();
+
+        var stream = await Start();
+        await stream.ResetAsync();
+        await Reach(stream, "1");
+
+        Assert.Equal([true], Views.AreOfFollower.Distinct());
+    }
+
+    [Fact]
     public async Task A_deleted_file_is_noticed_and_a_new_snapshot_follows()
     {
         using var earlier = await Begin();
