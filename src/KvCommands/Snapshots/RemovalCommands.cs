@@ -42,27 +42,23 @@ internal static class RemovalCommands
         var now = TimeProvider.System.GetUtcNow();
         var pruner = new SnapshotPruner(store, progress.Note) { IsDryRun = parsed.GetValue(DryRun) };
         pruner.Sweep(snapshots.Where(snapshot => SnapshotRetention.IsAbandoned(snapshot, now)));
-        var plan = retention.ForEachSeries(snapshots, now);
-        foreach (var successor in SnapshotRetention.Successors(snapshots, plan))
-            RequireWhole(new SnapshotReader(store, successor.Id, successor.Manifest!), progress);
-        pruner.Prune(snapshots, plan);
+        pruner.Prune(snapshots, Confirm(new(store, progress), snapshots, retention.ForEachSeries(snapshots, now)));
         if (pruner.Removed == 0)
             progress.Note("Nothing to prune.");
     }
 
-    /// <summary>A listing shows only the sizes of the parts.</summary>
-    private static void RequireWhole(SnapshotReader successor, Progress progress)
+    private static PrunePlan Confirm(Succession succession, IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan)
     {
         try
         {
-            successor.Verify(successor.Manifest.Prefix, progress);
+            return succession.Confirm(snapshots, plan);
         }
-        catch (InvalidDataException)
+        catch (DamagedSuccessor e)
         {
             throw new CommandFailure(
                 ExitCode.Failure,
-                $"Nothing was pruned, because the newest snapshot, {successor.Id}, is damaged. "
-                + "Save another one, or delete it and prune again.");
+                $"Nothing was pruned, because the newest snapshot, {e.Id}, is damaged. 'akka-kv snapshot verify' with "
+                + "that --id says where. Save another one, or delete it and prune again.", e);
         }
     }
 }

@@ -44,18 +44,18 @@ internal sealed class SavedState(SnapshotReader snapshot, ArchivePoint? point = 
         if (at is not { } time)
         {
             var found = catalog.Choose(id, note);
-            return (found, found.Changes.Points is [.., var last] ? last : null);
+            return (found, catalog.NewestPointOf(found));
         }
 
         var candidates = catalog.Candidates(id);
         SnapshotChoice.RequireOneSeries(candidates, store.Name);
-        return PointChoice.At(candidates, time, SnapshotText.Source(store.Name, id));
+        return catalog.PointAt(candidates, time, SnapshotText.Source(store.Name, id));
     }
 
     /// <exception cref="CommandFailure">The snapshot has no usable manifest.</exception>
     /// <exception cref="InvalidDataException">A file before the point is missing, or its own is damaged.</exception>
     public static SavedState Open(ISnapshotStore store, (StoredSnapshot Snapshot, ChangeFile? Point) found) => new(
-        new SnapshotCatalog(store).ReaderOf(found.Snapshot),
+        new SnapshotCatalog(store).ReaderOf(found.Snapshot, found.Point),
         found.Point is null ? null : new(new(store, found.Snapshot), found.Point));
 
     /// <returns>The number of entries under the prefix, or with changes, a number that is no lower.</returns>

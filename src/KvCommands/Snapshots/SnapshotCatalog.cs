@@ -1,3 +1,4 @@
+using KvCommands.Snapshots.Archive;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots;
@@ -36,9 +37,20 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     /// <exception cref="CommandFailure">There is no such snapshot.</exception>
     public StoredSnapshot Choose(string? id, Action<string> note) => id is null ? Newest(note) : Get(id);
 
+    /// <returns>Null if the snapshot has no point.</returns>
+    public ChangeFile? NewestPointOf(StoredSnapshot snapshot) => NewestPoint(snapshot, [snapshot])?.Point;
+
+    /// <inheritdoc cref="PointChoice.At"/>
+    public (StoredSnapshot Snapshot, ChangeFile Point) PointAt(
+        IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string source) =>
+        PointChoice.At(snapshots, time, source, CompleteUntil);
+
+    /// <param name="point">The point for which it is read, if any.</param>
     /// <exception cref="CommandFailure">It has no usable manifest.</exception>
-    public SnapshotReader ReaderOf(StoredSnapshot found) => found switch
+    public SnapshotReader ReaderOf(StoredSnapshot found, ChangeFile? point = null) => found switch
     {
+        { Manifest: { } manifest } when point is not null =>
+            new(store, found.Id, manifest) { Remedy = () => PointChoice.WayAround(List(), found, point) },
         { Manifest: { } manifest } => new(store, found.Id, manifest),
         { Problem: { } problem } => throw Unusable(problem),
         _ => throw Unusable(
@@ -167,7 +179,8 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     private StoredSnapshot Newest(Action<string> note)
     {
         var all = List();
-        var newest = SnapshotChoice.Newest(all, store.Name);
+        var last = SnapshotChoice.Newest(all, store.Name);
+        var newest = NewestPoint(last, all)?.Snapshot ?? last;
         foreach (var later in all.SkipWhile(snapshot => snapshot.Id != newest.Id)
             .Where(snapshot => snapshot.Status == SnapshotStatus.Unfinished))
             note($"Skipping the later snapshot {later.Id}, which is unfinished.");
@@ -178,5 +191,24 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         }
 
         return newest;
+    }
+
+    /// <param name="last">Of the snapshots, the one with the last point.</param>
+    private (StoredSnapshot Snapshot, ChangeFile Point)? NewestPoint(
+        StoredSnapshot last, IEnumerable<StoredSnapshot> snapshots) => last.Changes.Points is [.., var point]
+        ? PointChoice.Newest((last, point), snapshots, DateTimeOffset.MaxValue, CompleteUntil)
+        : null;
+
+    private DateTimeOffset? CompleteUntil(StoredSnapshot snapshot, ChangeFile point)
+    {
+        try
+        {
+            return new ChainReader(store, snapshot).TrailerOf(point).CompleteUntil;
+        }
+        catch (InvalidDataException)
+        {
+            // If this point is chosen, opening it reports the damage.
+            return null;
+        }
     }
 }

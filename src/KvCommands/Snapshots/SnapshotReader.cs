@@ -11,6 +11,9 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
 
     public SnapshotManifest Manifest => manifest;
 
+    /// <summary>Tells the user what to do once a check has found bad parts.</summary>
+    public Func<string> Remedy { get; init; } = () => "Use another snapshot, or another copy of this one.";
+
     /// <summary>Checks the parts that may hold the prefix, and names each one that is damaged.</summary>
     /// <returns>The number of entries under the prefix.</returns>
     /// <exception cref="InvalidDataException">At least one is damaged.</exception>
@@ -92,8 +95,7 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
             workers.Start(() => TryCheck(part, check));
         workers.Finish();
         return damaged == 0 ? matching : throw new InvalidDataException(
-            $"The snapshot {id} is damaged (bad parts: {damaged:N0} of {parts.Count:N0} checked). "
-            + "Use another snapshot, or another copy of this one.");
+            $"The snapshot {id} is damaged (bad parts: {damaged:N0} of {parts.Count:N0} checked). {Remedy()}");
 
         void Take(CheckResult result)
         {

@@ -47,6 +47,19 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
             throw Hole(after);
     }
 
+    /// <summary>Checks the path to the last file, but stops at a point that is complete until the time.</summary>
+    public void VerifyUntil(ChangeFile last, DateTimeOffset time, Progress progress)
+    {
+        progress.Begin("Verifying changes");
+        var lines = 0L;
+        foreach (var (file, trailer, _) in Read(PathTo(last), _ => false))
+        {
+            progress.Show(lines += trailer.Lines, (double)file.Number / last.Number);
+            if (trailer.CompleteUntil >= time)
+                return;
+        }
+    }
+
     /// <summary>Adds what a listing tells of the chain. It reads only the file of the last point.</summary>
     public StoredSnapshot Describe()
     {

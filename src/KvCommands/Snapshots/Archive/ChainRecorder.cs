@@ -7,19 +7,22 @@ namespace KvCommands.Snapshots.Archive;
 /// <param name="ring">The identity of the snapshot's ring.</param>
 internal sealed class ChainRecorder(FollowContext context, string ring, ChainWriter writer)
 {
+    /// <summary>
+    /// So many files in a row without a point get a warning. A file ends only while the ring answers, so an outage of
+    /// any length counts as one.
+    /// </summary>
+    private const int NotableGap = 3;
+
     /// <summary>While no point comes about, files still end, so that a restart can resume the watch.</summary>
     private static readonly TimeSpan LongestFile = TimeSpan.FromSeconds(10);
 
     /// <summary>A check lists the whole chain, which takes S3 up to 17 requests for a day's files.</summary>
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(5);
 
-    /// <summary>Six cuts in a row.</summary>
-    private static readonly TimeSpan NotableGap = TimeSpan.FromSeconds(30);
-
     private readonly TaskCompletionSource _firstPoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _storedAt = context.Time.GetTimestamp();
     private long _checkedAt = context.Time.GetTimestamp();
-    private long _gapBegan = context.Time.GetTimestamp();
+    private int _filesWithoutPoint;
     private bool _lacksPoints;
     private volatile bool _isReplaced;
 
@@ -38,6 +41,8 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
     public async Task TakeAsync(BackupEvent next, bool isSaved, CancellationToken stop)
     {
         RequireSameRing();
+        if (context.Damaged.ContainsKey(writer.Id))
+            throw new ChainEnded($"The snapshot {writer.Id} or one of its changes is damaged.");
         switch (next)
         {
             case BackupEvent.Change change:
@@ -65,22 +70,19 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
         writer.Position = synced.Position;
         var isLast = _isReplaced;
         var isPoint = isSaved && synced.Cut is { } cut && await TryMarkAsync(cut, stop);
-        if (isPoint || !isSaved)
-        {
-            _gapBegan = context.Time.GetTimestamp();
-        }
-        else if (context.Time.GetElapsedTime(_gapBegan) >= NotableGap)
-        {
-            NoteLack(
-                $"The ring has offered none for {NotableGap.TotalSeconds:0} s. It may have no view to spare, as beside "
-                + "three saves, exports or other followers. Otherwise check 'akka-kv status'.");
-        }
-
         if (!isPoint && context.Time.GetElapsedTime(_storedAt) < LongestFile)
             return;
         if (!isPoint)
             writer.EndFile();
         _storedAt = context.Time.GetTimestamp();
+        _filesWithoutPoint = isPoint || !isSaved ? 0 : _filesWithoutPoint + 1;
+        if (_filesWithoutPoint >= NotableGap)
+        {
+            NoteLack(
+                $"The ring has offered none for {(NotableGap * LongestFile).TotalSeconds:0} s. It may have no view to "
+                + "spare, as beside three saves, exports or other followers. Otherwise check 'akka-kv status'.");
+        }
+
         IsDone = isLast;
         if (isSaved)
             CheckIfDue();

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using Akka.Kv.Client.Backups;
 using Akka.Kv.Client.Views;
@@ -13,6 +14,9 @@ internal sealed record FollowContext(
     TimeProvider Time, Func<int> Chance)
 {
     public SnapshotCatalog Catalog { get; } = new(Store);
+
+    /// <summary>The ids of the snapshots in which pruning has found damage. Their chains must end.</summary>
+    public ConcurrentDictionary<string, bool> Damaged { get; } = new(StringComparer.Ordinal);
 
     public IAsyncEnumerable<BackupEvent> Watch(string? position, CancellationToken stop) =>
         Client.WatchForBackupAsync(Settings.Prefix, position, stop);

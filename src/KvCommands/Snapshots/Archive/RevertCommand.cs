@@ -27,14 +27,15 @@ internal static class RevertCommand
         ISnapshotStore store, string prefix, DateTimeOffset time, string? id, string? ring, Action<string> warn)
     {
         var source = SnapshotText.Source(store.Name, id);
-        var covering = SnapshotChoice.Covering(new SnapshotCatalog(store).Candidates(id), prefix, source, warn);
+        var catalog = new SnapshotCatalog(store);
+        var covering = SnapshotChoice.Covering(catalog.Candidates(id), prefix, source, warn);
         var usable = covering.Where(snapshot => id is not null || snapshot.Manifest!.Ring == ring).ToList();
         var atTime = covering.FindAll(snapshot => PointChoice.Covers(snapshot, time));
         // Only another ring has that time, as after a restore. This ring's nearest point would be the wrong advice.
         if (atTime is [.., var other] && !atTime.Exists(usable.Contains))
             throw OfOtherRing(other, $"The points at {Cells.Time(time)}", $"add --id {other.Id}");
         return usable.Count > 0
-            ? SavedState.Open(store, PointChoice.At(usable, time, source))
+            ? SavedState.Open(store, catalog.PointAt(usable, time, source))
             : throw OfOtherRing(
                 covering[^1], $"The points in {store.Name}",
                 "choose a snapshot with --id; 'akka-kv snapshot list' shows them");

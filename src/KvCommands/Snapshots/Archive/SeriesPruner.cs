@@ -17,6 +17,8 @@ internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
             }
             catch (Exception e) when (FollowContext.MayPass(e))
             {
+                if (e is DamagedSuccessor damaged)
+                    context.Damaged[damaged.Id] = true;
                 context.Progress.Warn($"{e.Message} Pruning is tried again before the next snapshot.");
             }
         },
@@ -28,14 +30,7 @@ internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
         if (SnapshotRetention.NewestFollowed(snapshots, ring, context.Settings.Prefix) is not { } newest)
             return;
         var plan = _retention.AfterSave(snapshots, newest.Id, ringTime.GetUtcNow(), context.Time.GetUtcNow());
-        // It stands in for those that go, and may have been damaged since its save.
-        if (plan.Surplus.Count > 0 && newest.Id != verified)
-        {
-            using var successor = SavedState.Open(
-                context.Store, (newest, newest.Changes.Points.First(newest.Changes.IsLinked)));
-            successor.Verify(context.Settings.Prefix, context.Progress);
-        }
-
-        new SnapshotPruner(context.Store, context.Progress.Note).Prune(snapshots, plan);
+        var succession = new Succession(context.Store, context.Progress) { Verified = verified };
+        new SnapshotPruner(context.Store, context.Progress.Note).Prune(snapshots, succession.Confirm(snapshots, plan));
     }
 }

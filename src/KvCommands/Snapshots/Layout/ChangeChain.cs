@@ -60,5 +60,19 @@ internal sealed class ChangeChain
         ? PathTo(file).SkipLast(1).LastOrDefault(earlier => earlier.Point is not null)
         : Points.LastOrDefault(point => point.Number < file.Number && IsLinked(point));
 
+    /// <summary>Each branch's last linked point that is no later than the time, the latest first.</summary>
+    public IEnumerable<ChangeFile> BranchEnds(DateTimeOffset time)
+    {
+        var passed = new HashSet<ChangeFile>(ReferenceEqualityComparer.Instance);
+        foreach (var end in Points.Reverse().Where(file => file.Point <= time && IsLinked(file)))
+        {
+            if (!passed.Contains(end))
+                yield return end;
+            var file = end;
+            while (file is not null && passed.Add(file))
+                file = _linked.GetValueOrDefault(PlaceBefore(file));
+        }
+    }
+
     private static (int, string) PlaceBefore(ChangeFile file) => (file.Number - 1, file.Previous);
 }

@@ -6,12 +6,15 @@ internal static class PointChoice
     /// <summary>The default of <c>kv.clock.max-drift</c>.</summary>
     private static readonly TimeSpan NotableLead = TimeSpan.FromMinutes(1);
 
-    /// <returns>The newest point that is no later than the time, even if it is damaged.</returns>
+    /// <summary>Reads a point's file. Returns null if that is damaged.</summary>
+    public delegate DateTimeOffset? CompleteUntil(StoredSnapshot snapshot, ChangeFile point);
+
+    /// <returns>The point with exactly that time, or else the <see cref="Newest"/> before it.</returns>
     /// <exception cref="CommandFailure">
     /// The time lies outside the first and last point of every snapshot, or it may be meant by another clock.
     /// </exception>
     public static (StoredSnapshot Snapshot, ChangeFile Point) At(
-        IEnumerable<StoredSnapshot> snapshots, DateTimeOffset time, string store)
+        IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string store, CompleteUntil completeUntil)
     {
         var followed = snapshots
             .Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished && snapshot.Changes.Points.Count > 0)
@@ -21,18 +24,68 @@ internal static class PointChoice
             .Select(snapshot => (Snapshot: snapshot, Point: snapshot.Changes.Points.Last(file => file.Point <= time)))
             .ToList();
         if (candidates.Count == 0)
-            throw new CommandFailure(ExitCode.Failure, WhyNone(followed, time, store));
-        var chosen = candidates.MaxBy(candidate => candidate.Point.Point);
-        if (chosen.Point.Point != time && chosen.Point.Point - chosen.Point.WrittenAt is { } lead && lead > NotableLead)
-            throw new CommandFailure(ExitCode.Failure, WhyUnclear(followed, chosen.Point, time, lead));
-        return chosen;
+            throw new CommandFailure(ExitCode.Failure, WhyNone(snapshots, followed, time, store));
+        var last = candidates.MaxBy(candidate => candidate.Point.Point);
+        if (last.Point.Point == time)
+            return last;
+        if (last.Point.Point - last.Point.WrittenAt is { } lead && lead > NotableLead)
+            throw new CommandFailure(ExitCode.Failure, WhyUnclear(followed, last.Point, time, lead));
+        return Newest(last, followed, time, completeUntil);
+    }
+
+    /// <summary>
+    /// The newest point is the one that is complete until the latest time. That need not be the last by its own time,
+    /// since a follower that has stalled stores an old state under the present time.
+    /// </summary>
+    /// <param name="last">The last by its own time. If it is damaged, going back is the user's decision.</param>
+    /// <param name="time">Later points do not count.</param>
+    public static (StoredSnapshot Snapshot, ChangeFile Point) Newest(
+        (StoredSnapshot Snapshot, ChangeFile Point) last, IEnumerable<StoredSnapshot> snapshots, DateTimeOffset time,
+        CompleteUntil completeUntil)
+    {
+        if (!last.Snapshot.Changes.IsLinked(last.Point) || completeUntil(last.Snapshot, last.Point) is not { } best)
+            return last;
+        var newest = last;
+        foreach (var snapshot in snapshots.Where(snapshot => snapshot.IsUsable))
+        {
+            // No point is complete beyond its own time, so few files are read.
+            foreach (var rival in snapshot.Changes.BranchEnds(time).TakeWhile(file => file.Point > best))
+            {
+                if (rival != last.Point && completeUntil(snapshot, rival) is { } until && until > best)
+                    (newest, best) = ((snapshot, rival), until);
+            }
+        }
+
+        return newest;
+    }
+
+    /// <summary>Says what to use instead of a point whose snapshot has a bad part.</summary>
+    public static string WayAround(IEnumerable<StoredSnapshot> snapshots, StoredSnapshot damaged, ChangeFile point)
+    {
+        var earlier =
+            from snapshot in snapshots
+            where snapshot.IsUsable && snapshot.Id != damaged.Id && SnapshotRetention.AreOfOneSeries(snapshot, damaged)
+            from end in snapshot.Changes.BranchEnds(point.Point!.Value).Take(1)
+            orderby end.Point descending
+            select $"--id {snapshot.Id} --at {Cells.Time(end.Point!.Value)}";
+        return earlier.FirstOrDefault() is { } choice
+            ? $"All its points need those parts. To use the last earlier point of another snapshot, give {choice}."
+            : "All its points need those parts, and no other snapshot has an earlier point. "
+                + "'akka-kv snapshot list' shows the later ones.";
     }
 
     public static bool Covers(StoredSnapshot snapshot, DateTimeOffset time) =>
         snapshot.Changes.Points is [var first, ..] && first.Point <= time && time <= snapshot.LastPoint;
 
-    public static string NoneIn(string store) =>
-        $"Found no points in {store}. Only the snapshots of 'akka-kv snapshot follow' have points.";
+    /// <param name="snapshots">None of them has both a manifest and a point.</param>
+    public static string NoneIn(IEnumerable<StoredSnapshot> snapshots, string store) =>
+        snapshots.LastOrDefault(snapshot => snapshot.LastPoint is not null) is { } lost
+            ? $"No point in {store} can be used. {WhyLost(lost)}"
+            : $"Found no points in {store}. Only the snapshots of 'akka-kv snapshot follow' have points.";
+
+    /// <param name="snapshot">Has points, but no manifest that can be read.</param>
+    public static string WhyLost(StoredSnapshot snapshot) => snapshot.Problem
+        ?? $"The points of {snapshot.Id} need its manifest, {SnapshotNames.Manifest}, which is missing.";
 
     /// <summary>After clocks have stepped back, ring time leads them for weeks.</summary>
     private static string WhyUnclear(
@@ -45,15 +98,18 @@ internal static class PointChoice
             + $"or {Cells.Time(byRingTime.Point!.Value)} if you have meant ring time.";
     }
 
-    private static string WhyNone(List<StoredSnapshot> followed, DateTimeOffset time, string store)
+    private static string WhyNone(
+        IReadOnlyList<StoredSnapshot> snapshots, List<StoredSnapshot> followed, DateTimeOffset time, string store)
     {
         if (followed.Count == 0)
-            return NoneIn(store);
+            return NoneIn(snapshots, store);
         var times = followed.SelectMany(snapshot => snapshot.Changes.Points).Select(file => file.Point).ToList();
         DateTimeOffset?[] nearest =
             [times.Where(point => point < time).Max(), times.Where(point => point > time).Min()];
         var named = nearest.OfType<DateTimeOffset>().Select(Cells.Time).ToList();
-        return $"The points in {store} do not cover {Cells.Time(time)}. "
-            + $"The nearest {(named.Count == 1 ? "is" : "are")} {string.Join(" and ", named)}.";
+        var why = snapshots.LastOrDefault(snapshot => Covers(snapshot, time)) is { } lost
+            ? $"No point at {Cells.Time(time)} can be used. {WhyLost(lost)}"
+            : $"The points in {store} do not cover {Cells.Time(time)}.";
+        return $"{why} The nearest {(named.Count == 1 ? "is" : "are")} {string.Join(" and ", named)}.";
     }
 }

@@ -27,7 +27,9 @@ internal static class SnapshotChoice
             warn($"Skipping {unreadable.Id}, which is unreadable: {unreadable.Problem}");
         var followed = snapshots.Where(snapshot => snapshot is { Manifest: not null, LastPoint: not null }).ToList();
         if (followed.Count == 0)
-            throw new CommandFailure(ExitCode.Failure, PointChoice.NoneIn(store));
+            throw new CommandFailure(ExitCode.Failure, PointChoice.NoneIn(snapshots, store));
+        foreach (var lost in snapshots.Where(each => each is { Manifest: null, Problem: null, LastPoint: not null }))
+            warn(PointChoice.WhyLost(lost));
         var covering = followed.FindAll(
             snapshot => text.StartsWith(snapshot.Manifest!.Prefix, StringComparison.Ordinal));
         var prefixes = followed.Select(snapshot => Cells.Quote(snapshot.Manifest!.Prefix)).Distinct();

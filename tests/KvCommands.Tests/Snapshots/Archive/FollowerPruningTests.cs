@@ -70,6 +70,23 @@ public sealed class FollowerPruningTests : FollowerTest
         Assert.Equal([older, old], Ids);
     }
 
+    [Fact]
+    public async Task A_chain_in_which_pruning_finds_damage_is_not_continued()
+    {
+        await Chain();
+        using var damaged = await Begin();
+        Point(damaged);
+        Point(damaged);
+        File.WriteAllText(PathOf(damaged.Id, 1), "rot");
+        File.SetLastWriteTimeUtc(PathOf(damaged.Id, 1), Samples.Now.UtcDateTime);
+
+        var resumed = await Start();
+        await Eventually.Holds(async () => !await resumed.CutAsync("lost", Advance()), "the damaged chain goes on");
+
+        Assert.Equal("here", resumed.Position);
+        Assert.Null((await Watches.NextAsync()).Position);
+    }
+
     /// <returns>The id of a snapshot with one point.</returns>
     private async Task<string> Chain()
     {

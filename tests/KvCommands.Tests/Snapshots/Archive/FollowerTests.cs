@@ -108,6 +108,33 @@ public sealed class FollowerTests : FollowerTest
     }
 
     [Fact]
+    public async Task An_outage_of_the_ring_is_not_blamed_on_the_views()
+    {
+        using var earlier = await Begin();
+        Point(earlier);
+        var stream = await Start();
+        await Reach(stream, "before");
+
+        Clock.Advance(TimeSpan.FromMinutes(1));
+        await stream.SyncAsync("back", Advance());
+        await Reach(stream, "after");
+
+        Assert.DoesNotContain("no view to spare", Said.ToString());
+    }
+
+    [Fact]
+    public async Task A_restart_resumes_the_chain_that_was_written_last()
+    {
+        using var live = await Begin();
+        using var dead = await Begin();
+        Point(dead);
+        live.Position = "live";
+        Point(live);
+
+        Assert.Equal("live", (await Start()).Position);
+    }
+
+    [Fact]
     public async Task Only_a_follower_asks_for_views_that_leave_the_last_one_free()
     {
         await Save();

@@ -1,0 +1,50 @@
+using KvCommands.Snapshots.Archive;
+
+namespace KvCommands.Tests.Snapshots.Archive;
+
+/// <summary>What the user is told of points whose snapshot is no longer whole.</summary>
+public sealed class LostSnapshotTests : ArchiveTest
+{
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_bad_part_names_the_last_earlier_point_of_another_snapshot(bool isMissing)
+    {
+        using var old = await Begin();
+        var usable = Point(old, "a=1");
+        using var next = await Begin();
+        var wanted = Point(next, "a=2");
+        Point(old, "a=3");
+        var part = Store.PathOf(next.Id, SnapshotNames.Part(1));
+        File.WriteAllBytes(part, new byte[new FileInfo(part).Length]);
+        if (isMissing)
+            File.Delete(part);
+
+        var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Restore(at: wanted));
+
+        Assert.EndsWith($"give --id {old.Id} --at {Cells.Time(usable)}.", failure.Message);
+        await Restore(id: old.Id, at: usable);
+        Assert.Equal("a=1 b=0 c=0", TargetText());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Points_without_their_manifest_are_not_denied(bool hasOthers)
+    {
+        using var lost = await Begin();
+        var time = Point(lost);
+        File.Delete(Store.PathOf(lost.Id, SnapshotNames.Manifest));
+        using var next = await Begin();
+        if (hasOthers)
+            Point(next);
+
+        var ofRestore = Assert.Throws<CommandFailure>(() => StateAt(time));
+        var ofRevert = Assert.Throws<CommandFailure>(
+            () => RevertCommand.Find(Store, "a", time, id: null, Source.Identity, Said.WriteLine));
+
+        var why = $"The points of {lost.Id} need its manifest";
+        Assert.Contains(why, ofRestore.Message);
+        Assert.Contains(why, hasOthers ? Said.ToString() : ofRevert.Message);
+    }
+}
