@@ -13,6 +13,7 @@ export interface AttemptLimit {
 /** Aborts an attempt that has made no progress for its timeout, by the rules of docs/design/clients.md. */
 export class AttemptTimer implements Disposable {
   readonly startedAt = performance.now();
+  hasExpired = false;
   readonly #scope: AbortScope;
   readonly #limit: AttemptLimit;
   readonly #reason?: string;
@@ -65,6 +66,7 @@ export class AttemptTimer implements Disposable {
       this.#timer = this.#watch(end);
       return;
     }
+    this.hasExpired = true;
     const what = this.#progressAt > -Infinity ? 'complete answer' : 'answer';
     this.#scope.abort(new Error(this.#reason ?? `no ${what} within ${Math.round(end - this.startedAt)} ms`));
   }

@@ -55,7 +55,8 @@ export class Endpoint {
       if (value !== undefined) headers[name] = value;
     }
     const agent = request.effect === 'read' ? this.#forReads : this.#forWrites;
-    this.#closeIdle(agent);
+    // The agent's own timers are late after the process was frozen, as a serverless function is between calls.
+    this.#closeIdleOf(agent, IDLE_TIMEOUT);
     return requestOnOwnAgent({
       agent,
       protocol: this.isSecure ? 'https:' : 'http:',
@@ -67,12 +68,16 @@ export class Endpoint {
     });
   }
 
-  /** The agent's own timers are late after the process was frozen, as a serverless function is between calls. */
-  #closeIdle(agent: http.Agent): void {
+  /** Closes the connections that have been idle for at least this long. */
+  closeIdle(duration: number): void {
+    for (const agent of [this.#forReads, this.#forWrites]) this.#closeIdleOf(agent, duration);
+  }
+
+  #closeIdleOf(agent: http.Agent, duration: number): void {
     const now = Date.now();
     // The agent has one list for its one host. It begins with the oldest, and a destroyed socket is passed over.
     for (const socket of Object.values(agent.freeSockets)[0] ?? []) {
-      if (now - (this.#idleSince.get(socket) ?? now) < IDLE_TIMEOUT) return;
+      if (now - (this.#idleSince.get(socket) ?? now) < duration) return;
       socket.destroy();
     }
   }

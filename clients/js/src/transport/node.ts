@@ -11,8 +11,6 @@ const MAX_REQUESTS = 64;
 /** What the client knows of a node. After a failure it is avoided, so that no write is risked on a node that hangs. */
 export class Node {
   readonly queue = new Queue(() => MAX_REQUESTS);
-  /** When it last served a call. */
-  servedAt = -Infinity;
   /** The end of the last pause that the node has asked for. */
   busyUntil = 0;
   readonly #smallUploads: UploadQueue;
@@ -55,8 +53,11 @@ export class Node {
 
   /** For calls, and not for probes. */
   served(): void {
-    this.servedAt = performance.now();
-    this.heard(this.servedAt);
+    const now = performance.now();
+    this.queue.servedAt = now;
+    // Small bodies may fill their window while they wait for a place behind reads.
+    if (this.queue.hasWaiters) this.#smallUploads.servedAt = now;
+    this.heard(now);
     this.#restore();
   }
 

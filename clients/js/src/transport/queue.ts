@@ -7,6 +7,8 @@ interface Waiter {
 
 /** Admits requests in order of arrival, while their total weight is below a limit. */
 export class Queue {
+  /** When it last moved, because a request was served. */
+  servedAt = -Infinity;
   readonly #waiters = new Set<Waiter>();
   readonly #limit: () => number;
   #load = 0;
@@ -20,12 +22,16 @@ export class Queue {
     return this.#load;
   }
 
+  get hasWaiters(): boolean {
+    return this.#waiters.size > 0;
+  }
+
   get #hasRoom(): boolean {
     return this.#load < this.#limit();
   }
 
   tryEnter(weight: number): boolean {
-    if (this.#waiters.size > 0 || !this.#hasRoom) return false;
+    if (this.hasWaiters || !this.#hasRoom) return false;
     this.#load += weight;
     return true;
   }

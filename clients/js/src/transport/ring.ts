@@ -3,7 +3,7 @@ import { KvError, SendAloneError } from '../errors.js';
 import type { Settings } from '../options.js';
 import { Sharing } from '../sharing/sharing.js';
 import { AbortScope, sleep } from './abort-scope.js';
-import { BatchSize } from './batch-size.js';
+import { BatchCut } from './batch-cut.js';
 import { Call, type CallContext, type SendOptions } from './call.js';
 import { Endpoint } from './endpoint.js';
 import { PROBE, send } from './http.js';
@@ -20,7 +20,7 @@ const SAMPLE_SIZE = 16;
 
 /** The nodes of a client. Only calls start probes, so an idle client sends nothing. */
 export class Ring {
-  readonly batchSize: BatchSize;
+  readonly batchCut: BatchCut;
   readonly #closing = new AbortController();
   readonly #nodes: Node[];
   readonly #identity: RingIdentity;
@@ -34,7 +34,7 @@ export class Ring {
     this.#nodes = urls.toSorted()
       .map((url) => new Node(new Endpoint(url, settings), () => new UploadWindow(urls.length, attemptTimeout)));
     this.#identity = new RingIdentity(settings);
-    this.batchSize = new BatchSize(attemptTimeout);
+    this.batchCut = new BatchCut(attemptTimeout);
     this.#turn = randomInt(this.#nodes.length);
     const patience = Math.min(attemptTimeout, timeout) / 5;
     const sendAlone: CallContext['send'] =

@@ -3,7 +3,7 @@ import { Queue } from './queue.js';
 /** Bodies up to this size have a window of their own, and so never wait for a large one. */
 export const SMALL_BODY = 2 * 1024;
 /** What all nodes together take without any proof. With the default attempt timeout, 30 KB a second carry it. */
-const FLOOR = 128 * 1024;
+export const FLOOR = 128 * 1024;
 /** The share of the attempt timeout for which a delivery counts, from when it was sent. */
 const MEMORY = 0.4;
 /** With `MEMORY`, a full window needs 0.6 attempt timeouts at the speed that was proved. */

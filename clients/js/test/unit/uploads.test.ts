@@ -1,7 +1,7 @@
 import type { ServerResponse } from 'node:http';
 import { setImmediate } from 'node:timers/promises';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Kv, KvOutcomeUnknownError } from '../../src/index.js';
+import { Kv, KvOutcomeUnknownError, KvUnavailableError } from '../../src/index.js';
 import { answer, fakeNode, hang, problem, type Reply, VERSION } from '../support/fake-node.js';
 import { range } from '../support/helpers.js';
 
@@ -21,23 +21,10 @@ test('reads, small writes and the renewals of a lock do not wait behind uploads'
   await expect.poll(() => count('large')).toBe(2);
 });
 
-test('the requests of a batch grow only as the link proves fast', async () => {
-  const reply: Reply = (response, request) => {
-    const { operations } = JSON.parse(request.body) as { operations: unknown[] };
-    answer(200, JSON.stringify({ results: operations.map(() => ({ status: 201 })) }))(response, request);
-  };
-  const node = await fakeNode(reply);
-  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
-  await kv.batch(range(80).map((index) => ({ op: 'put', key: `${index}`, value: new Uint8Array(30_000) })));
-  const sizes = node.requests.map(({ body }) => body.length);
-  expect(sizes[0]).toBeLessThan(1 << 17);
-  expect(Math.max(...sizes)).toBeGreaterThan(1 << 19);
-});
-
-test('uploads do not wait behind those to a node that hangs', async () => {
+test.each([{}, { ifExists: false }])('uploads with %o do not wait behind those to a node that hangs', async (how) => {
   const [hanging, live] = [await fakeNode(hang), await fakeNode(answer(201))];
   using kv = new Kv({ urls: [hanging.url, live.url], timeout: 600_000, attemptTimeout: 600_000 });
-  const put = () => kv.put('large', 'x'.repeat(SIZE));
+  const put = (index: number) => kv.put(`${index}`, 'x'.repeat(SIZE), how);
   void Promise.allSettled(range(10).map(put));
   await expect.poll(() => [hanging.requests.length, live.requests.length]).toEqual([1, 9]);
   await Promise.all(range(4).map(put));
@@ -74,52 +61,50 @@ test('bodies of up to 2 KiB divided by the number of URLs skip the window', asyn
   await expect.poll(() => [2048, 1025, 1024].map((size) => count(size).length)).toEqual([64, 0, 1]);
 });
 
-test('conditional uploads of one key wait for one node', async () => {
+test('small conditional uploads of one key wait for one node', async () => {
   const nodes = [await fakeNode(answer(201)), await fakeNode(answer(201))];
   using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
-  await Promise.all(range(4).map(() => kv.put('a', 'x'.repeat(SIZE), { ifVersion: VERSION })));
-  expect(nodes.map(({ requests }) => requests.length).toSorted()).toEqual([0, 4]);
+  await Promise.all(range(40).map(() => kv.put('a', 'x'.repeat(2048), { ifVersion: VERSION })));
+  expect(nodes.map(({ requests }) => requests.length).toSorted()).toEqual([0, 40]);
 });
 
-test('an upload waits for as long as its node serves other calls', async () => {
-  const held: ServerResponse[] = [];
-  const node = await fakeNode((response, request) => {
-    if (request.body.length > SIZE) held.push(response);
-    else answer(200)(response, request);
-  });
+test.each([2000, SIZE])('reads do not prolong the wait of %i bytes behind uploads that hang', async (size) => {
+  const reply: Reply = (response, request) => (request.method === 'PUT' ? hang : answer(200))(response, request);
+  const nodes = [await fakeNode(reply), await fakeNode(reply)];
   onTestFinished(() => void vi.useRealTimers());
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
-  using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });
-  const puts = [kv.put('a', 'x'.repeat(2 * SIZE)), kv.put('b', 'x'.repeat(SIZE))];
-  while (held.length < 1) await setImmediate();
-  for (const step of [400_000, 400_000]) {
-    vi.advanceTimersByTime(step);
-    await kv.get('c');
-  }
-  held[0]?.writeHead(201, { etag: `"${VERSION}"` }).end();
-  expect(await Promise.all(puts)).toEqual([VERSION, VERSION]);
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  await kv.get('b');
+  const puts = range(70).map(() => kv.put('a', 'x'.repeat(size)).catch((error: unknown) => error));
+  await setImmediate();
+  vi.advanceTimersByTime(400_000);
+  await Promise.all(nodes.map(() => kv.get('b')));
+  vi.advanceTimersByTime(200_001);
+  expect(await puts.at(-1)).toBeInstanceOf(KvUnavailableError);
 });
 
-test('a timeout shrinks the requests of batches only until one has no unknown outcome', async () => {
-  const node = await fakeNode(hang, (response, request) => {
-    const { operations } = JSON.parse(request.body) as { operations: unknown[] };
-    // Too slow to earn a larger request.
-    vi.advanceTimersByTime(2100);
-    answer(200, JSON.stringify({ results: operations.map(() => ({ status: 201 })) }))(response, request);
-  });
+test('small uploads wait for as long as the reads ahead of them are served', async () => {
+  const held: ServerResponse[] = [];
+  const confirm = (response?: ServerResponse) => response?.writeHead(200, { etag: `"${VERSION}"` }).end();
+  let reply: Reply = answer(200);
+  const nodes = [await fakeNode((...given) => reply(...given)), await fakeNode((...given) => reply(...given))];
   onTestFinished(() => void vi.useRealTimers());
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  using kv = new Kv({ urls: node.url });
-  const batch = () => kv.batch(range(3).map((index) => ({ op: 'put', key: `${index}`, value: 'x'.repeat(3000) })));
-  const lost = batch();
-  while (node.requests.length < 1) await setImmediate();
-  vi.advanceTimersByTime(5001);
-  await lost;
-  await vi.advanceTimersByTimeAsync(10_000);
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
+  using kv = new Kv({ urls: nodes.map(({ url }) => url), timeout: 600_000, attemptTimeout: 600_000 });
+  await kv.get('b');
+  reply = (response) => held.push(response);
+  const reads = range(260).map(() => kv.get('b'));
+  const puts = range(70).map(() => kv.put('a', 'x'.repeat(2048)));
+  while (held.length < 128) await setImmediate();
+  vi.advanceTimersByTime(400_000);
+  held.splice(0).forEach(confirm);
+  while (held.length < 128) await setImmediate();
+  vi.advanceTimersByTime(400_000);
 
-  await batch();
-  await batch();
-  expect(node.requests.filter(({ body }) => body.includes('operations'))).toHaveLength(1 + 3 + 1);
+  reply = answer(200);
+  held.forEach(confirm);
+  await Promise.all(reads);
+  expect(await Promise.all(puts)).toEqual(range(70).map(() => VERSION));
 });
 
 test('a renewal that waits behind uploads is not given up while they are confirmed', async () => {
@@ -178,6 +163,30 @@ test('silent uploads are given up after one attempt timeout, although their URL 
   await kv.put('a', 'small');
   vi.advanceTimersByTime(2001);
   expect(await Promise.all(puts)).toEqual(range(3).map((): unknown => expect.any(KvOutcomeUnknownError)));
+});
+
+test('a timeout closes the idle connections that have not worked since the attempt began', async () => {
+  const sockets: unknown[] = [];
+  const serve: Reply = (response, request) => {
+    sockets.push(response.socket);
+    answer(200)(response, request);
+  };
+  const node = await fakeNode(serve, serve, serve, hang, serve);
+  onTestFinished(() => void vi.useRealTimers());
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'Date'] });
+  using kv = new Kv({ urls: node.url, attemptTimeout: 1000 });
+  const get = () => kv.get('a');
+  await Promise.all(range(3).map(get));
+  const lost = kv.put('a', 'b').catch((error: unknown) => error);
+  while (node.requests.length < 4) await setImmediate();
+  vi.advanceTimersByTime(500);
+  await get();
+  vi.advanceTimersByTime(501);
+  expect(await lost).toBeInstanceOf(KvOutcomeUnknownError);
+
+  await Promise.all(range(2).map(get));
+  const old = sockets.splice(0, 4);
+  expect(sockets.filter((socket) => old.includes(socket))).toEqual([old[3]]);
 });
 
 test('hung uploads leave the window once a later one is confirmed', async () => {
