@@ -41,8 +41,8 @@ async function askRights() {
     try {
         return await callerRights();
     } catch (error) {
-        // Behind a load balancer, a node of the previous release may answer. It lacks the route.
-        if (error.status === 400 || error.status === 403)
+        // A proxy may not pass the route on, and a node of the previous release lacks it.
+        if ([400, 403, 404].includes(error.status))
             return rights ?? everything;
         throw error;
     }
