@@ -139,14 +139,15 @@ def test_large_values_exceed_no_limit_of_a_batch(cache):
 
 
 @pytest.mark.parametrize("size", [pytest.param(2**20, id="for a value"), pytest.param(2**25, id="for a request")])
-def test_a_set_that_is_too_large_removes_the_old_value_and_logs_a_warning(cache, size, caplog):
-    cache.set("key", "old")
+def test_a_set_that_is_too_large_removes_the_old_value_and_logs_a_warning_without_the_key(cache, size, caplog):
+    cache.set("cookie", "old")
 
-    cache.set("key", bytes(size))
+    cache.set("cookie", bytes(size))
 
-    assert "key" not in cache
+    assert "cookie" not in cache
     [warning] = [record.getMessage() for record in caplog.records if record.levelname == "WARNING"]
-    assert "key' is too large to be cached" in warning
+    assert "too large to be cached" in warning
+    assert "cookie" not in warning
 
 
 @pytest.mark.parametrize("is_async", [False, True])
