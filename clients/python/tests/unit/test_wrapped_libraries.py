@@ -28,6 +28,19 @@ def test_tracing_that_wraps_urllib3_sees_a_request_and_adds_a_header(server, beg
     assert spans == [("DELETE", f"{server.url}/v0/entity?id=k", 202)]
 
 
+def test_tracing_that_wraps_the_inner_method_of_a_pool_sees_the_address_of_the_connection(server, begin, monkeypatch):
+    make_request, addresses = urllib3.HTTPConnectionPool._make_request, []
+
+    def trace(pool, connection, *args, **options):
+        addresses.append(f"http://{connection.host}:{connection.port}")
+        return make_request(pool, connection, *args, **options)
+
+    # New Relic's agent wraps this method.
+    monkeypatch.setattr(urllib3.HTTPConnectionPool, "_make_request", trace)
+    assert traceparent_of_a_delete(server, begin) is None
+    assert addresses == [server.url]
+
+
 def test_tracing_that_wraps_http_client_sees_a_request_and_adds_a_header(server, begin, monkeypatch):
     putrequest, getresponse = http.client.HTTPConnection.putrequest, http.client.HTTPConnection.getresponse
     events = []

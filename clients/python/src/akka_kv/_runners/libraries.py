@@ -60,6 +60,8 @@ class _Connection:
     def __init__(self, url: SplitResult, exchange: Exchange) -> None:
         self._exchange = exchange
         self._http = _HTTP_CONNECTION(url.hostname, url.port or (HTTPS_PORT if url.scheme == "https" else HTTP_PORT))
+        # Tracing that wraps the pool reads these, as New Relic's agent does.
+        self.host, self.port = self._http.host, self._http.port
         self._http.send = exchange.send
         file: Any = exchange
         self._http.response_class = lambda sock, *args, **options: _RawResponse(file, *args, **options)
