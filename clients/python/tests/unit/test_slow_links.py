@@ -1,13 +1,12 @@
-import json
+import math
 import random
-from time import monotonic
 
 import pytest
 from support.styles import PATIENCE, eventually
 
 from akka_kv import OutcomeUnknownError, Put, UnavailableError
-from akka_kv._transport.batch_size import BatchSize
 from akka_kv._transport.extension import Extension
+from akka_kv._transport.node import Node
 from akka_kv._transport.upload_window import FLOOR, Delivery, UploadWindow
 
 from .server import VERSION, Server
@@ -76,25 +75,44 @@ def test_only_a_body_above_its_share_of_2_kib_waits_for_other_small_ones(connect
     assert server.seen.count("PUT") == 1
 
 
-def test_an_upload_waits_for_as_long_as_its_node_serves_other_calls(connect, server, begin):
+@pytest.mark.parametrize("size", [2000, 10_000])
+def test_reads_do_not_prolong_the_wait_behind_uploads_that_hang(connect, server, begin, size):
     server.script = lambda exchange: exchange.answer(200, b"v")
-    kv = connect(server.url, timeout=1)
-    queue = kv._ring().nodes[0].uploads_of(10_000)
-    queue.enter("uploads behind gets", FLOOR)
-    upload, end = begin(kv.put, "k", bytes(10_000)), monotonic() + 1.5
-    while monotonic() < end:
-        kv.get("k")
-    queue.leave("uploads behind gets")
-    assert upload.result(PATIENCE)
+    kv = connect([server.url, f"{server.url}/second"], timeout=1)
+    for node in kv._ring().nodes:
+        node.uploads_of(size).enter("uploads that hang", FLOOR)
+    upload = begin(kv.put, "k", bytes(size))
+    eventually(lambda: kv.get("k") and upload.done())
+    assert isinstance(upload.exception(), UnavailableError)
 
 
-def test_a_conditional_upload_waits_for_the_node_of_its_key(connect, server):
+def test_only_the_window_of_small_bodies_moves_with_the_calls_that_wait_for_a_place():
+    node = Node("http://node", lambda: UploadWindow(urls=1, attempt_timeout=5))
+    for call in range(65):
+        node.queue.enter(call, 1)
+    node.served(now=1)
+    node.queue.leave(0)
+    node.served(now=2)
+    assert [node.queue.served_at, node.uploads_of(2048).served_at, node.uploads_of(2049).served_at] == [2, 1, -math.inf]
+
+
+def test_only_a_small_conditional_upload_waits_for_the_node_of_its_key(connect, server):
     server.script = lambda exchange: exchange.answer(201)
-    kv = connect([server.url, f"{server.url}/second"], timeout=0.5)
-    kv._ring().order("k", None)[0].uploads_of(10_000).enter("other uploads", FLOOR)
+    kv = connect([server.url, f"{server.url}/second"], timeout=2)
+    for size in (2048, 2049):
+        kv._ring().order("k", None)[0].uploads_of(size).enter("other uploads", FLOOR)
+    assert kv.put("k", bytes(2049), if_version=VERSION)
     with pytest.raises(UnavailableError):
-        kv.put("k", bytes(10_000), if_version=VERSION)
-    assert "PUT" not in server.seen
+        kv.put("k", bytes(2048), if_version=VERSION)
+    assert server.seen.count("PUT") == 1
+
+
+@pytest.mark.parametrize("size", [1000, 10_000])
+def test_a_batch_takes_any_node_that_has_room(connect, server, size):
+    server.script = lambda exchange: exchange.answer(200, {"results": [{"status": 201}] * exchange.body.count(b"put")})
+    kv = connect([server.url, f"{server.url}/second"], timeout=2)
+    kv._ring().nodes[0].uploads_of(size).enter("uploads that hang", FLOOR)
+    assert all(kv.batch([Put("k", bytes(size))])[0].ok for _ in range(4))
 
 
 def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, begin):
@@ -108,60 +126,6 @@ def test_uploads_do_not_wait_behind_those_to_a_node_that_hangs(connect, server, 
         assert server.seen.count("PUT") == 7
         stuck.answer(201)
         assert all(call.result(PATIENCE) for call in calls)
-
-
-def test_the_requests_of_a_batch_grow_while_they_are_served_quickly(connect, server):
-    counts = []
-
-    def script(exchange):
-        count = len(json.loads(exchange.body or b'{"operations":[]}')["operations"])
-        counts.append(count)
-        exchange.answer(200, {"results": [{"status": 201}] * count})
-
-    with Server() as second:
-        server.script = second.script = script
-        results = connect([server.url, second.url]).batch([Put(str(key), bytes(30_000)) for key in range(28)])
-    assert all(result.ok for result in results)
-    assert list(filter(None, counts)) == [3, 6, 12, 7]
-
-
-@pytest.mark.parametrize(
-    ("size", "duration", "is_served", "limit"),
-    [
-        pytest.param(100_000, 5, False, 25_000, id="a timeout"),
-        pytest.param(5000, 5, False, 4096, id="a timeout near the minimum"),
-        pytest.param(4096, 5, False, 2**17, id="a small request to a node that hangs"),
-        pytest.param(900_000, 5, False, 2**17, id="a timeout of one large value"),
-        pytest.param(100_000, 0.01, False, 2**17, id="a quick failure"),
-        pytest.param(100_000, 2.01, True, 2**17, id="a slow success"),
-        pytest.param(100_000, 2, True, 200_000, id="a quick success"),
-        pytest.param(100, 0.01, True, 2**17, id="a quick success of a small request"),
-        pytest.param(900_000, 0.01, True, 2**20, id="a quick success of one large value"),
-    ],
-)
-def test_the_size_of_a_batch_falls_with_a_slow_failure_and_grows_until_a_pause(size, duration, is_served, limit):
-    batch_size = BatchSize(attempt_timeout=5)
-    batch_size.record(size, duration, is_served, now=0)
-    assert (batch_size.limit_at(2), batch_size.limit_at(2.01)) == (limit, min(limit, 2**17))
-
-
-def test_a_timeout_shrinks_batches_only_until_one_has_no_unknown_outcome(connect, server):
-    kv, counts = connect(server.url, attempt_timeout=600, timeout=600), []
-
-    def script(exchange):
-        operations = json.loads(exchange.body)["operations"]
-        if operations and not counts:
-            counts.append(len(operations))
-            return exchange.hang_up()
-        return exchange.answer(200, {"results": [{"status": 201}] * len(operations)})
-
-    server.script = script
-    size = kv._ring().batch_size
-    size.record(16_000, 600, is_served=False, now=0)
-    assert not kv.batch([Put("k", "v")])[0].ok
-    assert size.limit_at(0) == 4096
-    assert kv.batch([Put("k", "v")])[0].ok
-    assert size.limit_at(0) == 2**17
 
 
 def test_an_answer_that_keeps_arriving_may_outlast_the_attempt_timeout(connect, server, begin):

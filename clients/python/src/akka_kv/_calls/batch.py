@@ -3,17 +3,20 @@ from collections.abc import Iterable
 from typing import Any
 
 from .._arguments import UNSET
-from .._clock import monotonic
 from .._errors import KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._operations import Check, Conditional, Get, Operation, Result
-from .._transport.batch_size import BatchSize
-from .._transport.call import Call
+from .._transport.batch_cut import BatchCut, FailedRequest
+from .._transport.call import Call, Options
+from .._transport.node import Node
 from .._transport.request import error_of
 from .._transport.retry import Effect, RetryRule
 from .._transport.ring import Ring
+from .._transport.upload_window import FLOOR
 from .transaction import check_operations, decode_result, post
 
 _MAX_OPERATIONS = 256
+# A quarter of the usual limit, since a node with little memory takes less.
+_MAX_BYTES = 1 << 20
 # An operation's 503 has no Retry-After of its own.
 _BUSY_PAUSE = 1.0
 
@@ -43,42 +46,49 @@ class _Item:
 async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
     items = [_Item(operation) for operation in check_operations(operations)]
     rest = deque(items)
-    while rest:
-        if not await _send(Call(ring), _take_chunk(rest, ring.batch_size), ring.batch_size):
-            outage = UnavailableError("The operation was not sent, since earlier ones of its batch ran out of time.")
-            _fail_request(list(rest), outage)
-            break
+    failures: list[FailedRequest] = []
+    node: Node | None = None
+    try:
+        while rest:
+            # A batch stays with one node, whose window then says how large a request arrives in time.
+            room = max(node.uploads_of(_MAX_BYTES).room if node else 0, FLOOR)
+            call = Call(ring, Options(preferred_url=node.url if node else None))
+            node = await _send(call, _take_chunk(rest, min(room, _MAX_BYTES), ring.batch_cut), failures)
+            if not node:
+                outage = "The operation was not sent, since earlier ones of its batch ran out of time."
+                _fail_request(list(rest), UnavailableError(outage))
+                break
+    finally:
+        # The cut is for the caller's repeat, so the rest of this batch must not use it up.
+        for failure in failures:
+            ring.batch_cut.failed(failure)
     fails_fast = ring.fails_fast
-    results = [item.result(fails_fast) for item in items]
-    if not any(isinstance(result.error, OutcomeUnknownError) for result in results):
-        ring.batch_size.recover()
-    return results
+    return [item.result(fails_fast) for item in items]
 
 
-async def _send(call: Call, chunk: list[_Item], size: BatchSize) -> bool:
-    """Returns False if the time has run out without any operation being settled."""
+async def _send(call: Call, chunk: list[_Item], failures: list[FailedRequest]) -> Node | None:
+    """Returns the last node that was asked, or None if the time has run out without any operation being settled."""
     pending = chunk
+    node = None
     while pending:
-        # The limit may have fallen with the last attempt.
-        sent = _take_chunk(deque(pending), size)
-        request = post("/v0/batch", [item.operation for item in sent], _decode)
+        request = post("/v0/batch", [item.operation for item in pending], _decode)
         request.expires = request.effect != "read"
         attempt = await call.attempt(request)
         if not attempt:
             break
         node, results = attempt
-        size.record(len(request.body or b""), call.last_duration, not isinstance(results, KvError), monotonic())
-        for item in sent:
+        for item in pending:
             item.not_after = call.not_after
         if isinstance(results, KvError):
-            _fail_request(sent, results)
+            failures.append(FailedRequest(len(pending), len(request.body or b""), call.last_duration))
+            _fail_request(pending, results)
         else:
-            if error := _settle(sent, results):
+            if error := _settle(pending, results):
                 call.back_off(node, error)
-            if not all(item.is_pending for item in sent):
+            if not all(item.is_pending for item in pending):
                 call.renew_deadline()
         pending = [item for item in pending if item.is_pending]
-    return len(pending) < len(chunk)
+    return node if len(pending) < len(chunk) else None
 
 
 def _decode(url: str, operation: Operation, wire: dict[str, Any]) -> Result | KvError:
@@ -112,14 +122,14 @@ def _fail_request(sent: list[_Item], error: KvError) -> None:
         item.rule.failed(error)
 
 
-def _take_chunk(rest: deque[_Item], size: BatchSize) -> list[_Item]:
+def _take_chunk(rest: deque[_Item], room: float, cut: BatchCut) -> list[_Item]:
     """A request may name a key only once, so a repeated key begins the next chunk."""
     chunk: dict[str, _Item] = {}
-    room = size.limit_at(monotonic())
+    size = 0
     while rest and len(chunk) < _MAX_OPERATIONS:
         operation = rest[0].operation
-        room -= len(operation._json) + 1
-        if chunk and (room < 0 or operation.key in chunk):
+        size += len(operation._json) + 1
+        if chunk and (size > room or operation.key in chunk or cut.try_split(size)):
             break
         chunk[operation.key] = rest.popleft()
     return list(chunk.values())

@@ -1,4 +1,4 @@
-from collections.abc import Mapping
+from collections.abc import Iterable
 from dataclasses import dataclass
 from typing import TypeVar
 
@@ -12,7 +12,7 @@ from .retry import TRANSIENT, RetryRule, after_failures
 from .ring import TIME_INQUIRY, Ring, stop_error
 from .runtime import Signal, Signals
 from .schedule import Schedule
-from .upload_window import Delivery, needs_window
+from .upload_window import SMALL_BODY, Delivery, needs_window
 
 T = TypeVar("T")
 
@@ -65,6 +65,7 @@ class Call:
         now = monotonic()
         self._ring = ring
         self._options = options
+        self._is_contended = bool(contended_key)
         self._stops = (ring.closed,) if options.stops is None else options.stops
         self._schedule = Schedule(ring.order(contended_key, options.preferred_url))
         self._deadline = options.deadline or now + ring.settings.timeout
@@ -133,9 +134,9 @@ class Call:
         try:
             size = len(request.body or b"")
             is_upload = needs_window(size, len(self._ring.nodes))
-            node = await self._enter_window(best, size, bool(request.contended_key)) if is_upload else best
+            node = await self._enter_window(best, size) if is_upload else best
             attempt = None
-            if node and await self._enter_any({node.queue: node}, 1) and self._is_still_best(node):
+            if node and await self._enter_any((node.queue,), 1) and self._is_still_best(node):
                 attempt = node, await self._send(node, request, node.uploads_of(size).load if is_upload else 0)
             # Not in a `finally`, where the exception of a signal handler would leave a place taken for ever.
             self._leave_queues()
@@ -144,12 +145,13 @@ class Call:
             self._leave_queues()
             raise
 
-    async def _enter_window(self, best: Node, size: int, is_contended: bool) -> Node | None:
+    async def _enter_window(self, best: Node, size: int) -> Node | None:
         """Goes to the first node that has room, so that no upload waits for those to a hung node.
 
-        Writes of a contended key stay with its node, since they would outbid each other elsewhere.
+        But small conditional writes stay with their key's node, since they would outbid each other elsewhere.
         """
-        candidates = (best,) if is_contended else (best, *self._schedule.alternatives_to(best, monotonic()))
+        stays = self._is_contended and size <= SMALL_BODY
+        candidates = (best,) if stays else (best, *self._schedule.alternatives_to(best, monotonic()))
         nodes: dict[Queue, Node] = {node.uploads_of(size): node for node in candidates}
         admitting = await self._enter_any(nodes, size)
         for queue in self._entered:
@@ -166,10 +168,10 @@ class Call:
             queue.leave(self)
         self._entered.clear()
 
-    async def _enter_any(self, queues: Mapping[Queue, Node], weight: int) -> Queue | None:
+    async def _enter_any(self, queues: Iterable[Queue], weight: int) -> Queue | None:
         """Returns the first queue that admits the call, which must later leave them all.
 
-        Time in the queue of a node that serves calls is not counted: a burst is slow, but no call fails for it.
+        Time in a queue that moves is not counted: a burst is slow, but no call fails for it.
         """
         turns: dict[Queue, Signal] = {}
         for queue in queues:
@@ -180,7 +182,7 @@ class Call:
         left = self._deadline - monotonic()
         while True:
             await self._ring.runtime.wait(self._deadline, *turns.values(), *self._stops)
-            self._deadline = max(self._deadline, *(node.served_at + left for node in queues.values()))
+            self._deadline = max(self._deadline, *(queue.served_at + left for queue in turns))
             if monotonic() >= self._deadline or stop_error(self._stops):
                 return None
             for queue, turn in turns.items():

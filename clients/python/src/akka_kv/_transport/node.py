@@ -23,8 +23,6 @@ class Node:
         self._small_uploads = UploadQueue(new_window())
         self._large_uploads = UploadQueue(new_window())
         self.is_avoided = False
-        # When it last served a call.
-        self.served_at = -math.inf
         # The end of the last pause that the node has asked for.
         self.busy_until = -math.inf
         # Only the answer to a call ends the failing, since a ready node may lack a quorum.
@@ -49,7 +47,10 @@ class Node:
         self._failing_since = math.inf
 
     def served(self, now: float) -> None:
-        self.served_at = now
+        self.queue.served_at = now
+        # Small bodies may fill their window while they wait for a place behind reads.
+        if self.queue.has_waiters:
+            self._small_uploads.served_at = now
         self.heard(now)
         self.restore()
 

@@ -15,6 +15,8 @@ class Queue:
     """
 
     def __init__(self, capacity: Callable[[], float]) -> None:
+        # When it last moved, because a call was served.
+        self.served_at = -math.inf
         self._capacity = capacity
         self._admitted: dict[object, int] = {}
         self._waiters: OrderedDict[object, tuple[int, Signal]] = OrderedDict()
@@ -26,14 +28,18 @@ class Queue:
             return sum(self._admitted.values())
 
     @property
-    def _room(self) -> float:
+    def has_waiters(self) -> bool:
+        return bool(self._waiters)
+
+    @property
+    def room(self) -> float:
         with self._mutex:
             return self._capacity() - self.load
 
     def enter(self, call: object, weight: int) -> Signal | None:
         """Returns None if the call is admitted, or else the signal of its admission."""
         with self._mutex:
-            if not self._waiters and self._room > 0:
+            if not self._waiters and self.room > 0:
                 self._admitted[call] = weight
                 return None
             admission = Signal()
@@ -47,7 +53,7 @@ class Queue:
             self._waiters.pop(call, None)
             while self._waiters:
                 first, (weight, admission) = next(iter(self._waiters.items()))
-                if first not in self._admitted and self._room <= 0:
+                if first not in self._admitted and self.room <= 0:
                     return
                 self._admitted[first] = weight
                 admission.set()
@@ -61,8 +67,9 @@ class UploadQueue(Queue):
         super().__init__(lambda: window.size_at(monotonic()))
         self._window = window
 
-    def delivered(self, delivery: Delivery) -> None:
+    def delivered(self, delivery: Delivery, now: float) -> None:
         """A larger window takes effect when the call leaves."""
+        self.served_at = now
         with self._mutex:
             self._window.delivered(delivery)
 

@@ -10,7 +10,7 @@ from typing import TypeVar
 from .._clock import monotonic, time
 from .._errors import ConflictError, KvError, OutcomeUnknownError, RefusedError, UnavailableError
 from .._settings import Settings
-from .batch_size import BatchSize
+from .batch_cut import BatchCut
 from .compression import decompress
 from .extension import Extension
 from .identity import RingIdentity
@@ -60,7 +60,7 @@ class Ring:
         self.closed = Signal()
         new_window = partial(UploadWindow, len(settings.urls), settings.attempt_timeout)
         self.nodes = [Node(url, new_window) for url in settings.urls]
-        self.batch_size = BatchSize(settings.attempt_timeout)
+        self.batch_cut = BatchCut(settings.attempt_timeout)
         self.identity = RingIdentity(settings.urls, settings.timeout, settings.follow_new_ring)
         self.check = RingCheck(self.nodes, self.identity, self.runtime, self._probe, settings)
         # The running attempts. A plain set stays whole under threads and signal handlers.
@@ -115,7 +115,7 @@ class Ring:
     def delivered(self, node: Node, upload: Delivery, now: float) -> None:
         """The attempts that were sent after the upload, to any node, may have waited for it."""
         uploads = node.uploads_of(upload.size)
-        uploads.delivered(upload)
+        uploads.delivered(upload, now)
         for extension in self.on_link.copy():
             if upload.sent_at <= extension.sent_at:
                 extension.waited = max(extension.waited, now - extension.sent_at)
