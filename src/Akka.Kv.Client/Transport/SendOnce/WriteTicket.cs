@@ -87,9 +87,9 @@ internal sealed class WriteTicket(bool isEmpty)
         return (isUntaken || (_hasMetClosedConnection && !_hasMetOpenConnection)) && !MayBeSentUnseen;
     }
 
-    /// <summary>Like <see cref="TryWithdraw"/>, but spares a write that a sender or a handler has taken.</summary>
+    /// <summary>Like <see cref="TryWithdraw"/>, but spares a write that was taken, or may be sent unseen.</summary>
     public bool TryWithdrawUntaken() =>
-        !_isCopied && Interlocked.CompareExchange(ref _uses, Withdrawn, 0) == 0 && !MayBeSentUnseen;
+        !MayBeSentUnseen && Interlocked.CompareExchange(ref _uses, Withdrawn, 0) == 0 && !MayBeSentUnseen;
 
     /// <summary>For an answer that a handler may have made up, or a proxy given in place of 100 Continue.</summary>
     /// <returns>True if the write was not sent. Then it never will be.</returns>
