@@ -104,6 +104,30 @@ public sealed class FullLinkTests : IDisposable
         await Confirm(await Put("next", 100_000), after: 0);
     }
 
+    [Fact]
+    public async Task Reads_give_no_time_to_writes_that_wait_behind_hung_uploads()
+    {
+        var puts = Enumerable.Range(0, 40).Select(index => _kv.PutAsync($"hung{index}", new byte[200_000])).ToList();
+
+        for (var second = 0; second < 16; second++)
+            await Confirm(new(_kv.GetAsync("k"), await _node.Next("k")), after: 1);
+
+        await Assert.ThrowsAsync<KvUnavailableException>(() => puts[^1].WaitAsync(Clients.Patience));
+    }
+
+    [Fact]
+    public async Task A_write_outlasts_its_timeout_behind_an_upload_that_waits_for_reads()
+    {
+        _kv.Dispose();
+        var options = new KvClientOptions { TimeProvider = _time, MaxRequestsPerNode = 1 };
+        _kv = new(options.WithNodes("http://a.test"), _http);
+        List<Task> calls = [.. Enumerable.Range(0, 5).Select(index => _kv.GetAsync($"{index}"))];
+        calls.AddRange(Enumerable.Range(5, 2).Select(index => _kv.PutAsync($"{index}", new byte[200_000])));
+
+        foreach (var (index, call) in calls.Index())
+            await Confirm(new(call, await _node.Next($"{index}")), after: 4);
+    }
+
     public void Dispose()
     {
         _kv.Dispose();

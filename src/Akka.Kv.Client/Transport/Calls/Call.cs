@@ -84,8 +84,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
             // The link comes first, so that writes which wait for it keep no read from its place.
-            var link = upload > 0 ? node.UploadsOf(upload).Lane : null;
-            using var onLink = await EnterAsync(node, link, upload).ConfigureAwait(false);
+            var uploads = upload > 0 ? node.UploadsOf(upload) : null;
+            using var onLink = await EnterAsync(node, uploads?.Lane, upload, uploads).ConfigureAwait(false);
             if (onLink is null)
                 return null;
             using var inLane = await EnterAsync(node, IsLongPoll ? null : LaneAt(node), 1).ConfigureAwait(false);
@@ -98,8 +98,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             if (sent is not { } attempt)
                 continue;
             Count++;
-            if (upload > 0 && attempt.Failure is null)
-                node.UploadsOf(upload).Delivered(onLink, sentAt);
+            if (attempt.Failure is null)
+                uploads?.Delivered(onLink, sentAt);
             return (node, attempt);
         }
 
@@ -165,8 +165,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
     /// <summary>Time in a queue that moves is not counted: a burst is slow, but no call fails for it.</summary>
     /// <param name="lane">Null if the call needs no place.</param>
+    /// <param name="uploads">The lane's queue, if it is for uploads. These may hang while reads work.</param>
     /// <returns>Null if the deadline has passed.</returns>
-    private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size)
+    private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size, UploadQueue? uploads = null)
     {
         if (lane is null)
             return Places.None;
@@ -180,9 +181,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         do
         {
             await WaitAsync(entering, CancellationToken.None);
+            var movedAt = uploads?.MovedAt ?? node.ServedAt;
             // The node's requests may themselves be waiting behind the uploads to other nodes.
-            var movedAt = WaitsForLink ? Max(node.ServedAt, ring.Link.ConfirmedAt) : node.ServedAt;
-            _end.ExcludeTimeInQueue(movedAt, left);
+            _end.ExcludeTimeInQueue(WaitsForLink ? Max(movedAt, ring.Link.ConfirmedAt) : movedAt, left);
         }
         while (!entering.IsCompleted && Left > TimeSpan.Zero);
 
@@ -234,7 +235,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
                 _end.ExcludeTimeBehindUploads(place.Waited());
             if (upload.Size > 0 && attempt.Failure is null)
                 place.Confirmed(ring.Clock.Now);
-            Report(node, request, attempt.Failure, sentAt);
+            Report(node, request, attempt.Failure, sentAt, upload.Size);
             return attempt;
         }
         catch (OperationCanceledException) when (!IsLongPoll && node.ServedAt <= sentAt)
@@ -245,12 +246,12 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         }
     }
 
-    private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt)
+    private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt, int upload)
     {
         if (ring.Closed.IsCancellationRequested)
             return;
         if (failure is null or { Kind: FailureKind.Refused })
-            node.Served(ring.Clock.Now);
+            node.Served(ring.Clock.Now, upload);
         else
             node.Failed(IsLongPoll ? ring.Clock.Now : sentAt);
         ring.Pool.Report(node, failure);

@@ -11,6 +11,15 @@ internal sealed class Lane(Func<long> places)
     private readonly FairQueue<(TaskCompletionSource<Places> Turn, int Size)> _waiting = new();
     private long _taken;
 
+    public bool HasWaiters
+    {
+        get
+        {
+            lock (_gate)
+                return !_waiting.IsEmpty;
+        }
+    }
+
     /// <param name="key">See <see cref="FairQueue{T}"/>. Calls that give the same one enter in their order.</param>
     public async Task<Places> EnterAsync(string key, int size, CancellationToken cancellationToken)
     {

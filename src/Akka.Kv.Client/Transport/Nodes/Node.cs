@@ -63,8 +63,14 @@ internal sealed class Node(Uri url, int maxRequests, Func<UploadQueue> newUpload
 
     public UploadQueue UploadsOf(int bodySize) => bodySize > UploadWindow.SmallBody ? _largeUploads : _smallUploads;
 
-    public void Served(TimeSpan now)
+    /// <param name="upload">The bytes that the call holds of an upload window.</param>
+    public void Served(TimeSpan now, int upload)
     {
+        // Uploads fill their window also while they wait for a place behind other calls.
+        if (MainLane.HasWaiters)
+            _smallUploads.MovedAt = _largeUploads.MovedAt = now;
+        else if (upload > 0)
+            UploadsOf(upload).MovedAt = now;
         Volatile.Write(ref _servedAt, now.Ticks);
         Volatile.Write(ref _failingSince, long.MaxValue);
     }
