@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Akka.Kv.Client.Batches;
 
 /// <summary>Cuts any number of operations into requests that a node takes, and runs a few of them at a time.</summary>
@@ -6,7 +8,11 @@ internal sealed class Batch(Ring ring, string quorum)
     private const int MaxOperations = 256;
     private const int Concurrency = 4;
 
+    /// <summary>A quarter of the usual limit, since a node with little memory takes less.</summary>
+    private const int MaxSize = 1 << 20;
+
     private readonly BatchProgress _progress = new();
+    private readonly ConcurrentQueue<int> _timedOut = new();
 
     /// <summary>Why the remaining requests are not sent: they would be refused too, or wait for a dead ring.</summary>
     private volatile KvException? _stop;
@@ -20,10 +26,17 @@ internal sealed class Batch(Ring ring, string quorum)
             MaxDegreeOfParallelism = Concurrency,
             CancellationToken = cancellationToken,
         };
-        foreach (var wave in WavesOf(slots))
-            await Parallel.ForEachAsync(ChunksOf(wave), parallel, RunAsync).ConfigureAwait(false);
-        if (!slots.Exists(slot => slot.Result!.Error is KvOutcomeUnknownException))
-            ring.BatchSize.Recover();
+        try
+        {
+            foreach (var wave in WavesOf(slots))
+                await Parallel.ForEachAsync(ChunksOf(wave), parallel, RunAsync).ConfigureAwait(false);
+        }
+        finally
+        {
+            // The cut is for the caller's repeat, so the rest of this batch must not use it up.
+            ring.BatchCut.TimedOut(_timedOut);
+        }
+
         return [.. slots.Select(slot => slot.Result!)];
     }
 
@@ -44,14 +57,15 @@ internal sealed class Batch(Ring ring, string quorum)
         return waves;
     }
 
-    private static IEnumerable<List<BatchSlot>> ChunksOf(List<BatchSlot> wave)
+    private IEnumerable<List<BatchSlot>> ChunksOf(List<BatchSlot> wave)
     {
         var chunk = new List<BatchSlot>();
         var size = 0L;
         foreach (var slot in wave)
         {
             var more = BatchFormat.SizeOf(slot.Operation);
-            if (chunk.Count == MaxOperations || (chunk.Count > 0 && size + more > BatchSize.Max))
+            var isFull = chunk.Count == MaxOperations || size + more > MaxSize;
+            if (chunk.Count > 0 && (isFull || ring.BatchCut.TrySplit(size + more)))
             {
                 yield return chunk;
                 chunk = [];
@@ -68,7 +82,7 @@ internal sealed class Batch(Ring ring, string quorum)
     private async ValueTask RunAsync(List<BatchSlot> chunk, CancellationToken cancellationToken)
     {
         var stop = _stop;
-        var sending = new BatchChunk(ring, quorum, chunk, _progress);
+        var sending = new BatchChunk(ring, quorum, chunk, _progress, _timedOut.Enqueue);
         if (stop is null && await sending.RunAsync(cancellationToken).ConfigureAwait(false) is { } reason)
             _stop = stop = reason;
         foreach (var slot in chunk.Where(slot => slot.Result is null))

@@ -2,16 +2,19 @@ namespace Akka.Kv.Client.Batches;
 
 /// <summary>
 /// Sends operations that fit one request by default, and again those that may be repeated. A node with lower limits
-/// gets them in halves, and a slow link in parts of the <see cref="BatchSize"/>. The deadline starts anew whenever an
-/// operation is served, and after a refusal if another chunk was served meanwhile.
+/// gets them in halves. The deadline starts anew whenever an operation is served, and after a refusal if another
+/// chunk was served meanwhile.
 /// </summary>
-internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots, BatchProgress progress)
+/// <param name="timedOut">Gets the size of each request that may have been too large for the link.</param>
+internal sealed class BatchChunk(
+    Ring ring, string quorum, List<BatchSlot> slots, BatchProgress progress, Action<int> timedOut)
 {
     private static readonly TimeSpan PauseWhenBusy = TimeSpan.FromSeconds(1);
 
     private int _limit = slots.Count;
     private int _seenProgress = progress.Served;
     private long _assumedOffset;
+    private int _lastBodySize;
     private Failure? _lastFailure;
 
     /// <returns>Null if every slot has its result; else why the others have none.</returns>
@@ -20,33 +23,28 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
         var call = new Call(ring, ring.NewDeadline(), key: null, cancellationToken);
         while (slots.Exists(slot => slot.Result is null))
         {
-            if (await SendAsync(call, NextPart()).ConfigureAwait(false) is { } error)
+            var unanswered = slots.Where(slot => slot.Result is null).Take(_limit).ToList();
+            if (await SendAsync(call, unanswered).ConfigureAwait(false) is { } error)
                 return error;
         }
 
         return null;
     }
 
-    private List<BatchSlot> NextPart()
-    {
-        long room = ring.BatchSize.Limit;
-        var unanswered = slots.Where(slot => slot.Result is null).Take(_limit);
-        return [.. unanswered.TakeWhile((slot, index) => (room -= SizeOf(slot)) >= 0 || index == 0)];
-    }
-
-    private static long SizeOf(BatchSlot slot) => BatchFormat.SizeOf(slot.Operation);
-
     /// <returns>The error that ends the chunk; null if it can go on.</returns>
     private async Task<KvException?> SendAsync(Call call, List<BatchSlot> sent)
     {
-        var size = (int)Math.Min(sent.Sum(SizeOf), int.MaxValue);
+        var size = (int)Math.Min(sent.Sum(slot => BatchFormat.SizeOf(slot.Operation)), int.MaxValue);
         var outcome = await call.AttemptAsync(node => RequestFor(node, sent), answer => Read(answer, sent), size)
             .ConfigureAwait(false);
         if (outcome is null)
             return call.Unavailable(_lastFailure);
 
         var (asked, attempt) = outcome.Value;
-        ring.BatchSize.Record(size, call.LastAttemptTook, isServed: attempt.Failure is null);
+        // The size is an upper bound, and several times too large for tiny operations.
+        if (attempt.Failure is not null
+            && ring.BatchCut.MayBeDueToSize(sent.Count, _lastBodySize, call.LastAttemptTook))
+            timedOut(size);
         var isTooLarge = attempt.Failure?.Status == HttpStatusCode.RequestEntityTooLarge;
         if (attempt.Failure is { Kind: FailureKind.Refused } refusal && !isTooLarge)
             return refusal.AsRefusal();
@@ -87,9 +85,11 @@ internal sealed class BatchChunk(Ring ring, string quorum, List<BatchSlot> slots
     private Request RequestFor(Node node, List<BatchSlot> sent)
     {
         _assumedOffset = node.ClockOffset;
+        var body = BatchFormat.Write([.. sent.Select(slot => slot.Operation)]);
+        _lastBodySize = body.Length;
         return new(HttpMethod.Post, $"/v0/batch?{quorum.TrimStart('&')}")
         {
-            Body = BatchFormat.Write([.. sent.Select(slot => slot.Operation)]),
+            Body = body,
             IsJson = true,
             NotAfter = BatchExpiry.For(node, ring.Timeouts.Attempt, ring.Clock.Provider),
         };

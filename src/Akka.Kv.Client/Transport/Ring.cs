@@ -43,7 +43,7 @@ internal sealed class Ring : IDisposable
         {
             Router = options.PreferReplicas && nodes.Length > 1 ? new(this, options.Zone) : null,
         };
-        BatchSize = new(Timeouts.Attempt);
+        BatchCut = new(Timeouts.Attempt);
         RingCheck = new(this);
         RollCall = new(this);
     }
@@ -63,7 +63,7 @@ internal sealed class Ring : IDisposable
 
     public Link Link { get; } = new();
 
-    public BatchSize BatchSize { get; }
+    public BatchCut BatchCut { get; }
 
     public RingIdentity Identity { get; }
 
