@@ -15,6 +15,7 @@ internal sealed class Ring : IDisposable
     private readonly HttpClient? _ownClient;
     private readonly KvClientOptions _options;
     private readonly Func<HttpClient>? _clients;
+    private readonly Func<bool>? _mayProxyLoopback;
 
     /// <param name="clients">Null to have connections of its own.</param>
     /// <param name="log">Null to take one from the options' factory.</param>
@@ -27,6 +28,7 @@ internal sealed class Ring : IDisposable
             throw new ArgumentException(string.Join(' ', faults));
         _options = options;
         _clients = clients;
+        _mayProxyLoopback = mayProxyLoopback;
         Timeouts = new(options.Timeout, options.AttemptTimeout, options.WatchIdleTimeout);
         Clock = new(options.TimeProvider);
         Log = log ?? options.LoggerFactory?.CreateLogger(PublicName) ?? NullLogger.Instance;
@@ -168,7 +170,8 @@ internal sealed class Ring : IDisposable
     {
         // Taken now: a container that is disposed of makes neither handlers nor loggers.
         var http = _clients?.Invoke();
-        return () => new(_options, http is null ? null : () => http, Log);
+        var mayProxyLoopback = _mayProxyLoopback?.Invoke() == true;
+        return () => new(_options, http is null ? null : () => http, Log, () => mayProxyLoopback);
     }
 
     public void Dispose()

@@ -28,6 +28,44 @@ public sealed class PlainApiKeyTests
         Assert.Equal(!isSent, refusal.Message.Contains("The API key was withheld"));
     }
 
+    [Fact]
+    public async Task A_lease_that_outlives_its_client_withholds_the_API_key_from_a_proxy_too()
+    {
+        using var node = new ScriptedNode(request =>
+            request.Line.StartsWith("GET", StringComparison.Ordinal) ? Reply.NotFound : Reply.Created(1));
+        using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        var options = Clients.OptionsFor(node);
+        options.ApiKey = "sesame";
+        var before = HttpClient.DefaultProxy;
+        HttpClient.DefaultProxy = new ProxyOfOneNode(new(node.Url));
+        try
+        {
+            IKvLease lease;
+            using (var kv = new KvClient(options, http))
+                lease = await kv.AcquireLeaseAsync("lock");
+            var acquiring = node.Requests.Count;
+
+            await lease.DisposeAsync();
+
+            Assert.True(node.Requests.Count > acquiring, "the lease was not released");
+            Assert.DoesNotContain(node.Requests, request => request.Headers.ContainsKey("Authorization"));
+        }
+        finally
+        {
+            HttpClient.DefaultProxy = before;
+        }
+    }
+
+    /// <summary>The default proxy is the process's, so it must leave the nodes of other tests alone.</summary>
+    private sealed class ProxyOfOneNode(Uri node) : IWebProxy
+    {
+        public ICredentials? Credentials { get; set; }
+
+        public Uri? GetProxy(Uri destination) => IsBypassed(destination) ? null : new("http://proxy.invalid");
+
+        public bool IsBypassed(Uri host) => host.Authority != node.Authority;
+    }
+
     private sealed class Unauthorizing : HttpMessageHandler
     {
         public string? Authorization { get; private set; }
