@@ -38,7 +38,7 @@ public sealed class UploadWindowTests
     [Theory]
     [InlineData(1, 2048)]
     [InlineData(3, 682)]
-    public void Bodies_of_up_to_2_KiB_divided_by_the_URLs_cannot_fill_a_link(int urls, int largest) =>
+    public void Bodies_of_up_to_2_KiB_divided_by_the_URLs_need_no_window(int urls, int largest) =>
         Assert.Equal(
-            (false, true), (UploadWindow.CanFillLink(largest, urls), UploadWindow.CanFillLink(largest + 1, urls)));
+            (false, true), (UploadWindow.IsNeededBy(largest, urls), UploadWindow.IsNeededBy(largest + 1, urls)));
 }

@@ -37,7 +37,7 @@ internal sealed class Ring : IDisposable
             _ownClient = new(Connections.CreateHandler(options)) { Timeout = Timeout.InfiniteTimeSpan };
         Uri[] urls = [.. options.Nodes.Distinct()];
         var nodes = Array.ConvertAll(urls, url =>
-            new Node(url, options.MaxRequestsPerNode, new(new(urls.Length, Timeouts.Attempt), Clock)));
+            new Node(url, options.MaxRequestsPerNode, () => new(new(urls.Length, Timeouts.Attempt), Clock)));
         Identity = new(nodes.Length, options.Timeout, options.FollowNewRing, Log.RingChanged);
         var credential = new Credential(options, mayProxyLoopback);
         Sender = new(clients ?? (() => _ownClient!), credential, Identity, Clock) { KnowsProxy = clients is null };

@@ -92,18 +92,6 @@ public sealed class FullLinkTests : IDisposable
     }
 
     [Fact]
-    public async Task Small_writes_of_slow_keys_hold_up_no_other()
-    {
-        _kv.Dispose();
-        _kv = Connect("http://a.test", "http://b.test", "http://c.test");
-        var slow = Enumerable.Range(0, 90).Select(index => _kv.PutAsync($"slow{index}", new byte[2000])).ToList();
-
-        await Confirm(await Put("healthy", 2000), after: 0);
-
-        await Eventually.Holds(() => slow.Index().All(put => _node.Has($"slow{put.Index}")), "all slow writes");
-    }
-
-    [Fact]
     public async Task Hung_uploads_leave_the_window_once_a_later_one_is_confirmed()
     {
         await Confirm(await Put("credit", 200_000), after: 0);

@@ -80,12 +80,12 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         if (!await EndsInTimeAsync(ring.RollCall.FirstAnswer).ConfigureAwait(false))
             return null;
 
-        var isUpload = !deadline.IsUrgent && UploadWindow.CanFillLink(bodySize, ring.Pool.Nodes.Count);
+        var upload = !deadline.IsUrgent && UploadWindow.IsNeededBy(bodySize, ring.Pool.Nodes.Count) ? bodySize : 0;
         while (await NextNodeAsync().ConfigureAwait(false) is { } node)
         {
-            // The link comes first, so that large writes which wait for it keep no read from its place.
-            var uploads = isUpload && bodySize > UploadWindow.SmallBody ? node.Uploads : null;
-            using var onLink = await EnterAsync(node, uploads?.Lane, bodySize).ConfigureAwait(false);
+            // The link comes first, so that writes which wait for it keep no read from its place.
+            var uploads = upload > 0 ? node.UploadsOf(upload) : null;
+            using var onLink = await EnterAsync(node, uploads?.Lane, upload, uploads).ConfigureAwait(false);
             if (onLink is null)
                 return null;
             using var inLane = await EnterAsync(node, IsLongPoll ? null : LaneAt(node), 1).ConfigureAwait(false);
@@ -94,7 +94,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             var sentAt = ring.Clock.Now;
             Attempt<T>? sent = null;
             while (sent is null && IsStillBest(node))
-                sent = await SendAsync(node, requestFor(node), read, onLink, isUpload).ConfigureAwait(false);
+                sent = await SendAsync(node, requestFor(node), read, onLink).ConfigureAwait(false);
             if (sent is not { } attempt)
                 continue;
             Count++;
@@ -165,8 +165,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
 
     /// <summary>Time in a queue that moves is not counted: a burst is slow, but no call fails for it.</summary>
     /// <param name="lane">Null if the call needs no place.</param>
+    /// <param name="uploads">The lane's queue, if it is for uploads. These may hang while reads work.</param>
     /// <returns>Null if the deadline has passed.</returns>
-    private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size)
+    private async ValueTask<Places?> EnterAsync(Node node, Lane? lane, int size, UploadQueue? uploads = null)
     {
         if (lane is null)
             return Places.None;
@@ -180,8 +181,7 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         do
         {
             await WaitAsync(entering, CancellationToken.None);
-            // Uploads may hang while reads work.
-            var movedAt = lane == node.Uploads.Lane ? node.Uploads.MovedAt : node.ServedAt;
+            var movedAt = uploads?.MovedAt ?? node.ServedAt;
             // The node's requests may themselves be waiting behind the uploads to other nodes.
             _end.ExcludeTimeInQueue(WaitsForLink ? Max(movedAt, ring.Link.ConfirmedAt) : movedAt, left);
         }
@@ -207,10 +207,8 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     /// <param name="upload">What the attempt holds of the node's upload window.</param>
-    /// <param name="isUpload">Later attempts may wait behind it, even if it is too small for the window.</param>
     /// <returns>Null if the request's carrier has handed the attempt back, to be sent alone.</returns>
-    private async Task<Attempt<T>?> SendAsync<T>(
-        Node node, Request request, Func<Answer, T> read, Places upload, bool isUpload)
+    private async Task<Attempt<T>?> SendAsync<T>(Node node, Request request, Func<Answer, T> read, Places upload)
     {
         var carrier = _hasSent ? null : request.Carrier;
         _hasSent = true;
@@ -235,9 +233,9 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
             _end.ExcludeOvertime(LastAttemptTook, share, granted: time);
             if (WaitsForLink)
                 _end.ExcludeTimeBehindUploads(place.Waited());
-            if (isUpload && attempt.Failure is null)
+            if (upload.Size > 0 && attempt.Failure is null)
                 place.Confirmed(ring.Clock.Now);
-            Report(node, request, attempt.Failure, sentAt, isInWindow: upload.Size > 0);
+            Report(node, request, attempt.Failure, sentAt, upload.Size);
             return attempt;
         }
         catch (OperationCanceledException) when (!IsLongPoll && node.ServedAt <= sentAt)
@@ -248,12 +246,12 @@ internal sealed class Call(Ring ring, Deadline deadline, RoutingKey? key, Cancel
         }
     }
 
-    private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt, bool isInWindow)
+    private void Report(Node node, Request request, Failure? failure, TimeSpan sentAt, int upload)
     {
         if (ring.Closed.IsCancellationRequested)
             return;
         if (failure is null or { Kind: FailureKind.Refused })
-            node.Served(ring.Clock.Now, isInWindow);
+            node.Served(ring.Clock.Now, upload);
         else
             node.Failed(IsLongPoll ? ring.Clock.Now : sentAt);
         ring.Pool.Report(node, failure);

@@ -59,7 +59,8 @@ internal sealed class Link
             {
                 Volatile.Write(ref _link._confirmedAt, Later(_link.ConfirmedAt, now).Ticks);
                 PassOn(now);
-                if (_upload.Lane is null)
+                // A small body is overtaken whenever a full link drops one of its packets.
+                if (_upload.Size <= UploadWindow.SmallBody)
                     return;
                 for (var one = _entry.Previous; one is not null; one = one.Previous)
                 {

@@ -1,11 +1,13 @@
 namespace Akka.Kv.Client.Transport.Nodes;
 
 /// <summary>A node's address, its queues, and whether calls avoid it.</summary>
-internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
+internal sealed class Node(Uri url, int maxRequests, Func<UploadQueue> newUploads)
 {
     private static readonly TimeSpan ProbeInterval = TimeSpan.FromSeconds(1);
 
     private readonly string _root = url.AbsoluteUri.TrimEnd('/');
+    private readonly UploadQueue _smallUploads = newUploads();
+    private readonly UploadQueue _largeUploads = newUploads();
     private readonly Lock _gate = new();
     private volatile int _isAvoided;
     private bool _isProbing;
@@ -24,8 +26,6 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
 
     /// <summary>See <see cref="Deadline.FailsFast"/>.</summary>
     public Lane FastLane { get; } = new(() => maxRequests);
-
-    public UploadQueue Uploads => uploads;
 
     /// <summary>When it last served a call. Probes do not count, since a ready node may lack a quorum.</summary>
     public TimeSpan ServedAt => new(Volatile.Read(ref _servedAt));
@@ -61,12 +61,16 @@ internal sealed class Node(Uri url, int maxRequests, UploadQueue uploads)
     public Uri Resolve(string target) =>
         new(target.EndsWith("%20", StringComparison.Ordinal) ? $"{_root}{target[..^3]}+" : _root + target);
 
-    /// <param name="isInWindow">The call is one of the <see cref="Uploads"/>.</param>
-    public void Served(TimeSpan now, bool isInWindow)
+    public UploadQueue UploadsOf(int bodySize) => bodySize > UploadWindow.SmallBody ? _largeUploads : _smallUploads;
+
+    /// <param name="upload">The bytes that the call holds of an upload window.</param>
+    public void Served(TimeSpan now, int upload)
     {
         // Uploads fill their window also while they wait for a place behind other calls.
-        if (isInWindow || MainLane.HasWaiters)
-            uploads.MovedAt = now;
+        if (MainLane.HasWaiters)
+            _smallUploads.MovedAt = _largeUploads.MovedAt = now;
+        else if (upload > 0)
+            UploadsOf(upload).MovedAt = now;
         Volatile.Write(ref _servedAt, now.Ticks);
         Volatile.Write(ref _failingSince, long.MaxValue);
     }

@@ -1,6 +1,6 @@
 namespace Akka.Kv.Client.Transport.Nodes;
 
-/// <summary>The uploads to one node: a lane with a place for each byte of its <see cref="UploadWindow"/>.</summary>
+/// <summary>Uploads to one node: a lane with a place for each byte of an <see cref="UploadWindow"/>.</summary>
 internal sealed class UploadQueue
 {
     private readonly Lock _gate = new();

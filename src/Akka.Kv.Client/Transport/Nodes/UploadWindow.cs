@@ -8,7 +8,7 @@ namespace Akka.Kv.Client.Transport.Nodes;
 /// <param name="urls">How many the client has. Their uploads share one link, and so one floor.</param>
 internal sealed class UploadWindow(int urls, TimeSpan attemptTimeout)
 {
-    /// <summary>Bodies up to this size take no room, so that slow keys and large bodies never hold them up.</summary>
+    /// <summary>Bodies up to this size have a window of their own, and so never wait for a large one.</summary>
     public const int SmallBody = 2 << 10;
 
     /// <summary>A link of 1 Mbit/s carries this much in a second.</summary>
@@ -22,7 +22,7 @@ internal sealed class UploadWindow(int urls, TimeSpan attemptTimeout)
     private long _deliveries;
 
     /// <summary>The default limit on a node's requests keeps smaller bodies within the floor.</summary>
-    public static bool CanFillLink(int bodySize, int urls) => bodySize > SmallBody / urls;
+    public static bool IsNeededBy(int bodySize, int urls) => bodySize > SmallBody / urls;
 
     /// <summary>Records an upload that the node has served.</summary>
     /// <param name="inFlight">The bytes in flight to the node when the upload began, its own included.</param>
