@@ -12,7 +12,7 @@ internal sealed class Batch(Ring ring, string quorum)
     private const int MaxSize = 1 << 20;
 
     private readonly BatchProgress _progress = new();
-    private readonly ConcurrentQueue<int> _timedOut = new();
+    private readonly ConcurrentQueue<FailedRequest> _failures = new();
 
     /// <summary>Why the remaining requests are not sent: they would be refused too, or wait for a dead ring.</summary>
     private volatile KvException? _stop;
@@ -34,7 +34,7 @@ internal sealed class Batch(Ring ring, string quorum)
         finally
         {
             // The cut is for the caller's repeat, so the rest of this batch must not use it up.
-            ring.BatchCut.TimedOut(_timedOut);
+            ring.BatchCut.Ended(_failures);
         }
 
         return [.. slots.Select(slot => slot.Result!)];
@@ -65,7 +65,7 @@ internal sealed class Batch(Ring ring, string quorum)
         {
             var more = BatchFormat.SizeOf(slot.Operation);
             var isFull = chunk.Count == MaxOperations || size + more > MaxSize;
-            if (chunk.Count > 0 && (isFull || ring.BatchCut.TrySplit(size + more)))
+            if (chunk.Count > 0 && (isFull || TrySplit(size + more)))
             {
                 yield return chunk;
                 chunk = [];
@@ -79,10 +79,13 @@ internal sealed class Batch(Ring ring, string quorum)
         yield return chunk;
     }
 
+    /// <summary>At a ring that hangs, each piece after a failure would cost another timeout.</summary>
+    private bool TrySplit(long size) => _failures.IsEmpty && _stop is null && ring.BatchCut.TrySplit(size);
+
     private async ValueTask RunAsync(List<BatchSlot> chunk, CancellationToken cancellationToken)
     {
         var stop = _stop;
-        var sending = new BatchChunk(ring, quorum, chunk, _progress, _timedOut.Enqueue);
+        var sending = new BatchChunk(ring, quorum, chunk, _progress, _failures.Enqueue);
         if (stop is null && await sending.RunAsync(cancellationToken).ConfigureAwait(false) is { } reason)
             _stop = stop = reason;
         foreach (var slot in chunk.Where(slot => slot.Result is null))

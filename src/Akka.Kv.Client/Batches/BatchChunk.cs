@@ -5,9 +5,8 @@ namespace Akka.Kv.Client.Batches;
 /// gets them in halves. The deadline starts anew whenever an operation is served, and after a refusal if another
 /// chunk was served meanwhile.
 /// </summary>
-/// <param name="timedOut">Gets the size of each request that may have been too large for the link.</param>
 internal sealed class BatchChunk(
-    Ring ring, string quorum, List<BatchSlot> slots, BatchProgress progress, Action<int> timedOut)
+    Ring ring, string quorum, List<BatchSlot> slots, BatchProgress progress, Action<FailedRequest> failed)
 {
     private static readonly TimeSpan PauseWhenBusy = TimeSpan.FromSeconds(1);
 
@@ -41,10 +40,8 @@ internal sealed class BatchChunk(
             return call.Unavailable(_lastFailure);
 
         var (asked, attempt) = outcome.Value;
-        // The size is an upper bound, and several times too large for tiny operations.
-        if (attempt.Failure is not null
-            && ring.BatchCut.MayBeDueToSize(sent.Count, _lastBodySize, call.LastAttemptTook))
-            timedOut(size);
+        if (attempt.Failure is not null)
+            failed(new(sent.Count, size, _lastBodySize, call.LastAttemptTook));
         var isTooLarge = attempt.Failure?.Status == HttpStatusCode.RequestEntityTooLarge;
         if (attempt.Failure is { Kind: FailureKind.Refused } refusal && !isTooLarge)
             return refusal.AsRefusal();

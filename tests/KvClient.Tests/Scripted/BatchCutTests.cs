@@ -51,6 +51,21 @@ public sealed class BatchCutTests : IDisposable
     }
 
     [Fact]
+    public async Task An_outage_multiplies_no_batchs_requests_and_leaves_only_a_short_cut()
+    {
+        _node.Fails = (_, _) => true;
+        for (var batch = 0; batch < 10; batch++)
+        {
+            // Four pieces may leave before the first has failed. The rest follows in one request.
+            Assert.InRange((await Run(Puts(200, 1000))).Requests, 1, 4 + 1);
+        }
+
+        _node.Fails = (_, _) => false;
+        Assert.InRange((await Run(Puts(900, 1000))).Requests, 4 + 1, 4 + 5 * 8);
+        Assert.Equal((4, 0), await Run(Puts(900, 1000)));
+    }
+
+    [Fact]
     public async Task A_repeat_gets_through_a_slow_link_whatever_small_batches_come_between()
     {
         _node.Fails = (_, size) => size > 100_000;

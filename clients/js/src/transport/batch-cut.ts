@@ -25,10 +25,11 @@ export class BatchCut {
     this.#late = attemptTimeout * LATE;
   }
 
-  failed({ operations, bytes, duration }: FailedRequest): void {
-    if (operations === 1 || bytes <= MIN || duration <= this.#late) return;
-    this.#limit = Math.min(this.#limit, Math.max(bytes / 4, MIN));
-    this.#left += REQUESTS;
+  /** Takes the failures of one batch. Those of several batches do not add up, or the cut would outlast an outage. */
+  ended(failures: FailedRequest[]): void {
+    const timeouts = failures.filter((one) => one.operations > 1 && one.bytes > MIN && one.duration > this.#late);
+    for (const { bytes } of timeouts) this.#limit = Math.min(this.#limit, Math.max(bytes / 4, MIN));
+    this.#left = Math.max(this.#left, REQUESTS * timeouts.length);
   }
 
   /** Whether a request must end before it reaches this size. If so, it is counted. */

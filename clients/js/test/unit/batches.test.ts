@@ -30,16 +30,32 @@ test.each<[string, number, number, number, number]>([
   ['a quick failure', 2, 100_000, 10, 1 << 20],
 ])('the largest request after %s', (_, operations, bytes, duration, limit) => {
   const cut = new BatchCut(5000);
-  cut.failed({ operations, bytes, duration });
+  cut.ended([{ operations, bytes, duration }]);
   expect([cut.trySplit(limit), cut.trySplit(limit + 1)]).toEqual([false, limit < 1 << 20]);
 });
 
 test('each timeout cuts eight requests, to a quarter of the smallest', () => {
   const cut = new BatchCut(5000);
-  for (const bytes of [40_000, 100_000]) cut.failed({ operations: 2, bytes, duration: 5000 });
+  cut.ended([40_000, 100_000].map((bytes) => ({ operations: 2, bytes, duration: 5000 })));
   expect(range(20).filter(() => cut.trySplit(10_001))).toHaveLength(16);
-  cut.failed({ operations: 2, bytes: 100_000, duration: 5000 });
+  cut.ended([{ operations: 2, bytes: 100_000, duration: 5000 }]);
   expect(cut.trySplit(10_001)).toBe(false);
+});
+
+test('the timeouts of many batches cut no more requests than those of one', () => {
+  const cut = new BatchCut(5000);
+  for (const bytes of range(100).map(() => 40_000)) cut.ended([{ operations: 2, bytes, duration: 5000 }]);
+  expect(range(20).filter(() => cut.trySplit(10_001))).toHaveLength(8);
+});
+
+test('while the ring hangs, the cut costs a batch only one more request', async () => {
+  const node = await fakeNode(timeOut);
+  stopTime();
+  using kv = new Kv({ urls: node.url });
+  await kv.batch(puts(12, 8000));
+  await kv.batch(puts(12, 8000));
+  const batches = node.requests.filter(({ body }) => body);
+  expect(batches.map((request) => operationsOf(request).length)).toEqual([12, 3, 9]);
 });
 
 test('the requests of a batch grow only as the link proves fast', async () => {

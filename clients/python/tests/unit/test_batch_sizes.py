@@ -48,17 +48,30 @@ def slow_kv(connect, server, monkeypatch):
 )
 def test_only_a_timeout_that_smaller_requests_could_avoid_cuts_them(failure, limit):
     cut = BatchCut(attempt_timeout=5)
-    cut.failed(FailedRequest(*failure))
+    cut.ended([FailedRequest(*failure)])
     assert [cut.try_split(limit), cut.try_split(limit + 1)] == [False, limit < 2**20]
 
 
 def test_each_timeout_cuts_eight_requests_to_a_quarter_of_the_smallest():
     cut = BatchCut(attempt_timeout=5)
-    for size in (40_000, 100_000):
-        cut.failed(FailedRequest(2, size, 5))
+    cut.ended([FailedRequest(2, size, 5) for size in (40_000, 100_000)])
     assert sum(cut.try_split(10_001) for _ in range(20)) == 16
-    cut.failed(FailedRequest(2, 100_000, 5))
+    cut.ended([FailedRequest(2, 100_000, 5)])
     assert not cut.try_split(10_001)
+
+
+def test_the_timeouts_of_many_batches_cut_no_more_requests_than_those_of_one():
+    cut = BatchCut(attempt_timeout=5)
+    for _ in range(100):
+        cut.ended([FailedRequest(2, 40_000, 5)])
+    assert sum(cut.try_split(10_001) for _ in range(20)) == 8
+
+
+def test_while_the_ring_hangs_the_cut_costs_a_batch_only_one_more_request(slow_kv, server):
+    counts = serve(server, loses=lambda count: True)
+    slow_kv.batch(puts(12, 8000))
+    slow_kv.batch(puts(12, 8000))
+    assert counts == [12, 3, 9]
 
 
 def test_a_batch_stays_with_one_node_and_what_it_has_proved_there_does_not_hold_for_the_next(connect, server):

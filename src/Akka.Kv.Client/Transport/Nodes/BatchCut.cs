@@ -16,20 +16,18 @@ internal sealed class BatchCut(TimeSpan attemptTimeout)
     private long _limit = long.MaxValue;
     private long _left;
 
-    /// <summary>Whether smaller requests might have been served. A proxy may give up before the client does.</summary>
-    public bool MayBeDueToSize(int operations, int bodySize, TimeSpan failedAfter) =>
-        operations > 1 && bodySize > Min && failedAfter > attemptTimeout * 0.4;
-
-    /// <param name="sizes">Of the requests of one batch that have timed out.</param>
-    public void TimedOut(IEnumerable<int> sizes)
+    /// <summary>
+    /// Takes the failures of one batch. Those of several batches do not add up, or the cut would outlast an outage.
+    /// </summary>
+    public void Ended(IEnumerable<FailedRequest> failures)
     {
+        var sizes = failures.Where(MayBeDueToSize).Select(failure => failure.Size).ToList();
+        if (sizes.Count == 0)
+            return;
         lock (_gate)
         {
-            foreach (var size in sizes)
-            {
-                _limit = Math.Min(_limit, Math.Max(size / 4, Min));
-                _left += Requests;
-            }
+            _limit = Math.Min(_limit, Math.Max(sizes.Min() / 4, Min));
+            _left = Math.Max(_left, Requests * sizes.Count);
         }
     }
 
@@ -45,4 +43,12 @@ internal sealed class BatchCut(TimeSpan attemptTimeout)
             return true;
         }
     }
+
+    /// <summary>Whether smaller requests might have been served. A proxy may give up before the client does.</summary>
+    private bool MayBeDueToSize(FailedRequest request) =>
+        request is { Operations: > 1, BodySize: > Min } && request.Duration > attemptTimeout * 0.4;
 }
+
+/// <summary>A request of a batch that has failed as a whole.</summary>
+/// <param name="Size">The bound by which it was packed, which is several times its body for tiny operations.</param>
+internal readonly record struct FailedRequest(int Operations, int Size, int BodySize, TimeSpan Duration);

@@ -53,15 +53,16 @@ async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
             # A batch stays with one node, whose window then says how large a request arrives in time.
             room = max(node.uploads_of(_MAX_BYTES).room if node else 0, FLOOR)
             call = Call(ring, Options(preferred_url=node.url if node else None))
-            node = await _send(call, _take_chunk(rest, min(room, _MAX_BYTES), ring.batch_cut), failures)
+            # At a ring that hangs, each further piece would cost another timeout.
+            cut = None if failures else ring.batch_cut
+            node = await _send(call, _take_chunk(rest, min(room, _MAX_BYTES), cut), failures)
             if not node:
                 outage = "The operation was not sent, since earlier ones of its batch ran out of time."
                 _fail_request(list(rest), UnavailableError(outage))
                 break
     finally:
         # The cut is for the caller's repeat, so the rest of this batch must not use it up.
-        for failure in failures:
-            ring.batch_cut.failed(failure)
+        ring.batch_cut.ended(failures)
     fails_fast = ring.fails_fast
     return [item.result(fails_fast) for item in items]
 
@@ -122,14 +123,14 @@ def _fail_request(sent: list[_Item], error: KvError) -> None:
         item.rule.failed(error)
 
 
-def _take_chunk(rest: deque[_Item], room: float, cut: BatchCut) -> list[_Item]:
+def _take_chunk(rest: deque[_Item], room: float, cut: BatchCut | None) -> list[_Item]:
     """A request may name a key only once, so a repeated key begins the next chunk."""
     chunk: dict[str, _Item] = {}
     size = 0
     while rest and len(chunk) < _MAX_OPERATIONS:
         operation = rest[0].operation
         size += len(operation._json) + 1
-        if chunk and (size > room or operation.key in chunk or cut.try_split(size)):
+        if chunk and (size > room or operation.key in chunk or (cut and cut.try_split(size))):
             break
         chunk[operation.key] = rest.popleft()
     return list(chunk.values())

@@ -31,11 +31,13 @@ class BatchCut:
         self._left = 0
         self._mutex = Mutex()
 
-    def failed(self, request: FailedRequest) -> None:
-        if request.operations > 1 and request.size > _MIN and request.duration > self._late:
+    def ended(self, failures: list[FailedRequest]) -> None:
+        """Takes one batch's failures. Those of several batches do not add up, or the cut would outlast an outage."""
+        sizes = [one.size for one in failures if one.operations > 1 and one.size > _MIN and one.duration > self._late]
+        if sizes:
             with self._mutex:
-                self._limit = min(self._limit, max(request.size / 4, _MIN))
-                self._left += _REQUESTS
+                self._limit = min(self._limit, max(min(sizes) / 4, _MIN))
+                self._left = max(self._left, _REQUESTS * len(sizes))
 
     def try_split(self, size: int) -> bool:
         """Whether a request must end before it reaches this size. If so, it is counted."""
