@@ -104,20 +104,20 @@ internal sealed class Follower(FollowContext context)
         }
     }
 
-    /// <returns>The chain of the ring and prefix that was written last, unless that cannot be resumed.</returns>
+    /// <returns>The newest chain of the ring and prefix, unless that cannot be resumed.</returns>
     private StoredSnapshot? FindChain(string ring)
     {
-        var followed = context.Catalog.NewestFirst()
-            .Where(snapshot => snapshot.Manifest is { Followed: true } manifest
-                && manifest.Prefix == context.Settings.Prefix)
-            .ToList();
-        // A later snapshot may be that of a second follower, which has stopped too long ago for a watch to resume.
-        var last = followed.Where(snapshot => snapshot.Manifest!.Ring == ring && snapshot.Changes.Tip is not null)
-            .MaxBy(snapshot => snapshot.Changes.Tip!.WrittenAt);
-        if (last is not null)
-            return last.IsUsable && !_ended.Contains(last.Id) ? last : null;
+        string? other = null;
+        foreach (var snapshot in context.Catalog.NewestFirst())
+        {
+            if (snapshot.Manifest is not { Followed: true } manifest || manifest.Prefix != context.Settings.Prefix)
+                continue;
+            if (manifest.Ring != ring)
+                other ??= manifest.Ring;
+            else if (snapshot.Changes.Tip is not null)
+                return snapshot.IsUsable && !_ended.Contains(snapshot.Id) ? snapshot : null;
+        }
 
-        var other = followed.Select(snapshot => snapshot.Manifest!.Ring).FirstOrDefault(name => name != ring);
         context.Progress.Warn(other is null
             ? null
             : $"The changes in {context.Store.Name} are of the ring {other}, but the ring is now {ring}. It gets a "
