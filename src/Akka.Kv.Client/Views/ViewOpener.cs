@@ -17,6 +17,9 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
     /// <summary>A follower never gets the last view, which the ring keeps for a save, a copy or an export.</summary>
     public bool IsOfFollower { get; init; }
 
+    /// <summary>What else the user can do without a view: a sentence, after a space.</summary>
+    public string Alternative { get; init; } = "";
+
     /// <returns>Null if the ring had never written a transaction when the call began.</returns>
     /// <exception cref="KvException">It is unknown whether the ring needs a view, or none was opened.</exception>
     public async Task<View?> OpenAsync(CancellationToken cancellationToken = default)
@@ -40,7 +43,7 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
                 : Backoff.AfterFailures(attempt) + (failure.RetryAfter ?? TimeSpan.Zero);
             var left = end - ring.Clock.Now;
             if (pause >= left)
-                throw failure.AsUnavailable($"{Reason} This one got none, so try again later.");
+                throw failure.AsUnavailable($"{Reason} This one got none, so try again later.{Alternative}");
             if (awaitsExpiry)
                 note($"{failure.Text} Waiting {pause.TotalSeconds:0} s, until any view that it has opened expires.");
             else if (attempt == 2)

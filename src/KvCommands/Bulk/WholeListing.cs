@@ -30,6 +30,9 @@ internal sealed class WholeListing(
     /// <inheritdoc cref="ViewOpener.IsOfFollower"/>
     public bool IsOfFollower { get; init; }
 
+    /// <inheritdoc cref="ViewOpener.Alternative"/>
+    public string Alternative { get; init; } = "";
+
     /// <summary>Whether the current attempt reads through a view.</summary>
     public bool HasView => _view is not null;
 
@@ -111,7 +114,12 @@ internal sealed class WholeListing(
     private async Task OpenAsync()
     {
         _askedAt = time.GetUtcNow();
-        _view = await new ViewOpener(client.Ring, prefix, timeout, note) { IsOfFollower = IsOfFollower }.OpenAsync();
+        var opener = new ViewOpener(client.Ring, prefix, timeout, note)
+        {
+            IsOfFollower = IsOfFollower,
+            Alternative = Alternative,
+        };
+        _view = await opener.OpenAsync();
     }
 
     private async IAsyncEnumerable<KvEntry> ReadAsync(View? view)

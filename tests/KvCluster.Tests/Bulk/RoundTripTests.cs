@@ -84,7 +84,7 @@ public sealed class RoundTripTests(SharedRing ring) : IDisposable
             for id in $views; do view DELETE "id=$id"; done
             """);
 
-        Assert.Matches("(?s)exit 3\n.*\"viewless/k\".*Exported 1 entry.$", said);
+        Assert.Matches("(?s)add --no-view.*exit 3\n.*\"viewless/k\".*Exported 1 entry.$", said);
     }
 
     private static (string, string, bool) Untimed(Entries.Entry entry) =>

@@ -53,6 +53,7 @@ internal static class ExportCommand
         {
             Noun = "export",
             After = start.After,
+            Alternative = " If the ring cannot write, add --no-view; the export may then hold part of a transaction.",
         };
         using var notice = new StopNotice(_ => listing.Interrupt(), keepsRunning: false);
         return await exporter.RunAsync(command.Client, listing);
