@@ -55,10 +55,13 @@ internal static class RemovalCommands
         }
         catch (DamagedSuccessor e)
         {
+            // A follower's snapshot may still have the newest intact points, so it must not be deleted.
+            var advice = snapshots.First(snapshot => snapshot.Id == e.Id).Manifest!.Followed
+                ? $"{e.Message} Move the damaged file aside, and prune again once the follower has a new snapshot."
+                : "'akka-kv snapshot verify' with that --id says where. "
+                    + "Save another one, or delete it and prune again.";
             throw new CommandFailure(
-                ExitCode.Failure,
-                $"Nothing was pruned, because the newest snapshot, {e.Id}, is damaged. 'akka-kv snapshot verify' with "
-                + "that --id says where. Save another one, or delete it and prune again.", e);
+                ExitCode.Failure, $"Nothing was pruned, because the newest snapshot, {e.Id}, is damaged. {advice}", e);
         }
     }
 }

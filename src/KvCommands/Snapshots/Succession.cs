@@ -65,4 +65,7 @@ internal sealed class Succession(ISnapshotStore store, Progress progress)
 internal sealed class DamagedSuccessor(string id, InvalidDataException damage) : IOException(damage.Message, damage)
 {
     public string Id => id;
+
+    /// <summary>Whether a file has only failed to be read, so that it may be whole.</summary>
+    public bool MayPass { get; } = damage.InnerException is IOException or UnauthorizedAccessException;
 }

@@ -105,6 +105,7 @@ internal sealed class Follower(FollowContext context)
     }
 
     /// <returns>The newest chain of the ring and prefix, unless that cannot be resumed.</returns>
+    /// <remarks>It lists no older chains: on S3, a month's would outlast <c>kv.watch.linger</c>.</remarks>
     private StoredSnapshot? FindChain(string ring)
     {
         string? other = null;

@@ -17,7 +17,7 @@ internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
             }
             catch (Exception e) when (FollowContext.MayPass(e))
             {
-                if (e is DamagedSuccessor damaged)
+                if (e is DamagedSuccessor { MayPass: false } damaged)
                     context.Damaged[damaged.Id] = true;
                 context.Progress.Warn($"{e.Message} Pruning is tried again before the next snapshot.");
             }

@@ -87,6 +87,25 @@ public sealed class FollowerPruningTests : FollowerTest
         Assert.Null((await Watches.NextAsync()).Position);
     }
 
+    [Fact]
+    public async Task A_chain_goes_on_although_pruning_has_failed_to_read_one_of_its_files()
+    {
+        await Chain();
+        using var intact = await Begin();
+        Point(intact);
+        Point(intact);
+        BeforeStore = call => _ = call.StartsWith($"read {intact.Id}.changes/00000001")
+            ? throw new IOException("Input/output error.")
+            : 0;
+
+        var resumed = await Start();
+        await Eventually.Holds(() => Said.ToString().Contains("Pruning is tried again"), "no warning");
+        await Reach(resumed, "later");
+        await Reach(resumed, "still");
+
+        Assert.DoesNotContain("A new snapshot follows", Said.ToString());
+    }
+
     /// <returns>The id of a snapshot with one point.</returns>
     private async Task<string> Chain()
     {

@@ -123,15 +123,15 @@ public sealed class FollowerTests : FollowerTest
     }
 
     [Fact]
-    public async Task A_restart_resumes_the_chain_that_was_written_last()
+    public async Task A_restart_just_after_a_new_snapshot_resumes_that_and_not_the_one_that_it_replaces()
     {
-        using var live = await Begin();
-        using var dead = await Begin();
-        Point(dead);
-        live.Position = "live";
-        Point(live);
+        using var replaced = await Begin();
+        using var fresh = await Begin();
+        fresh.Position = "fresh";
+        Point(fresh);
+        Point(replaced);
 
-        Assert.Equal("live", (await Start()).Position);
+        Assert.Equal("fresh", (await Start()).Position);
     }
 
     [Fact]
