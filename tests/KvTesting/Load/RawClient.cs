@@ -7,14 +7,17 @@ using System.Text.Json.Nodes;
 namespace KvTesting.Load;
 
 /// <summary>A client over HTTP that knows nothing of the store but its documented API.</summary>
-/// <param name="connect">Makes the connections; null = as usual.</param>
-public sealed class RawClient(
-    Uri node, Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Stream>>? connect = null) : IDisposable
+/// <param name="http">Is disposed with it. For a secured ring, it has the CA and an API key.</param>
+public sealed class RawClient(Uri node, HttpClient http) : IDisposable
 {
-    private readonly HttpClient _http = new(new SocketsHttpHandler { ConnectCallback = connect })
+    /// <param name="connect">Makes the connections; null = as usual.</param>
+    public RawClient(Uri node, Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Stream>>? connect = null)
+        : this(node, new HttpClient(new SocketsHttpHandler { ConnectCallback = connect })
+        {
+            Timeout = Eventually.Patience,
+        })
     {
-        Timeout = Eventually.Patience,
-    };
+    }
 
     public Task<Answer> Put(string key, string value, string quorum = "") => Send(HttpMethod.Put, key, quorum, value);
 
@@ -50,7 +53,7 @@ public sealed class RawClient(
             request.Content = body;
             if (condition?.Split(": ") is [var header, var tags])
                 request.Headers.Add(header, tags);
-            using var response = await _http.SendAsync(request);
+            using var response = await http.SendAsync(request);
             return new Answer(response.StatusCode, await response.Content.ReadAsStringAsync(), null, clock.Elapsed)
             {
                 Version = response.Headers.ETag is { } tag
@@ -89,7 +92,7 @@ public sealed class RawClient(
         return entries;
     }
 
-    public void Dispose() => _http.Dispose();
+    public void Dispose() => http.Dispose();
 
     private static string More(string parameters) => parameters.Length == 0 ? "" : $"&{parameters}";
 
