@@ -86,7 +86,7 @@ test.each([2000, SIZE])('reads do not prolong the wait of %i bytes behind upload
 test('small uploads wait for as long as the reads ahead of them are served', async () => {
   const held: ServerResponse[] = [];
   const confirm = (response?: ServerResponse) => response?.writeHead(200, { etag: `"${VERSION}"` }).end();
-  let reply: Reply = answer(200);
+  let reply = answer(200);
   const nodes = [await fakeNode((...given) => reply(...given)), await fakeNode((...given) => reply(...given))];
   onTestFinished(() => void vi.useRealTimers());
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'performance'] });
