@@ -11,7 +11,7 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
 
     public SnapshotManifest Manifest => manifest;
 
-    /// <summary>Tells the user what to do once a check has found bad parts.</summary>
+    /// <summary>Tells the user what to do about bad parts.</summary>
     public Func<string> Remedy { get; init; } = () => "Use another snapshot, or another copy of this one.";
 
     /// <summary>Checks the parts that may hold the prefix, and names each one that is damaged.</summary>
@@ -65,7 +65,7 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
         using var workers = new PartWorkers<(SnapshotPart, byte[])>(SnapshotPart.AtOnce, fetched.Enqueue);
         foreach (var part in manifest.Parts)
         {
-            workers.Start(() => (part, Load(part)));
+            workers.Start(() => (part, LoadUnverified(part)));
             while (fetched.TryDequeue(out var next))
                 yield return next;
         }
@@ -73,6 +73,19 @@ internal sealed class SnapshotReader(ISnapshotStore store, string id, SnapshotMa
         workers.Finish();
         foreach (var last in fetched)
             yield return last;
+    }
+
+    /// <summary>No check has come before, so this failure has to name the remedy.</summary>
+    private byte[] LoadUnverified(SnapshotPart part)
+    {
+        try
+        {
+            return Load(part);
+        }
+        catch (InvalidDataException e)
+        {
+            throw new InvalidDataException($"{e.Message} {Remedy()}", e);
+        }
     }
 
     private List<SnapshotPart> PartsFor(KeySet keys) => [.. manifest.Parts.Where(keys.Overlaps)];

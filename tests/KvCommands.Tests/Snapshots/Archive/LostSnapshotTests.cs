@@ -21,8 +21,10 @@ public sealed class LostSnapshotTests : ArchiveTest
             File.Delete(part);
 
         var failure = await Assert.ThrowsAsync<InvalidDataException>(() => Restore(at: wanted));
+        var ofFounder = Assert.Throws<InvalidDataException>(() => StateAt(wanted));
 
         Assert.EndsWith($"give --id {old.Id} --at {Cells.Time(usable)}.", failure.Message);
+        Assert.EndsWith($"give --id {old.Id} --at {Cells.Time(usable)}.", ofFounder.Message);
         await Restore(id: old.Id, at: usable);
         Assert.Equal("a=1 b=0 c=0", TargetText());
     }
