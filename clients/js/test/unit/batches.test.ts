@@ -58,6 +58,18 @@ test('while the ring hangs, the cut costs a batch only one more request', async 
   expect(batches.map((request) => operationsOf(request).length)).toEqual([12, 3, 9]);
 });
 
+test('repeated keys share requests, and the operations of each key keep their order', async () => {
+  const node = await fakeNode(serve);
+  using kv = new Kv({ urls: node.url });
+  const keys = ['a', 'a', 'b', 'b', 'c', 'c'];
+  const results = await kv.batch(keys.map((key, index) => ({ op: 'put' as const, key, value: `${index}` })));
+  expect(results.map(({ key }) => key)).toEqual(keys);
+  expect(node.requests.filter(({ body }) => body).map(operationsOf)).toMatchObject([
+    ['0', '2', '4'].map((text) => ({ value: btoa(text) })),
+    ['1', '3', '5'].map((text) => ({ value: btoa(text) })),
+  ]);
+});
+
 test('the requests of a batch grow only as the link proves fast', async () => {
   const node = await fakeNode(serve);
   using kv = new Kv({ urls: node.url, timeout: 600_000, attemptTimeout: 600_000 });

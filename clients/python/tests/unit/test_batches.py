@@ -26,6 +26,15 @@ def test_a_forbidden_operation_fails_alone(connect, server, begin):
     assert (mine.ok, type(theirs.error), theirs.error.operation) == (True, RefusedError, None)
 
 
+def test_repeated_keys_share_requests_and_the_operations_of_each_key_keep_their_order(connect, server, begin):
+    call = begin(connect(server.url).batch, [kind(key) for key in "abc" for kind in (Delete, Get)])
+    for op, status in (("delete", 202), ("get", 404)):
+        request = server.next("POST")
+        assert [(one["op"], one["key"]) for one in json.loads(request.body)["operations"]] == [(op, k) for k in "abc"]
+        request.answer(200, {"results": [{"status": status}] * 3})
+    assert [result.key for result in call.result(PATIENCE)] == list("aabbcc")
+
+
 def test_a_get_that_found_the_answer_full_is_repeated(connect, server, begin):
     call = begin(connect(server.url).batch, [Get("a"), Get("b")])
     full = {"status": 413, "problem": problem(413, "results-too-large")}

@@ -1,5 +1,6 @@
-from collections import deque
-from collections.abc import Iterable
+from collections import defaultdict, deque
+from collections.abc import Iterable, Iterator
+from itertools import count
 from typing import Any
 
 from .._arguments import UNSET
@@ -45,7 +46,7 @@ class _Item:
 
 async def batch(ring: Ring, operations: Iterable[Operation]) -> list[Result]:
     items = [_Item(operation) for operation in check_operations(operations)]
-    rest = deque(items)
+    rest = deque(_in_waves(items))
     failures: list[FailedRequest] = []
     node: Node | None = None
     try:
@@ -121,6 +122,13 @@ def _fail_request(sent: list[_Item], error: KvError) -> None:
         error.operation = None
     for item in sent:
         item.rule.failed(error)
+
+
+def _in_waves(items: list[_Item]) -> list[_Item]:
+    """The first operations of all keys, then the second ones, and so on, so that a repeated key seldom ends a chunk."""
+    waves: defaultdict[str, Iterator[int]] = defaultdict(count)
+    wave_of = {item: next(waves[item.operation.key]) for item in items}
+    return sorted(items, key=wave_of.__getitem__)
 
 
 def _take_chunk(rest: deque[_Item], room: float, cut: BatchCut | None) -> list[_Item]:
