@@ -36,3 +36,23 @@ test('a deletion does not succeed while a node may hold one of its deletes', asy
   await expect(new Kv({ urls: node.url }).deletePrefix('p')).rejects.toMatchObject({ outcome: 'unknown' });
   expect(node.requests).toHaveLength(2);
 });
+
+test('a listing asks for large pages, and takes the size of a node that refuses them', async () => {
+  const node = await fakeNode(
+    answer(400, JSON.stringify(problemOf(400, 'bad-parameter'))),
+    answer(200, '{"entries":[{"key":"p1"}],"next":"p1"}'),
+    answer(200, '{"entries":[{"key":"p2"}]}'),
+  );
+  using kv = new Kv({ urls: node.url });
+  const keys = [];
+  for await (const key of kv.keys('p')) keys.push(key);
+  expect(keys).toEqual(['p1', 'p2']);
+  expect(node.requests.map(({ url = '' }) => /limit=(\d+)/.exec(url)?.[1])).toEqual(['1000', undefined, undefined]);
+});
+
+test('a page size that the caller has chosen is not replaced', async () => {
+  const node = await fakeNode(answer(400, JSON.stringify(problemOf(400, 'bad-parameter'))));
+  using kv = new Kv({ urls: node.url });
+  await expect(kv.keys('p', { pageSize: 1000 }).next()).rejects.toMatchObject({ code: 'bad-parameter' });
+  expect(node.requests).toHaveLength(1);
+});

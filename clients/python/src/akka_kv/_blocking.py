@@ -174,11 +174,14 @@ class Kv(BaseKv):
         """Applies operations on up to 128 different keys, all at one moment or not at all."""
         return run(lambda: transact(self._ring(), operations))
 
-    def list(self, prefix: str = "", *, after: str = "", page_size: int = 100) -> Iterator[Entry]:
-        """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes."""
+    def list(self, prefix: str = "", *, after: str = "", page_size: int | None = None) -> Iterator[Entry]:
+        """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes.
+
+        One request fetches at most `page_size` of them. That is 1,000 by default, which is also the usual maximum.
+        """
         return _items(listing.entries(self._ring(), prefix, after, page_size))
 
-    def keys(self, prefix: str = "", *, after: str = "", page_size: int = 100) -> Iterator[str]:
+    def keys(self, prefix: str = "", *, after: str = "", page_size: int | None = None) -> Iterator[str]:
         """Like `list`, without fetching the values."""
         return _items(listing.keys(self._ring(), prefix, after, page_size))
 

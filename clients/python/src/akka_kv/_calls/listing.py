@@ -7,7 +7,7 @@ from urllib.parse import quote, quote_from_bytes
 
 from .._arguments import check_integer, encode_key
 from .._entry import Entry, decode_entry
-from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
+from .._errors import KvError, OutcomeUnknownError, RefusedError, UnavailableError, restate
 from .._operations import Delete
 from .._transport.call import Options, send
 from .._transport.request import PartlyDeletedError, Request
@@ -19,6 +19,8 @@ T = TypeVar("T")
 
 # An unconfirmed delete is repeated here, since the call may delete whatever is written while it runs.
 _MAX_DELETE_ATTEMPTS = 4
+# The most that a node allows by default.
+_LARGEST_PAGE = 1000
 
 
 class Pages(Generic[T]):
@@ -58,20 +60,43 @@ class Pages(Generic[T]):
         return self._decode(page), page.get("next")
 
 
-def entries(ring: Ring, prefix: str, after: str, page_size: int) -> Pages[list[Entry]]:
-    query = f"{_query(prefix, after, page_size)}&values=1"
-    return Pages(ring, "GET", query, after, lambda page: [decode_entry(wire) for wire in page["entries"]])
+class _LargestPages(Pages[T]):
+    """A node with a lower limit is asked for its own page size."""
+
+    def __init__(self, ring: Ring, query: str, after: str, decode: Callable[[Any], T]) -> None:
+        super().__init__(ring, "GET", f"{query}&limit={_LARGEST_PAGE}", after, decode)
+        self._without_limit = query
+
+    async def next(self) -> T:
+        try:
+            return await super().next()
+        except RefusedError as error:
+            if error.code != "bad-parameter":
+                raise
+        self._query = self._without_limit
+        return await super().next()
 
 
-def keys(ring: Ring, prefix: str, after: str, page_size: int) -> Pages[list[str]]:
-    query = _query(prefix, after, page_size)
-    return Pages(ring, "GET", query, after, lambda page: [wire["key"] for wire in page["entries"]])
+def entries(ring: Ring, prefix: str, after: str, page_size: int | None) -> Pages[list[Entry]]:
+    return _listing(ring, f"{_query(prefix)}&values=1", after, page_size, decode_entry)
 
 
-def _query(prefix: str, after: str, page_size: int) -> str:
+def keys(ring: Ring, prefix: str, after: str, page_size: int | None) -> Pages[list[str]]:
+    return _listing(ring, _query(prefix), after, page_size, lambda wire: str(wire["key"]))
+
+
+def _listing(ring: Ring, query: str, after: str, page_size: int | None, decode: Callable[[Any], T]) -> Pages[list[T]]:
+    def decode_page(page: Any) -> list[T]:
+        return [decode(wire) for wire in page["entries"]]
+
     encode_key(after, "after", 0)
-    limit = check_integer("page_size", page_size, 1)
-    return f"prefix={quote_from_bytes(encode_key(prefix, 'The prefix', 0))}&limit={limit}"
+    if page_size is None:
+        return _LargestPages(ring, query, after, decode_page)
+    return Pages(ring, "GET", f"{query}&limit={check_integer('page_size', page_size, 1)}", after, decode_page)
+
+
+def _query(prefix: str) -> str:
+    return f"prefix={quote_from_bytes(encode_key(prefix, 'The prefix', 0))}"
 
 
 class PrefixDeletion:
