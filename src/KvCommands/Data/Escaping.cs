@@ -5,6 +5,14 @@ namespace KvCommands.Data;
 /// <summary>Writes out the characters that would steer a terminal, reorder its text or break a line.</summary>
 internal static class Escaping
 {
+    /// <summary>C0, DEL and C1; the line and paragraph separators; Unicode's Bidi_Control.</summary>
+    private static readonly string ControlCharacters = Between('\0', '\x1F') + Between('\x7F', '\x9F')
+        + "\u2028\u2029"
+        + "\u061C\u200E\u200F" + Between('\u202A', '\u202E') + Between('\u2066', '\u2069');
+
+    private static readonly SearchValues<char> Controls = SearchValues.Create(ControlCharacters);
+    private static readonly SearchValues<char> Specials = SearchValues.Create(ControlCharacters + '\\');
+
     /// <summary>One field of a line. Backslashes are doubled, so that no two inputs look the same.</summary>
     public static string Field(ReadOnlySpan<byte> bytes) => Escape(bytes, kept: "");
 
@@ -17,38 +25,36 @@ internal static class Escaping
     public static string Message(string text) => Escape(Encoding.UTF8.GetBytes(text), kept: "\\");
 
     /// <summary>The same JSON. It must not be indented, so that such characters occur only in its strings.</summary>
-    public static string Json(string json)
-    {
-        var text = new StringBuilder(json.Length);
-        foreach (var character in json)
-            _ = IsControl(character) ? text.Append(Unicode(character)) : text.Append(character);
-        return text.ToString();
-    }
+    public static string Json(string json) =>
+        json.ContainsAny(Controls) ? Append(new(json.Length), json, Controls, Unicode).ToString() : json;
 
     private static string Escape(ReadOnlySpan<byte> bytes, string kept)
     {
         var text = new StringBuilder(bytes.Length);
-        Span<char> characters = stackalloc char[2];
-        while (!bytes.IsEmpty)
+        var characters = new char[bytes.Length];
+        Func<char, string> escape = character => kept.Contains(character) ? $"{character}" : EscapeOf(character);
+        while (true)
         {
-            var isValid = Rune.DecodeFromUtf8(bytes, out var rune, out var size) == OperationStatus.Done;
-            if (!isValid)
-                text.Append(Hex(bytes[0]));
-            else if ((IsControl(rune.Value) || rune.Value == '\\') && !kept.Contains((char)rune.Value))
-                text.Append(EscapeOf((char)rune.Value));
-            else
-                text.Append(characters[..rune.EncodeToUtf16(characters)]);
-            bytes = bytes[(isValid ? size : 1)..];
+            System.Text.Unicode.Utf8.ToUtf16(
+                bytes, characters, out var read, out var written, replaceInvalidSequences: false);
+            Append(text, characters.AsSpan(0, written), Specials, escape);
+            if (read == bytes.Length)
+                return text.ToString();
+            text.Append(Hex(bytes[read]));
+            bytes = bytes[(read + 1)..];
         }
-
-        return text.ToString();
     }
 
-    /// <summary>C0, DEL and C1; the line and paragraph separators; Unicode's Bidi_Control.</summary>
-    private static bool IsControl(int code) => code
-        is < 0x20 or (>= 0x7F and <= 0x9F)
-        or 0x2028 or 0x2029
-        or 0x061C or 0x200E or 0x200F or (>= 0x202A and <= 0x202E) or (>= 0x2066 and <= 0x2069);
+    private static StringBuilder Append(
+        StringBuilder text, ReadOnlySpan<char> rest, SearchValues<char> escaped, Func<char, string> escape)
+    {
+        for (; rest.IndexOfAny(escaped) is >= 0 and var at; rest = rest[(at + 1)..])
+            text.Append(rest[..at]).Append(escape(rest[at]));
+        return text.Append(rest);
+    }
+
+    private static string Between(char first, char last) =>
+        string.Concat(Enumerable.Range(first, last - first + 1).Select(code => (char)code));
 
     private static string EscapeOf(char character) => character switch
     {
@@ -62,5 +68,5 @@ internal static class Escaping
 
     private static string Hex(int code) => @"\x" + code.ToString("x2", CultureInfo.InvariantCulture);
 
-    private static string Unicode(int code) => @"\u" + code.ToString("x4", CultureInfo.InvariantCulture);
+    private static string Unicode(char code) => @"\u" + ((int)code).ToString("x4", CultureInfo.InvariantCulture);
 }
