@@ -55,13 +55,7 @@ internal sealed class Coordinators : ICoordinators
         // Reads stay apart, so that they go on while a stalled disk blocks the stamping of a write.
         List<BatchedRequest> reads = [], writes = [];
         foreach (var one in requests)
-        {
-            if (one.Request.NeedsBallot)
-                Start(front, one.Request, one.ReplyTo);
-            else
-                (one.Request is GetEntity ? reads : writes).Add(one);
-        }
-
+            (one.Request is GetEntity ? reads : writes).Add(one);
         StartTogether(front, reads);
         StartTogether(front, writes);
     }
@@ -84,10 +78,14 @@ internal sealed class Coordinators : ICoordinators
         else if (requests.Count > 1)
         {
             requests = requests.ConvertAll(one => one with { ReplyTo = Recorded(one.Request, one.ReplyTo) });
-            var plan = new BatchPlan(requests, _replication, _finishByBallot);
+            var plan = new BatchPlan(requests, _replication, PrepareWrite);
             (_parent ??= new RequestParent(front)).Spawn(Props.CreateBy(plan), held: plan);
         }
     }
+
+    private IRunningRequest PrepareWrite(BatchedRequest write, ICoordinator coordinator) => write.Request.NeedsBallot
+        ? new RunningBallots(new BallotPlan(write.Request, write.ReplyTo, _ballots), coordinator)
+        : new RunningWrite(new WritePlan(write.Request, write.ReplyTo, _replication, _finishByBallot), coordinator);
 
     private IActorRef Recorded(ClientRequest request, IActorRef replyTo)
     {

@@ -100,8 +100,7 @@ public sealed class BatchCoordinatorTests : ActorTest
     [Fact]
     public void A_batch_that_begins_empty_takes_requests_until_it_is_closed_and_then_ends_the_open_ones()
     {
-        var plan = new BatchPlan(_stage.Replication, (write, coordinator) => new RunningWrite(
-            new WritePlan(write.Request, write.ReplyTo, _stage.Replication, Stage.NoBallot), coordinator));
+        var plan = new BatchPlan(_stage.Replication, Stage.PlainWrites(_stage.Replication));
         var batch = _parent.Spawn(Props.CreateBy(plan), held: plan);
         var lease = _budget.Lease();
         lease.Resize(100);
@@ -133,7 +132,7 @@ public sealed class BatchCoordinatorTests : ActorTest
             .ToList();
         var shared =
             _stage.Replication with { Settings = _stage.Replication.Settings with { SlowAfter = TimeSpan.Zero } };
-        var plan = new BatchPlan(batch, shared, Stage.NoBallot);
+        var plan = new BatchPlan(batch, shared, Stage.PlainWrites(shared));
         foreach (var (request, _) in batch)
         {
             request.Memory!.Resize(100);

@@ -96,6 +96,10 @@ internal sealed class Stage
     public static void NoBallot(UnfinishedWrite write) =>
         throw new InvalidOperationException("the write needs a ballot, and the test has none");
 
+    public static Func<BatchedRequest, ICoordinator, IRunningRequest> PlainWrites(Replication replication) =>
+        (write, coordinator) =>
+            new RunningWrite(new WritePlan(write.Request, write.ReplyTo, replication, NoBallot), coordinator);
+
     public IActorRef Put(Quorum quorum, string value = "v", TimeSpan? timeout = null) =>
         Start(new PutEntity(Key, quorum, timeout ?? Deadline, System.Text.Encoding.UTF8.GetBytes(value), null));
 
@@ -109,8 +113,7 @@ internal sealed class Stage
         var coordinator = _kit.Sys.ActorOf(request switch
         {
             _ when _kit is IInBatch =>
-                Props.CreateBy(
-                    new BatchPlan([new(request, Client.Ref)], Replication, NoBallot)),
+                Props.CreateBy(new BatchPlan([new(request, Client.Ref)], Replication, PlainWrites(Replication))),
             GetEntity get => ReadCoordinator.Props(get, Client.Ref, Replication),
             _ => WriteCoordinator.Props(request, Client.Ref, Replication, NoBallot),
         });

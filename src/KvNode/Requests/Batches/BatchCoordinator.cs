@@ -165,7 +165,7 @@ internal sealed class BatchCoordinator(BatchPlan plan) : UntypedActor
     {
         if (!_nodes.TryGetValue(ask.Peer, out var node))
             _nodes[ask.Peer] = node = new Node(_children.Spawn(NodeAsk.Props(ask.Peer, plan.Replication)));
-        (node.Unsent ??= new(plan.Open)).Add((index, ask));
+        (node.Unsent ??= []).Add((index, ask));
         SendSoon();
     }
 

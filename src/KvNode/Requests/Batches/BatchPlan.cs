@@ -11,13 +11,12 @@ internal sealed class BatchPlan : IActorProducer<BatchCoordinator>, IDisposable
     private readonly List<BatchedRequest?> _requests = [];
     private readonly Func<BatchedRequest, ICoordinator, IRunningRequest> _prepareWrite;
 
-    /// <summary>Plans a client's batch: gets, and puts and deletes without a condition.</summary>
+    /// <summary>Plans a client's batch.</summary>
     /// <param name="requests">At least one.</param>
-    /// <param name="finishByBallot">Takes over a write that only a ballot can finish.</param>
     public BatchPlan(
-        IReadOnlyList<BatchedRequest> requests, Replication replication, Action<UnfinishedWrite> finishByBallot)
-        : this(replication, (write, coordinator) =>
-            new RunningWrite(new WritePlan(write.Request, write.ReplyTo, replication, finishByBallot), coordinator))
+        IReadOnlyList<BatchedRequest> requests, Replication replication,
+        Func<BatchedRequest, ICoordinator, IRunningRequest> prepareWrite)
+        : this(replication, prepareWrite)
     {
         IsClosed = true;
         _requests.Capacity = requests.Count;

@@ -21,7 +21,7 @@ internal static class EvidenceMutants
             "batched-write-needs-one",
             "A write in a batch is acknowledged by a single replica",
             new Edit(
-                "src/KvNode/Requests/Batches/BatchPlan.cs",
+                "src/KvNode/Hosting/Coordinators.cs",
                 "new WritePlan(write.Request,",
                 "new WritePlan(write.Request with { Given = null, Quorum = new(1, write.Request.Quorum.From) },")),
         new(

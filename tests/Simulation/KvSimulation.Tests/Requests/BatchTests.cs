@@ -1,6 +1,7 @@
 using KvMessages.Replica;
 using KvNode.Hints;
 using KvNode.Replica;
+using KvNode.Runtime;
 using Version = KvMessages.Version;
 
 namespace KvSimulation.Tests.Requests;
@@ -59,6 +60,43 @@ public sealed class BatchTests : IDisposable
             Assert.IsType<Written>(replies[write.Index]).Version.Value, held[write.Item.Key.ToString()].Version));
     }
 
+    [SimulatedFact]
+    public void Conditional_writes_need_no_actors_of_their_own_and_each_has_its_own_outcome()
+    {
+        var taken = Keys[..3];
+        _ring.Put(ack: 3, taken);
+        AllowPromises();
+        var actors = RequestActors.Of(_ring.Machines[0].Node!.System);
+        var before = actors.Started;
+
+        var calls = Send([.. Keys.Where(key => taken.Contains(key) || IsOn(0, Create(key))).Select(Create)]);
+        _ring.World.RunFor(Prompt);
+
+        Assert.All(calls[..taken.Length], call => Assert.IsType<ConditionFailed>(SoFar(call.Reply)));
+        Assert.All(calls[taken.Length..], call => Assert.IsType<Written>(SoFar(call.Reply)));
+        // The batch, and one for each node. A refusal takes a quorum read, which has a coordinator and its asks.
+        Assert.InRange(actors.Started - before, 6, 6 + (4 * taken.Length));
+        Assert.InRange(calls.Count, 30, Keys.Length);
+    }
+
+    [SimulatedFact]
+    public void Stalled_replicas_hold_up_only_the_conditional_writes_that_need_them()
+    {
+        AllowPromises();
+        _ring.Machines[1].Hardware.Disk.Stall();
+        _ring.Machines[2].Hardware.Disk.Stall();
+
+        var calls = Send([.. Keys.Select(Create)]).ToLookup(call => IsOn(1, call.Request) && IsOn(2, call.Request));
+        Assert.Equal(2, calls.Count);
+
+        _ring.World.RunFor(Prompt);
+        Assert.All(calls[false], call => AssertServed(call.Request, call.Reply));
+        Assert.All(calls[true], call => Assert.Null(SoFar(call.Reply)));
+        _ring.World.RunFor(Timeout);
+        Assert.All(
+            calls[true], call => Assert.False(Assert.IsType<NotEnoughReplicas>(SoFar(call.Reply)).OutcomeUnknown));
+    }
+
     public void Dispose() => _ring.Dispose();
 
     private static ClientRequest[] Requests() =>
@@ -70,6 +108,9 @@ public sealed class BatchTests : IDisposable
             _ => new GetEntity(key, Majority, Timeout),
         }),
     ];
+
+    private static ClientRequest Create(Key key) =>
+        new PutEntity(key, Majority, Timeout, "new"u8.ToArray(), ExpiresAt: null) { Condition = Condition.Absent };
 
     private static ClientReply? SoFar(Task<ClientReply> reply) => reply.IsCompleted ? reply.Result : null;
 
@@ -105,11 +146,14 @@ public sealed class BatchTests : IDisposable
         Assert.Equal(0, _ring.Machines[0].Node!.Coordinators.Count);
     }
 
+    /// <summary>A ring allows promises from its first ballot on.</summary>
+    private void AllowPromises() =>
+        _ring.Await<Added>(_ring.Ask(new AddEntity(Key.Of("counter"), Majority, MeteredRing.Timeout, 1)));
+
     /// <summary>Acts as a coordinator whose clock is ahead, and which does not follow up on its ballot.</summary>
     private void HoldPromise(Key key)
     {
-        // A ring allows promises from its first ballot on.
-        _ring.Await<Added>(_ring.Ask(new AddEntity(Key.Of("counter"), Majority, MeteredRing.Timeout, 1)));
+        AllowPromises();
         var replicas = _ring.ReplicasOf(key).Select(node => _ring.Machines[node]).ToList();
         var ordinal = replicas[0].Node!.Replication.Peers.Self.Member.Ordinal;
         var ballot = Version.Of(replicas[0].Clock.Now + 500, counter: 0, ordinal);
