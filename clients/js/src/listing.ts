@@ -1,5 +1,5 @@
 import { checkText, type WireEntry } from './encoding.js';
-import { KvOutcomeUnknownError, KvRefusedError, KvUnavailableError } from './errors.js';
+import { KvError, KvOutcomeUnknownError, KvUnavailableError } from './errors.js';
 import type { CallOptions } from './options.js';
 import type { SendOptions } from './transport/call.js';
 import { jsonOf, type Request } from './transport/request.js';
@@ -11,7 +11,7 @@ const LARGEST_PAGE = 1000;
 export interface ListOptions extends CallOptions {
   /** Lists only greater keys. */
   after?: string;
-  /** The most entries to fetch in one request. By default 1,000, which is also the usual maximum. */
+  /** The most entries to fetch in one request, up to 1,000. By default 100 in the first, and then 1,000. */
   pageSize?: number;
 }
 
@@ -20,10 +20,9 @@ export async function* list(
   prefix: string,
   { after = '', pageSize, values, signal }: ListOptions & { values: boolean },
 ): AsyncGenerator<WireEntry> {
-  const limit = pageSize ?? LARGEST_PAGE;
-  const query = { prefix: checkText(prefix, 'prefix'), after: checkText(after), limit, values: +values };
-  const request = { query, effect: 'read' } as const;
-  for await (const page of pages<{ entries: WireEntry[] }>(ring, request, { signal }, pageSize === undefined)) {
+  const query = { prefix: checkText(prefix, 'prefix'), after: checkText(after), limit: pageSize, values: +values };
+  const laterLimit = pageSize === undefined ? LARGEST_PAGE : undefined;
+  for await (const page of pages<{ entries: WireEntry[] }>(ring, { query, effect: 'read' }, { signal }, laterLimit)) {
     yield* page.entries;
   }
 }
@@ -31,13 +30,14 @@ export async function* list(
 /**
  * A page may be empty. Only a missing `next` marks the last one.
  *
- * @param mayDropLimit Whether a node that refuses the query's `limit` is asked for its own page size instead.
+ * @param laterLimit The `limit` after the first page, which is small since a node reserves room for all that is asked.
+ * It is given up once a page fails, as on a slow link, or at a node with a lower maximum.
  */
 export async function* pages<Page>(
   ring: Ring,
   request: Pick<Request<Page>, 'method' | 'query' | 'effect'>,
   options: SendOptions,
-  mayDropLimit = false,
+  laterLimit?: number,
 ): AsyncGenerator<Page> {
   let { query } = request;
   let preferredNode: string | undefined;
@@ -50,7 +50,8 @@ export async function* pages<Page>(
   const ask = () => ring.send({ ...request, path: '/v0/keys', query, read }, { ...options, preferredNode });
   for (;;) {
     const page = await ask().catch((error: unknown) => {
-      if (!(mayDropLimit && error instanceof KvRefusedError && error.code === 'bad-parameter')) throw error;
+      if (laterLimit === undefined || query?.limit !== laterLimit || !(error instanceof KvError)) throw error;
+      laterLimit = undefined;
       query = { ...query, limit: undefined };
       return ask();
     });
@@ -63,6 +64,6 @@ export async function* pages<Page>(
     yield page as Page;
     const { next } = page as { next?: string };
     if (next === undefined) return;
-    query = { ...query, after: next };
+    query = { ...query, after: next, limit: laterLimit ?? query?.limit };
   }
 }

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Kv } from '../../src/index.js';
 import { answer, fakeNode, problemOf, type Reply } from '../support/fake-node.js';
 
@@ -37,22 +37,34 @@ test('a deletion does not succeed while a node may hold one of its deletes', asy
   expect(node.requests).toHaveLength(2);
 });
 
-test('a listing asks for large pages, and takes the size of a node that refuses them', async () => {
-  const node = await fakeNode(
-    answer(400, JSON.stringify(problemOf(400, 'bad-parameter'))),
-    answer(200, '{"entries":[{"key":"p1"}],"next":"p1"}'),
-    answer(200, '{"entries":[{"key":"p2"}]}'),
-  );
+test('pages are large after the first, until one of them fails', async () => {
+  const page = (key: string, next?: string) => answer(200, JSON.stringify({ entries: [{ key }], next }));
+  const refusal = answer(400, JSON.stringify(problemOf(400, 'bad-parameter')));
+  const node = await fakeNode(page('a', 'a'), page('b', 'b'), refusal, page('c', 'c'), page('d'));
   using kv = new Kv({ urls: node.url });
   const keys = [];
-  for await (const key of kv.keys('p')) keys.push(key);
-  expect(keys).toEqual(['p1', 'p2']);
-  expect(node.requests.map(({ url = '' }) => /limit=(\d+)/.exec(url)?.[1])).toEqual(['1000', undefined, undefined]);
+  for await (const key of kv.keys('')) keys.push(key);
+  expect(keys).toEqual(['a', 'b', 'c', 'd']);
+  expect(node.requests.map(({ url }) => url?.includes('limit=1000'))).toEqual([false, true, true, false, false]);
+});
+
+test('a large page that times out is fetched again as a small one', async () => {
+  onTestFinished(() => void vi.useRealTimers());
+  const node = await fakeNode(
+    answer(200, '{"entries":[],"next":"a"}'),
+    () => vi.advanceTimersByTime(60_000),
+    answer(200, '{"entries":[{"key":"b"}]}'),
+  );
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  using kv = new Kv({ urls: node.url });
+  expect((await kv.keys('').next()).value).toBe('b');
+  expect(node.requests.map(({ url }) => url?.includes('limit'))).toEqual([false, true, false]);
 });
 
 test('a page size that the caller has chosen is not replaced', async () => {
-  const node = await fakeNode(answer(400, JSON.stringify(problemOf(400, 'bad-parameter'))));
+  const refusal = answer(400, JSON.stringify(problemOf(400, 'bad-parameter')));
+  const node = await fakeNode(answer(200, '{"entries":[],"next":"a"}'), refusal);
   using kv = new Kv({ urls: node.url });
   await expect(kv.keys('p', { pageSize: 1000 }).next()).rejects.toMatchObject({ code: 'bad-parameter' });
-  expect(node.requests).toHaveLength(1);
+  expect(node.requests.map(({ url }) => url?.includes('limit=1000'))).toEqual([true, true]);
 });

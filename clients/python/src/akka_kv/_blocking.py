@@ -177,7 +177,7 @@ class Kv(BaseKv):
     def list(self, prefix: str = "", *, after: str = "", page_size: int | None = None) -> Iterator[Entry]:
         """The entries under a prefix with keys greater than `after`, in the order of the keys' UTF-8 bytes.
 
-        One request fetches at most `page_size` of them. That is 1,000 by default, which is also the usual maximum.
+        One request fetches at most `page_size` of them, up to 1,000. By default 100 in the first, and then 1,000.
         """
         return _items(listing.entries(self._ring(), prefix, after, page_size))
 

@@ -7,7 +7,7 @@ from urllib.parse import quote, quote_from_bytes
 
 from .._arguments import check_integer, encode_key
 from .._entry import Entry, decode_entry
-from .._errors import KvError, OutcomeUnknownError, RefusedError, UnavailableError, restate
+from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
 from .._operations import Delete
 from .._transport.call import Options, send
 from .._transport.request import PartlyDeletedError, Request
@@ -60,20 +60,27 @@ class Pages(Generic[T]):
         return self._decode(page), page.get("next")
 
 
-class _LargestPages(Pages[T]):
-    """A node with a lower limit is asked for its own page size."""
+class _GrowingPages(Pages[T]):
+    """The first page is small, since a node reserves room for all that is asked.
+
+    The others are large until one fails, as on a slow link, or at a node with a lower maximum.
+    """
 
     def __init__(self, ring: Ring, query: str, after: str, decode: Callable[[Any], T]) -> None:
-        super().__init__(ring, "GET", f"{query}&limit={_LARGEST_PAGE}", after, decode)
-        self._without_limit = query
+        super().__init__(ring, "GET", query, after, decode)
+        self._small = query
+        self._later = f"{query}&limit={_LARGEST_PAGE}"
 
     async def next(self) -> T:
         try:
-            return await super().next()
-        except RefusedError as error:
-            if error.code != "bad-parameter":
+            page = await super().next()
+        except KvError:
+            if self._query == self._small:
                 raise
-        self._query = self._without_limit
+        else:
+            self._query = self._later
+            return page
+        self._query = self._later = self._small
         return await super().next()
 
 
@@ -91,7 +98,7 @@ def _listing(ring: Ring, query: str, after: str, page_size: int | None, decode: 
 
     encode_key(after, "after", 0)
     if page_size is None:
-        return _LargestPages(ring, query, after, decode_page)
+        return _GrowingPages(ring, query, after, decode_page)
     return Pages(ring, "GET", f"{query}&limit={check_integer('page_size', page_size, 1)}", after, decode_page)
 
 
