@@ -82,11 +82,13 @@ public sealed class BatchTests : IDisposable
     [SimulatedFact]
     public void Stalled_replicas_hold_up_only_the_conditional_writes_that_need_them()
     {
+        _ring.Put(ack: 3, Keys);
         AllowPromises();
         _ring.Machines[1].Hardware.Disk.Stall();
         _ring.Machines[2].Hardware.Disk.Stall();
 
-        var calls = Send([.. Keys.Select(Create)]).ToLookup(call => IsOn(1, call.Request) && IsOn(2, call.Request));
+        var calls = Send([.. Keys.Select(key => Create(key) with { Condition = Condition.Present })])
+            .ToLookup(call => IsOn(1, call.Request) && IsOn(2, call.Request));
         Assert.Equal(2, calls.Count);
 
         _ring.World.RunFor(Prompt);
