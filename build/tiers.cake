@@ -11,7 +11,7 @@ sealed record Selection(Filter Tests, string Tools)
 
 static class Tiers
 {
-    private const string LastRelease = "f22d68b";
+    private const string LastRelease = "ac782fd";
 
     // Today's nodes must refuse the one before the last.
     private static readonly string[] Releases = ["b0f8ac7", LastRelease];

@@ -25,6 +25,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ["9cb0725"] = new(2027, 1, 3, 8, 30, 0, TimeSpan.Zero),
         ["b0f8ac7"] = new(2027, 1, 4, 17, 30, 0, TimeSpan.Zero),
         ["f22d68b"] = new(2027, 1, 5, 19, 30, 0, TimeSpan.Zero),
+        ["ac782fd"] = new(2027, 1, 9, 12, 30, 0, TimeSpan.Zero),
     };
 
     /// <summary>The kill came before the last write's hints were on the disk, so only two nodes hold it.</summary>
@@ -51,11 +52,11 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("killed", "abc", 0)]
     [InlineData("backup", "a", 30)]
     public Task Every_node_has_every_entry_of_the_latest_release(string archive, string letters, int days) =>
-        AssertWhole("f22d68b", archive, letters, days);
+        AssertWhole("ac782fd", archive, letters, days);
 
     [Fact]
     public Task Every_node_has_every_entry_of_the_latest_release_with_segments() =>
-        AssertWholeWithSegments("f22d68b", "segments", "abc", 0);
+        AssertWholeWithSegments("ac782fd", "segments", "abc", 0);
 
     [Theory, Needs(Need.Time), InGate]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -80,12 +81,15 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("b0f8ac7", "killed", "abc", 0)]
     [InlineData("b0f8ac7", "backup", "a", 30)]
     [InlineData("b0f8ac7", "founded", "a", 30)]
+    [InlineData("f22d68b", "stopped", "a", 30)]
+    [InlineData("f22d68b", "killed", "abc", 0)]
+    [InlineData("f22d68b", "backup", "a", 30)]
     public Task Every_node_has_every_entry_of_earlier_ones(string commit, string archive, string letters, int days) =>
         AssertWhole(commit, archive, letters, days);
 
     [Fact, Needs(Need.Time), InGate]
     public Task Killed_nodes_of_the_latest_release_change_to_segments_whole() =>
-        AssertWholeWithSegments("f22d68b", "killed", "abc", 0);
+        AssertWholeWithSegments("ac782fd", "killed", "abc", 0);
 
     [Theory, Needs(Need.Time)]
     [InlineData("f1ccff8", "stopped", "a", 30)]
@@ -98,6 +102,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
     [InlineData("b0f8ac7", "stopped", "a", 30)]
     [InlineData("b0f8ac7", "backup", "a", 30)]
     [InlineData("b0f8ac7", "founded", "a", 30)]
+    [InlineData("f22d68b", "segments", "abc", 0)]
     public Task Each_released_format_changes_to_segments_whole(
         string commit, string archive, string letters, int days) =>
         AssertWholeWithSegments(commit, archive, letters, days);

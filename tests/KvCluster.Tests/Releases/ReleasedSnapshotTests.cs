@@ -14,6 +14,7 @@ public sealed class ReleasedSnapshotTests
     [InlineData("9cb0725", 302, false)]
     [InlineData("b0f8ac7", 302, false)]
     [InlineData("f22d68b", 302, false)]
+    [InlineData("ac782fd", 302, false)]
     public async Task A_released_snapshot_is_restored_whole(string commit, int count, bool maySplitTransactions)
     {
         using var folder = new TestFolder();

@@ -41,7 +41,7 @@ public static class ReleasedRing
             .. RoundOf("7476095"), ("counter", "15"),
             .. "01234".Select(digit => ($"blob{digit}", new string(digit, 100_000))),
         ],
-        "1a02457" or "ffebee5" or "9cb0725" or "b0f8ac7" or "f22d68b" =>
+        "1a02457" or "ffebee5" or "9cb0725" or "b0f8ac7" or "f22d68b" or "ac782fd" =>
             [.. RoundOf("378cccb"), ("txn0", "one"), ("txn1", "two")],
         _ => throw new ArgumentException($"{commit} has left no ring", nameof(commit)),
     };

@@ -34,6 +34,8 @@ ring:
 # Founds a new ring from this snapshot in snapshots.place: its id, or "newest". Pods of an existing ring ignore it.
 # The nodes then get snapshots.s3, snapshots.secret and snapshots.claim too, and restart when those change.
 fromSnapshot: ""
+# With a follower's snapshots: loads the newest point no later than this, as "2030-01-31T12:00:00Z". Empty = the newest.
+fromSnapshotAt: ""
 
 # Keeps the copies of each key in different zones: docs/operate/kubernetes.md.
 zones:
@@ -46,6 +48,9 @@ zones:
   # It connects to the API server, which any egress policy of yours must allow.
   fromNode: false
 
+# Without secure.secret, the chart installs only if this is true. Every pod in the cluster then has full access.
+insecure: false
+
 # Names of Secrets: docs/operate/kubernetes.md. Nodes reload them without a restart.
 secure:
   # Turns on HTTPS, API keys and TLS between nodes. Holds ca.pem, node.pem, node.key, access.conf and monitor.key.
@@ -57,14 +62,22 @@ secure:
   # Optional: tls.crt and tls.key of a second certificate, for the HTTPS clients that ask for one of its names.
   httpsSecret: ""
 
-# A CronJob that saves snapshots of the whole ring: docs/operate/kubernetes.md. Changing these restarts no node.
+# A CronJob or a follower that backs up the whole ring: docs/operate/kubernetes.md. Changing these restarts no node.
 snapshots:
   # In cron's form, as "0 3 * * *". Empty = no CronJob, as with replicas=0.
   schedule: ""
+  # true = in place of the CronJob, a Deployment saves snapshots and every change: docs/operate/continuous-backup.md.
+  follow: false
+  # How often the follower saves a new snapshot, as "12h". Empty = daily.
+  snapshotEvery: ""
+  # The follower's pod is ready while the newest point has all writes up to this long ago.
+  maxLag: 60s
   # s3://bucket/path; or, with a claim, /snapshots or a folder below it.
   place: ""
-  # How many snapshots of this ring to keep. 0 = all.
+  # How many snapshots of this ring the CronJob keeps. With keepFor, whatever either keeps stays. 0 and no keepFor = all.
   keep: 0
+  # How long to keep a snapshot and its changes, as "30d". Empty = a follower keeps them for a week.
+  keepFor: ""
   # A Secret whose keys become variables: KV_API_KEY for a secured ring, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3.
   secret: ""
   # An existing PersistentVolumeClaim, mounted at /snapshots.
@@ -77,9 +90,9 @@ snapshots:
     addressing: ""
     # A Secret whose ca.crt holds the private CA that signed the endpoint's certificate.
     caSecret: ""
-  # true = keeps the CronJob, but starts no save, and so prunes nothing.
+  # true = starts no save, or stops the follower, and so prunes nothing.
   suspend: false
-  # How long a save may take. No other one starts meanwhile.
+  # How long a save may take. No other one starts meanwhile. A follower's save goes on, but its rollout counts as failed.
   deadlineSeconds: 21600
   resources:
     requests:
