@@ -1,11 +1,15 @@
+using KvCommands.Snapshots.Stores;
+
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>The part of one chain that a history reads. Chains overlap, and may have gaps between them.</summary>
 /// <param name="Last">The point at which it ends.</param>
-/// <param name="IsStartCovered">An earlier chain reaches this one's first point, and tells of its save.</param>
+/// <param name="CoveredUntil">
+/// The end of the earlier span, if that reaches this one's first point, and so tells of its save; otherwise null.
+/// </param>
 /// <param name="PointBefore">The last point before the snapshot; null if there is none.</param>
 internal sealed record HistorySpan(
-    StoredSnapshot Snapshot, ChangeFile Last, bool IsStartCovered, DateTimeOffset? PointBefore)
+    StoredSnapshot Snapshot, ChangeFile Last, DateTimeOffset? CoveredUntil, DateTimeOffset? PointBefore)
 {
     /// <param name="snapshots">Each has a manifest.</param>
     /// <returns>The newest first. They leave out the points behind a missing file.</returns>
@@ -15,15 +19,25 @@ internal sealed record HistorySpan(
             .Where(chain => chain.Points.Count > 0).ToList();
         for (var until = DateTimeOffset.MaxValue; chains.Count > 0;)
         {
-            var (snapshot, points) = chains.MaxBy(chain => chain.Points[^1].Point);
-            var last = points.Find(file => file.Point >= until) ?? points[^1];
+            var (snapshot, points) = Latest();
+            var last = EndOf(points, until);
             until = points[0].Point!.Value;
             chains.RemoveAll(chain => chain.Points[0].Point >= until);
             var earlier = chains.SelectMany(chain => chain.Points).Select(file => file.Point).ToList();
             var start = snapshot.Manifest!.StartedAt;
-            yield return new(snapshot, last, earlier.Max() >= until, earlier.Where(time => time <= start).Max());
+            var covered = earlier.Max() >= until ? EndOf(Latest().Points, until).Point : null;
+            yield return new(snapshot, last, covered, earlier.Where(time => time <= start).Max());
         }
+
+        (StoredSnapshot, List<ChangeFile> Points) Latest() => chains.MaxBy(chain => chain.Points[^1].Point);
     }
+
+    /// <returns>Null unless a file of its chain is missing.</returns>
+    public string? HoleWarning(ISnapshotStore store) =>
+        new ChainReader(store, Snapshot).HoleText is { } hole ? $"Some changes are left out: {hole}" : null;
+
+    private static ChangeFile EndOf(List<ChangeFile> points, DateTimeOffset until) =>
+        points.Find(file => file.Point >= until) ?? points[^1];
 
     private static List<ChangeFile> LinkedPointsOf(StoredSnapshot snapshot) =>
         [.. snapshot.Changes.Points.Where(snapshot.Changes.IsLinked)];

@@ -1,4 +1,3 @@
-using KvCommands.Bulk.Import;
 using KvCommands.Snapshots.Stores;
 
 namespace KvCommands.Snapshots.Archive;
@@ -18,7 +17,7 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
         Change? next = null;
         foreach (var state in Observe(snapshots))
         {
-            if (newer is not null && IsRepeat(next!, state.Change))
+            if (newer is not null && KeyState.IsRepeat(next!, state.Change))
             {
                 // The first sight of a state tells when it began.
                 var change = newer.Change with { Version = state.Change.Version ?? newer.Change.Version };
@@ -38,11 +37,6 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
             yield return newer;
     }
 
-    /// <summary>A later expiry is no news, or the renewals of a lease would hide its holders.</summary>
-    private static bool IsRepeat(Change newer, Change older) => newer.Value is null || older.Value is null
-        ? newer.Value == older.Value
-        : newer.Value.AsSpan().SequenceEqual(older.Value) && Differences.IsKept(older.ExpiresAt, newer.ExpiresAt);
-
     /// <summary>Goes through the chains' spans, and drops the states that a later span has shown too.</summary>
     private IEnumerable<KeyState> Observe(IReadOnlyList<StoredSnapshot> snapshots)
     {
@@ -61,6 +55,9 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
                     deletion = change.Value is null ? state : null;
                     if (change.Version == overlap && last!.Change.Value is not null)
                         yield return state;
+                    // This chain has skipped that put, so its last point does not come before the put.
+                    else if (change.Version > overlap && last!.UndoAt == span.Last.Point)
+                        yield return last with { UndoAt = state.UndoAt };
                     continue;
                 }
 
@@ -77,37 +74,7 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
 
     private IEnumerable<KeyState> Observe(HistorySpan span)
     {
-        var snapshot = span.Snapshot;
-        var reader = new ChainReader(store, snapshot);
-        progress.Warn(reader.HoleText is { } hole ? $"Some changes are left out: {hole}" : null);
-        var path = reader.PathTo(span.Last);
-        var points = new Stack<ChangeFile>(path.Where(file => file.Point is not null));
-        var files = span.IsStartCovered ? path.Skip(path.FindIndex(file => file.Point is not null) + 1) : path;
-        var saved = span.IsStartCovered ? null : Saved(snapshot);
-        foreach (var (file, trailer, changes) in reader.Read(files.Reverse(), found => found == key))
-        {
-            if (points.TryPeek(out var own) && own == file)
-                points.Pop();
-            var undoAt = points.TryPeek(out var earlier) ? earlier.Point : span.PointBefore;
-            foreach (var change in Enumerable.Reverse(changes).Where(change => change.Point is null))
-            {
-                // The save ran beside the first changes, and may have seen any of them.
-                if (points.Count == 0 && saved is not null && IsRepeat(change, saved))
-                    saved = null;
-                yield return new(change, undoAt);
-            }
-
-            progress.Show(_lines += trailer.Lines, share: null);
-        }
-
-        if (saved is not null)
-            yield return new(saved, span.PointBefore);
+        progress.Warn(span.HoleWarning(store));
+        return new KeyTimeline(store, span, key, lines => progress.Show(_lines += lines, share: null)).Read();
     }
-
-    private Change Saved(StoredSnapshot snapshot) =>
-        new SnapshotReader(store, snapshot.Id, snapshot.Manifest!).Read(new KeySet([key]))
-            .Select(Change.Of).SingleOrDefault(new Change(key, Value: null));
 }
-
-/// <param name="UndoAt">The last point before the key got this state; null if the archive has none.</param>
-internal sealed record KeyState(Change Change, DateTimeOffset? UndoAt);

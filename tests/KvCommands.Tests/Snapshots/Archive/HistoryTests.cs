@@ -10,12 +10,53 @@ public sealed class HistoryTests : ArchiveTest
         using var writer = await Begin();
         var first = Point(writer);
         Point(writer, "a=good b=other");
-        var good = Point(writer, "a=good", corrections: "a=hidden");
+        var good = Point(writer, "a=good");
         var bad = Point(writer, "a=bad");
         Point(writer, "-a -a");
 
         Assert.Equal([("deleted", bad), ("bad", good), ("good", first), ("0", null)], History("a"));
         Assert.Equal("a=bad b=other c=0", StateAt(bad));
+    }
+
+    /// <param name="points">Each has its changes, and after a slash its images. The point 0 precedes them.</param>
+    /// <param name="rows">Each state, with the number of the point that undoes it.</param>
+    [Theory]
+    [InlineData("a", "/a=5,a=5 a=4", "4@1 5@0 0@")]
+    [InlineData("a", "/a=5,a=4", "4@1 5@0 0@")]
+    [InlineData("a", "a=1 a=2/a=1,", "2@1 1@0 0@")]
+    [InlineData("a", "a=1 a=2/a=1", "2@1 1@0 0@")]
+    [InlineData("a", "a=1,a=2/a=1,,a=3", "3@3 2@2 1@0 0@")]
+    [InlineData("a", "a=1,-a/a=1,", "deleted@2 1@0 0@")]
+    [InlineData("a", "/-a,-a a=1", "1@1 deleted@0 0@")]
+    [InlineData("a", "a=1/-a,a=2", "2@1 deleted@0 1@0 0@")]
+    [InlineData("d", "d=1/-d,,-d", "deleted@2 1@1")]
+    public async Task A_point_holds_its_image_and_not_its_last_change(string key, string points, string rows)
+    {
+        using var writer = await Begin();
+        List<DateTimeOffset?> times = [Point(writer)];
+        foreach (var parts in points.Split(',').Select(point => $"{point}/".Split('/')))
+            times.Add(Point(writer, parts[0], parts[1]));
+
+        var history = History(key).Select(row => $"{row.Item1}@{(row.Item2 is null ? "" : times.IndexOf(row.Item2))}");
+
+        Assert.Equal(rows, string.Join(' ', history));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task The_image_of_a_first_point_is_undone_by_the_earlier_chain(bool seesTransaction)
+    {
+        using var old = await Begin();
+        Point(old);
+        using var next = await Begin();
+        var before = Point(old);
+        var begun = Point(next, corrections: "a=5");
+        var last = Point(old, seesTransaction ? "a=4" : "");
+        Point(next, "a=4");
+
+        Assert.Equal(("5", seesTransaction ? before : last), History("a")[1]);
+        Assert.Equal("a=5 b=0 c=0", StateAt(begun));
     }
 
     [Fact]
