@@ -12,6 +12,12 @@ internal sealed class View : IAsyncDisposable
     private static readonly TimeSpan RenewalInterval = Lifetime / 4;
     private static readonly TimeSpan ClosingLimit = TimeSpan.FromSeconds(15);
 
+    private static readonly ListingForm<(string Key, bool WasAbsent)> ImageKeys = new("images=1", page =>
+    [
+        .. (page.Absent ?? throw new InvalidDataException("It is too old to list images")).Select(key => (key, true)),
+        .. page.Entries.Select(entry => (entry.Key, false)),
+    ]);
+
     private readonly CancellationTokenSource _stop = new();
     private readonly Ring _ring;
     private readonly string _prefix;
@@ -35,6 +41,11 @@ internal sealed class View : IAsyncDisposable
     public IAsyncEnumerable<KvEntry> ListAsync() =>
         new Listing<KvEntry>(_ring, _prefix, ListingForm.Entries, _id) { WaitsForAll = true }
             .ReadAheadAsync(after: null);
+
+    /// <summary>The keys that transactions have written since it opened, and whether the first found none.</summary>
+    /// <inheritdoc cref="ListAsync"/>
+    public IAsyncEnumerable<(string Key, bool WasAbsent)> ListImagesAsync() =>
+        new Listing<(string, bool)>(_ring, _prefix, ImageKeys, _id).ReadAheadAsync(after: null);
 
     /// <summary>Blocks, for a process that is about to end.</summary>
     public void Close(TimeSpan limit)

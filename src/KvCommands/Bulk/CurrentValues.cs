@@ -4,7 +4,7 @@ namespace KvCommands.Bulk;
 internal static class CurrentValues
 {
     /// <summary>Bounds the memory that the ring's values take.</summary>
-    private const int KeysAtOnce = 128;
+    public const int KeysAtOnce = 128;
 
     /// <returns>The entries of the keys that have a value.</returns>
     /// <exception cref="KvException">The ring has failed or refused.</exception>

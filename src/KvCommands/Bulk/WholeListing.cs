@@ -13,9 +13,10 @@ internal sealed class WholeListing(
     /// <summary>Outlasts the views of saves that were killed.</summary>
     public static readonly TimeSpan DefaultTimeout = View.Lifetime * 1.5;
 
-    private const int MaxAttempts = 3;
+    /// <summary>How long closing a view may delay the end of the process.</summary>
+    public static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(10);
 
-    private static readonly TimeSpan InterruptionLimit = TimeSpan.FromSeconds(10);
+    private const int MaxAttempts = 3;
 
     private volatile View? _view;
     private volatile bool _isInterrupted;

@@ -35,7 +35,7 @@ internal static class CopyCommand
         DataCommand.Flag("--no-overwrite", "skip keys that already have a value");
 
     private static readonly Option<bool> Resume =
-        DataCommand.Flag("--resume", "finish an interrupted copy; keep and report keys that have another value");
+        DataCommand.Flag("--resume", "finish an interrupted copy; keep and report keys that differ from the source");
 
     private static readonly Option<bool> AllowUnevenSlash =
         DataCommand.Flag("--allow-uneven-slash", "go ahead although only one of the prefixes ends in a slash");

@@ -8,13 +8,13 @@ internal sealed record CopySettings(ExistingKeys Existing = ExistingKeys.Refuse)
     /// <summary>How long to try without an answer.</summary>
     public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 
-    /// <summary>How long to wait while the source has no view to spare.</summary>
+    /// <summary>How long to wait while a ring has no view to spare.</summary>
     public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
 
     /// <summary>The user vouches that no node of the destination that is silent at the start will wake up.</summary>
     public bool AssumeStopped { get; init; }
 
-    /// <summary>The destination may have keys, and those with another value are reported.</summary>
+    /// <summary>The destination may have keys, and those that differ from the source are reported.</summary>
     public bool Resume { get; init; }
 
     /// <summary>It is meant that only one of the prefixes ends in a slash.</summary>

@@ -73,6 +73,7 @@ internal static class RestoreCommand
             prefix, existing, parsed.GetValue(Resume), parsed.GetValue(ImportCommand.AssumeStopped))
         {
             Timeout = command.Timeout,
+            ViewTimeout = command.ViewTimeout,
             AllowLowerTokens = parsed.GetValue(AllowLowerTokens),
             Keys = KeysIn(parsed),
             DryRunOutput = DryRunOption.OutputOf(command),
@@ -85,6 +86,7 @@ internal static class RestoreCommand
         var state = StateOf(parsed, store, settings.Keys is null ? found.Snapshot.Id : $"{found.Snapshot.Id}.keys");
         SnapshotText.Introduce(snapshot, progress);
         var restorer = new SnapshotRestorer(command.Client, command.Probe, settings, progress, TimeProvider.System);
+        using var notice = new StopNotice(_ => restorer.Interrupt(), keepsRunning: false);
         command.Aftermath = () => restorer.Aftermath;
         var tally = await restorer.RunAsync(snapshot, state);
         foreach (var line in settings.IsDryRun ? tally.DescribeDryRun() : tally.Describe("Restored"))

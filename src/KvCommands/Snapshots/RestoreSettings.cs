@@ -7,6 +7,9 @@ internal sealed record RestoreSettings(
     /// <summary>How long to try without an answer.</summary>
     public TimeSpan Timeout { get; init; } = BulkCommand.DefaultTimeout;
 
+    /// <summary>How long to wait while the ring has no view to spare.</summary>
+    public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
+
     /// <summary>The ring's time may be far behind the snapshot's last write.</summary>
     public bool AllowLowerTokens { get; init; }
 

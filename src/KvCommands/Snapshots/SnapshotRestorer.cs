@@ -1,3 +1,4 @@
+using System.Net;
 using KvCommands.Bulk.Import;
 
 namespace KvCommands.Snapshots;
@@ -15,12 +16,28 @@ internal sealed class SnapshotRestorer(
         " No progress was saved. Repeat the command with --overwrite. If clients have written meanwhile and their "
         + "values must stay, use --no-overwrite instead: the keys that it skips are not restored.";
 
+    private const string WithoutSnapshot =
+        " It cannot be continued without that file, which a prune may have removed. Choose another snapshot from "
+        + "'akka-kv snapshot list'. Restore that one with --overwrite, or delete the restored keys first.";
+
+    private const string AllWritten =
+        "All entries are written. To be sure of whole transactions, stop the clients that write these keys, and repeat "
+        + "the command with --overwrite.";
+
     private readonly RingChecks _ring = new(client, probe, settings.Timeout, time);
     private readonly RingTime _ringTime = new(client, time);
+    private volatile TransactionGuard? _guard;
     private Importer? _importer;
+    private bool _hasLostSnapshot;
+    private bool _hasWrittenAll;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
-    public string Aftermath => _importer?.Aftermath ?? "Nothing was written.";
+    public string Aftermath => _importer switch
+    {
+        _ when _hasWrittenAll => AllWritten,
+        { Shortfall: { } shortfall } when _hasLostSnapshot => shortfall + WithoutSnapshot,
+        _ => _importer?.Aftermath ?? "Nothing was written.",
+    };
 
     /// <param name="state">Null to keep no progress.</param>
     public async Task<Tally> RunAsync(SavedState snapshot, StateFile<ImportState>? state)
@@ -37,23 +54,113 @@ internal sealed class SnapshotRestorer(
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
-        var import = ImportOf(snapshot.Choice, prefix);
+        await using var guard = _guard = new(client, "restore", settings.ViewTimeout, progress.Note);
+        // Skipping keys may split a transaction in any case, and one key cannot split any.
+        var isGuarded = !settings.IsDryRun && settings.Existing != ExistingKeys.Keep && settings.Keys?.Sorted is not [_];
+        if (isGuarded)
+            await OpenAsync(guard, prefix);
+        // An empty ring has nothing of the interrupted run, whatever its state says.
+        var resumes = canResume && hasKeys;
+        var overwrites = settings.Existing == ExistingKeys.Overwrite;
+        if (resumes && overwrites && guard.HasView)
+        {
+            progress.Note("A transaction may have written keys on both sides of the interruption. Starting over.");
+            resumes = false;
+        }
+
+        var entries = settings.Keys is { } keys ? snapshot.Read(keys) : snapshot.Read(prefix);
+        var tally = await ImportAsync(entries, ImportOf(snapshot.Choice, prefix), state, resumes, total);
+        _hasWrittenAll = isGuarded && tally.Taken == 0;
+        if (_hasWrittenAll && guard.HasView && tally.Earlier > 0)
+            await RequireUnchangedAsync(entries.TakeWhile((_, index) => index < tally.Earlier));
+        if (_hasWrittenAll)
+            await guard.RequireNoneSplitAsync(overwrites, progress.Warn);
+        return tally;
+    }
+
+    /// <inheritdoc cref="WholeListing.Interrupt"/>
+    public void Interrupt() => _guard?.Interrupt();
+
+    private async Task OpenAsync(TransactionGuard guard, string prefix)
+    {
+        try
+        {
+            await guard.OpenAsync(settings.Keys?.CommonPrefix ?? prefix);
+        }
+        catch (KvRefusedException e) when (e.StatusCode == HttpStatusCode.Forbidden && settings.Keys is { } keys)
+        {
+            // The API key may read these keys, but not all between them.
+            foreach (var key in keys.Sorted)
+                await guard.OpenAsync(key);
+        }
+    }
+
+    private async Task<Tally> ImportAsync(
+        IEnumerable<Item> entries, ImportSettings import, StateFile<ImportState>? state, bool resumes, long total)
+    {
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
         progress.Begin(settings.IsDryRun ? "Comparing" : "Restoring");
-        // An empty ring has nothing of the interrupted run, whatever its state says.
-        return await _importer.RunAsync(Items(), canResume && hasKeys, () => (double)read / Math.Max(total, 1));
+        return await _importer.RunAsync(Items(), resumes, () => (double)read / Math.Max(total, 1));
 
         IEnumerable<Item> Items()
         {
-            foreach (var item in settings.Keys is null ? snapshot.Read(prefix) : snapshot.Read(settings.Keys))
+            using var items = entries.GetEnumerator();
+            while (MoveNext(items))
             {
                 read++;
+                var item = items.Current;
                 if (settings.Keys is not null && item.IsExpiredAt(_ringTime.GetUtcNow()))
                     progress.Warn($"Skipping '{item.Key}', which expired at {Cells.Time(item.ExpiresAt!.Value)}.");
-                yield return item;
+                yield return _guard!.Cover(item);
             }
+        }
+    }
+
+    /// <summary>No view has watched the time between the two runs, in which a transaction may have been split.</summary>
+    /// <param name="earlier">The entries that the interrupted run has written.</param>
+    private async Task RequireUnchangedAsync(IEnumerable<Item> earlier)
+    {
+        progress.Begin("Comparing");
+        await _ringTime.RefreshAsync();
+        var (compared, changed) = (0L, 0L);
+        foreach (var some in earlier.Chunk(CurrentValues.KeysAtOnce))
+        {
+            var found = await CurrentValues.ReadAsync(client, some.Select(item => item.Key))
+                .ToDictionaryAsync(entry => entry.Key, StringComparer.Ordinal);
+            var now = _ringTime.GetUtcNow() + Differences.ExpirySlack;
+            foreach (var item in some.Where(item => !item.IsExpiredAt(now)))
+            {
+                if (found.TryGetValue(item.Key, out var entry) && Differences.Holds(entry, item))
+                    continue;
+                changed++;
+                progress.Warn($"A client has changed the key '{item.Key}' since the interrupted run restored it.");
+            }
+
+            progress.Show(compared += some.Length, share: null);
+        }
+
+        if (changed > 0)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"Clients have changed {Progress.Entries(changed)} of the interrupted run. If a transaction did that, "
+                + "this run may have undone a part of it.");
+        }
+    }
+
+    private bool MoveNext(IEnumerator<Item> items)
+    {
+        try
+        {
+            return items.MoveNext();
+        }
+        catch (InvalidDataException)
+        {
+            // The part was intact when the restore began.
+            _hasLostSnapshot = true;
+            throw;
         }
     }
 

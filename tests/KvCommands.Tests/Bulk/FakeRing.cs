@@ -64,6 +64,8 @@ internal sealed class FakeRing : HttpMessageHandler
     {
         if (request.RequestUri!.AbsolutePath == "/v0/cluster")
             return Identity is null ? Answer(403, Problem(403)) : Answer(200, new { ring = new { Identity } });
+        if (request.RequestUri.AbsolutePath == "/v0/view")
+            return Answer(409, new { type = "urn:akka-kv:problem:view-not-needed", detail = "no transactions" });
         if (request.RequestUri.AbsolutePath == "/health/live")
         {
             return Liveness == SocketError.Success

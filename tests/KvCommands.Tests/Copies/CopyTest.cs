@@ -12,7 +12,7 @@ public abstract class CopyTest
 
     protected CopyTest()
     {
-        Views = new(Source);
+        (Views, TargetViews) = (new(Source), new(Target));
         for (var i = 0; i < Count; i++)
             Source.Values[$"a/{i:D4}"] = $"{i}";
     }
@@ -22,6 +22,8 @@ public abstract class CopyTest
     internal FakeRing Target { get; } = new() { Identity = "target" };
 
     internal FakeViews Views { get; }
+
+    internal FakeViews TargetViews { get; }
 
     internal SkippingClock Time { get; } = new(timer => timer.State is Task, Samples.Now);
 
@@ -36,7 +38,7 @@ public abstract class CopyTest
     {
         var options = new KvClientOptions { TimeProvider = Time }.WithNodes(Source.Urls);
         using var sourceClient = new KvClient(options, new HttpClient(Views));
-        using var targetClient = Target.Connect();
+        using var targetClient = TargetViews.Connect();
         using RingProbe sourceProbe = Source.Probe(), targetProbe = Target.Probe();
         var source = new CopyEnd(sourceClient, sourceProbe, from);
         var copier = new Copier(

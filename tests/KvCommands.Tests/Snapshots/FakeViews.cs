@@ -5,7 +5,7 @@ using KvCommands.Tests.Bulk;
 
 namespace KvCommands.Tests.Snapshots;
 
-/// <summary>Puts <c>/v0/view</c> in front of a ring. Its views are numbered from 1, and keep no images.</summary>
+/// <summary>Puts <c>/v0/view</c> in front of a ring. Its views are numbered from 1, and hide nothing.</summary>
 internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
 {
     private readonly ConcurrentQueue<string> _calls = new();
@@ -19,6 +19,9 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
     /// <summary>Gets a call: "check", "open", "page 1" (0 = no view), "renew 1" or "close 1". Null = none.</summary>
     public Func<string, HttpResponseMessage?> Fault { get; set; } = _ => null;
 
+    /// <summary>What every view lists as its images: each key, and whether it had no value.</summary>
+    public ConcurrentDictionary<string, bool> Images { get; } = new();
+
     /// <summary>The calls so far to <c>/v0/view</c>.</summary>
     public IEnumerable<string> Calls => _calls;
 
@@ -31,6 +34,8 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
     public static HttpResponseMessage Problem(int status, string name, string detail = "as the test wishes") =>
         Answer(status, new { type = $"urn:akka-kv:problem:{name}", detail });
 
+    public KvClient Connect() => new(new KvClientOptions().WithNodes(ring.Urls), new HttpClient(this));
+
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
     {
         var query = HttpUtility.ParseQueryString(request.RequestUri!.Query);
@@ -42,18 +47,24 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
             return Run(request.Method.Method, view);
         if (query["limit"] == "1" && Fault("check") is { } refusal)
             return refusal;
-        if (query["values"] != "1")
+        if (query["values"] != "1" && query["images"] != "1")
             return await base.SendAsync(request, token);
 
         if (Fault($"page {view}") is { } fault)
             return fault;
         if (id is not null && !Open.ContainsKey(view))
             return Problem(410, "view-closed");
-        var page = await base.SendAsync(request, token);
+        var page = query["images"] == "1" ? ImagePage() : await base.SendAsync(request, token);
         if (id is not null)
             page.Headers.Add("Kv-View", id);
         return page;
     }
+
+    private HttpResponseMessage ImagePage() => Answer(200, new
+    {
+        entries = Images.Where(image => !image.Value).Select(image => new { image.Key, version = $"{1:x16}" }),
+        absent = Images.Where(image => image.Value).Select(image => image.Key),
+    });
 
     private HttpResponseMessage Run(string method, int view)
     {

@@ -17,7 +17,7 @@ public sealed class KeyRestoreTests : S3Test
 
         Assert.Equal(["k1", "k2999"], Target.Puts.Select(put => put.Key));
         Assert.Equal("saved", Target.Values["k1"]);
-        Assert.Empty(Target.PageQueries);
+        Assert.All(Target.PageQueries, query => Assert.EndsWith("&limit=1", query));
     }
 
     [Fact]

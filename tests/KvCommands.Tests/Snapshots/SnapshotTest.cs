@@ -11,7 +11,7 @@ public abstract class SnapshotTest : IDisposable
 
     protected SnapshotTest()
     {
-        Views = new(Source);
+        (Views, TargetViews) = (new(Source), new(Target));
         for (var i = 0; i < 3000; i++)
             Source.Values[$"k{i:D4}"] = new('v', 100);
     }
@@ -22,8 +22,13 @@ public abstract class SnapshotTest : IDisposable
 
     internal FakeViews Views { get; }
 
+    internal FakeViews TargetViews { get; }
+
     /// <summary>That of the latest save.</summary>
     internal SnapshotSaver? Saver { get; private set; }
+
+    /// <summary>That of the latest restore.</summary>
+    internal SnapshotRestorer? Restorer { get; private set; }
 
     /// <summary>Jumps over the client's pauses, which are tasks. All other timers wait for the test.</summary>
     internal SkippingClock Time { get; } = new(timer => timer.State is Task, Samples.Now);
@@ -86,9 +91,9 @@ public abstract class SnapshotTest : IDisposable
         RestoreSettings? settings = null, string? id = null, ISnapshotStore? store = null, bool keepsProgress = true,
         DateTimeOffset? at = null)
     {
-        using var client = Target.Connect();
+        using var client = TargetViews.Connect();
         using var probe = Target.Probe();
-        var restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
+        var restorer = Restorer = new SnapshotRestorer(client, probe, settings ?? new(), new(Said, false, Time), Time);
         store ??= Store;
         using var snapshot = SavedState.Open(store, SavedState.Find(store, id, at, Said.WriteLine));
         return await restorer.RunAsync(snapshot, keepsProgress ? State : null);

@@ -25,6 +25,10 @@ internal static class Differences
     public static bool IsKept(DateTimeOffset? older, DateTimeOffset? newer) =>
         older is { } end ? newer >= end - ExpirySlack : newer is null;
 
+    /// <summary>Whether the ring's entry has the item's value, and lasts as long.</summary>
+    public static bool Holds(KvEntry found, Item item) =>
+        found.Value.AsSpan().SequenceEqual(item.Value) && IsKept(item.ExpiresAt, found.ExpiresAt);
+
     public static Difference Between(Item item, KvEntry found) => (item.ExpiresAt, found.ExpiresAt) switch
     {
         _ when !found.Value.AsSpan().SequenceEqual(item.Value) => Difference.Value,

@@ -80,7 +80,7 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
         // An earlier attempt or run may have stored the value.
         await foreach (var found in CurrentValues.ReadAsync(client, [.. _present.Keys]))
         {
-            if (Holds(found, _present[found.Key]) && _present.Remove(found.Key))
+            if (Differences.Holds(found, _present[found.Key]) && _present.Remove(found.Key))
                 Tally.Written++;
         }
 
@@ -137,9 +137,6 @@ internal sealed class ImportBatch(ImportSettings settings, TimeProvider time)
             await pause.WaitForNextTickAsync();
         }
     }
-
-    private static bool Holds(KvEntry found, Item item) =>
-        found.Value.AsSpan().SequenceEqual(item.Value) && Differences.IsKept(item.ExpiresAt, found.ExpiresAt);
 
     private static bool IsTooLarge(KvResult result) =>
         result.Error is KvRefusedException { StatusCode: HttpStatusCode.RequestEntityTooLarge };

@@ -62,7 +62,11 @@ internal static class RevertCommand
         var id = parsed.GetValue(Id) is { } given ? StoreOptions.CheckId(given) : null;
         using var store = StoreOptions.Open(parsed, progress.Note);
         var reverter = new Reverter(
-            command.Client, isDryRun, lines => DryRunOption.Print(lines, progress), progress, TimeProvider.System);
+            command.Client, isDryRun, lines => DryRunOption.Print(lines, progress), progress, TimeProvider.System)
+        {
+            ViewTimeout = command.ViewTimeout,
+        };
+        using var notice = new StopNotice(_ => reverter.Interrupt(), keepsRunning: false);
         command.Aftermath = () => reverter.Aftermath;
         var ring = await new RingChecks(command.Client, command.Probe, command.Timeout, TimeProvider.System)
             .ToldIdentityAsync();
@@ -73,6 +77,6 @@ internal static class RevertCommand
         foreach (var line in reverter.Describe())
             progress.Note(line);
         if (reverter.Left > 0 && !isDryRun)
-            throw new CommandFailure(ExitCode.ConditionFailed, "The keys marked 'leave' still differ from the point.");
+            throw new CommandFailure(ExitCode.ConditionFailed, "The keys marked 'leave' may still differ from the point.");
     }
 }

@@ -17,9 +17,10 @@ internal sealed record RevertStep(string Key, KvEntry? Current, Item? Saved)
 
     /// <summary>Pairs the keys of two sequences in key order.</summary>
     /// <param name="time">Tells ring time.</param>
-    /// <returns>The steps for the keys that differ in their values, or in their expiries but for a renewal.</returns>
+    /// <param name="hasTransactions">A later expiry then counts, since it may be part of a transaction.</param>
+    /// <returns>The steps for the keys that differ in their values or expiries.</returns>
     public static async IAsyncEnumerable<RevertStep> Between(
-        IAsyncEnumerable<KvEntry> current, IEnumerable<Item> saved, TimeProvider time)
+        IAsyncEnumerable<KvEntry> current, IEnumerable<Item> saved, TimeProvider time, bool hasTransactions)
     {
         using var items = saved.Where(item => !item.IsExpiredAt(time.GetUtcNow())).GetEnumerator();
         var item = items.MoveNext() ? items.Current : null;
@@ -28,7 +29,7 @@ internal sealed record RevertStep(string Key, KvEntry? Current, Item? Saved)
             for (; item is not null && SnapshotPart.Precedes(item.Key, entry.Key); item = Next())
                 yield return new(item.Key, Current: null, item);
             var match = item?.Key == entry.Key ? item : null;
-            if (match is null || !AreAlike(entry, match))
+            if (match is null || !AreAlike(entry, match, hasTransactions))
                 yield return new(entry.Key, entry, match);
             item = match is null ? item : Next();
         }
@@ -59,8 +60,8 @@ internal sealed record RevertStep(string Key, KvEntry? Current, Item? Saved)
             yield return ValueLine('+', Saved.Value, Saved.ExpiresAt);
     }
 
-    private static bool AreAlike(KvEntry entry, Item item) =>
-        entry.Value.AsSpan().SequenceEqual(item.Value) && Differences.IsKept(item.ExpiresAt, entry.ExpiresAt);
+    private static bool AreAlike(KvEntry entry, Item item, bool hasTransactions) =>
+        Differences.Holds(entry, item) && !(hasTransactions && Differences.Between(item, entry) == Difference.Expiry);
 
     private static string ValueLine(char sign, byte[] value, DateTimeOffset? expiresAt) =>
         $"{sign}\t{Escaping.Field(value)}" + (expiresAt is { } time ? $"\texpires {Cells.Time(time)}" : "");

@@ -1,6 +1,12 @@
+using Akka.Kv.Client.Views;
+
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>Returns the keys under a prefix to a point, one conditional write for each key that differs.</summary>
+/// <remarks>
+/// It lists through a view, which hides each later transaction wholly. If it then tries to undo an earlier state of one
+/// of that transaction's keys, the condition fails. Only the condition of a create can hold again after a transaction.
+/// </remarks>
 /// <param name="print">Gets the lines of one batch of steps.</param>
 internal sealed class Reverter(
     KvClient client, bool isDryRun, Action<IEnumerable<string>> print, Progress progress, TimeProvider time)
@@ -13,6 +19,10 @@ internal sealed class Reverter(
     private long _changedMeanwhile;
     private long _compared;
     private bool _hasBegun;
+    private volatile TransactionGuard? _guard;
+
+    /// <summary>How long to wait while the ring has no view to spare.</summary>
+    public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
 
     /// <summary>What an early end leaves behind, for the user.</summary>
     public string Aftermath =>
@@ -22,28 +32,34 @@ internal sealed class Reverter(
     public long Left => Count(RevertAction.Leave) + _changedMeanwhile;
 
     /// <exception cref="InvalidDataException">A file is damaged. All are checked before a write.</exception>
+    /// <exception cref="CommandFailure">It may have split a transaction.</exception>
     /// <exception cref="KvException">The ring has failed or refused.</exception>
     public async Task RunAsync(SavedState saved, string prefix)
     {
         saved.Verify(prefix, progress);
         await _ringTime.RefreshAsync();
         using var leftOut = new LeftOutNodes(client);
+        await using var guard = _guard = new(client, "revert", ViewTimeout, progress.Note);
+        var view = await guard.OpenAsync(prefix);
         progress.Begin(isDryRun ? "Comparing" : "Reverting");
-        var listing = client.ListOfAllNodesAsync(prefix).Select(Counted);
-        var (steps, size) = (new List<RevertStep>(), 0L);
-        await foreach (var step in RevertStep.Between(listing, saved.Read(prefix).Select(Counted), _ringTime))
+        var listing = (view?.ListAsync() ?? client.ListOfAllNodesAsync(prefix)).Select(Counted);
+        try
         {
-            steps.Add(step);
-            size += (step.Current?.Value.Length ?? 0L) + (step.Saved?.Value.Length ?? 0L);
-            if (steps.Count < MaxSteps && size < MaxSize)
-                continue;
-            await TakeAsync(steps);
-            (steps, size) = ([], 0);
+            await TakeAllAsync(
+                RevertStep.Between(listing, saved.Read(prefix).Select(Counted), _ringTime, guard.HasView));
+        }
+        catch (KvRefusedException e) when (e.ProblemType == View.ClosedProblem)
+        {
+            throw guard.Closed(e);
         }
 
-        await TakeAsync(steps);
+        if (!isDryRun)
+            print([.. (await guard.FindContestedAsync(overwrites: false)).Select(LeaveChanged)]);
         progress.Warn(leftOut.ListingWarning);
     }
+
+    /// <inheritdoc cref="WholeListing.Interrupt"/>
+    public void Interrupt() => _guard?.Interrupt();
 
     public IEnumerable<string> Describe()
     {
@@ -71,6 +87,22 @@ internal sealed class Reverter(
     {
         progress.Show(_compared = Math.Max(_compared, index + 1L), share: null);
         return entry;
+    }
+
+    private async Task TakeAllAsync(IAsyncEnumerable<RevertStep> all)
+    {
+        var (steps, size) = (new List<RevertStep>(), 0L);
+        await foreach (var step in all)
+        {
+            steps.Add(step);
+            size += (step.Current?.Value.Length ?? 0L) + (step.Saved?.Value.Length ?? 0L);
+            if (steps.Count < MaxSteps && size < MaxSize)
+                continue;
+            await TakeAsync(steps);
+            (steps, size) = ([], 0);
+        }
+
+        await TakeAsync(steps);
     }
 
     private async Task TakeAsync(List<RevertStep> steps)
@@ -109,12 +141,16 @@ internal sealed class Reverter(
         if (result?.Error is not null)
             return null;
         if (result is { Outcome: not KvOutcome.Succeeded })
-        {
-            _changedMeanwhile++;
-            return $"leave\t{Escaping.Field(step.Key)}\tchanged meanwhile";
-        }
-
+            return LeaveChanged(step.Key);
+        if (step.Action == RevertAction.Create)
+            _guard!.Cover(step.Key);
         _counts[step.Action] = Count(step.Action) + 1;
         return result is null ? $"{step.ToLine()}\texpires" : step.ToLine();
+    }
+
+    private string LeaveChanged(string key)
+    {
+        _changedMeanwhile++;
+        return $"leave\t{Escaping.Field(key)}\tchanged meanwhile";
     }
 }

@@ -15,6 +15,16 @@ internal sealed class KeySet
     /// <summary>Each key once, in the order of a snapshot.</summary>
     public IReadOnlyList<string> Sorted => _sorted;
 
+    /// <summary>The longest text that all keys begin with. It does not end within a surrogate pair.</summary>
+    public string CommonPrefix
+    {
+        get
+        {
+            var length = _sorted[0].AsSpan().CommonPrefixLength(_sorted[^1]);
+            return _sorted[0][..(length > 0 && char.IsHighSurrogate(_sorted[0][length - 1]) ? length - 1 : length)];
+        }
+    }
+
     public bool Contains(string key) => _keys.Contains(key);
 
     /// <summary>Whether any of the keys lies in the part's range.</summary>

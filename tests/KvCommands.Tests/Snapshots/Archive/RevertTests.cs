@@ -90,6 +90,67 @@ public sealed class RevertTests : ArchiveTest
     }
 
     [Fact]
+    public async Task On_a_ring_with_transactions_an_extended_expiry_is_left_and_reported()
+    {
+        using var writer = await Begin();
+        writer.Add(new("k/subscription", [49], Samples.Now.AddDays(2)));
+        var at = Point(writer);
+        (Target.RingTime, TargetViews.AreNeeded) = (Samples.Now, true);
+        Fill("k/subscription=1");
+        Target.Expiries["k/subscription"] = Samples.Now.AddDays(30).ToUnixTimeMilliseconds();
+
+        Assert.Equal(1, (await Revert(at)).Left);
+    }
+
+    [Fact]
+    public async Task The_ring_is_listed_through_one_view()
+    {
+        var at = await Archive("k/1=1");
+        TargetViews.AreNeeded = true;
+
+        Assert.Equal(0, (await Revert(at)).Left);
+
+        Assert.Contains(Target.PageQueries, query => query.Contains("values=1") && query.Contains("view="));
+        Assert.Equal(["open", "close 1"], TargetViews.Calls);
+    }
+
+    [Fact]
+    public async Task A_created_key_that_a_transaction_had_deleted_meanwhile_is_reported()
+    {
+        var at = await Archive("k/before=1 k/after=1");
+        TargetViews.AreNeeded = true;
+        (TargetViews.Images["k/before"], TargetViews.Images["k/after"], TargetViews.Images["k/new"]) =
+            (true, false, true);
+
+        Assert.Equal(1, (await Revert(at)).Left);
+        Assert.Equal("leave\tk/before\tchanged meanwhile", _printed[^1]);
+    }
+
+    [Fact]
+    public async Task A_first_transaction_before_the_last_write_is_no_success()
+    {
+        var at = await Archive("k/1=1");
+        Target.Fault = (_, _) =>
+        {
+            TargetViews.AreNeeded = true;
+            return null;
+        };
+
+        Assert.Contains("first transaction", (await Assert.ThrowsAsync<CommandFailure>(() => Revert(at))).Message);
+        Assert.Empty(TargetViews.Open);
+    }
+
+    [Fact]
+    public async Task A_view_that_the_ring_closes_ends_it()
+    {
+        var at = await Archive("k/1=1");
+        TargetViews.AreNeeded = true;
+        TargetViews.Fault = call => call == "page 1" ? FakeViews.Problem(410, "view-closed") : null;
+
+        Assert.Contains("too early", (await Assert.ThrowsAsync<CommandFailure>(() => Revert(at))).Message);
+    }
+
+    [Fact]
     public async Task An_unknown_outcome_ends_it_and_a_repeat_finishes_it()
     {
         var at = await Archive("k/1=1 k/2=2");
@@ -169,7 +230,7 @@ public sealed class RevertTests : ArchiveTest
 
     private async Task<Reverter> Revert(DateTimeOffset at, bool isDryRun = false, bool isTerminal = false)
     {
-        using var client = Target.Connect();
+        using var client = TargetViews.Connect();
         using var saved = RevertCommand.Find(Store, "k/", at, id: null, Target.Identity, Said.WriteLine);
         var reverter = new Reverter(client, isDryRun, _printed.AddRange, new(Said, isTerminal, Time), Time);
         await reverter.RunAsync(saved, "k/");

@@ -1,0 +1,127 @@
+using System.Buffers.Binary;
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using Akka.Kv.Client.Views;
+
+namespace KvCommands.Bulk;
+
+/// <summary>
+/// Finds the transactions that a command may have split by writing their keys one at a time. It keeps a view open from
+/// before the first write until after the last, so each key that a transaction writes meanwhile gets an image.
+/// </summary>
+/// <param name="noun">What the user calls the command.</param>
+/// <param name="timeout">How long to wait for a view.</param>
+internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan timeout, Action<string> note)
+    : IAsyncDisposable
+{
+    /// <summary>Hashes, since the keys of a whole ring may not fit into memory.</summary>
+    private readonly List<long> _covered = [];
+
+    private volatile View[] _views = [];
+    private string? _prefixWithoutView;
+
+    /// <summary>Whether the ring had written a transaction when the guard was opened.</summary>
+    public bool HasView => _views.Length > 0;
+
+    /// <summary>Guards the keys under a prefix. It may be called for several prefixes.</summary>
+    /// <returns>Null if the ring has never written a transaction.</returns>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task<View?> OpenAsync(string prefix)
+    {
+        var view = await OpenViewAsync(prefix);
+        if (view is null)
+            _prefixWithoutView = prefix;
+        else
+            _views = [.. _views, view];
+        return view;
+    }
+
+    /// <summary>Notes a key that the command writes.</summary>
+    public void Cover(string key)
+    {
+        if (HasView)
+            _covered.Add(HashOf(key));
+    }
+
+    /// <summary>Notes an entry that the command writes, and passes it on.</summary>
+    public Item Cover(Item item)
+    {
+        Cover(item.Key);
+        return item;
+    }
+
+    /// <summary>Call it after the last write.</summary>
+    /// <param name="overwrites">
+    /// False if the keys were only created. A transaction that has found a value then came after the command's write.
+    /// </param>
+    /// <returns>The covered keys that transactions have written, perhaps before the command did.</returns>
+    /// <exception cref="CommandFailure">The ring cannot tell.</exception>
+    /// <exception cref="KvException">The ring has failed or refused.</exception>
+    public async Task<List<string>> FindContestedAsync(bool overwrites)
+    {
+        if (_prefixWithoutView is { } prefix && await OpenViewAsync(prefix) is { } late)
+        {
+            await late.DisposeAsync();
+            throw new CommandFailure(
+                ExitCode.Failure, $"The ring wrote its first transaction during the {noun}, which may have split it.");
+        }
+
+        if (_covered.Count == 0)
+            return [];
+        _covered.Sort();
+        try
+        {
+            return await _views.ToAsyncEnumerable().SelectMany(view => view.ListImagesAsync())
+                .Where(image => (overwrites || image.WasAbsent) && _covered.BinarySearch(HashOf(image.Key)) >= 0)
+                .Select(image => image.Key).Distinct().ToListAsync();
+        }
+        catch (KvRefusedException e) when (e.ProblemType == View.ClosedProblem)
+        {
+            throw Closed(e);
+        }
+    }
+
+    /// <inheritdoc cref="FindContestedAsync"/>
+    /// <param name="warn">Is told of each contested key.</param>
+    /// <exception cref="CommandFailure">A transaction may be split.</exception>
+    public async Task RequireNoneSplitAsync(bool overwrites, Action<string> warn)
+    {
+        var contested = await FindContestedAsync(overwrites);
+        foreach (var key in contested)
+            warn($"A transaction has written the key '{key}' during the {noun}.");
+        if (contested.Count > 0)
+        {
+            throw new CommandFailure(
+                ExitCode.Failure,
+                $"Transactions have written {Progress.Entries(contested.Count)} during the {noun}, which may have "
+                + "undone only a part of them.");
+        }
+    }
+
+    public CommandFailure Closed(KvRefusedException cause) => new(
+        ExitCode.Failure,
+        $"The ring closed the {noun}'s view too early, so a transaction may be split. Check 'akka-kv status', the "
+        + $"connection and the nodes' clocks. The cause: {cause.Message}", cause);
+
+    /// <inheritdoc cref="WholeListing.Interrupt"/>
+    public void Interrupt()
+    {
+        foreach (var view in _views)
+            view.Close(WholeListing.InterruptionLimit);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var view in _views)
+            await view.DisposeAsync();
+    }
+
+    private static long HashOf(string key)
+    {
+        Span<byte> hash = stackalloc byte[SHA256.HashSizeInBytes];
+        SHA256.HashData(MemoryMarshal.AsBytes(key.AsSpan()), hash);
+        return BinaryPrimitives.ReadInt64LittleEndian(hash);
+    }
+
+    private Task<View?> OpenViewAsync(string prefix) => new ViewOpener(client.Ring, prefix, timeout, note).OpenAsync();
+}

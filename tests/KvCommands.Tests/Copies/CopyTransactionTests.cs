@@ -1,0 +1,58 @@
+using KvCommands.Copies;
+using KvCommands.Tests.Snapshots;
+
+namespace KvCommands.Tests.Copies;
+
+/// <summary>A copy that succeeds has split no transaction of either ring.</summary>
+public sealed class CopyTransactionTests : CopyTest
+{
+    [Theory]
+    [InlineData("0000", false)]
+    [InlineData("1500", false)]
+    [InlineData("2499", true)]
+    public async Task A_resumed_copy_names_a_copied_key_that_the_source_has_lost_and_fails(string name, bool overwrites)
+    {
+        var settings = new CopySettings(overwrites ? ExistingKeys.Overwrite : ExistingKeys.Refuse) { Resume = true };
+        await Copy(to: "b/");
+        Source.Values.Remove($"a/{name}");
+        Source.Values["a/1000+"] = "moved";
+
+        Assert.Contains("1 entry that the source lacks", await Fails(1, Copy(to: "b/", settings: settings)));
+        Assert.Contains($"'b/{name}' is in the destination", Said.ToString());
+
+        Target.Values.Remove($"b/{name}");
+        await Copy(to: "b/", settings: settings);
+        Assert.Equal(Source.Values.Values, Target.Values.Values);
+    }
+
+    [Fact]
+    public async Task A_copied_key_that_expires_a_moment_after_its_source_is_no_surplus()
+    {
+        Target.RingTime = Samples.Now;
+        (Target.Values["a/gone"], Target.Expiries["a/gone"]) = ("v", Samples.Now.ToUnixTimeMilliseconds() + 500);
+
+        Assert.Equal(Count, (await Copy(settings: new() { Resume = true })).Written);
+    }
+
+    [Fact]
+    public async Task A_copied_key_whose_newer_value_expires_before_it_is_written_is_a_surplus()
+    {
+        Target.RingTime = Samples.Now;
+        (Target.Values["a/0000"], Source.Expiries["a/0000"]) = ("old", Samples.Now.ToUnixTimeMilliseconds() - 1);
+
+        await Fails(1, Copy(settings: new() { Resume = true }));
+    }
+
+    [Fact]
+    public async Task Overwriting_fails_only_if_a_transaction_of_the_destination_writes_a_key_of_the_source()
+    {
+        (TargetViews.AreNeeded, TargetViews.Images["a/own"]) = (true, false);
+        await Copy(settings: new(ExistingKeys.Overwrite));
+
+        TargetViews.Images["a/0007"] = false;
+
+        Assert.Contains("written 1 entry during", await Fails(1, Copy(settings: new(ExistingKeys.Overwrite))));
+        Assert.Contains("'a/0007'", Said.ToString());
+        Assert.Empty(TargetViews.Open);
+    }
+}

@@ -1,0 +1,90 @@
+namespace KvCommands.Tests.Snapshots;
+
+/// <summary>A restore that succeeds has split no transaction of the ring that it writes to.</summary>
+public sealed class RestoreTransactionTests : SnapshotTest
+{
+    public RestoreTransactionTests() => (TargetViews.AreNeeded, Target.Date) = (true, Samples.Now.AddYears(1));
+
+    [Theory]
+    [InlineData("Overwrite", "k0007", false, true)]
+    [InlineData("Overwrite", "other", true, false)]
+    [InlineData("Refuse", "k0007", true, true)]
+    [InlineData("Refuse", "k0007", false, false)]
+    [InlineData("Keep", "k0007", true, false)]
+    public async Task It_fails_if_it_may_have_written_a_key_after_a_transaction(
+        string existing, string key, bool wasAbsent, bool fails)
+    {
+        await Save();
+        TargetViews.Images[key] = wasAbsent;
+
+        var failure = await Record.ExceptionAsync(() => Restore(new(Existing: Enum.Parse<ExistingKeys>(existing))));
+
+        Assert.Equal(fails ? 1 : null, ((CommandFailure?)failure)?.Code);
+        Assert.Equal(fails, Said.ToString().Contains($"A transaction has written the key '{key}'"));
+        Assert.Equal(Source.Values, Target.Values);
+        Assert.Empty(TargetViews.Open);
+    }
+
+    [Fact]
+    public async Task A_resumed_overwrite_starts_over_and_so_undoes_a_transaction_wholly()
+    {
+        await Save();
+        Target.Fault = (key, _) => key == "k2500" ? 403 : null;
+        await Assert.ThrowsAsync<KvRefusedException>(() => Restore(new(Existing: ExistingKeys.Overwrite)));
+        Target.Fault = (_, _) => null;
+        Target.Values["k0000"] = Target.Values["k2999"] = "transferred";
+
+        await Restore(new(Existing: ExistingKeys.Overwrite, Resume: true));
+
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_resumed_restore_fails_if_a_restored_key_has_changed_since_the_interruption(bool changes)
+    {
+        await Save();
+        Target.Fault = (key, _) => key == "k2500" ? 403 : null;
+        await Assert.ThrowsAsync<KvRefusedException>(() => Restore());
+        Target.Fault = (_, _) => null;
+        if (changes)
+            Target.Values.Remove("k0000");
+
+        var failure = await Record.ExceptionAsync(() => Restore(new(Resume: true)));
+
+        Assert.Equal(changes ? 1 : null, ((CommandFailure?)failure)?.Code);
+        Assert.Equal(changes ? 2999 : 3000, Target.Values.Count);
+    }
+
+    [Fact]
+    public async Task Named_keys_get_a_view_each_if_their_common_prefix_is_denied()
+    {
+        await Save();
+        var opens = 0;
+        TargetViews.Fault = call => call == "open" && ++opens == 1 ? FakeViews.Problem(403, "forbidden") : null;
+
+        await Restore(new() { Keys = new(["k0001", "k2000"]) });
+
+        Assert.Equal(["open", "open", "open", "close 1", "close 2"], TargetViews.Calls);
+    }
+
+    [Fact]
+    public async Task A_restore_whose_snapshot_is_pruned_under_it_does_not_advise_to_resume()
+    {
+        var saved = await Save();
+        var store = new WatchedStore(Store, Time)
+        {
+            Before = call =>
+            {
+                if (Restorer?.Aftermath.Contains("incomplete") == true && call.StartsWith("read"))
+                    Catalog.Delete(saved.Id);
+            },
+        };
+
+        await Assert.ThrowsAsync<InvalidDataException>(() => Restore(store: store));
+
+        Assert.Matches("incomplete, after .* a prune may have removed.* --overwrite", Restorer!.Aftermath);
+        Assert.DoesNotContain("--resume", Restorer.Aftermath);
+    }
+}
