@@ -95,6 +95,7 @@ internal sealed class BatchChunk(
     private Attempt<KvResult?>[] Read(Answer answer, List<BatchSlot> sent)
     {
         BatchExpiry.ReadClock(answer, ring.Clock.Provider);
+        ring.IsFollowerBehind = answer.Header("Kv-Follower-Behind") is not null;
         if (answer.MayBeOfRepeat)
             sent.ForEach(slot => slot.Doubt(Failure.OfPossibleRepeat(answer.Node, answer.Status)));
         return BatchFormat.Read(answer, sent.ConvertAll(slot => slot.Operation));

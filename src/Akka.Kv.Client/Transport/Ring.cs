@@ -67,6 +67,9 @@ internal sealed class Ring : IDisposable
 
     public BatchCut BatchCut { get; }
 
+    /// <summary>The last answer to a batch has said that the writers have left a backup's follower behind.</summary>
+    public bool IsFollowerBehind { get; set; }
+
     public RingIdentity Identity { get; }
 
     public RingCheck RingCheck { get; }

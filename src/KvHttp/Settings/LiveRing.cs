@@ -18,6 +18,9 @@ internal sealed record LiveRing
     /// <summary>Whether clients are better served by the other nodes.</summary>
     public required Func<bool> IsWithdrawn { get; init; }
 
+    /// <summary>Whether the writers have left a backup's follower behind, on whichever node.</summary>
+    public Func<bool> IsFollowerBehind { get; init; } = static () => false;
+
     public required Func<Hardware> Hardware { get; init; }
 
     public required QuorumWait QuorumWait { get; init; }

@@ -16,6 +16,7 @@ internal static class ChangeFormat
             Log = read.After.Log,
             Position = read.After.Position,
             HoldMs = (uint)read.Hold.TotalMilliseconds,
+            FollowerBehind = read.IsFollowerBehind,
             Ring = read.Ring,
         };
         if (ToProto.TimeoutOf(read, now) is { } timeout)
@@ -27,6 +28,7 @@ internal static class ChangeFormat
         new ChangeFilter(Sorted(proto.Lengths), Sorted(proto.Hashes)), new ChangeCursor(proto.Log, proto.Position))
     {
         Hold = TimeSpan.FromMilliseconds(proto.HoldMs),
+        IsFollowerBehind = proto.FollowerBehind,
         Ring = proto.Ring,
         Deadline = FromProto.DeadlineOf(proto.HasTimeoutMs, proto.TimeoutMs, now),
     };

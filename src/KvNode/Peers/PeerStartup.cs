@@ -34,6 +34,7 @@ internal sealed class PeerStartup
         })
         {
             HasHeardNoPeer = () => clock.IsApart && !clock.Comparison.IsMade,
+            FollowerLag = new(node.Time),
         };
     }
 

@@ -39,6 +39,8 @@ public sealed class PeerTable
 
     internal PeerProfiles Profiles { get; } = new();
 
+    internal FollowerLag FollowerLag { get; init; } = new(TimeProvider.System);
+
     /// <summary>Takes the transactions that peers forward to this node; null until transactions have started.</summary>
     internal IActorRef? ForwardTarget { get; set; }
 

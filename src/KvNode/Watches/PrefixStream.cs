@@ -16,6 +16,9 @@ internal sealed class PrefixStream : Watch
     /// <summary>A client that takes longer over its events may be gone, so its stream holds few keys.</summary>
     private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(1);
 
+    /// <summary>A point takes two or three rounds, so a follower's rounds must stay short.</summary>
+    private static readonly TimeSpan BehindAfter = TimeSpan.FromSeconds(1);
+
     private readonly Outbox _outbox;
 
     /// <summary>Null unless the client is a follower.</summary>
@@ -38,6 +41,9 @@ internal sealed class PrefixStream : Watch
     /// <summary>The latest expiry for which the stream has left a value out, in Unix milliseconds.</summary>
     private long _lastExpiry = long.MinValue;
 
+    /// <summary>When the oldest report came, of this round and of those that wait for the next.</summary>
+    private (TimeSpan? Round, TimeSpan? Waiting) _reportedAt;
+
     private TimeSpan _sentAt;
 
     /// <summary>When the client must get a reply; or, while it is reading one, must ask again.</summary>
@@ -59,6 +65,9 @@ internal sealed class PrefixStream : Watch
     }
 
     public override KeyPrefix Prefix { get; }
+
+    public override bool IsFollowerBehind => _cuts is not null
+        && Host.Now - ((Keys.IsRoundOver ? null : _reportedAt.Round) ?? _reportedAt.Waiting) > BehindAfter;
 
     private long Bytes => Keys.Bytes + _recent.Bytes + _outbox.Bytes;
 
@@ -84,6 +93,7 @@ internal sealed class PrefixStream : Watch
     {
         base.Add(source, change);
         source.NoteWaiting(change);
+        _reportedAt.Waiting ??= Host.Now;
         FitMemory();
     }
 
@@ -246,6 +256,7 @@ internal sealed class PrefixStream : Watch
             Credit.Clear();
         AwaitsPoll = present is null || backfill.AwaitsPoll;
         Keys.BeginRound(takesWaiting);
+        _reportedAt = takesWaiting ? (_reportedAt.Waiting, null) : (null, _reportedAt.Waiting);
         foreach (var source in takesWaiting ? Sources.All : [])
             source.BeginRound();
     }

@@ -18,6 +18,8 @@ internal sealed class WatchTable
     /// <summary>Needs an open watch.</summary>
     public TimeSpan ShortestTimeout => _open.Keys.Min(static watch => watch.Timeout);
 
+    public bool IsFollowerBehind => _open.Keys.Any(static watch => watch.IsFollowerBehind);
+
     public void Add(Watch watch)
     {
         _open.Add(watch, new Alarm(TimeSpan.MaxValue, ++_added, watch));

@@ -36,6 +36,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Every page has these.</summary>
     public Dictionary<string, string> PageHeaders { get; } = [];
 
+    /// <summary>Whether the answers to batches say so.</summary>
+    public bool IsFollowerBehind { get; set; }
+
     /// <summary>The query of each request for a page.</summary>
     public List<string> PageQueries { get; } = [];
 
@@ -92,6 +95,8 @@ internal sealed class FakeRing : HttpMessageHandler
         var answer = Answer(200, new { results = results.ToList() });
         if (now is not null)
             answer.Headers.Add("Kv-Time", $"{now}");
+        if (IsFollowerBehind)
+            answer.Headers.Add("Kv-Follower-Behind", "1");
         return answer;
     }
 

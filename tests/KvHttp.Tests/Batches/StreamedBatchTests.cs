@@ -97,6 +97,18 @@ public sealed class StreamedBatchTests
         Assert.Equal((400, "application/problem+json; charset=utf-8"), (answer.Status, answer["Content-Type"]));
     }
 
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, "1")]
+    public async Task A_batch_tells_whether_a_follower_is_behind(bool isBehind, string? header)
+    {
+        await using var listener =
+            await Listener.StartAsync(ring: Usual.Ring with { IsFollowerBehind = () => isBehind });
+
+        Assert.Equal(header, (await listener.PostAsync(Batch.Of()))["Kv-Follower-Behind"]);
+        Assert.Equal(header, (await listener.PostAsync(Batch.Of(), headers: Lines))["Kv-Follower-Behind"]);
+    }
+
     [Fact]
     public async Task An_empty_batch_has_no_lines_but_tells_the_time()
     {

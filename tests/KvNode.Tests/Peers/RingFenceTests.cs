@@ -4,6 +4,7 @@ using KvMessages.Repair;
 using KvNode.Peers;
 using KvNode.Replica;
 using KvNode.Tests.Ring;
+using Microsoft.Extensions.Time.Testing;
 
 namespace KvNode.Tests.Peers;
 
@@ -32,6 +33,22 @@ public sealed class RingFenceTests : ActorTest
         }
 
         asker.ExpectNoMsg(TimeSpan.FromMilliseconds(20));
+    }
+
+    [Fact]
+    public void A_poll_tells_the_node_for_a_second_that_a_follower_is_behind()
+    {
+        var (time, stage) = (new FakeTimeProvider(), new Stage(this).Peers);
+        var peers = new PeerTable(stage.Ring, stage.Self.Member, member => stage[member]) { FollowerLag = new(time) };
+        var fence = new RingFence(peers, TestActor, _ => false, _ => TestActor) { Refusal = (_, _) => null };
+        var poll = new ReadChanges(ChangeFilter.Of(), default);
+
+        fence.Tell(poll, TestActor);
+        Assert.False(peers.FollowerLag.IsBehind);
+        fence.Tell(poll with { IsFollowerBehind = true }, TestActor);
+        Assert.True(peers.FollowerLag.IsBehind);
+        time.Advance(TimeSpan.FromSeconds(1));
+        Assert.False(peers.FollowerLag.IsBehind);
     }
 
     [Fact]

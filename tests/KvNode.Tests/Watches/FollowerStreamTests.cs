@@ -67,6 +67,31 @@ public sealed class FollowerStreamTests
         Assert.Equal(new WatchCut(Assert.Single(_open), openedAt), CutsOf(host)[^1]);
     }
 
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(true, 100)]
+    [InlineData(false, 100)]
+    public void Only_a_follower_is_behind_while_a_change_has_waited_for_a_second(bool isFollower, int keys)
+    {
+        var host = isFollower ? Follow() : ModelHost.Stream(_ring);
+        host.Run(2);
+        host.IsReading = false;
+        _ring.Commit(Put("k", 1));
+        host.Run(2);
+        Assert.False(host.IsFollowerBehind);
+
+        for (var key = 0; key < keys; key++)
+            _ring.Commit(Put($"k{key}", 2 + key));
+        host.Run(0.9);
+        Assert.False(host.IsFollowerBehind);
+        host.Run(0.3);
+        Assert.Equal(isFollower, host.IsFollowerBehind);
+
+        host.IsReading = true;
+        host.Run();
+        Assert.False(host.IsFollowerBehind);
+    }
+
     [Fact]
     public void An_idle_ring_gets_a_cut_every_five_seconds()
     {

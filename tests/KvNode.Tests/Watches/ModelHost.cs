@@ -67,6 +67,8 @@ internal sealed class ModelHost : IWatchHost
 
     public int MostOpenCalls { get; private set; }
 
+    public bool IsFollowerBehind => _table.IsFollowerBehind;
+
     public bool IsClosed { get; private set; }
 
     public ClientReply? Last { get; private set; }
