@@ -46,6 +46,15 @@ public sealed class FollowerChartSpecs
     }
 
     [Fact]
+    public async Task By_default_it_names_a_limit_of_a_week_and_has_time_for_a_last_point()
+    {
+        var pod = (await Chart.Render(Follows)).SnapshotPod;
+
+        Assert.Equal(["akka-kv", "snapshot", "follow", "--keep-for=7d"], pod.Containers.Single().Command);
+        Assert.Equal(30, pod.TerminationGracePeriodSeconds);
+    }
+
+    [Fact]
     public async Task It_renders_without_the_defaults_that_an_older_release_lacks()
     {
         var chart = await Chart.Render(Follows, "--set=snapshots.maxLag=null,snapshots.deadlineSeconds=null");

@@ -9,7 +9,7 @@ namespace KvDeploy.Tests;
 public sealed class FollowerPodSpecs(ITestOutputHelper output) : IAsyncLifetime
 {
     private const string Values =
-        "replicas=1,snapshots.follow=true,snapshots.place=/snapshots,snapshots.claim=saved,snapshots.maxLag=20s";
+        "replicas=1,snapshots.follow=true,snapshots.place=/snapshots,snapshots.claim=saved,snapshots.maxLag=40s";
 
     private readonly SandboxHost _host = new();
 

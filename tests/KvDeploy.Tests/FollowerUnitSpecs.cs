@@ -10,14 +10,17 @@ public sealed class FollowerUnitSpecs
         Assignments(File.ReadAllText(Repository.PathOf("deploy/akka-kv-follow.service")));
 
     [Fact]
-    public void It_is_restarted_without_end_and_no_other_unit_stops_it()
+    public void It_is_restarted_after_all_but_a_wrong_option_and_no_other_unit_stops_it()
     {
         Assert.Equal(["always"], Unit["Restart"]);
         Assert.Equal(["0"], Unit["StartLimitIntervalSec"]);
-        Assert.All(
-            ["RestartPreventExitStatus", "Requires", "Requisite", "BindsTo", "PartOf", "Conflicts"],
-            setting => Assert.Empty(Unit[setting]));
+        Assert.Equal(["2"], Unit["RestartPreventExitStatus"]);
+        Assert.All(["Requires", "Requisite", "BindsTo", "PartOf", "Conflicts"], setting => Assert.Empty(Unit[setting]));
     }
+
+    [Fact]
+    public void It_names_a_limit_that_the_operator_s_options_can_replace() =>
+        Assert.EndsWith("--keep-for 7d $SNAPSHOT_OPTIONS", Unit["ExecStart"].Single(), StringComparison.Ordinal);
 
     /// <summary>Its need puts it into the area that a change of the units runs.</summary>
     [Fact, Needs(Need.SystemdAnalyze)]
@@ -30,6 +33,7 @@ public sealed class FollowerUnitSpecs
         string[] check = [KvNodeBinary.Path, "snapshot", "list", variables["SNAPSHOT_PLACE"], "--max-lag", "60s"];
         Directory.CreateDirectory(variables["SNAPSHOT_PLACE"]);
 
+        Assert.Equal(2, await ExitCodeOf(Start(new(variables) { ["SNAPSHOT_OPTIONS"] = "--keep 14" })));
         Assert.Equal(4, await ExitCodeOf(Start(variables)));
         Assert.Equal(8, await ExitCodeOf(new(check)));
 
@@ -45,6 +49,7 @@ public sealed class FollowerUnitSpecs
         follower.Send(Signal.Terminate);
         await follower.WaitForExit(Eventually.Patience);
         Assert.Equal(128 + Signal.Terminate, follower.ExitCode);
+        Assert.Contains("has all writes from before the stop", follower.Output);
     }
 
     private static ILookup<string, string> Assignments(string text) => Regex.Matches(text, @"(?m)^(\w+)=(.*)$")

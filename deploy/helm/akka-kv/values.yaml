@@ -70,13 +70,13 @@ snapshots:
   follow: false
   # How often the follower saves a new snapshot, as "12h". Empty = daily.
   snapshotEvery: ""
-  # The follower's pod is ready while the newest point has all writes up to this long ago.
+  # The follower's pod is ready while the newest point has all writes up to this long ago. At least 40s.
   maxLag: 60s
   # s3://bucket/path; or, with a claim, /snapshots or a folder below it.
   place: ""
   # How many snapshots of this ring the CronJob keeps. With keepFor, whatever either keeps stays. 0 and no keepFor = all.
   keep: 0
-  # How long to keep a snapshot and its changes, as "30d". Empty = a follower keeps them for a week.
+  # How long to keep a snapshot and its changes, as "30d". Empty = 7d for a follower.
   keepFor: ""
   # A Secret whose keys become variables: KV_API_KEY for a secured ring, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for S3.
   secret: ""

@@ -13,7 +13,7 @@ internal static class Duration
         {
             try
             {
-                return Read(name, given.Tokens[0].Value, longest);
+                return Read(name, given.Tokens[^1].Value, longest);
             }
             catch (CommandFailure e)
             {

@@ -11,7 +11,7 @@ internal static class RetentionOptions
 
     public static Option<TimeSpan?> KeepFor { get; } = Duration.Option(
         "--keep-for",
-        "prune those older than this, such as 30d; with --keep, whatever either keeps stays",
+        "prune those older than this, such as 30d, except the last; with --keep, whatever either keeps stays",
         longest: TimeSpan.FromDays(36_500));
 
     /// <exception cref="CommandFailure">A limit is wrong.</exception>

@@ -10,7 +10,7 @@ internal static class SnapshotListCommand
 
     private static readonly Option<TimeSpan?> MaxLag = Duration.Option(
         "--max-lag",
-        "list back only to a point with all writes up to this long ago, such as 60s; exit with 8 if there is none",
+        "list back only to a point with all writes up to this long ago, 40s or more; exit with 8 if there is none",
         longest: TimeSpan.FromDays(36_500));
 
     public static Command Create() => BulkCommand.RunningWithoutRing(

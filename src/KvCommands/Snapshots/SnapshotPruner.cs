@@ -23,15 +23,17 @@ internal sealed class SnapshotPruner(ISnapshotStore store, Action<string> note)
             note($"Keeping {snapshot.Id}, which is {status}: {snapshot.Problem}");
         }
 
-        foreach (var (old, newest) in plan.Spared)
+        foreach (var drop in plan.Spared)
         {
-            note($"Keeping {old.Id} despite the limits: it has {Progress.Entries(old.Manifest!.Entries)}, and the "
-                + $"newest snapshot only {newest.Manifest!.Entries:N0}.");
+            var when = drop.Point is { } point ? $" at the point {Cells.Time(point)}" : "";
+            note($"Keeping {drop.Old.Id} despite the limits: it has {Progress.Entries(drop.Entries)}{when}, and the "
+                + $"newest snapshot only {drop.Left:N0}.");
         }
 
         if (plan.Spared.Count > 0)
         {
-            note("The number of entries has dropped sharply. If data was lost, restore an older snapshot with --id. "
+            var how = plan.Spared.Any(drop => drop.Point is not null) ? "point with --at" : "snapshot with --id";
+            note($"The number of entries has dropped sharply. If data was lost, restore an older {how}. "
                 + "Otherwise run 'akka-kv snapshot prune' with your limits and --accept-drop.");
         }
 

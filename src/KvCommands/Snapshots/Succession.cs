@@ -12,28 +12,46 @@ internal sealed class Succession(ISnapshotStore store, Progress progress)
     /// <summary>The id of a snapshot whose parts its save has just read back.</summary>
     public string? Verified { get; init; }
 
-    /// <returns>The plan without the snapshots that may hold later writes than their successors.</returns>
+    /// <returns>
+    /// The plan without the snapshots that may hold later writes than their successors, or whose changes have added far
+    /// more entries than their successors have.
+    /// </returns>
     /// <exception cref="DamagedSuccessor">Nothing may be pruned.</exception>
+    /// <exception cref="InvalidDataException">A file cannot be read for now.</exception>
     public PrunePlan Confirm(IReadOnlyList<StoredSnapshot> snapshots, PrunePlan plan)
     {
-        var surplus = new List<StoredSnapshot>();
+        var (surplus, spared) = (new List<StoredSnapshot>(), plan.Spared.ToList());
+        var peaks = new ChainPeaks(store);
         foreach (var successor in SnapshotRetention.Successors(snapshots, plan))
         {
-            try
+            var older = plan.Surplus.Where(old => SnapshotRetention.AreOfOneSeries(old, successor)).ToList();
+            foreach (var old in VerifyFor(successor, older))
             {
-                var older = plan.Surplus.Where(old => SnapshotRetention.AreOfOneSeries(old, successor)).ToList();
-                var replaced = ReplacedBy(successor, older);
-                if (replaced.Count > 0)
-                    Verify(successor, replaced.Max(old => old.LastPoint) ?? DateTimeOffset.MinValue);
-                surplus.AddRange(replaced);
-            }
-            catch (InvalidDataException e)
-            {
-                throw new DamagedSuccessor(successor.Id, e);
+                if (!plan.AcceptsDrop && old.IsUsable && old.Manifest!.Followed
+                    && peaks.Between(old, successor) is { } drop)
+                    spared.Add(drop);
+                else
+                    surplus.Add(old);
             }
         }
 
-        return plan with { Surplus = surplus };
+        return plan with { Surplus = surplus, Spared = spared };
+    }
+
+    /// <returns>Those of the older snapshots that the successor replaces.</returns>
+    private List<StoredSnapshot> VerifyFor(StoredSnapshot successor, List<StoredSnapshot> older)
+    {
+        try
+        {
+            var replaced = ReplacedBy(successor, older);
+            if (replaced.Count > 0)
+                Verify(successor, replaced.Max(old => old.LastPoint) ?? DateTimeOffset.MinValue);
+            return replaced;
+        }
+        catch (InvalidDataException e)
+        {
+            throw new DamagedSuccessor(successor.Id, e);
+        }
     }
 
     /// <summary>
@@ -66,6 +84,10 @@ internal sealed class DamagedSuccessor(string id, InvalidDataException damage) :
 {
     public string Id => id;
 
+    /// <inheritdoc cref="IsFailedRead"/>
+    public bool MayPass { get; } = IsFailedRead(damage);
+
     /// <summary>Whether a file has only failed to be read, so that it may be whole.</summary>
-    public bool MayPass { get; } = damage.InnerException is IOException or UnauthorizedAccessException;
+    public static bool IsFailedRead(Exception damage) => damage.InnerException is { } cause
+        && (cause is IOException or UnauthorizedAccessException || IsFailedRead(cause));
 }

@@ -27,6 +27,8 @@ public sealed class SelectionTests
     [InlineData("0 3 1 2", 2, null, "2 3")]
     [InlineData("0 1 2 3", null, 2, "3")]
     [InlineData("0 1 2 3", 1, 2, "3")]
+    [InlineData("0 10 11", null, 2, "11")]
+    [InlineData("0 9:damaged 10 11", 1, 2, "9:damaged 11")]
     [InlineData("0 1 2 3", 3, 1, "3")]
     [InlineData("0 1:other-ring 2:other-prefix 3 4 8:other-ring 9:unreadable", 2, null, "4")]
     [InlineData("0 1:damaged 2:unfinished 3 4:damaged", 2, null, "4")]
@@ -42,13 +44,13 @@ public sealed class SelectionTests
     }
 
     [Theory]
-    [InlineData(60, 0, "40")]
-    [InlineData(0, 60, "40")]
-    [InlineData(60, 60, "1 40")]
+    [InlineData(60, 0, "50")]
+    [InlineData(0, 60, "50")]
+    [InlineData(60, 60, "1 40 50")]
     public void A_save_prunes_by_age_only_what_is_old_by_ring_time_and_by_its_machine(
         int ringLead, int machineLead, string pruned)
     {
-        var all = Samples.Snapshots("0 1 40");
+        var all = Samples.Snapshots("0 1 40 50");
         var retention = new SnapshotRetention(Keep: null, TimeSpan.FromDays(30));
 
         var plan = retention.AfterSave(all, all[0].Id, Samples.Now.AddDays(ringLead), Samples.Now.AddDays(machineLead));

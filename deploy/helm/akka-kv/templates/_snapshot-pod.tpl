@@ -13,6 +13,9 @@ metadata:
 spec:
   {{- if not $snapshots.follow }}
   restartPolicy: Never
+  {{- else }}
+  # The follower takes up to 10 s to store a last point.
+  terminationGracePeriodSeconds: 30
   {{- end }}
   {{- with .Values.serviceAccountName }}
   {{- include "akka-kv.account" . | nindent 2 }}

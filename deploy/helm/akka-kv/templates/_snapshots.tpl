@@ -27,7 +27,7 @@ akka-kv, snapshot,
 {{- if .follow }} follow{{ with .snapshotEvery }}, --snapshot-every={{ . }}{{ end }}
 {{- else }} save{{ with .keep }}, --keep={{ int . }}{{ end }}
 {{- end }}
-{{- with .keepFor }}, --keep-for={{ . }}{{ end }}
+{{- with .keepFor | default (ternary "" "7d" (empty .follow)) }}, --keep-for={{ . }}{{ end }}
 {{- end -}}
 
 {{/* Each pod's own name, so that the command can skip a node that fails. */}}

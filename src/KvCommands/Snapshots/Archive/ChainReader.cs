@@ -26,6 +26,15 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
 
     public ChangeTrailer TrailerOf(ChangeFile file) => Read([file], _ => false).Single().Trailer;
 
+    /// <summary>Like <see cref="TrailerOf"/>, but reads the earlier files too if their size has changed.</summary>
+    public ChangeTrailer CheckSizesUntil(ChangeFile file)
+    {
+        var (trailer, path) = (TrailerOf(file), PathTo(file));
+        return trailer.SizeBefore is { } written && written != path.SkipLast(1).Sum(earlier => earlier.Size)
+            ? Read(path, _ => false).Last().Trailer
+            : trailer;
+    }
+
     /// <summary>Fetches a few files at once, and unpacks one at a time.</summary>
     public IEnumerable<(ChangeFile File, ChangeTrailer Trailer, List<Change> Changes)> Read(
         IEnumerable<ChangeFile> files, Func<string, bool> isWanted)
@@ -60,14 +69,14 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         }
     }
 
-    /// <summary>Adds what a listing tells of the chain. It reads only the file of the last point.</summary>
+    /// <summary>Adds what a listing tells of the chain. As a rule it reads only the last point's file.</summary>
     public StoredSnapshot Describe()
     {
         var described = snapshot with { ChainProblem = HoleText };
         try
         {
             return _chain.LastLinkedPoint is { } last
-                ? described with { CompleteUntil = TrailerOf(last).CompleteUntil }
+                ? described with { CompleteUntil = CheckSizesUntil(last).CompleteUntil }
                 : described;
         }
         catch (InvalidDataException e)

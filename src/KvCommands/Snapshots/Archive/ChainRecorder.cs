@@ -5,7 +5,7 @@ namespace KvCommands.Snapshots.Archive;
 
 /// <summary>Stores what one watch delivers as the chain of one snapshot, and marks its points.</summary>
 /// <param name="ring">The identity of the snapshot's ring.</param>
-internal sealed class ChainRecorder(FollowContext context, string ring, ChainWriter writer)
+internal sealed class ChainRecorder(FollowContext context, FollowRun run, string ring, ChainWriter writer)
 {
     /// <summary>
     /// So many files in a row without a point get a warning. A file ends only while the ring answers, so an outage of
@@ -13,15 +13,10 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
     /// </summary>
     private const int NotableGap = 3;
 
-    /// <summary>While no point comes about, files still end, so that a restart can resume the watch.</summary>
-    private static readonly TimeSpan LongestFile = TimeSpan.FromSeconds(10);
-
-    /// <summary>A check lists the whole chain, which takes S3 up to 17 requests for a day's files.</summary>
-    private static readonly TimeSpan CheckInterval = TimeSpan.FromMinutes(5);
-
     private readonly TaskCompletionSource _firstPoint = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private long _storedAt = context.Time.GetTimestamp();
-    private long _checkedAt = context.Time.GetTimestamp();
+    private readonly PointSchedule _schedule = new();
+    private readonly ChainAudit _audit = new(context, writer.Id);
+    private readonly long _start = context.Time.GetTimestamp();
     private int _filesWithoutPoint;
     private bool _lacksPoints;
     private volatile bool _isReplaced;
@@ -30,6 +25,14 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
 
     /// <summary>Whether it has stored its last file.</summary>
     public bool IsDone { get; private set; }
+
+    /// <summary>The watch was opened after the follower was told to stop, so each cut has all earlier writes.</summary>
+    public bool IsStopping { get; set; }
+
+    /// <inheritdoc cref="ChainAudit.Running"/>
+    public Task Audit => _audit.Running;
+
+    private TimeSpan Now => context.Time.GetElapsedTime(_start);
 
     /// <summary>
     /// Another chain has a point now. This one ends with its next file, so that no time lies between the two chains.
@@ -46,15 +49,16 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
         switch (next)
         {
             case BackupEvent.Change change:
-                writer.Add(Change.Of(change.Key, change.Entry));
+                Add(Change.Of(change.Key, change.Entry));
                 break;
             case BackupEvent.Synced synced:
                 await TakeAsync(synced, isSaved, stop);
                 break;
             default:
                 throw new ChainEnded(
-                    $"The ring cannot tell what has changed since the last point of {writer.Id}. That follows a change "
-                    + "of members, a restart of all nodes, or an absence of more than kv.watch.linger.");
+                    $"The ring cannot tell what has changed since the last point of {writer.Id}. If the ring is busy, "
+                    + "its changes have outgrown kv.watch.log-size, so raise that on the nodes. Otherwise the follower "
+                    + "was away for longer than kv.watch.linger, the members changed, or all nodes restarted.");
         }
     }
 
@@ -69,23 +73,33 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
     {
         writer.Position = synced.Position;
         var isLast = _isReplaced;
-        var isPoint = isSaved && synced.Cut is { } cut && await TryMarkAsync(cut, stop);
-        if (!isPoint && context.Time.GetElapsedTime(_storedAt) < LongestFile)
+        var isWanted = isSaved && (isLast || IsStopping || _schedule.IsPointDue(Now));
+        var isPoint = isWanted && synced.Cut is { } cut && await TryMarkAsync(cut, stop);
+        if (!isPoint && !_schedule.IsFileDue(Now))
             return;
         if (!isPoint)
+        {
             writer.EndFile();
-        _storedAt = context.Time.GetTimestamp();
+            _schedule.EndFile(Now);
+        }
+
         _filesWithoutPoint = isPoint || !isSaved ? 0 : _filesWithoutPoint + 1;
         if (_filesWithoutPoint >= NotableGap)
         {
             NoteLack(
-                $"The ring has offered none for {(NotableGap * LongestFile).TotalSeconds:0} s. It may have no view to "
-                + "spare, as beside three saves, exports or other followers. Otherwise check 'akka-kv status'.");
+                $"The ring has offered none for {(NotableGap * PointSchedule.LongestFile).TotalSeconds:0} s. It may "
+                + "have no view to spare, as beside several saves or followers. Otherwise check 'akka-kv status'.");
         }
 
         IsDone = isLast;
         if (isSaved)
-            CheckIfDue();
+            _audit.BeginIfDue(writer.Last!, stop);
+    }
+
+    private void Add(Change change)
+    {
+        writer.Add(change);
+        _schedule.AddLine(Now);
     }
 
     private void NoteLack(string why)
@@ -102,7 +116,7 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
         try
         {
             await foreach (var image in cut.ListImagesAsync(stop))
-                writer.Add(Change.Of(image.Key, image.Entry) with { Point = point });
+                Add(Change.Of(image.Key, image.Entry) with { Point = point });
             now = await TimeInquiry.AskAsync(context.Client.Ring);
         }
         catch (KvException e) when (FollowContext.MayPass(e))
@@ -112,22 +126,17 @@ internal sealed class ChainRecorder(FollowContext context, string ring, ChainWri
         }
 
         RequireSameRing();
+        var askedAt = Now;
         var time = writer.EndPoint(
             point, cut.CompleteUntil, now ?? throw new InvalidDataException("A node's answer lacks Kv-Time."));
+        _schedule.EndPoint(askedAt);
+        run.Lag.TakePoint(now.Value - cut.CompleteUntil + (Now - askedAt));
         if (_firstPoint.TrySetResult() || _lacksPoints)
             context.Progress.Note($"Reached the point {Cells.Time(time)} of {writer.Id}.");
         _lacksPoints = false;
+        if (IsStopping)
+            run.LastPoint.TrySetResult(time);
         return true;
-    }
-
-    /// <summary>Somebody may have deleted the snapshot or one of its changes, and all later points with it.</summary>
-    private void CheckIfDue()
-    {
-        if (context.Time.GetElapsedTime(_checkedAt) < CheckInterval)
-            return;
-        if (context.Catalog.Find(writer.Id) is not { IsUsable: true } found || !found.Changes.IsLinked(writer.Last!))
-            throw new ChainEnded($"Files of the snapshot {writer.Id} or of its changes have gone.");
-        _checkedAt = context.Time.GetTimestamp();
     }
 }
 

@@ -15,6 +15,7 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
     private long _count;
     private long _length;
     private long _cuts;
+    private long _storedSize;
 
     public string Id => id;
 
@@ -31,6 +32,7 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
         Position = trailer.Position;
         _lastPoint = last.Point ?? chain.PointBefore(last)?.Point;
         _highest = KvVersion.Parse(trailer.HighestVersion);
+        _storedSize = chain.PathTo(last).Sum(file => file.Size);
     }
 
     /// <summary>Returns the <see cref="Change.Point"/> for the corrections of a point that may follow.</summary>
@@ -82,6 +84,7 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
             File = $"{id}/{file.Name}",
             Lines = _count,
             Sha256 = Convert.ToHexStringLower(_hash.GetHashAndReset()),
+            SizeBefore = _storedSize,
             Position = Position,
             HighestVersion = _highest.ToString(),
             Time = time,
@@ -89,7 +92,9 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
             Corrections = corrections,
         };
         Append(trailer.ToLine());
-        store.Write(SnapshotNames.ChangesOf(id), file.Name, _lines.Pack());
+        var content = _lines.Pack();
+        store.Write(SnapshotNames.ChangesOf(id), file.Name, content);
+        _storedSize += content.Count;
         (Last, _count, _length) = (file, 0, 0);
     }
 }

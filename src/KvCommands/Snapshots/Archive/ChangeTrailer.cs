@@ -16,6 +16,12 @@ internal sealed record ChangeTrailer
     /// <summary>Of those lines, with their line breaks.</summary>
     public required string Sha256 { get; init; }
 
+    /// <summary>
+    /// The bytes of all files that lead to this one, so that a listing shows a file that was cut off. The first release
+    /// with followers has not written it.
+    /// </summary>
+    public long? SizeBefore { get; init; }
+
     /// <summary>Resumes the watch, whose events before it are all stored. Null until the watch is synced.</summary>
     public string? Position { get; init; }
 

@@ -15,7 +15,7 @@ internal sealed record FollowContext(
 {
     public SnapshotCatalog Catalog { get; } = new(Store);
 
-    /// <summary>The ids of the snapshots in which pruning has found damage. Their chains must end.</summary>
+    /// <summary>The ids of the snapshots in which damage was found. Their chains must end.</summary>
     public ConcurrentDictionary<string, bool> Damaged { get; } = new(StringComparer.Ordinal);
 
     public IAsyncEnumerable<BackupEvent> Watch(string? position, CancellationToken stop) =>

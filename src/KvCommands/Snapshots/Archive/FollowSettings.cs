@@ -1,9 +1,9 @@
 namespace KvCommands.Snapshots.Archive;
 
 /// <summary>What the user has chosen for a follower.</summary>
-/// <param name="KeepFor">How long a snapshot stays after its last point.</param>
+/// <param name="KeepFor">How far back the points must reach; null = nothing is pruned.</param>
 /// <param name="SnapshotEvery">The time from the start of one snapshot to that of the next.</param>
-internal sealed record FollowSettings(string Prefix, TimeSpan KeepFor, TimeSpan SnapshotEvery)
+internal sealed record FollowSettings(string Prefix, TimeSpan? KeepFor, TimeSpan SnapshotEvery)
 {
     /// <summary>How long a save waits while the ring has no view to spare.</summary>
     public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;

@@ -11,6 +11,14 @@ internal sealed class Follower(FollowContext context)
     /// <summary>An attempt may list the whole ring before it fails.</summary>
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(30);
 
+    /// <summary>Well within the time that systemd and Kubernetes allow for a stop.</summary>
+    private static readonly TimeSpan LastPointTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly TaskCompletionSource _stopping = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    private readonly TaskCompletionSource<DateTimeOffset> _lastPoint =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+
     private readonly RingTime _ringTime = new(context.Client, context.Time);
     private Task _upkeep = Task.CompletedTask;
     private TimeSpan _pause = FirstPause;
@@ -27,13 +35,16 @@ internal sealed class Follower(FollowContext context)
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var stop = ending.Token;
+        using var lag = new LagAlarm(context.Progress, context.Time);
+        var run = new FollowRun(lag, _stopping.Task, _lastPoint, ending.Token);
+        if (context.Settings.KeepFor is null)
+            context.Progress.Note("Without --keep-for, nothing is pruned: all snapshots and changes stay.");
         try
         {
             while (true)
             {
-                if (!await TryFollowAsync(stop))
-                    await PauseAsync(stop);
+                if (!await TryFollowAsync(run))
+                    await PauseAsync(run.Stop);
                 if (_current is { Ended.IsCompleted: true } ended)
                 {
                     _current = null;
@@ -50,13 +61,34 @@ internal sealed class Follower(FollowContext context)
         }
     }
 
+    /// <summary>Precedes a stop. It waits for a point with all writes so far, and says whether one came.</summary>
+    /// <returns>False if the time has run out.</returns>
+    public async Task<bool> StoreLastPointAsync()
+    {
+        context.Progress.Note($"Storing a last point, for up to {LastPointTimeout.TotalSeconds:0} s.");
+        _stopping.TrySetResult();
+        try
+        {
+            var point = await _lastPoint.Task.WaitAsync(LastPointTimeout, context.Time);
+            context.Progress.Note($"The last point, {Cells.Time(point)}, has all writes from before the stop.");
+            return true;
+        }
+        catch (TimeoutException)
+        {
+            context.Progress.Warn(
+                "No last point could be stored in time, so the latest writes may be missing from the backup. "
+                + "'akka-kv snapshot list' shows the newest point.");
+            return false;
+        }
+    }
+
     /// <summary>Closes a save's view from another thread, before a signal ends the process.</summary>
     public void Interrupt() => _next?.Saver?.Interrupt();
 
     /// <returns>True once the next snapshot is due; false after a failure.</returns>
-    private async Task<bool> TryFollowAsync(CancellationToken stop)
+    private async Task<bool> TryFollowAsync(FollowRun run)
     {
-        if (await TryBeginAsync(stop) is not var (next, age))
+        if (await TryBeginAsync(run) is not var (next, age))
             return false;
         var begunAt = context.Time.GetTimestamp();
         _next = next;
@@ -73,7 +105,7 @@ internal sealed class Follower(FollowContext context)
         var left = context.Settings.SnapshotEvery - age - context.Time.GetElapsedTime(begunAt);
         if (left > TimeSpan.Zero)
         {
-            await ((Task)next.Ended).WaitAsync(left, context.Time, stop)
+            await ((Task)next.Ended).WaitAsync(left, context.Time, run.Stop)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
@@ -81,9 +113,9 @@ internal sealed class Follower(FollowContext context)
     }
 
     /// <returns>A recording that has begun, and the age of its snapshot; null after a failure.</returns>
-    private async Task<(Recording, TimeSpan)?> TryBeginAsync(CancellationToken stop)
+    private async Task<(Recording, TimeSpan)?> TryBeginAsync(FollowRun run)
     {
-        stop.ThrowIfCancellationRequested();
+        run.Stop.ThrowIfCancellationRequested();
         try
         {
             var ring = await context.Ring.ToldIdentityAsync() ?? throw new CommandFailure(
@@ -92,10 +124,12 @@ internal sealed class Follower(FollowContext context)
             await MakeRoomAsync(ring);
             var now = _ringTime.GetUtcNow();
             if (_current is not null || FindChain(ring) is not { } chain)
-                return (Recording.OfNewSnapshot(context, ring, now, stop), TimeSpan.Zero);
+                return (Recording.OfNewSnapshot(context, run, ring, now), TimeSpan.Zero);
             context.Progress.Note($"Resuming the changes of {chain.Id}.");
+            if (chain.Changes.LastLinkedPoint?.Point is { } point)
+                run.Lag.BeginWith(now - point);
             var age = now - chain.Manifest!.StartedAt;
-            return (Recording.Resuming(context, chain, stop), age > TimeSpan.Zero ? age : TimeSpan.Zero);
+            return (Recording.Resuming(context, run, chain), age > TimeSpan.Zero ? age : TimeSpan.Zero);
         }
         catch (Exception e) when (FollowContext.MayPass(e))
         {
@@ -155,10 +189,13 @@ internal sealed class Follower(FollowContext context)
             await Task.WhenAny(_upkeep, _current.Ended);
     }
 
+    /// <summary>A follower that is stopping has no time for long pauses.</summary>
     private async Task PauseAsync(CancellationToken stop)
     {
-        using var timer = new PeriodicTimer(_pause, context.Time);
+        var isStopping = _stopping.Task.IsCompleted;
+        using var timer = new PeriodicTimer(isStopping ? FirstPause : _pause, context.Time);
         _pause = 2 * _pause < LongestPause ? 2 * _pause : LongestPause;
-        await timer.WaitForNextTickAsync(stop);
+        var tick = timer.WaitForNextTickAsync(stop).AsTask();
+        await (isStopping ? tick : await Task.WhenAny(tick, _stopping.Task));
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Kv.Client.Backups;
 
 namespace KvCommands.Snapshots.Archive;
@@ -7,16 +8,18 @@ internal sealed class Recording : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stop;
     private readonly FollowContext _context;
+    private readonly Task _stopping;
     private readonly ChainWriter _writer;
     private readonly ChainRecorder _recorder;
 
-    private Recording(FollowContext context, string ring, string id, CancellationToken stop)
+    private Recording(FollowContext context, FollowRun run, string ring, string id)
     {
         _context = context;
         Ring = ring;
-        _stop = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        _stop = CancellationTokenSource.CreateLinkedTokenSource(run.Stop);
+        _stopping = run.Stopping;
         _writer = context.NewWriter(id);
-        _recorder = new(context, ring, _writer);
+        _recorder = new(context, run, ring, _writer);
     }
 
     public string Id => _writer.Id;
@@ -32,10 +35,9 @@ internal sealed class Recording : IAsyncDisposable
     /// <summary>Tells whether the chain may be resumed. It fails only for a cause that will not pass.</summary>
     public Task<bool> Ended { get; private set; } = null!;
 
-    public static Recording OfNewSnapshot(
-        FollowContext context, string ring, DateTimeOffset now, CancellationToken stop)
+    public static Recording OfNewSnapshot(FollowContext context, FollowRun run, string ring, DateTimeOffset now)
     {
-        var recording = new Recording(context, ring, SnapshotNames.Id(now, context.Chance()), stop)
+        var recording = new Recording(context, run, ring, SnapshotNames.Id(now, context.Chance()))
         {
             Saver = context.NewSaver(),
         };
@@ -44,9 +46,9 @@ internal sealed class Recording : IAsyncDisposable
     }
 
     /// <param name="snapshot">Complete, and with a <see cref="ChangeChain.Tip"/>.</param>
-    public static Recording Resuming(FollowContext context, StoredSnapshot snapshot, CancellationToken stop)
+    public static Recording Resuming(FollowContext context, FollowRun run, StoredSnapshot snapshot)
     {
-        var recording = new Recording(context, snapshot.Manifest!.Ring!, snapshot.Id, stop);
+        var recording = new Recording(context, run, snapshot.Manifest!.Ring!, snapshot.Id);
         recording.Ended = recording.RunAsync(() => recording.ResumeAsync(snapshot));
         return recording;
     }
@@ -68,6 +70,7 @@ internal sealed class Recording : IAsyncDisposable
         await ((Task)Ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.Dispose();
         _writer.Dispose();
+        await _recorder.Audit;
     }
 
     private async Task<bool> RunAsync(Func<Task> record)
@@ -95,7 +98,7 @@ internal sealed class Recording : IAsyncDisposable
         var tip = snapshot.Changes.Tip!;
         try
         {
-            _writer.Continue(snapshot.Changes, tip, new ChainReader(_context.Store, snapshot).TrailerOf(tip));
+            _writer.Continue(snapshot.Changes, tip, new ChainReader(_context.Store, snapshot).CheckSizesUntil(tip));
         }
         catch (InvalidDataException e)
         {
@@ -103,7 +106,7 @@ internal sealed class Recording : IAsyncDisposable
         }
 
         // Without a position, the watch begins with the reset that ends the chain.
-        await foreach (var next in _context.Watch(_writer.Position, _stop.Token))
+        await foreach (var next in WatchAsync(_stop.Token))
         {
             await _recorder.TakeAsync(next, isSaved: true, _stop.Token);
             if (_recorder.IsDone)
@@ -119,7 +122,7 @@ internal sealed class Recording : IAsyncDisposable
         try
         {
             // The first event is the reset with which every new watch begins.
-            await foreach (var next in _context.Watch(position: null, ended.Token).Skip(1))
+            await foreach (var next in WatchAsync(ended.Token).Skip(1))
             {
                 if (saving is { IsCompleted: true })
                     await saving;
@@ -138,6 +141,44 @@ internal sealed class Recording : IAsyncDisposable
             if (saving is not { IsCompletedSuccessfully: true } && _writer.Last is not null)
                 RemoveRemains();
         }
+    }
+
+    /// <summary>
+    /// Goes on from the writer's position. When the follower is told to stop, it opens the watch anew: the next cut of
+    /// the old stream may be older than that, while a new stream makes one at once.
+    /// </summary>
+    private async IAsyncEnumerable<BackupEvent> WatchAsync([EnumeratorCancellation] CancellationToken stop)
+    {
+        if (!_stopping.IsCompleted)
+        {
+            using var first = CancellationTokenSource.CreateLinkedTokenSource(stop);
+            await using var events = _context.Watch(_writer.Position, first.Token).GetAsyncEnumerator(first.Token);
+            while (await TryMoveAsync(events, first))
+                yield return events.Current;
+        }
+
+        _recorder.IsStopping = true;
+        await foreach (var next in _context.Watch(_writer.Position, stop))
+            yield return next;
+    }
+
+    /// <returns>False if it has ended the watch, because the follower is stopping and has a position.</returns>
+    private async ValueTask<bool> TryMoveAsync(IAsyncEnumerator<BackupEvent> events, CancellationTokenSource watch)
+    {
+        if (_writer.Position is null)
+            return await events.MoveNextAsync();
+        if (_stopping.IsCompleted)
+            return false;
+        var moving = events.MoveNextAsync();
+        if (moving.IsCompleted)
+            return await moving;
+        var move = moving.AsTask();
+        if (await Task.WhenAny(move, _stopping) == move)
+            return await move;
+        await watch.CancelAsync();
+        // The next watch delivers the same event, or meets the same failure.
+        await ((Task)move).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return false;
     }
 
     private async Task SaveAsync(CancellationToken stop)

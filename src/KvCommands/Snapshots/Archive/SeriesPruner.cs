@@ -1,6 +1,9 @@
 namespace KvCommands.Snapshots.Archive;
 
-/// <summary>Removes the snapshots of a follower's ring and prefix that are beyond <c>--keep-for</c>.</summary>
+/// <summary>
+/// Removes the remains of failed saves, and the snapshots of a follower's ring and prefix that are beyond
+/// <c>--keep-for</c>.
+/// </summary>
 /// <param name="ringTime">Has been read from the ring.</param>
 internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
 {
@@ -26,6 +29,9 @@ internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
 
     private void Prune(string ring, string? verified)
     {
+        context.NewSaver().SweepAbandoned();
+        if (_retention.KeepsAll)
+            return;
         var snapshots = context.Catalog.NewestFirst().ToList();
         if (SnapshotRetention.NewestFollowed(snapshots, ring, context.Settings.Prefix) is not { } newest)
             return;

@@ -25,17 +25,56 @@ public sealed class FollowerPruningTests : FollowerTest
     }
 
     [Fact]
-    public async Task The_newest_snapshot_is_pruned_only_once_its_successor_has_a_point()
+    public async Task Without_a_limit_it_prunes_nothing_and_says_so()
     {
-        var old = await Chain();
+        var (older, old) = (await Chain(), await Chain());
+        Settings = Settings with { KeepFor = null };
+        Clock.Advance(TimeSpan.FromDays(90));
+        Advance();
+        await Reach(await Start(), "resumed");
+
+        // The next snapshot is due at once, and its watch opens only after the pruning.
+        await Watches.NextAsync();
+
+        Assert.Equal([older, old], Ids);
+        Assert.StartsWith("Without --keep-for, nothing is pruned", Said.ToString());
+    }
+
+    [Fact]
+    public async Task The_first_point_does_not_wait_for_the_removal_of_remains()
+    {
+        var remains = await Chain();
+        Directory.Delete(Path.Combine(Store.Name, remains), recursive: true);
+        Clock.Advance(TimeSpan.FromDays(1));
+        var mayDelete = new TaskCompletionSource();
+        BeforeStore = call => (call.StartsWith("delete") ? mayDelete.Task : Task.CompletedTask).Wait();
+        try
+        {
+            var stream = await Start();
+            await stream.ResetAsync();
+            await Reach(stream, "first");
+        }
+        finally
+        {
+            mayDelete.SetResult();
+        }
+
+        await Eventually.Holds(() => !IsStored(remains), "the remains stay");
+    }
+
+    [Fact]
+    public async Task After_a_long_absence_it_keeps_the_last_state_from_before_its_window()
+    {
+        var (older, old) = (await Chain(), await Chain());
         await (await Start()).ResetAsync();
         var fresh = await Watches.NextAsync();
         await fresh.ResetAsync();
-        Assert.True(IsStored(old));
-
         await Reach(fresh, "new");
+        await Eventually.Holds(() => !IsStored(older), "nothing is pruned");
 
-        await Eventually.Holds(() => !IsStored(old), "nothing is pruned");
+        await StopAsync();
+
+        Assert.True(IsStored(old));
     }
 
     [Fact]
@@ -77,7 +116,7 @@ public sealed class FollowerPruningTests : FollowerTest
         using var damaged = await Begin();
         Point(damaged);
         Point(damaged);
-        File.WriteAllText(PathOf(damaged.Id, 1), "rot");
+        File.WriteAllBytes(PathOf(damaged.Id, 1), new byte[new FileInfo(PathOf(damaged.Id, 1)).Length]);
         File.SetLastWriteTimeUtc(PathOf(damaged.Id, 1), Samples.Now.UtcDateTime);
 
         var resumed = await Start();

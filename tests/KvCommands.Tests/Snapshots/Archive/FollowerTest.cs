@@ -10,6 +10,7 @@ public abstract class FollowerTest : ArchiveTest, IAsyncLifetime
     private volatile Action<string> _beforeStore = _ => { };
     private Task _running = Task.CompletedTask;
     private int _chance = 100;
+    private Follower? _follower;
 
     protected FollowerTest()
     {
@@ -35,10 +36,16 @@ public abstract class FollowerTest : ArchiveTest, IAsyncLifetime
 
     public async Task DisposeAsync()
     {
+        await StopAsync();
+        _stop.Dispose();
+    }
+
+    /// <summary>Returns once the follower's pruning has ended too.</summary>
+    internal async Task StopAsync()
+    {
         await _stop.CancelAsync();
         await _running.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext
             | ConfigureAwaitOptions.SuppressThrowing);
-        _stop.Dispose();
     }
 
     internal DateTimeOffset Advance()
@@ -61,11 +68,13 @@ public abstract class FollowerTest : ArchiveTest, IAsyncLifetime
         using var probe = Source.Probe();
         var store = new WatchedStore(Store, Clock) { Before = call => BeforeStore(call), After = NotePoint };
         var progress = new Progress(TextWriter.Synchronized(Said), false, Clock);
-        await new Follower(new(
-                client, new(client, probe, TimeSpan.Zero, Clock), store, Settings, progress, Clock,
-                () => Interlocked.Increment(ref _chance)))
-            .RunAsync(_stop.Token);
+        _follower = new(new(
+            client, new(client, probe, TimeSpan.Zero, Clock), store, Settings, progress, Clock,
+            () => Interlocked.Increment(ref _chance)));
+        await _follower.RunAsync(_stop.Token);
     }
+
+    internal Task<bool> StoreLastPointAsync() => _follower!.StoreLastPointAsync();
 
     /// <summary>Offers cuts until one has become a point.</summary>
     internal Task Reach(FakeStream stream, string position) => Eventually.Holds(

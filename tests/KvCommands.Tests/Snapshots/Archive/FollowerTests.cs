@@ -68,6 +68,7 @@ public sealed class FollowerTests : FollowerTest
         Assert.Equal("", StateAt(id: Ids.Last()));
         Assert.Equal("a=1 b=0 c=0", StateAt(point, earlier.Id));
         Assert.Equal(cause == "other ring", Said.ToString().Contains("a series of its own"));
+        Assert.Equal(cause == "reset", Said.ToString().Contains("outgrown kv.watch.log-size"));
 
         static int Deny() => throw new UnauthorizedAccessException("Access is denied.");
     }
@@ -146,21 +147,6 @@ public sealed class FollowerTests : FollowerTest
         await Reach(stream, "1");
 
         Assert.Equal([true], Views.AreOfFollower.Distinct());
-    }
-
-    [Fact]
-    public async Task A_deleted_file_is_noticed_and_a_new_snapshot_follows()
-    {
-        using var earlier = await Begin();
-        Point(earlier);
-        var stream = await Start();
-        await Reach(stream, "1");
-
-        File.Delete(PathOf(earlier.Id, 1));
-        Clock.Advance(TimeSpan.FromMinutes(5));
-        await Eventually.Holds(async () => !await stream.CutAsync("2", Advance()), "the broken chain goes on");
-
-        Assert.Null((await Watches.NextAsync()).Position);
     }
 
     [Fact]

@@ -31,6 +31,7 @@ public sealed class UpkeepTests : ArchiveTest
     [InlineData("hole")]
     [InlineData("damaged")]
     [InlineData("no part")]
+    [InlineData("cut off")]
     public async Task The_lag_is_too_long_unless_an_unbroken_chain_is_recent(string fault)
     {
         using var writer = await Begin();
@@ -45,11 +46,28 @@ public sealed class UpkeepTests : ArchiveTest
             File.Delete(PathOf(writer.Id, 2));
         if (fault == "damaged")
             File.WriteAllText(PathOf(writer.Id, 3), "rot");
+        if (fault == "cut off")
+            File.WriteAllBytes(PathOf(writer.Id, 2), File.ReadAllBytes(PathOf(writer.Id, 2))[..100]);
         if (fault == "no part")
             File.Delete(Store.PathOf(writer.Id, SnapshotNames.Part(1)));
 
         Assert.Equal(ExitCode.Degraded, Assert.Throws<CommandFailure>(RequireRecent).Code);
         Assert.Equal(fault != "dead", SnapshotText.Table(SnapshotListCommand.Describe(Store)).Contains("damaged"));
+    }
+
+    [Fact]
+    public async Task A_probe_of_an_intact_chain_reads_only_its_last_file_also_after_a_restart()
+    {
+        using var first = await Begin();
+        Point(first, "a=1");
+        Point(first);
+        using var second = Fork(first.Id);
+        Point(second);
+        var calls = new List<string>();
+
+        SnapshotListCommand.DescribeRecent(new WatchedStore(Store, Time) { Before = calls.Add }, Minute, Time);
+
+        Assert.Contains(".changes/00000003", Assert.Single(calls, call => call.Contains(".changes/")));
     }
 
     [Fact]
@@ -87,7 +105,7 @@ public sealed class UpkeepTests : ArchiveTest
         Prune(next.Id);
         Assert.Equal([old.Id, next.Id], Ids);
 
-        Time.Advance(TimeSpan.FromDays(1));
+        Time.Advance(TimeSpan.FromDays(1) + Minute);
         Prune(next.Id);
 
         Assert.Equal([next.Id, $"{next.Id}.changes"], Store.Folders().Order(StringComparer.Ordinal));
