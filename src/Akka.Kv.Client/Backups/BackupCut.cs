@@ -65,7 +65,7 @@ internal sealed class BackupCut(Ring ring, string prefix, WireCut cut, Node node
     {
         var opener = new ViewOpener(ring, prefix, retryTimeout: TimeSpan.Zero, note: static _ => { })
         {
-            IsOfFollower = true,
+            IsForBackup = true,
         };
         if (await opener.OpenAsync(cancellationToken).ConfigureAwait(false) is { } view)
         {

@@ -8,18 +8,24 @@ internal static class ViewCalls
         new(method, $"/v0/view?id={Uri.EscapeDataString(id)}") { Body = ReadOnlyMemory<byte>.Empty };
 
     /// <summary>Sends a request that does no harm when it is repeated, whatever has become of it.</summary>
-    /// <returns>The node that has served it.</returns>
-    /// <exception cref="KvException">None has.</exception>
-    public static async Task<Node> RepeatAsync(
-        Ring ring, Request request, Deadline deadline, CancellationToken cancellationToken)
+    /// <exception cref="KvException">No node has served it.</exception>
+    public static Task RepeatAsync(
+        Ring ring, Request request, Deadline deadline, CancellationToken cancellationToken) =>
+        RepeatAsync(ring, request, static _ => true, deadline, cancellationToken);
+
+    /// <summary>Repeats such a request, and reads its answer.</summary>
+    /// <returns>The node that has served it, and what was read.</returns>
+    /// <exception cref="KvException">No node has served it.</exception>
+    public static async Task<(Node Node, bool Finding)> RepeatAsync(
+        Ring ring, Request request, Func<Answer, bool> read, Deadline deadline, CancellationToken cancellationToken)
     {
         var call = new Call(ring, deadline, key: null, cancellationToken);
         call.Prefer(request.PreferredNode);
         Failure? last = null;
-        while (await call.AttemptAsync(_ => request, _ => true).ConfigureAwait(false) is var (node, (_, failure)))
+        while (await call.AttemptAsync(_ => request, read).ConfigureAwait(false) is var (node, (finding, failure)))
         {
             if (failure is null)
-                return node;
+                return (node, finding);
             if (failure.Kind == FailureKind.Refused)
                 throw failure.AsRefusal();
             call.Failed(node, last = failure);

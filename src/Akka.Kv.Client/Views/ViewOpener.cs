@@ -14,8 +14,8 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
 
     private readonly string _query = $"prefix={Uri.EscapeDataString(prefix)}";
 
-    /// <summary>A follower never gets the last view, which the ring keeps for a save, a copy or an export.</summary>
-    public bool IsOfFollower { get; init; }
+    /// <summary>A backup may take the places that the ring keeps from exports and copies.</summary>
+    public bool IsForBackup { get; init; }
 
     /// <summary>What else the user can do without a view: a sentence, after a space.</summary>
     public string Alternative { get; init; } = "";
@@ -29,7 +29,10 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
         var unknown = 0;
         for (var attempt = 1; ; attempt++)
         {
-            var (id, failure) = await AskAsync(ended.Token).ConfigureAwait(false);
+            var (node, isNeeded) = await CheckAsync(ended.Token).ConfigureAwait(false);
+            if (!isNeeded)
+                return null;
+            var (id, failure) = await AskAsync(node, ended.Token).ConfigureAwait(false);
             if (failure is null)
                 return new(ring, prefix, id, note);
             if (failure.ProblemType == "view-not-needed")
@@ -55,12 +58,15 @@ internal sealed class ViewOpener(Ring ring, string prefix, TimeSpan retryTimeout
     private static string IdIn(Answer answer) =>
         Wire.VersionOf(JsonSerializer.Deserialize(answer.Body, Wire.Default.WireView)?.View).ToString();
 
-    /// <summary>Asks a node that has just listed a key, so no open is lost at one that is down or hangs.</summary>
-    private async Task<Attempt<string>> AskAsync(CancellationToken ended)
+    /// <summary>Lists a key, so that no open is lost at a node that is down or hangs.</summary>
+    /// <returns>The node, and false if its page says that the ring needs no view. An older node does not say.</returns>
+    private Task<(Node Node, bool IsNeeded)> CheckAsync(CancellationToken ended) => ViewCalls.RepeatAsync(
+        ring, new(HttpMethod.Get, $"/v0/keys?{_query}&limit=1"), page => page.Header("Kv-Transactions") != "none",
+        ring.NewDeadline(), ended);
+
+    private async Task<Attempt<string>> AskAsync(Node node, CancellationToken ended)
     {
-        var page = new Request(HttpMethod.Get, $"/v0/keys?{_query}&limit=1");
-        var node = await ViewCalls.RepeatAsync(ring, page, ring.NewDeadline(), ended).ConfigureAwait(false);
-        var target = $"/v0/view?{_query}{(IsOfFollower ? "&backup=1" : "")}";
+        var target = $"/v0/view?{_query}{(IsForBackup ? "&backup=1" : "")}";
         var open = new Request(HttpMethod.Post, target) { Body = ReadOnlyMemory<byte>.Empty };
         var timeout = ring.Timeouts.Attempt * Transaction.AttemptsPerTransaction;
         return await ring.Sender.SendAsync(node, open, IdIn, timeout, ended).ConfigureAwait(false);

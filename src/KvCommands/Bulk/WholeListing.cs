@@ -28,8 +28,8 @@ internal sealed class WholeListing(
     /// <summary>The key after which a listing begins, unless it <see cref="HasView"/>.</summary>
     public string? After { get; init; }
 
-    /// <inheritdoc cref="ViewOpener.IsOfFollower"/>
-    public bool IsOfFollower { get; init; }
+    /// <inheritdoc cref="ViewOpener.IsForBackup"/>
+    public bool IsForBackup { get; init; }
 
     /// <inheritdoc cref="ViewOpener.Alternative"/>
     public string Alternative { get; init; } = "";
@@ -117,7 +117,7 @@ internal sealed class WholeListing(
         _askedAt = time.GetUtcNow();
         var opener = new ViewOpener(client.Ring, prefix, timeout, note)
         {
-            IsOfFollower = IsOfFollower,
+            IsForBackup = IsForBackup,
             Alternative = Alternative,
         };
         _view = await opener.OpenAsync();

@@ -7,7 +7,7 @@ internal sealed class ViewQuery(QueryReader query, TimeSpan maxTimeout)
 
     public KeyPrefix Prefix { get; } = KeyPrefix.Of(query.KeyOrEmpty("prefix"));
 
-    /// <inheritdoc cref="OpenView.IsOfFollower"/>
+    /// <summary>Whether the view is for a <see cref="ViewPurpose.Save"/>.</summary>
     public bool IsBackup { get; } = query.Switch("backup");
 
     /// <summary>Only after a success, if it was needed.</summary>

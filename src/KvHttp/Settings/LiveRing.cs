@@ -12,6 +12,9 @@ internal sealed record LiveRing
     /// <summary>0 = the ring has none yet.</summary>
     public required Func<ulong> Identity { get; init; }
 
+    /// <summary>Whether this node knows that the ring has written a transaction.</summary>
+    public required Func<bool> UsesTransactions { get; init; }
+
     /// <summary>Why some keys, or all, have no majority; null = all have one.</summary>
     public required Func<(string Explanation, bool IsTotal)?> Outage { get; init; }
 

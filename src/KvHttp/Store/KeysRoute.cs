@@ -88,6 +88,9 @@ internal sealed class KeysRoute(
         // A proxy may drop the parameter, which the client must be able to tell.
         if (listing.View is { } view)
             context.Response.Headers["Kv-View"] = view.ToString();
+        // Replicas serve only nodes with their own ring, so the scan has brought this node's ring up to date.
+        if (!ring.UsesTransactions())
+            context.Response.Headers["Kv-Transactions"] = "none";
         WriteEnd(json, listing, names, last.Next);
         return null;
     }

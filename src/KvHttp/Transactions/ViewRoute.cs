@@ -45,7 +45,7 @@ internal sealed class ViewRoute(
             "POST" => new OpenView(query.Prefix, timeout)
             {
                 Rank = grants.RankOf(context),
-                IsOfFollower = query.IsBackup,
+                Purpose = query.IsBackup ? ViewPurpose.Save : ViewPurpose.Listing,
             },
             "PUT" => new RenewView(query.Id, grants.MayRead(context), timeout),
             _ => new CloseView(query.Id, grants.MayRead(context), timeout),

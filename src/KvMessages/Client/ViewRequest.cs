@@ -8,7 +8,7 @@ internal abstract record ViewRequest(TimeSpan Timeout) : ClientRequest(HiddenKey
 {
     /// <summary>
     /// How many views of one <see cref="ViewRank"/> may cover a key, since each costs a transaction an image of it.
-    /// Opening another is <see cref="Unavailable"/>.
+    /// Opening another is <see cref="Unavailable"/>, unless its <see cref="ViewPurpose"/> has further places.
     /// </summary>
     public const int MaxOnKey = 4;
 
@@ -24,8 +24,7 @@ internal sealed record OpenView(KeyPrefix Prefix, TimeSpan Timeout) : ViewReques
 {
     public ViewRank Rank { get; init; }
 
-    /// <summary>Such a view never takes the last place of its rank, which is kept for a save, copy or export.</summary>
-    public bool IsOfFollower { get; init; }
+    public ViewPurpose Purpose { get; init; }
 }
 
 /// <summary>Gets <see cref="ViewOpen"/>, <see cref="ViewClosed"/> or <see cref="ViewForbidden"/>.</summary>

@@ -62,7 +62,7 @@ internal sealed class Cuts(KeyPrefix prefix, ViewRank rank, IWatchHost host, Wat
     private void Open()
     {
         var before = host.RingTime;
-        Ask(new OpenView(prefix, Timeout) { Rank = rank, IsOfFollower = true }, reply =>
+        Ask(new OpenView(prefix, Timeout) { Rank = rank, Purpose = ViewPurpose.Cut }, reply =>
         {
             var view = (reply as ViewOpen)?.Id;
             if (_hasEnded || _cut is not null)

@@ -130,6 +130,7 @@ public sealed class CopyFailureTests : CopyTest
 
         Assert.Equal(fault is null, failure is null);
         Assert.Equal(["open", "close 1"], Views.Calls);
+        Assert.DoesNotContain(true, Views.AreForBackup.Concat(TargetViews.AreForBackup));
     }
 
     [Fact]

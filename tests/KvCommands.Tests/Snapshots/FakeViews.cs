@@ -25,8 +25,8 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
     /// <summary>The calls so far to <c>/v0/view</c>.</summary>
     public IEnumerable<string> Calls => _calls;
 
-    /// <summary>For each request to open a view, whether it was a follower's.</summary>
-    public ConcurrentQueue<bool> AreOfFollower { get; } = new();
+    /// <summary>For each request to open a view, whether it was for a backup.</summary>
+    public ConcurrentQueue<bool> AreForBackup { get; } = new();
 
     public static HttpResponseMessage Answer(int status, object body) =>
         new((HttpStatusCode)status) { Content = JsonContent.Create(body) };
@@ -42,7 +42,7 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
         var id = query["id"] ?? query["view"];
         var view = id is null ? 0 : Convert.ToInt32(id, 16);
         if (request.RequestUri.AbsolutePath == "/v0/view" && request.Method == HttpMethod.Post)
-            AreOfFollower.Enqueue(query["backup"] == "1");
+            AreForBackup.Enqueue(query["backup"] == "1");
         if (request.RequestUri.AbsolutePath == "/v0/view")
             return Run(request.Method.Method, view);
         if (query["limit"] == "1" && Fault("check") is { } refusal)

@@ -24,6 +24,24 @@ public sealed class ViewOpeningTests : SnapshotTest
         Assert.Equal("", Said.ToString());
     }
 
+    [Fact]
+    public async Task A_ring_whose_pages_say_that_it_has_no_transactions_gets_no_post()
+    {
+        Source.PageHeaders["Kv-Transactions"] = "none";
+
+        await Save();
+
+        Assert.Empty(Views.Calls);
+    }
+
+    [Fact]
+    public async Task A_save_asks_for_a_view_that_is_kept_for_backups()
+    {
+        await Save();
+
+        Assert.Equal([true], Views.AreForBackup.Distinct());
+    }
+
     [Theory]
     [InlineData(403, "forbidden")]
     [InlineData(400, "no-such-route")]

@@ -30,9 +30,9 @@ public sealed class OpenApiTests
         // Only a 415 that is about the content coding may have Accept-Encoding (RFC 9110, 12.5.3).
         var headers = NamesIn(described, "headers").Where(_ => problem != "media-type-unsupported");
         // Kv-Version-Time takes the place of ETag after a missed window, which WindowTests shows.
-        // Kv-View needs a view, as in ViewTests, and Kv-Left-Out a missing node, as in LeftOutTests.
+        // ViewTests shows Kv-View and Kv-Transactions, and LeftOutTests shows Kv-Left-Out.
         Assert.Equal(
-            headers.Except(["Kv-Ring", "Kv-Version-Time", "Kv-View", "Kv-Left-Out"]).Order(),
+            headers.Except(["Kv-Ring", "Kv-Version-Time", "Kv-View", "Kv-Transactions", "Kv-Left-Out"]).Order(),
             Headers.Where(name => answer[name] is not null).Order());
         Assert.Equal("none", answer["Kv-Ring"]);
         if (answer["Content-Type"] is { } type)

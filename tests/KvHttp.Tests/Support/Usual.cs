@@ -63,6 +63,7 @@ internal static class Usual
         Nodes = () => nodes,
         Copies = () => nodes,
         Identity = () => 0,
+        UsesTransactions = () => true,
         Outage = () => null,
         IsWithdrawn = () => false,
         Hardware = () => Hardware.Unknown,

@@ -34,13 +34,31 @@ public sealed class ViewTests : IAsyncLifetime
         Assert.Equal([10.0, 20.0, 10.0], requests.Select(request => request.Timeout.TotalSeconds));
     }
 
+    [Theory]
+    [InlineData(false, "none")]
+    [InlineData(true, null)]
+    public async Task A_page_denies_transactions_only_if_its_scan_has_not_learned_of_any(bool learns, string? header)
+    {
+        var uses = false;
+        await using var listener = await Listener.StartAsync(ring: Usual.Ring with { UsesTransactions = () => uses });
+        listener.Front.Answer = _ =>
+        {
+            uses = learns;
+            return ScriptedRange.Of([ScriptedRange.Entry("a", "")]);
+        };
+
+        Assert.Equal(header, (await listener.SendAsync("GET", "/v0/keys"))["Kv-Transactions"]);
+    }
+
     [Fact]
-    public async Task Only_the_view_of_a_backup_is_that_of_a_follower()
+    public async Task Only_the_view_of_a_backup_is_for_a_save()
     {
         await _listener.SendAsync("POST", "/v0/view");
         await _listener.SendAsync("POST", "/v0/view?backup=1");
 
-        Assert.Equal([false, true], _listener.Front.Requests.Cast<OpenView>().Select(open => open.IsOfFollower));
+        Assert.Equal(
+            [ViewPurpose.Listing, ViewPurpose.Save],
+            _listener.Front.Requests.Cast<OpenView>().Select(open => open.Purpose));
     }
 
     [Theory]

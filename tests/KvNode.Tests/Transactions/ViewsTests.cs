@@ -38,14 +38,17 @@ public sealed class ViewsTests : ViewStoryTest
     }
 
     [Fact]
-    public void Followers_leave_the_last_view_to_a_save()
+    public void Exports_leave_views_to_followers_and_both_leave_one_to_a_save()
     {
-        var open = new OpenView(KeyPrefix.Empty, Patience) { IsOfFollower = true };
-        for (var follower = 1; follower < ViewRequest.MaxOnKey; follower++)
-            ReplyOf<ViewOpen>(Other.Send(open));
+        (ViewPurpose, int)[] room = [(ViewPurpose.Listing, 4), (ViewPurpose.Cut, 3), (ViewPurpose.Save, 1)];
+        foreach (var (purpose, places) in room)
+        {
+            var open = new OpenView(KeyPrefix.Empty, Patience) { Purpose = purpose };
+            for (var place = 0; place < places; place++)
+                ReplyOf<ViewOpen>(Other.Send(open));
 
-        ReplyOf<Unavailable>(Other.Send(open));
-        Assert.Equal(nameof(ViewOpen), Opening().Finish());
+            ReplyOf<Unavailable>(Other.Send(open));
+        }
     }
 
     [Fact]

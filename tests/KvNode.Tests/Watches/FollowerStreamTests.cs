@@ -105,7 +105,8 @@ public sealed class FollowerStreamTests
 
         Assert.Equal(7, CutsOf(host).Count);
         Assert.All(
-            _asked.OfType<OpenView>(), open => Assert.Equal((true, ViewRank.Admin), (open.IsOfFollower, open.Rank)));
+            _asked.OfType<OpenView>(),
+            open => Assert.Equal((ViewPurpose.Cut, ViewRank.Admin), (open.Purpose, open.Rank)));
     }
 
     [Fact]

@@ -136,17 +136,13 @@ public sealed class FollowerTests : FollowerTest
     }
 
     [Fact]
-    public async Task Only_a_follower_asks_for_views_that_leave_the_last_one_free()
+    public async Task A_follower_asks_for_the_views_that_are_kept_for_backups()
     {
-        await Save();
-        Assert.Equal([false], Views.AreOfFollower.Distinct());
-        Views.AreOfFollower.Clear();
-
         var stream = await Start();
         await stream.ResetAsync();
         await Reach(stream, "1");
 
-        Assert.Equal([true], Views.AreOfFollower.Distinct());
+        Assert.Equal([true], Views.AreForBackup.Distinct());
     }
 
     [Fact]
