@@ -6,10 +6,16 @@ namespace KvCommands.Snapshots;
 internal static partial class PointOption
 {
     /// <param name="verb">What the command does with the point.</param>
-    public static Option<DateTimeOffset?> Create(string verb, bool isRequired = false) => new("--at")
+    public static Option<DateTimeOffset?> Create(string verb, bool isRequired = false) => Named(
+        "--at",
+        $"{verb} the newest point no later than this, such as 2030-01-31T12:00:00Z"
+        + (isRequired ? "" : " [default: the newest point]"),
+        isRequired);
+
+    /// <summary>Any option that takes such a time.</summary>
+    public static Option<DateTimeOffset?> Named(string name, string description, bool isRequired = false) => new(name)
     {
-        Description = $"{verb} the newest point no later than this, such as 2030-01-31T12:00:00Z"
-            + (isRequired ? "" : " [default: the newest point]"),
+        Description = description,
         HelpName = "TIME",
         Required = isRequired,
         CustomParser = given =>
@@ -18,7 +24,7 @@ internal static partial class PointOption
             if (Cells.TryParseTime(Simplified(text), out var time))
                 return time;
             given.AddError(
-                $"--at is {Cells.Quote(text)}, but must be an ISO 8601 time with a zone, "
+                $"{name} is {Cells.Quote(text)}, but must be an ISO 8601 time with a zone, "
                 + "such as 2030-01-31T12:00:00Z.");
             return null;
         },

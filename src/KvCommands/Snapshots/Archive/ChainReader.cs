@@ -40,8 +40,15 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         IEnumerable<ChangeFile> files, Func<string, bool> isWanted)
     {
         using var buffer = new MemoryStream();
-        foreach (var (file, content) in Groups(files).SelectMany(FetchAll))
-            yield return Unpack(file, content, buffer, isWanted);
+        var fetched = new Queue<(ChangeFile File, FileContent? Content)>();
+        using var workers = new PartWorkers<(ChangeFile, FileContent?)>(FilesAtOnce, fetched.Enqueue);
+        foreach (var group in Groups(files))
+        {
+            group.ForEach(file => workers.Start(() => (file, Fetch(file))));
+            workers.Finish();
+            while (fetched.TryDequeue(out var next))
+                yield return Unpack(next.File, next.Content, buffer, isWanted);
+        }
     }
 
     /// <summary>Checks every line of every branch.</summary>
@@ -99,16 +106,6 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         }
 
         yield return group;
-    }
-
-    private List<(ChangeFile File, FileContent? Content)> FetchAll(List<ChangeFile> group)
-    {
-        var fetched = new List<(ChangeFile, FileContent?)>();
-        using var workers = new PartWorkers<(ChangeFile, FileContent?)>(FilesAtOnce, fetched.Add);
-        foreach (var file in group)
-            workers.Start(() => (file, Fetch(file)));
-        workers.Finish();
-        return fetched;
     }
 
     private FileContent? Fetch(ChangeFile file)

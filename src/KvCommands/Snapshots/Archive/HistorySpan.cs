@@ -11,6 +11,9 @@ namespace KvCommands.Snapshots.Archive;
 internal sealed record HistorySpan(
     StoredSnapshot Snapshot, ChangeFile Last, DateTimeOffset? CoveredUntil, DateTimeOffset? PointBefore)
 {
+    /// <summary>The time of its first point.</summary>
+    public DateTimeOffset First => Snapshot.Changes.Points.First(Snapshot.Changes.IsLinked).Point!.Value;
+
     /// <param name="snapshots">Each has a manifest.</param>
     /// <returns>The newest first. They leave out the points behind a missing file.</returns>
     public static IEnumerable<HistorySpan> AllOf(IEnumerable<StoredSnapshot> snapshots)

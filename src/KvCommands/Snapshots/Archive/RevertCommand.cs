@@ -77,6 +77,6 @@ internal static class RevertCommand
         foreach (var line in reverter.Describe())
             progress.Note(line);
         if (reverter.Left > 0 && !isDryRun)
-            throw new CommandFailure(ExitCode.ConditionFailed, "The keys marked 'leave' may still differ from the point.");
+            throw new CommandFailure(ExitCode.ConditionFailed, "The keys marked 'leave' may differ from the point.");
     }
 }

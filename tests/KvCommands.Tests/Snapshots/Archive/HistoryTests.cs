@@ -162,13 +162,26 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_long_chain_is_read_by_a_few_threads()
+    {
+        using var writer = await Begin();
+        for (var point = 0; point < 100; point++)
+            Point(writer);
+        var threads = new HashSet<Thread>();
+        var store = new WatchedStore(Store, Time) { Before = _ => threads.Add(Thread.CurrentThread) };
+
+        Assert.Single(new KeyHistory(store, "a", Progress).Read(Catalog.List()));
+        Assert.InRange(threads.Count, 1, 33);
+    }
+
+    [Fact]
     public void A_value_cannot_steer_the_terminal()
     {
         var version = new KvVersion((ulong)Samples.Now.ToUnixTimeMilliseconds() << 20);
         var state = new KeyState(new("k", "\e[2J\n"u8.ToArray()) { Version = version }, UndoAt: null);
 
-        Assert.Matches(@"^put +2030-01-31T00:00:00\.000Z  - +\\x1b\[2J\\n$", HistoryCommand.RowOf(state));
-        Assert.StartsWith("""{"valueBase64":"G1sySgo=","version":""", HistoryCommand.JsonOf(state));
+        Assert.Matches(@"^put +2030-01-31T00:00:00\.000Z  - +\\x1b\[2J\\n$", HistoryText.RowOf(state));
+        Assert.StartsWith("""{"valueBase64":"G1sySgo=","version":""", HistoryText.JsonOf(state));
     }
 
     private List<(string, DateTimeOffset?)> History(string key) =>
