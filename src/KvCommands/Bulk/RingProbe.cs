@@ -69,14 +69,17 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
         try
         {
             using var answer = await _http.SendAsync(request, cancellation);
-            var identity = answer.IsSuccessStatusCode
+            var report = answer.IsSuccessStatusCode
                 ? JsonSerializer.Deserialize<Report>(
-                    await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)?.Ring?.Identity
+                    await answer.Content.ReadAsByteArrayAsync(cancellation), JsonSerializerOptions.Web)
                 : null;
+            var identity = report?.Ring?.Identity;
             var named = answer.Headers.TryGetValues(RingIdentity.Header, out var names) ? names.First() : null;
             return new(node, answer.StatusCode, identity, answer.Headers.Date)
             {
                 Ring = identity ?? (named == RingIdentity.Unnamed ? null : named),
+                IsUnnamed = identity is null && named == RingIdentity.Unnamed,
+                Unreached = [.. (report?.Members ?? []).Where(one => !one.IsReachable).Select(one => one.Address)],
             };
         }
         catch (Exception e) when (IsNoAnswer(e) || e is JsonException)
@@ -111,7 +114,9 @@ internal sealed class RingProbe(KvClientOptions options, HttpMessageHandler hand
     private static bool IsNoAnswer(Exception e) =>
         e is HttpRequestException or OperationCanceledException or SocketException;
 
-    private sealed record Report(RingReport? Ring);
+    private sealed record Report(RingReport? Ring, MemberReport[]? Members);
+
+    private sealed record MemberReport(string Address, bool IsReachable);
 
     private sealed record RingReport(string? Identity);
 }
@@ -122,6 +127,12 @@ internal sealed record NodeAnswer(Uri Node, HttpStatusCode Status, string? Ident
 {
     /// <summary>The <see cref="Identity"/>, which the nodes of later releases tell even when they refuse.</summary>
     public string? Ring { get; init; }
+
+    /// <summary>The node says that its ring has no identity yet.</summary>
+    public bool IsUnnamed { get; init; }
+
+    /// <summary>The members that the node cannot reach; none if it has refused.</summary>
+    public IReadOnlyList<string> Unreached { get; init; } = [];
 }
 
 internal sealed record SilentNode(Uri Node, string Reason);

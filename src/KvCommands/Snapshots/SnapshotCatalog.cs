@@ -35,7 +35,12 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
 
     /// <param name="id">Null for the newest.</param>
     /// <exception cref="CommandFailure">There is no such snapshot.</exception>
-    public StoredSnapshot Choose(string? id, Action<string> note) => id is null ? Newest(note) : Get(id);
+    public StoredSnapshot Choose(string? id, Action<string> note) => id is null ? Newest(List(), note) : Get(id);
+
+    /// <summary>The newest snapshot of each ring and prefix, for a command that only reads.</summary>
+    /// <exception cref="CommandFailure">There is none.</exception>
+    public List<StoredSnapshot> NewestOfEachSeries(Action<string> note) =>
+        [.. SnapshotChoice.BySeries(List()).Select(series => Newest(series, note)).DistinctBy(found => found.Id)];
 
     /// <returns>Null if the snapshot has no point.</returns>
     public ChangeFile? NewestPointOf(StoredSnapshot snapshot) => NewestPoint(snapshot, [snapshot])?.Point;
@@ -176,9 +181,8 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         }
     }
 
-    private StoredSnapshot Newest(Action<string> note)
+    private StoredSnapshot Newest(IReadOnlyList<StoredSnapshot> all, Action<string> note)
     {
-        var all = List();
         var last = SnapshotChoice.Newest(all, store.Name);
         var newest = NewestPoint(last, all)?.Snapshot ?? last;
         foreach (var later in all.SkipWhile(snapshot => snapshot.Id != newest.Id)

@@ -44,6 +44,8 @@ internal sealed class SnapshotRestorer(
     {
         var prefix = Narrower(snapshot.Manifest.Prefix, settings.Prefix);
         var canResume = settings.Resume && state?.Load() is not null;
+        if (settings is { IsDryRun: false, Existing: not ExistingKeys.Overwrite })
+            await _ring.RequireConditionalWritesAsync("restore");
         // Named keys are looked up in the snapshot first, since --overwrite is no remedy for a missing one.
         if (settings.Keys is null)
             await CheckKeysAsync(prefix, canResume);
@@ -56,7 +58,8 @@ internal sealed class SnapshotRestorer(
 
         await using var guard = _guard = new(client, "restore", settings.ViewTimeout, progress.Note);
         // Skipping keys may split a transaction in any case, and one key cannot split any.
-        var isGuarded = !settings.IsDryRun && settings.Existing != ExistingKeys.Keep && settings.Keys?.Sorted is not [_];
+        var isGuarded = settings is { IsDryRun: false, Existing: not ExistingKeys.Keep }
+            && settings.Keys?.Sorted is not [_];
         if (isGuarded)
             await OpenAsync(guard, prefix);
         // An empty ring has nothing of the interrupted run, whatever its state says.
@@ -118,7 +121,7 @@ internal sealed class SnapshotRestorer(
         }
     }
 
-    /// <summary>No view has watched the time between the two runs, in which a transaction may have been split.</summary>
+    /// <summary>No view has watched the time between the two runs, in which a transaction may have run.</summary>
     /// <param name="earlier">The entries that the interrupted run has written.</param>
     private async Task RequireUnchangedAsync(IEnumerable<Item> earlier)
     {

@@ -47,6 +47,9 @@ internal sealed class FakeRing : HttpMessageHandler
     /// <summary>Null = the API key may not ask for it.</summary>
     public string? Identity { get; set; }
 
+    /// <summary>Makes it report a new ring that waits for this node.</summary>
+    public string? MissingFounder { get; set; }
+
     /// <summary>What becomes of a request to <c>/health/live</c>.</summary>
     public SocketError Liveness { get; set; } = SocketError.Success;
 
@@ -66,7 +69,7 @@ internal sealed class FakeRing : HttpMessageHandler
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
     {
         if (request.RequestUri!.AbsolutePath == "/v0/cluster")
-            return Identity is null ? Answer(403, Problem(403)) : Answer(200, new { ring = new { Identity } });
+            return Cluster();
         if (request.RequestUri.AbsolutePath == "/v0/view")
             return Answer(409, new { type = "urn:akka-kv:problem:view-not-needed", detail = "no transactions" });
         if (request.RequestUri.AbsolutePath == "/health/live")
@@ -81,6 +84,16 @@ internal sealed class FakeRing : HttpMessageHandler
         {
             return batch is null ? Page(request.RequestUri.Query) : Batch(request, batch["operations"]!.AsArray());
         }
+    }
+
+    private HttpResponseMessage Cluster()
+    {
+        if (MissingFounder is null)
+            return Identity is null ? Answer(403, Problem(403)) : Answer(200, new { ring = new { Identity } });
+        var report = Answer(200, new { members = new[] { new { address = MissingFounder, isReachable = false } } });
+        report.Headers.Remove("Kv-Ring");
+        report.Headers.Add("Kv-Ring", "none");
+        return report;
     }
 
     private HttpResponseMessage Batch(HttpRequestMessage request, JsonArray operations)

@@ -5,6 +5,20 @@ namespace KvCommands.Tests.Snapshots;
 public sealed class RestoreTests : SnapshotTest
 {
     [Fact]
+    public async Task A_new_ring_that_lacks_a_founder_is_refused_at_once_unless_the_restore_overwrites()
+    {
+        await Save();
+        (Target.MissingFounder, Target.Date) = ("kv-3:4053", Samples.Now.AddYears(1));
+
+        var refusal = await Assert.ThrowsAsync<CommandFailure>(() => Restore());
+
+        Assert.Matches("waiting for kv-3:4053.*--overwrite", refusal.Message);
+        Assert.Empty(Target.Puts);
+        await Restore(new(Existing: ExistingKeys.Overwrite));
+        Assert.Equal(Source.Values, Target.Values);
+    }
+
+    [Fact]
     public async Task Odd_keys_and_a_line_beyond_the_limit_of_import_come_back()
     {
         (Source.Values["\0\n\"\uFFFF"], Source.Values["z\U0001F600"]) = ("\0", new('x', 9 << 20));

@@ -46,6 +46,21 @@ internal static class SnapshotChoice
         RequireOne(snapshots, manifest => manifest.Prefix, "prefixes", store);
     }
 
+    /// <summary>Splits the snapshots by ring and prefix. One without a manifest is put into every list.</summary>
+    /// <returns>At least one list. That with the newest snapshot comes first.</returns>
+    public static List<List<StoredSnapshot>> BySeries(IReadOnlyList<StoredSnapshot> snapshots)
+    {
+        List<List<StoredSnapshot>> all =
+        [
+            .. snapshots.Reverse().Select(SeriesOf).Where(series => series is not null).Distinct()
+                .Select(series => snapshots.Where(snapshot => (SeriesOf(snapshot) ?? series) == series).ToList()),
+        ];
+        return all.Count > 0 ? all : [[.. snapshots]];
+
+        static (string?, string)? SeriesOf(StoredSnapshot snapshot) =>
+            snapshot.Manifest is { } manifest ? (manifest.Ring, manifest.Prefix) : null;
+    }
+
     /// <summary>For a command that writes nothing, and so may guess which ring is meant.</summary>
     /// <param name="followed">At least one. Each has a manifest and a point.</param>
     public static List<StoredSnapshot> OfLatestRing(List<StoredSnapshot> followed, Action<string> warn)
