@@ -56,7 +56,8 @@ internal sealed class SnapshotRestorer(
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
-        await using var guard = _guard = new(client, "restore", settings.ViewTimeout, progress.Note);
+        await using var guard = new TransactionGuard(client, "restore", settings.ViewTimeout, progress.Note);
+        _guard = guard;
         // Skipping keys may split a transaction in any case, and one key cannot split any.
         var isGuarded = settings is { IsDryRun: false, Existing: not ExistingKeys.Keep }
             && settings.Keys?.Sorted is not [_];

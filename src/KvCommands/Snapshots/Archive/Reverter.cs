@@ -39,7 +39,8 @@ internal sealed class Reverter(
         saved.Verify(prefix, progress);
         await _ringTime.RefreshAsync();
         using var leftOut = new LeftOutNodes(client);
-        await using var guard = _guard = new(client, "revert", ViewTimeout, progress.Note);
+        await using var guard = new TransactionGuard(client, "revert", ViewTimeout, progress.Note);
+        _guard = guard;
         var view = await guard.OpenAsync(prefix);
         progress.Begin(isDryRun ? "Comparing" : "Reverting");
         var listing = (view?.ListAsync() ?? client.ListOfAllNodesAsync(prefix)).Select(Counted);
