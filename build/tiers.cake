@@ -14,7 +14,7 @@ static class Tiers
     private const string LastRelease = "ac782fd";
 
     // Today's nodes must refuse the one before the last.
-    private static readonly string[] Releases = ["b0f8ac7", LastRelease];
+    private static readonly string[] Releases = ["f22d68b", LastRelease];
 
     private const string PythonTools =
         "python3-aiohttp python3-django python3-django-redis python3-eventlet python3-freezegun python3-gevent "

@@ -80,8 +80,7 @@ const card = ({ ring, members }, member, top) => [
     ],
 ];
 
-/** A node of the previous release tells no journal, and has the URL only in the report of a reachable member. */
-function identity({ journal, report, url = report?.url }) {
+function identity({ journal, report, url }) {
     const details = [journal && `journal: ${journal}`, report && `release ${report.version}`].filter(Boolean);
     return h('p', { class: 'identity' },
         url && [h('a', { href: url }, url), ' '], h('span', { class: 'quiet' }, details.join(' · ')));

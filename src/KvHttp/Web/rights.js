@@ -41,7 +41,7 @@ async function askRights() {
     try {
         return await callerRights();
     } catch (error) {
-        // A proxy may not pass the route on, and a node of the previous release lacks it.
+        // A proxy may not pass the route on.
         if ([400, 403, 404].includes(error.status))
             return rights ?? everything;
         throw error;

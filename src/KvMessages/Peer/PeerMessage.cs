@@ -14,7 +14,7 @@ public sealed record PeerHello(string Node, ulong Incarnation) : PeerMessage(Nod
 {
     /// <summary>
     /// The time of sending, in milliseconds of the sender's monotonic clock. The answer echoes it and adds the
-    /// receiver's wall clock. Null = the sender's release does not compare clocks.
+    /// receiver's wall clock.
     /// </summary>
     public long? AskedAt { get; init; }
 
@@ -26,7 +26,7 @@ public sealed record PeerHello(string Node, ulong Incarnation) : PeerMessage(Nod
 
     /// <summary>
     /// Answers the last message that the sender has heard from the receiver, and so spares the receiver a probe of its
-    /// own. Null = none is recent, or the sender's release is older.
+    /// own. Null = none is recent.
     /// </summary>
     internal PeerAlive? Answer { get; init; }
 
@@ -64,24 +64,11 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     /// </summary>
     internal long? Lead { get; init; }
 
-    /// <summary>
-    /// The milliseconds by which the sender's wall clock is further ahead than <see cref="Time"/> and
-    /// <see cref="Lead"/> say. Only 1.1.0-alpha.0.2223 sends any, for five minutes after its clock has jumped.
-    /// </summary>
-    internal long Jump { get; init; }
-
     /// <summary>True until a majority of clocks has agreed in the sender's run.</summary>
     internal bool IsGuessing { get; init; }
 
     /// <summary>
-    /// Set by every release from 1.1.0-alpha.0.2223 on. Without it, a node of that release would judge expiry without
-    /// the <see cref="Jump"/>, and so by another time than this node.
-    /// </summary>
-    internal bool FollowsJumps { get; init; }
-
-    /// <summary>
-    /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line; null = its release
-    /// announces none.
+    /// The sender's settings that should be the same on all nodes, one <c>key=value</c> a line.
     /// </summary>
     public string? Settings { get; init; }
 
@@ -92,8 +79,7 @@ public sealed record PeerAlive(string Node, ulong Incarnation) : PeerMessage(Nod
     internal NodeFaults Faults { get; init; }
 
     /// <summary>
-    /// The sender's clock for <see cref="ForwardTransaction.Until"/>; null = it takes no forwarded transactions now, or
-    /// its release knows none.
+    /// The sender's clock for <see cref="ForwardTransaction.Until"/>; null = it takes no forwarded transactions now.
     /// </summary>
     internal TimeSpan? ForwardClock { get; init; }
 

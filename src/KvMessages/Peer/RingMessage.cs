@@ -7,9 +7,6 @@ public abstract record RingMessage(string Node)
     /// <summary>The sender's <see cref="PeerProtocol"/>.</summary>
     internal uint Protocol { get; init; } = PeerProtocol.Current;
 
-    /// <summary>The highest level of a ring that the sender supports.</summary>
-    public int Level { get; init; }
-
     /// <summary>The sender's <c>kv.replication.default-from</c>; 1,024 for <c>all</c>, 0 while it starts.</summary>
     public int DefaultFrom { get; init; }
 

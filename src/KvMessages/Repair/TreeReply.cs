@@ -12,7 +12,7 @@ public abstract record TreeReply : ReplicaReply;
 public sealed record Roots(IReadOnlyList<PartitionSummary> Partitions, int Copies, Version Highest, bool HasMoved)
     : TreeReply
 {
-    /// <summary>How the node's clients fare; null = its release does not say.</summary>
+    /// <summary>How the node's clients fare; null = it does not say.</summary>
     public RequestTally? Clients { get; init; }
 
     /// <summary>The node has yet to merge the backups of a restored ring.</summary>

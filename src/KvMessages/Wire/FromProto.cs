@@ -104,9 +104,7 @@ internal static class FromProto
         Time = proto.Time,
         RingTime = proto.HasRingTime ? proto.RingTime : null,
         Lead = proto.HasLeadMs ? proto.LeadMs : null,
-        Jump = proto.JumpMs,
         IsGuessing = proto.IsGuessing,
-        FollowsJumps = proto.FollowsJumps,
         Settings = proto.HasSettings ? proto.Settings : null,
         Faults = (NodeFaults)proto.Faults,
         SentAt = proto.HasSentAt ? proto.SentAt : null,
@@ -126,7 +124,6 @@ internal static class FromProto
 
     public static RingDigest Map(Proto.RingDigest proto) => new(Valid.Node(proto.Node), proto.Ring)
     {
-        Level = (int)Math.Min(proto.Level, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,
@@ -137,7 +134,6 @@ internal static class FromProto
 
     public static RingNews Map(Proto.RingNews proto) => new(Valid.Node(proto.Node), proto.State, proto.IsAnswer)
     {
-        Level = (int)Math.Min(proto.Level, int.MaxValue),
         DefaultFrom = (int)Math.Min(proto.DefaultFrom, Version.MaxField + 1),
         Grace = proto.GraceS > 0 ? TimeSpan.FromSeconds(proto.GraceS) : null,
         IsRestoring = proto.IsRestoring,

@@ -154,9 +154,7 @@ internal static class ToProto
             proto.RingTime = ringTime;
         if (alive.Lead is { } lead)
             proto.LeadMs = lead;
-        proto.JumpMs = alive.Jump;
         proto.IsGuessing = alive.IsGuessing;
-        proto.FollowsJumps = alive.FollowsJumps;
         if (alive.Settings is { } settings)
             proto.Settings = settings;
         if (alive.Profile.Url is { } url)
@@ -227,7 +225,6 @@ internal static class ToProto
     {
         Node = digest.Node,
         Ring = digest.Ring,
-        Level = (uint)digest.Level,
         DefaultFrom = (uint)digest.DefaultFrom,
         GraceS = uint.CreateSaturating(digest.Grace?.TotalSeconds ?? 0),
         IsRestoring = digest.IsRestoring,
@@ -241,7 +238,6 @@ internal static class ToProto
         Node = news.Node,
         State = news.State,
         IsAnswer = news.IsAnswer,
-        Level = (uint)news.Level,
         DefaultFrom = (uint)news.DefaultFrom,
         GraceS = uint.CreateSaturating(news.Grace?.TotalSeconds ?? 0),
         IsRestoring = news.IsRestoring,

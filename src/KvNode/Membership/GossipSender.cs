@@ -95,7 +95,6 @@ internal sealed class GossipSender(
         where T : RingMessage =>
         message with
         {
-            Level = (int)RingHeader.Supported,
             DefaultFrom = DefaultFrom,
             Zone = start.Consent.Zone,
             Grace = grace.Own,

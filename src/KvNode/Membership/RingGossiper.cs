@@ -29,14 +29,11 @@ internal sealed class RingGossiper(
     private readonly RingAdvice _advice = new(Context.GetLogger());
     private readonly RestoreListener _restore = new(start.Restore);
 
-    private GossipAdmission Admission => field ??= new(peers.Gate, node.System.EventStream, _warnings);
-
     public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(MetOtherRing));
-        Context.System.EventStream.Subscribe(Self, typeof(AskForLevel));
         UpdateStatus();
         _gossipSender.TellAll(_gossipSender.Digest(_rules.Saved));
         founding.Search(Self);
@@ -80,9 +77,6 @@ internal sealed class RingGossiper(
             case PeersGreeted:
                 _rules.HasGreeted = true;
                 Save();
-                break;
-            case AskForLevel ask:
-                _gossipSender.AskForRing(ask.Node, _rules.Saved);
                 break;
             case OwnData data:
                 Open(data);
@@ -135,7 +129,8 @@ internal sealed class RingGossiper(
     private void OnGossip(RingMessage message)
     {
         grace.Hear(message);
-        var isAdmitted = Admission.TryAdmit(message);
+        var isAdmitted = peers.Gate.TryAdmit(message.Node, message.Protocol);
+        _warnings.ReportRefused(message.Node, isAdmitted ? null : ReleaseGate.Refusal);
         switch (message)
         {
             case RingNews news when isAdmitted:
@@ -144,8 +139,7 @@ internal sealed class RingGossiper(
             case RingDigest same when isAdmitted && same.Ring == _rules.Saved.Version:
                 Hear(same);
                 break;
-            // A starting node cannot answer a probe yet, and a joiner needs the ring before it can.
-            case RingDigest other when (isAdmitted || other.IsStarting) && other.Ring != _rules.Saved.Version:
+            case RingDigest other when isAdmitted:
                 Answer(other);
                 break;
             // A stranger that takes this node for a member may show that it has lost its folder, whatever its release.

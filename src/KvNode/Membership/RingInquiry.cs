@@ -27,7 +27,6 @@ internal sealed class RingInquiry(
 
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly RingDigest _request = RequestOf(node);
-    private readonly ReleaseGate _gate = new();
     private readonly List<string> _nodes = [];
     private readonly SortedDictionary<string, string> _findings = new(StringComparer.Ordinal);
     private RingNews? _ringOfOne;
@@ -35,8 +34,7 @@ internal sealed class RingInquiry(
     public ITimerScheduler Timers { get; set; } = null!;
 
     /// <summary>No ring has the version 0, so whoever gets this answers with its own.</summary>
-    public static RingDigest RequestOf(NodeContext asker) =>
-        new(asker.Remoting.Address, 0) { Level = (int)RingHeader.Supported };
+    public static RingDigest RequestOf(NodeContext asker) => new(asker.Remoting.Address, 0);
 
     protected override void PreStart()
     {
@@ -66,15 +64,12 @@ internal sealed class RingInquiry(
             case RingDigest:
                 _nodes.ForEach(Ask);
                 break;
-            case RingNews news when _gate.Hear(news).Standing == Standing.Admitted:
+            case RingNews news when ReleaseGate.Knows(news.Protocol):
                 Hear(news);
                 break;
             case RingNews news:
-                Check(news.Node);
-                break;
-            case PeerAlive alive:
-                _gate.Hear(alive);
-                Check(alive.Node);
+                outcome.TrySetException(ReleaseGate.FailedStart(news.Node));
+                Context.Stop(Self);
                 break;
             case TimeUp:
                 End(_ringOfOne);
@@ -131,26 +126,6 @@ internal sealed class RingInquiry(
         if (_ringOfOne is null)
             Timers.StartSingleTimer("end", new TimeUp(), 4 * SearchInterval);
         _ringOfOne = news;
-    }
-
-    /// <summary>Finds out more about the release of a node that has answered.</summary>
-    private void Check(string name)
-    {
-        if (_gate[name].Refusal is { } refusal)
-        {
-            outcome.TrySetException(new IOException($"the member {name} {refusal}"));
-            Context.Stop(Self);
-        }
-        else if (_gate[name].Standing == Standing.Unknown)
-        {
-            // Under its own name, this node would count as up at a member that knows it.
-            var hello = new PeerHello($"starting.{node.Remoting.Address}", node.Remoting.Run) { AskedAt = 0 };
-            node.Remoting.Resolve(name, PeerMonitor.Name).Tell(hello, Self);
-        }
-        else
-        {
-            Ask(name);
-        }
     }
 
     private void Ask(string name) => node.Remoting.Resolve(name, RingGossiper.Name).Tell(_request, Self);

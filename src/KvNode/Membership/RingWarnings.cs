@@ -100,7 +100,7 @@ internal sealed class RingWarnings(NodeContext node, TimeSpan remindInterval, in
             log.Warning(MembershipEvents.CopiesDiffer, its, peer.Node, RingCopies.TextOf(defaultFrom));
     }
 
-    /// <param name="refusal">See <see cref="Peers.PeerRelease.Refusal"/>.</param>
+    /// <param name="refusal">Worded to follow the peer's name; null if the peer is admitted.</param>
     public void ReportRefused(string peer, string? refusal)
     {
         if (IsDue(MembershipEvents.PeerRefused, peer, refusal))

@@ -35,7 +35,6 @@ internal sealed class PeerMonitor(
 
     private PollTimer _polls = null!;
     private PeerLiveness _liveness = null!;
-    private PeerAdmission _admission = null!;
 
     public ITimerScheduler Timers { get; set; } = null!;
 
@@ -57,10 +56,8 @@ internal sealed class PeerMonitor(
     protected override void PreStart()
     {
         Context.System.EventStream.Subscribe(Self, typeof(RemotingLifecycleEvent));
-        Context.System.EventStream.Subscribe(Self, typeof(CheckRelease));
         _polls = new PollTimer(settings, node.Time, Timers, Self);
         _liveness = new PeerLiveness(node, settings, peers, _greeting, _log, Probe);
-        _admission = new PeerAdmission(peers.Gate, Context.System.EventStream, Self, ProbeAny, _liveness.Refuse);
         peers.Changed += _polls.Notify;
         detector.Advanced += _polls.Notify;
         clocks.Steps.Raised += _polls.PollNow;
@@ -79,10 +76,8 @@ internal sealed class PeerMonitor(
     {
         switch (message)
         {
-            case PeerMessage heard when !_admission.TryAdmit(heard, Sender):
-                break;
-            case CheckRelease check:
-                _admission.Advance(check.Node);
+            case PeerMessage heard when !peers.Gate.TryAdmit(heard.Node, heard.Protocol):
+                _liveness.Refuse(heard.Node, $"it {ReleaseGate.Refusal}");
                 break;
             case PeerHello hello:
                 Answer(hello);
@@ -213,22 +208,10 @@ internal sealed class PeerMonitor(
         var address = peer.Member.Address;
         if (!_monitors.TryGetValue(peer, out var monitor))
             _monitors[peer] = monitor = node.Remoting.Resolve(address, Name);
-        var hello = HelloTo(address);
+        var hello = _hello with { Own = detector.OwnFor(address), Seen = detector.SeenOf(address) };
         _plan.Of(peer).Sent(Now, peer.Silence, hello.Own);
         monitor.Tell(clocks.Ask(peer, hello, Alive), Self);
     }
-
-    /// <summary>A node outside the ring gets a stamp that no clock has reached, so its answer measures none.</summary>
-    private void ProbeAny(string address)
-    {
-        if (peers.FindOther(address) is { } peer)
-            Probe(peer);
-        else
-            node.Remoting.Resolve(address, Name).Tell(HelloTo(address) with { AskedAt = long.MaxValue }, Self);
-    }
-
-    private PeerHello HelloTo(string address) =>
-        _hello with { Own = detector.OwnFor(address), Seen = detector.SeenOf(address) };
 
     private sealed record HelloTimeout;
 

@@ -4,40 +4,36 @@ using KvMessages.Peer;
 namespace KvNode.Peers;
 
 /// <summary>
-/// The one check of other nodes' releases. Until a node is admitted, this one does not serve it, count its answers to
-/// probes, or merge its ring. So no other code meets an older release. Thread-safe. Read <see cref="PeerRelease"/>
-/// next, then <see cref="PeerAdmission"/>.
+/// The one check of other nodes' releases, by the <see cref="PeerProtocol"/> in their probes and gossip. Until a node
+/// is admitted, this one does not serve it, count its answers to probes, or merge its ring. So no other code meets an
+/// older release. Thread-safe.
 /// </summary>
 internal sealed class ReleaseGate
 {
-    private readonly ConcurrentDictionary<string, PeerRelease> _nodes = new(StringComparer.OrdinalIgnoreCase);
+    /// <summary>Why a node cannot take part, worded to follow its name.</summary>
+    public const string Refusal =
+        $"runs a release older than {Oldest}, which cannot share a ring with this one. Either upgrade all nodes to "
+        + $"{Oldest} first, or stop all nodes and then start them with this release. See docs/operate/upgrade.md";
+
+    private const string Oldest = "1.1.0-alpha.0.2418";
+
+    private readonly ConcurrentDictionary<string, bool> _isAdmitted = new(StringComparer.OrdinalIgnoreCase);
+
+    public static bool Knows(uint protocol) => protocol != PeerProtocol.None;
+
+    /// <summary>Ends a start that has met this node, which is refused.</summary>
+    public static IOException FailedStart(string node) => new($"the member {node} {Refusal}");
 
     /// <param name="node">As <c>host:port</c>.</param>
-    public PeerRelease this[string node] => _nodes.GetValueOrDefault(node);
+    public bool Admits(string node) => _isAdmitted.GetValueOrDefault(node);
 
-    public bool Admits(string node) => this[node].Standing == Standing.Admitted;
+    /// <summary>A node's latest message decides, since the node may have come back with another release.</summary>
+    public bool TryAdmit(string node, uint protocol) => _isAdmitted[node] = Knows(protocol);
 
-    public PeerRelease Hear(PeerMessage probe) => Update(probe.Node, known => known.After(probe));
-
-    public PeerRelease Hear(RingMessage gossip) => Update(gossip.Node, known => known.After(gossip));
-
-    /// <summary>Ends a start that has met a node which cannot share a ring with this one.</summary>
     /// <exception cref="IOException">One of these nodes is refused.</exception>
     public void ThrowIfRefused(IEnumerable<string> members)
     {
-        foreach (var member in members)
-        {
-            if (this[member].Refusal is { } refusal)
-                throw new IOException($"the member {member} {refusal}");
-        }
+        if (members.FirstOrDefault(member => !_isAdmitted.GetValueOrDefault(member, true)) is { } refused)
+            throw FailedStart(refused);
     }
-
-    private PeerRelease Update(string node, Func<PeerRelease, PeerRelease> change) =>
-        _nodes.AddOrUpdate(node, _ => change(default), (_, known) => change(known));
 }
-
-/// <summary>Gossip has changed a node's <see cref="Standing"/>, or has come from a node that has none yet.</summary>
-internal sealed record CheckRelease(string Node);
-
-/// <summary>A node is <see cref="Standing.Marked"/>, so the gossiper must ask for its level.</summary>
-internal sealed record AskForLevel(string Node);

@@ -4,7 +4,7 @@ namespace KvCluster.Tests.Releases;
 internal sealed class ReleasedBuild(string commit)
 {
     /// <summary>The release before the last one, which today's nodes refuse as a peer.</summary>
-    public const string TooOld = "b0f8ac7";
+    public const string TooOld = "f22d68b";
 
     public const string Latest = KvTesting.Releases.LastRelease.Commit;
 

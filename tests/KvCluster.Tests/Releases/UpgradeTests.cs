@@ -7,7 +7,7 @@ namespace KvCluster.Tests.Releases;
 /// <summary>Nodes of a released commit and of today's in one ring.</summary>
 public sealed partial class UpgradeTests : IDisposable
 {
-    private const string BothWays = "upgrade all nodes to 1.1.0-alpha.0.2223 first, or stop all nodes";
+    private const string BothWays = "upgrade all nodes to 1.1.0-alpha.0.2418 first, or stop all nodes";
 
     private static readonly ReleasedBuild Released = new(ReleasedBuild.Latest);
 

@@ -117,22 +117,13 @@ public sealed class BackupWatchTests : IDisposable
         Assert.Equal([true, false, true], haveCuts);
     }
 
-    [Theory]
-    [InlineData("a")]
-    [InlineData("b")]
-    [InlineData(null)]
-    public async Task The_watch_is_refused_only_if_every_node_is_too_old(string? upgraded)
+    [Fact]
+    public async Task A_node_that_knows_no_followers_refuses_the_watch()
     {
-        var kv = Connect(
-            request => request.RequestUri!.Host == upgraded ? Events(Synced("1")) : Problem(400, "bad-parameter"),
-            hosts: ["a", "b"]);
+        var kv = Connect(_ => Problem(400, "bad-parameter"));
 
-        var error = await Record.ExceptionAsync(() => kv.WatchForBackupAsync("", null, default).FirstAsync().AsTask());
-
-        if (upgraded is null)
-            Assert.StartsWith("No node is new enough", Assert.IsType<KvRefusedException>(error).Message);
-        else
-            Assert.Null(error);
+        await Assert.ThrowsAsync<KvRefusedException>(
+            () => kv.WatchForBackupAsync("", null, default).FirstAsync().AsTask());
     }
 
     private static async Task<BackupCut> FirstCutAsync(KvClient kv) =>

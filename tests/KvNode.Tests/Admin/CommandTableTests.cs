@@ -45,7 +45,7 @@ public sealed class CommandTableTests
         b:1 - no 2 - - - - - dead - - - it is gone
         c:1 ready yes 3 0 0 B 0 -1.5 ms 0 member - - -
         Repairs and moves since these nodes started: 7 entries copied (1 KiB), 2 rows purged
-        The ring has no identity yet: one is assigned when all its nodes are up and run this release
+        The ring has no identity yet: one is assigned when all its nodes are up
         """ + Unpadded(RingNotes.Verdict(Cluster)),
         Unpadded(ClusterTables.Status(Cluster)));
 

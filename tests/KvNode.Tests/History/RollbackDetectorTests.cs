@@ -100,7 +100,7 @@ public sealed class RollbackDetectorTests
         _detector.Hear("b:1", null, null);
         _detector.Hear("unadmitted:1", null, null);
         foreach (var node in (string[])["b:1", "c:1", "stranger:1"])
-            peers.Gate.Hear(new PeerHello(node, 1));
+            peers.Gate.TryAdmit(node, PeerProtocol.Current);
 
         Assert.True(askers.MustWait(new Address("akka.tcp", "kv", "unadmitted", 1)));
         Assert.False(askers.MustWait(new Address("akka.tcp", "kv", "b", 1)));

@@ -31,7 +31,7 @@ public sealed class ForeignGossipTests : GossiperTest
         gossiper.Tell(new RingNews("b:1", foreign, IsAnswer: true), TestActor);
         gossiper.Tell(new RingNews("b:1", foreign), TestActor);
 
-        Assert.Equal(new RingNews("a:1", Initial.ToString(), IsAnswer: true) { Level = 5 }, ExpectMsg<RingNews>());
+        Assert.Equal(new RingNews("a:1", Initial.ToString(), IsAnswer: true), ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 

@@ -104,7 +104,6 @@ public sealed class RaiseLevelTests : ActorTest
     public void The_ring_of_a_node_that_is_too_old_is_not_merged_and_the_node_is_reported()
     {
         Open();
-        _peers.Gate.Hear(new PeerAlive("b:1", 1) { Protocol = PeerProtocol.None });
         var news = News(Two.Copying(new TakeIn("c:1"))) with { Protocol = PeerProtocol.None };
 
         EventFilter.Warning(contains: "b:1 cannot take part in this ring, because it runs a release older").ExpectOne(
@@ -115,15 +114,16 @@ public sealed class RaiseLevelTests : ActorTest
     }
 
     [Fact]
-    public void A_starting_node_gets_the_ring_before_it_is_admitted()
+    public void A_joiner_that_is_too_old_is_reported_and_gets_no_ring()
     {
-        _gossiper.Tell(new RingDigest("c:1", 0) { Protocol = PeerProtocol.None, Level = 1 }, TestActor);
+        EventFilter.Warning(contains: "c:1 cannot take part in this ring").ExpectOne(
+            () => _gossiper.Tell(new RingDigest("c:1", 0) { Protocol = PeerProtocol.None }, TestActor));
 
-        Assert.Equal(Two.ToString(), ExpectMsg<RingNews>().State);
+        _gossiper.Tell(new Identify(1), TestActor);
+        ExpectMsg<ActorIdentity>();
     }
 
-    private static RingNews News(RingState ring) =>
-        new("b:1", ring.ToString()) { Level = (int)RingHeader.Supported, DefaultFrom = RingCopies.All };
+    private static RingNews News(RingState ring) => new("b:1", ring.ToString()) { DefaultFrom = RingCopies.All };
 
     private void Open(bool hasTransactions = false) =>
         _gossiper.Tell(new OwnData(() => false, _ => { }) { HasTransactions = hasTransactions });

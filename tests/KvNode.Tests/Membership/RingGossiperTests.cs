@@ -10,8 +10,8 @@ public sealed class RingGossiperTests : GossiperTest
     {
         Start();
 
-        Assert.Equal(new RingDigest("a:1", Initial.Version) { Level = 5 }, B.ExpectMsg<RingDigest>());
-        Assert.Equal(new RingDigest("a:1", Initial.Version) { Level = 5 }, C.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", Initial.Version), B.ExpectMsg<RingDigest>());
+        Assert.Equal(new RingDigest("a:1", Initial.Version), C.ExpectMsg<RingDigest>());
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class RingGossiperTests : GossiperTest
         gossiper.Tell(new RingDigest("b:1", Initial.Version), TestActor);
         gossiper.Tell(new RingDigest("b:1", 5), TestActor);
 
-        Assert.Equal(new RingNews("a:1", Initial.ToString()) { Level = 5 }, ExpectMsg<RingNews>());
+        Assert.Equal(new RingNews("a:1", Initial.ToString()), ExpectMsg<RingNews>());
         ExpectNoMsg(TimeSpan.FromMilliseconds(50));
     }
 
@@ -182,7 +182,7 @@ public sealed class RingGossiperTests : GossiperTest
     {
         var gossiper = Start();
         var identified = Initial.With(new RingHeader(RingLevel.Identified, 7, RingCopies.Of(2)));
-        gossiper.Tell(new RingNews("b:1", identified.ToString()) { Level = 5 }, TestActor);
+        gossiper.Tell(new RingNews("b:1", identified.ToString()), TestActor);
         gossiper.Tell(new OwnData(() => false, _ => { }), TestActor);
 
         gossiper.Tell(new Together([new DeclareDead("b:1"), new DeclareDead("c:1")]), TestActor);

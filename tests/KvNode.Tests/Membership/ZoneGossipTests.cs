@@ -51,7 +51,7 @@ public sealed class ZoneGossipTests() : ActorTest(
         });
     }
 
-    private static RingNews News(RingState ring) => new("b:1", ring.ToString()) { Level = 3, DefaultFrom = 3 };
+    private static RingNews News(RingState ring) => new("b:1", ring.ToString()) { DefaultFrom = 3 };
 
     private IActorRef Start(RingState state, string zone)
     {

@@ -159,22 +159,6 @@ public sealed class ClockMonitorTests : ActorTest
     }
 
     [Fact]
-    public void A_jump_that_a_peer_tells_apart_is_part_of_its_clock_and_this_node_tells_none()
-    {
-        BothAnswer(ahead: 0);
-        var before = _time.Milliseconds;
-
-        _time.Set(66_000);
-        _monitor.Hear(
-            new PeerAlive("b:1", 1) { AskedAt = Ask("b:1").AskedAt, Time = before, Lead = 0, Jump = 66_000 });
-        _monitor.Poll();
-
-        Assert.Equal(before + 66_000, _clock.Expiry.Now);
-        var told = _monitor.Answer(Alive, new PeerHello("b:1", 1) { AskedAt = 5 });
-        Assert.Equal((before + 66_000, 0L, 0L, true), (told.Time, told.Lead, told.Jump, told.FollowsJumps));
-    }
-
-    [Fact]
     public void After_a_pause_only_answers_to_later_messages_end_the_doubt()
     {
         BothAnswer(ahead: 0);
@@ -208,6 +192,5 @@ public sealed class ClockMonitorTests : ActorTest
             AskedAt = Ask(node).AskedAt,
             Time = _time.Milliseconds + ahead,
             Lead = 0,
-            FollowsJumps = true,
         });
 }

@@ -9,7 +9,6 @@ case ",$RING_FOUNDERS," in
     if [ "$RING_BOOTSTRAP" = false ] && [ ! -e "$KV_DATA/ring" ]; then
       echo "This volume holds no ring, so the node waits for a member. To found a new ring, set ring.bootstrap=auto." >&2
     else
-      # An image that predates this variable ignores it, and only joins if it has KV_JOIN.
       export KV_FOUND_TOGETHER=on
     fi
     if [ "$RING_BOOTSTRAP" != true ]; then

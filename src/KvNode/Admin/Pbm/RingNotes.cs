@@ -24,7 +24,7 @@ internal static class RingNotes
     private static string OnCopies(ClusterReport cluster)
     {
         if (cluster.Ring is not { Identity: { } identity, Copies: { } copies })
-            return "\nThe ring has no identity yet: one is assigned when all its nodes are up and run this release";
+            return "\nThe ring has no identity yet: one is assigned when all its nodes are up";
         var others = cluster.Members.Select(member => member.Report).OfType<NodeReport>()
             .Select(report => (report.Address, Its: RingCopies.TextOf(report.DefaultFrom ?? RingCopies.All)))
             .Where(node => node.Its != copies)

@@ -5,7 +5,7 @@ namespace KvNode.Storage;
 /// <param name="message">Which table, and what is wrong with the row.</param>
 public sealed class EntryDamagedException(Key? key, string message) : EntryTableException(message)
 {
-    /// <summary>What a replica answers. An older peer quotes it to the role monitor, so it names no key.</summary>
+    /// <summary>What a replica answers. It names no key, since it travels on in other nodes' messages.</summary>
     internal const string ForAsker = "the row of this key is damaged or lost; overwrite the key to repair it";
 
     public Key? Key => key;
