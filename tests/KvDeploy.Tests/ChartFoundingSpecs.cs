@@ -36,6 +36,17 @@ public sealed class ChartFoundingSpecs
         Assert.Contains("must be at least ring.founders = 4", refusal.Message);
     }
 
+    [Theory]
+    [InlineData("false", false)]
+    [InlineData("true", true)]
+    public async Task A_restore_may_split_transactions_only_with_a_consent_of_its_own(string value, bool isAllowed)
+    {
+        var chart = await Chart.Render(
+            $"--set=ring.bootstrap=true,ring.restoreFrom=/backups,ring.allowSplitTransactions={value}");
+
+        Assert.Equal(isAllowed, chart.EnvironmentOf(0).GetValueOrDefault("KV_ALLOW_SPLIT_TRANSACTIONS") == "on");
+    }
+
     [Fact]
     public async Task A_ring_from_a_snapshot_in_S3_gets_the_options_and_the_credentials_of_the_saves()
     {

@@ -242,7 +242,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
                 $"{Tcp}.transport-class=\"{typeof(DetourTransport).AssemblyQualifiedName}\"",
                 .. _ports.Select(port => $"{Tcp}.detours.{port.Named}={port.Free}"),
                 "kv.http.host=127.0.0.1", "kv.http.port=0", "kv.pbm.enabled=off", "kv.repair.interval=off",
-                $"kv.storage.journal={_journal}", .. BusyMachine.Settings,
+                $"kv.storage.journal={_journal}", "kv.ring.allow-split-transactions=on", .. BusyMachine.Settings,
                 .. Repairs.Quick, .. hasZones ? [$"kv.node.zone={"abc"[node]}"] : Array.Empty<string>(),
             ]));
         if (data != stored)

@@ -12,6 +12,41 @@ public sealed class TransactionRestoreSpecs
     private static readonly NodeSettings Defaults = NodeSettings.Read(ConfigLayers.Reference);
     private static readonly CopyProgress Progress = new(NullLogger.Instance, TimeProvider.System, () => false);
 
+    private static readonly string[] Consenting = [.. Repairs.Quick, "kv.ring.allow-split-transactions=on"];
+
+    [Fact]
+    public async Task Several_nodes_serve_such_backups_only_with_consent_and_one_node_needs_none()
+    {
+        NodeErrors.Expect(2724);
+        await using var lost = await TestCluster.Start(1, Repairs.Quick);
+        await lost.Nodes.AreFounded();
+        await PutBoth(lost[0], "before");
+        await lost[0].Stop();
+        BackUp(lost[0]);
+        await using var restored = TestCluster.Empty();
+        Restore(lost[0], restored.Add());
+        Restore(lost[0], restored.Add());
+
+        await Task.WhenAll(restored.Nodes.Select(node => restored.Start(node, Repairs.Quick)));
+        foreach (var node in restored.Nodes)
+        {
+            await Eventually.Holds(
+                () => node.Host.Status.Reason?.Contains("from a snapshot instead") == true, "it points to snapshots");
+            Assert.Equal(503, (int?)(await node.Client.Get("a", "ack=1")).Status);
+        }
+
+        await Task.WhenAll(restored.Nodes.Select(node => node.Stop()));
+        await Task.WhenAll(restored.Nodes.Select(node => restored.Start(node, Consenting)));
+        await restored.Nodes.AreReady();
+        Assert.Equal(("before", "before"), await GetBoth(restored[1]));
+
+        await using var rescue = TestCluster.Empty();
+        Restore(lost[0], rescue.Add());
+        await rescue.Start(rescue[0], Repairs.Quick);
+        await rescue.Nodes.AreReady();
+        Assert.Equal(("before", "before"), await GetBoth(rescue[0]));
+    }
+
     [Fact, Needs(Need.Time)]
     public async Task All_nodes_allow_transactions_before_they_serve_even_one_whose_backup_is_from_before_the_first()
     {
@@ -27,7 +62,7 @@ public sealed class TransactionRestoreSpecs
         foreach (var former in lost.Nodes)
             Restore(former, restored.Add());
 
-        await Task.WhenAll(restored.Nodes.Select(node => restored.Start(node, Repairs.Quick)));
+        await Task.WhenAll(restored.Nodes.Select(node => restored.Start(node, Consenting)));
         await restored.Nodes.AreReady();
 
         Assert.All(restored.Nodes, node => Assert.True(node.Host.Replication.Ring.UsesTransactions));

@@ -30,6 +30,8 @@ ring:
   bootstrap: auto
   # A folder in the pods that holds one backup for each, under the pod's name. Empty = no restore.
   restoreFrom: ""
+  # Lets backups of a ring that used transactions found a ring, which may then hold only part of a transaction.
+  allowSplitTransactions: false
 
 # Founds a new ring from this snapshot in snapshots.place: its id, or "newest". Pods of an existing ring ignore it.
 # The nodes then get snapshots.s3, snapshots.secret and snapshots.claim too, and restart when those change.

@@ -6,6 +6,7 @@ using KvNode.Access;
 using KvNode.Commands.Secure;
 using KvNode.Logging;
 using KvNode.Membership;
+using KvNode.Repair;
 using KvNode.Storage;
 using KvPlatform;
 using KvPlatform.Text;
@@ -104,6 +105,11 @@ internal static class CommandLine
         Description = "listen beyond loopback without --secure; anyone who reaches the node then has full access",
     };
 
+    private static readonly Option<bool> AllowSplit = new("--allow-split-transactions")
+    {
+        Description = "found a ring from node backups even though they may hold only part of a transaction",
+    };
+
     private static readonly Option<bool> PrintConfig =
         new("--print-config") { Description = "print the effective configuration, with secrets masked, and exit" };
 
@@ -175,7 +181,7 @@ internal static class CommandLine
         var command = new Command("run", "Runs one node")
         {
             Config, Set, Host, HttpPort, HttpsPort, RemotePort, PbmPort, Data, Peers, Join, Zone, Stdin,
-            BindHost, BindPort, ClusterPort, ClusterBindPort, Journal, SecureFiles, Insecure, PrintConfig,
+            BindHost, BindPort, ClusterPort, ClusterBindPort, Journal, SecureFiles, Insecure, AllowSplit, PrintConfig,
         };
         RestoreOptions.AddToRun(command);
         command.SetAction(parsed =>
@@ -245,6 +251,8 @@ internal static class CommandLine
             yield return $"{AccessSettings.FolderKey}={ConfigLayers.Quote(secure)}";
         if (parsed.GetValue(Insecure))
             yield return $"{AccessSettings.InsecureKey}=on";
+        if (parsed.GetValue(AllowSplit))
+            yield return $"{RepairSettings.AllowSplitKey}=on";
         if (parsed.GetValue(Data) is { } data)
             yield return $"kv.node.data={ConfigLayers.Quote(data)}";
         if (parsed.CommandResult.Command.Options.Contains(Peers) && parsed.GetValue(Peers) is { } peers)

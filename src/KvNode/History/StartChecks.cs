@@ -165,7 +165,7 @@ internal static class StartChecks
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.HasTransactions && f.Origin.IsForeignTo(f.Ring),
             f => $"{DoubtOf(f)}{ForeignTransactions}. To restore the whole cluster instead, see "
-                + "docs/operate/backup.md"),
+                + "docs/operate/node-backups.md"),
         RefuseIf<RestoreFacts>(
             f => f.IsToBeFilled && f.Origin.WhyBroken(f.Ring) is not null && f.OldValue.Value is not null,
             f => DoubtOf(f)
@@ -174,7 +174,7 @@ internal static class StartChecks
                 + "To restore the whole cluster, stop all nodes, and start each from its own backup, with an empty "
                 + "data folder, with kv.ring.nodes naming all members, and without --join. To keep the ring's current "
                 + "data, give this node an empty data folder (and database schema) instead. Keep the present ones "
-                + "until you have checked the result. See docs/operate/backup.md"),
+                + "until you have checked the result. See docs/operate/node-backups.md"),
 
         // 9. Has a peer seen later data of this node? Peers may answer long after the start.
         RefillIf<RollbackFacts>(

@@ -1,8 +1,10 @@
 namespace KvNode.Repair;
 
-/// <summary>The sections <c>kv.repair</c> and <c>kv.tombstones</c>.</summary>
+/// <summary>The sections <c>kv.repair</c> and <c>kv.tombstones</c>, and the consent that a merge needs.</summary>
 public sealed record RepairSettings
 {
+    internal const string AllowSplitKey = "kv.ring.allow-split-transactions";
+
     /// <summary>The time between two repairs of a partition; null = only on command and after a ring change.</summary>
     public required TimeSpan? Interval { get; init; }
 
@@ -54,6 +56,9 @@ public sealed record RepairSettings
     /// </summary>
     internal int NarrowFrom { get; init; } = 4_096;
 
+    /// <summary>Whether backups with transactions may be merged into a ring of several nodes.</summary>
+    internal bool AllowsSplitTransactions { get; init; }
+
     internal static RepairSettings Read(SettingsReader reader)
     {
         var (min, max) = (TimeSpan.FromMilliseconds(10), TimeSpan.FromDays(3650));
@@ -70,6 +75,7 @@ public sealed record RepairSettings
             Timeout = reader.Duration("kv.repair.timeout", min),
             LookInterval = reader.Duration("kv.repair.look-interval", min),
             Grace = reader.DurationOr("off", "kv.tombstones.gc-grace", TimeSpan.FromSeconds(1), max),
+            AllowsSplitTransactions = reader.Switch(AllowSplitKey),
         };
     }
 }

@@ -17,6 +17,9 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
     /// <summary>Some backup has transactions, and the ring does not allow them yet.</summary>
     public bool AwaitsLevel { get; init; }
 
+    /// <summary>Several nodes would merge backups with transactions, and the operator has not consented.</summary>
+    public bool MaySplitTransactions { get; init; }
+
     /// <summary>Why the loaded snapshots cannot found the ring, and what to do.</summary>
     public string? SnapshotFault { get; init; }
 
@@ -39,6 +42,12 @@ internal sealed record BackupCheck(string? Foreign, string? TooFarApart, bool Ha
         (_, { } apart) =>
             $"{apart}. Restore the ring again, and replace or leave out the outdated backup. "
             + "To merge it anyway, run 'pbm kv accept-loss --force'",
+        _ when MaySplitTransactions =>
+            "the backups are of different moments, and their ring used transactions, so the new ring could hold only "
+            + "part of one. Found the ring from a snapshot instead, which holds whole transactions. If none ran while "
+            + "the backups were taken, or you accept that risk, restart every node without --restore and with "
+            + "--allow-split-transactions (in the chart, ring.allowSplitTransactions). "
+            + "See docs/operate/node-backups.md",
         _ => SnapshotFault,
     };
 }

@@ -11,8 +11,9 @@ internal sealed record RestoredBackup(string Node, ulong Ring, BackupShare? Shar
     /// <summary>What an operator must know of backups that have <see cref="HasTransactions"/>.</summary>
     public const string Caveat =
         "The backups of different nodes are of different moments, so a ring that is restored from them may hold only "
-        + "a part of a transaction that ran while they were taken. A snapshot ('akka-kv snapshot save') holds only "
-        + "whole transactions: see docs/operate/backup.md";
+        + "a part of a transaction that ran while they were taken. Such a restore needs "
+        + "--allow-split-transactions. A snapshot ('akka-kv snapshot save') holds only whole transactions: see "
+        + "docs/operate/node-backups.md";
 
     /// <summary>When it was taken, in Unix milliseconds; 0 = not known.</summary>
     public long Time { get; init; }

@@ -22,6 +22,7 @@ internal static class Variables
         ["KV_PEERS"] = "kv.ring.nodes",
         ["KV_JOIN"] = "kv.ring.join",
         ["KV_FOUND_TOGETHER"] = "kv.ring.found-together",
+        ["KV_ALLOW_SPLIT_TRANSACTIONS"] = "kv.ring.allow-split-transactions",
         ["KV_HTTP_HOST"] = "kv.http.host",
         ["KV_HTTP_PORT"] = "kv.http.port",
         ["KV_HTTPS_PORT"] = "kv.http.https-port",

@@ -8,7 +8,7 @@ metadata:
 data:
   {{- include "akka-kv.files" . | nindent 2 }}
 ---
-# Variables for start.sh. They stay out of the pods' template, so that changing them restarts no pod.
+# Variables for a pod's start. They stay out of the pods' template, so that changing them restarts no pod.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -21,3 +21,6 @@ data:
   RING_SERVICE: {{ include "akka-kv.domain" . }}:4053
   RING_BOOTSTRAP: {{ .Values.ring.bootstrap | quote }}
   RING_RESTORE_FROM: {{ .Values.ring.restoreFrom | quote }}
+  {{- if .Values.ring.allowSplitTransactions }}
+  KV_ALLOW_SPLIT_TRANSACTIONS: "on"
+  {{- end }}

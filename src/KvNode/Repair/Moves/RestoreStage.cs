@@ -96,6 +96,8 @@ internal sealed class RestoreStage(RepairContext repair, ILoggingAdapter log)
         {
             IsComplete = isComplete,
             AwaitsLevel = _hasTransactions && !ring.UsesTransactions,
+            MaySplitTransactions =
+                _hasTransactions && ring.Nodes.Count() > 1 && !repair.Settings.AllowsSplitTransactions,
             Loss = isComplete ? RestoreRules.LossOf(backups) : null,
         };
     }

@@ -59,6 +59,7 @@ internal sealed record NodeConfig(IReadOnlyList<string> Ring, IReadOnlyList<stri
               node { host = "{{address[0]}}", remote-port = {{address[1]}}, data = "{{hardware.Name}}" }
               ring.nodes = "{{string.Join(",", Ring)}}"
               ring.join = "{{string.Join(",", Join)}}"
+              ring.allow-split-transactions = on
               # The assemblies of sharding are not woven: they would read the real clock.
               cluster.sharding = off
               http.enabled = off
