@@ -142,13 +142,11 @@ public sealed class BackupWatchTests : IDisposable
         Content = new StringContent($$"""{"type":"urn:akka-kv:problem:{{type}}","status":{{status}}}"""),
     };
 
-    private KvClient Connect(
-        Func<HttpRequestMessage, HttpResponseMessage> script, string[]? hosts = null, TimeProvider? time = null)
+    private KvClient Connect(Func<HttpRequestMessage, HttpResponseMessage> script, TimeProvider? time = null)
     {
         var http = new HttpClient(new ScriptedHandler(script, _requests));
         var options = new KvClientOptions { TimeProvider = time ?? TimeProvider.System, PreferReplicas = false };
-        foreach (var host in hosts ?? ["a"])
-            options.Nodes.Add(new Uri($"http://{host}"));
+        options.Nodes.Add(new Uri("http://a"));
         var kv = new KvClient(options, () => http);
         _owned.AddRange([kv, http]);
         return kv;

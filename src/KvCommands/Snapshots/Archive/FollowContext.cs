@@ -26,10 +26,11 @@ internal sealed record FollowContext(
     public ChainWriter NewWriter(string id) =>
         new(Store, id, $"{1 + (Chance() % 0xFFFFFF):x6}", Settings.FileLength);
 
-    /// <summary>Whether the failure may pass by itself. Only a refusal of the API key or of an option cannot.</summary>
+    /// <summary>Whether the failure may pass by itself. A refusal of credentials or of an option cannot.</summary>
     public static bool MayPass(Exception failure) => failure switch
     {
         KvException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } => false,
+        CredentialsRefused => false,
         KvRefusedException refusal => refusal.ProblemType is "other-ring" or View.ClosedProblem,
         _ => failure is KvException or CommandFailure or IOException or InvalidDataException
             or UnauthorizedAccessException,

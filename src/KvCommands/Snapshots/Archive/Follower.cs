@@ -118,6 +118,7 @@ internal sealed class Follower(FollowContext context)
         run.Stop.ThrowIfCancellationRequested();
         try
         {
+            context.Store.RequireAccess();
             var ring = await context.Ring.ToldIdentityAsync() ?? throw new CommandFailure(
                 ExitCode.Unreachable, "The ring has no identity yet. It draws one once all its members have started.");
             await _ringTime.RefreshAsync();

@@ -30,6 +30,12 @@ internal interface ISnapshotStore : IDisposable
 
     /// <summary>Deletes a file durably, if it exists. A folder goes with its last file.</summary>
     Removal Delete(string id, string file);
+
+    /// <summary>Tries a small file, so that no large upload begins which could never be read back.</summary>
+    /// <exception cref="CredentialsRefused">Only other credentials, or more permissions, can help.</exception>
+    void RequireAccess()
+    {
+    }
 }
 
 /// <param name="Bytes">Empty if the size exceeds the reader's limit.</param>

@@ -57,19 +57,21 @@ internal static class S3Failures
             return (StoreTrouble.Full, $"{said} Make room in the bucket, or keep fewer snapshots.");
         if (status is 408 or 429 or (>= 500 and not 501) || code is "RequestTimeout" or "OperationAborted")
             return (StoreTrouble.Outage, said);
-        var advice = (status, code) switch
+        var advice = code switch
         {
             // Each provider has its own code for this, but their texts agree.
             _ when code == "SecondLevelDomainForbidden"
                 || answer.Message.Contains("virtual", StringComparison.OrdinalIgnoreCase) =>
                 "The store refuses path style. Use --s3-addressing virtual.",
-            (_, "NoSuchBucket") => "Create the bucket first, or check --s3-addressing.",
-            (_, "InvalidObjectState") => "The object is archived. Have the store restore it first.",
-            (_, "RequestTimeTooSkewed") => "Correct this machine's clock.",
-            (401 or 403, _) => "Check the credentials, and their permissions for the bucket.",
-            _ => CheckOptions,
+            "NoSuchBucket" => "Create the bucket first, or check --s3-addressing.",
+            "InvalidObjectState" => "The object is archived. Have the store restore it first.",
+            "RequestTimeTooSkewed" => "Correct this machine's clock.",
+            _ => null,
         };
-        return (StoreTrouble.Refusal, $"{said} {advice}");
+        // Amazon answers 400 to temporary credentials that have expired.
+        return advice is null && (status is 401 or 403 || code is "ExpiredToken" or "InvalidToken")
+            ? (StoreTrouble.Denial, $"{said} Check the credentials, and their permissions for the bucket.")
+            : (StoreTrouble.Refusal, $"{said} {advice ?? CheckOptions}");
     }
 
     private static IEnumerable<Exception> CausesOf(Exception failure)

@@ -19,7 +19,9 @@ internal static class S3Setup
         try
         {
             var config = Configure(address);
-            return new(FindCredentials(), config);
+            RequireCredentials();
+            // Without credentials of its own, a client looks them up for each request, and so notices a changed file.
+            return new(config);
         }
         catch (AmazonClientException e)
         {
@@ -51,14 +53,13 @@ internal static class S3Setup
         return config;
     }
 
-    private static AWSCredentials FindCredentials()
+    private static void RequireCredentials()
     {
         try
         {
             var credentials = DefaultAWSCredentialsIdentityResolver.GetCredentials();
             // The last source of the chain, the machine's role, fails only when it is used.
             _ = credentials.GetCredentials() ?? throw new AmazonClientException("No source has any.");
-            return credentials;
         }
         catch (Exception e)
         {

@@ -10,6 +10,9 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
     /// <summary>Far beyond any part, yet the sum over a snapshot's files cannot overflow.</summary>
     private const long MaxSize = 1L << 43;
 
+    /// <summary>The folder and the name of the trial file. They are fixed, so at most one is ever left.</summary>
+    private const string Trial = "access-check";
+
     public string Name { get; } = $"{S3Address.Scheme}{address.Bucket}/{address.Root}".TrimEnd('/');
 
     public bool MayApplyLate => true;
@@ -76,6 +79,28 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
         }
     });
 
+    public void RequireAccess()
+    {
+        try
+        {
+            Write(Trial, Trial, new byte[1]);
+            // Another follower may have deleted it already, so only a failure counts.
+            Read(Trial, Trial, limit: 1);
+            Files(Trial);
+        }
+        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Denial)
+        {
+            throw new CredentialsRefused(e);
+        }
+        catch (StoreFailure e) when (e.Trouble == StoreTrouble.Full)
+        {
+            // The caller may be about to make room.
+            return;
+        }
+
+        RemoveTrial();
+    }
+
     public void Dispose() => connection.Dispose();
 
     private static string LastName(string? key) => (key ?? "").TrimEnd('/').Split('/')[^1];
@@ -94,6 +119,18 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
         }
 
         return new(content.Length, content.Length == content.Capacity ? content.GetBuffer() : content.ToArray());
+    }
+
+    private void RemoveTrial()
+    {
+        try
+        {
+            Delete(Trial, Trial);
+        }
+        catch (StoreFailure e) when (e.Trouble != StoreTrouble.Outage)
+        {
+            // Only pruning needs the permission to delete, and it reports the lack itself.
+        }
     }
 
     private string KeyOf(string id, string file) => $"{address.Root}{id}/{file}";

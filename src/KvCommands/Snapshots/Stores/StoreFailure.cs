@@ -11,6 +11,9 @@ internal enum StoreTrouble
     /// <summary>Asking again would not help.</summary>
     Refusal,
 
+    /// <summary>The store does not accept the credentials, or they lack a permission.</summary>
+    Denial,
+
     /// <summary>There is no room, or a quota is used up.</summary>
     Full,
 
