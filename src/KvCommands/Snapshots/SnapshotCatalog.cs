@@ -48,7 +48,7 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     /// <inheritdoc cref="PointChoice.At"/>
     public (StoredSnapshot Snapshot, ChangeFile Point) PointAt(
         IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string source) =>
-        PointChoice.At(snapshots, time, source, CompleteUntil);
+        PointChoice.At(snapshots, time, source, TimesOf);
 
     /// <param name="point">The point for which it is read, if any.</param>
     /// <exception cref="CommandFailure">It has no usable manifest.</exception>
@@ -200,14 +200,14 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
     /// <param name="last">Of the snapshots, the one with the last point.</param>
     private (StoredSnapshot Snapshot, ChangeFile Point)? NewestPoint(
         StoredSnapshot last, IEnumerable<StoredSnapshot> snapshots) => last.Changes.Points is [.., var point]
-        ? PointChoice.Newest((last, point), snapshots, DateTimeOffset.MaxValue, CompleteUntil)
+        ? PointChoice.Newest((last, point), snapshots, DateTimeOffset.MaxValue, TimesOf)
         : null;
 
-    private DateTimeOffset? CompleteUntil(StoredSnapshot snapshot, ChangeFile point)
+    private PointTimes? TimesOf(StoredSnapshot snapshot, ChangeFile point)
     {
         try
         {
-            return new ChainReader(store, snapshot).TrailerOf(point).CompleteUntil;
+            return new ChainReader(store, snapshot).TrailerOf(point).TimesOf(point);
         }
         catch (InvalidDataException)
         {

@@ -83,7 +83,7 @@ internal sealed class ChainReader(ISnapshotStore store, StoredSnapshot snapshot)
         try
         {
             return _chain.LastLinkedPoint is { } last
-                ? described with { CompleteUntil = CheckSizesUntil(last).CompleteUntil }
+                ? described with { Times = CheckSizesUntil(last).TimesOf(last) }
                 : described;
         }
         catch (InvalidDataException e)

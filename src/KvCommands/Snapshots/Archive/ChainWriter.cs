@@ -19,6 +19,9 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
 
     public string Id => id;
 
+    /// <summary>This machine's.</summary>
+    public required TimeProvider Clock { get; init; }
+
     /// <summary>The file that was stored last, or the one that this writer continues.</summary>
     public ChangeFile? Last { get; private set; }
 
@@ -89,6 +92,7 @@ internal sealed class ChainWriter(ISnapshotStore store, string id, string writer
             HighestVersion = _highest.ToString(),
             Time = time,
             CompleteUntil = completeUntil,
+            StoredAt = Clock.GetUtcNow(),
             Corrections = corrections,
         };
         Append(trailer.ToLine());

@@ -34,6 +34,9 @@ internal sealed record ChangeTrailer
     /// <summary>The point holds every write that a quorum had acknowledged before this ring time.</summary>
     public DateTimeOffset? CompleteUntil { get; init; }
 
+    /// <summary>By the follower's own clock. Null in the files of 1.1.0-alpha.0.2418.</summary>
+    public DateTimeOffset? StoredAt { get; init; }
+
     /// <summary>The <see cref="Change.Point"/> of the point's corrections.</summary>
     public string? Corrections { get; init; }
 
@@ -48,6 +51,9 @@ internal sealed record ChangeTrailer
             : throw new NotSupportedException(
                 $"has format {format}, but this release reads format {CurrentFormat}. Use the release that wrote it.");
     }
+
+    /// <param name="point">The file that it ends.</param>
+    public PointTimes TimesOf(ChangeFile point) => new(point, CompleteUntil!.Value, StoredAt);
 
     public byte[] ToLine() => JsonSerializer.SerializeToUtf8Bytes(this, Change.Json);
 

@@ -24,7 +24,7 @@ internal sealed record FollowContext(
     public SnapshotSaver NewSaver() => new(Client, Ring, Store, Progress, Time) { ViewTimeout = Settings.ViewTimeout };
 
     public ChainWriter NewWriter(string id) =>
-        new(Store, id, $"{1 + (Chance() % 0xFFFFFF):x6}", Settings.FileLength);
+        new(Store, id, $"{1 + (Chance() % 0xFFFFFF):x6}", Settings.FileLength) { Clock = Time };
 
     /// <summary>Whether the failure may pass by itself. A refusal of credentials or of an option cannot.</summary>
     public static bool MayPass(Exception failure) => failure switch

@@ -35,8 +35,22 @@ internal sealed class ChangeChain
     /// <summary>The newest point with no missing file before it.</summary>
     public ChangeFile? LastLinkedPoint => Points.LastOrDefault(IsLinked);
 
-    /// <summary>The file that a follower continues; null if there is none.</summary>
-    public ChangeFile? Tip => _linked.Values.MaxBy(file => (file.WrittenAt, file.Number));
+    /// <summary>The file that a follower continues: the last one behind the newest point. Null without files.</summary>
+    public ChangeFile? Tip
+    {
+        get
+        {
+            var point = LastLinkedPoint;
+            var branch = new Dictionary<(int, string), ChangeFile>();
+            foreach (var file in Files.Where(IsLinked))
+            {
+                if (point is null || file == point || branch.ContainsKey(PlaceBefore(file)))
+                    branch[(file.Number, file.Writer)] = file;
+            }
+
+            return branch.Values.MaxBy(file => file.Number);
+        }
+    }
 
     /// <summary>The first file whose predecessor is missing; null if there is none.</summary>
     public ChangeFile? AfterHole => Files.FirstOrDefault(file => !IsLinked(file));

@@ -3,18 +3,15 @@ namespace KvCommands.Snapshots.Layout;
 /// <summary>Decides which point is meant by a time.</summary>
 internal static class PointChoice
 {
-    /// <summary>The default of <c>kv.clock.max-drift</c>.</summary>
-    private static readonly TimeSpan NotableLead = TimeSpan.FromMinutes(1);
-
     /// <summary>Reads a point's file. Returns null if that is damaged.</summary>
-    public delegate DateTimeOffset? CompleteUntil(StoredSnapshot snapshot, ChangeFile point);
+    public delegate PointTimes? TimesOf(StoredSnapshot snapshot, ChangeFile point);
 
     /// <returns>The point with exactly that time, or else the <see cref="Newest"/> before it.</returns>
     /// <exception cref="CommandFailure">
     /// The time lies outside the first and last point of every snapshot, or it may be meant by another clock.
     /// </exception>
     public static (StoredSnapshot Snapshot, ChangeFile Point) At(
-        IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string store, CompleteUntil completeUntil)
+        IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string store, TimesOf timesOf)
     {
         var followed = snapshots
             .Where(snapshot => snapshot.Status != SnapshotStatus.Unfinished && snapshot.Changes.Points.Count > 0)
@@ -28,9 +25,9 @@ internal static class PointChoice
         var last = candidates.MaxBy(candidate => candidate.Point.Point);
         if (last.Point.Point == time)
             return last;
-        if (last.Point.Point - last.Point.WrittenAt is { } lead && lead > NotableLead)
-            throw new CommandFailure(ExitCode.Failure, WhyUnclear(followed, last.Point, time, lead));
-        return Newest(last, followed, time, completeUntil);
+        if (timesOf(last.Snapshot, last.Point) is { } times && times.Lead > PointTimes.NotableLead)
+            throw new CommandFailure(ExitCode.Failure, WhyUnclear(followed, times, time, timesOf));
+        return Newest(last, followed, time, timesOf);
     }
 
     /// <summary>
@@ -41,9 +38,10 @@ internal static class PointChoice
     /// <param name="time">Later points do not count.</param>
     public static (StoredSnapshot Snapshot, ChangeFile Point) Newest(
         (StoredSnapshot Snapshot, ChangeFile Point) last, IEnumerable<StoredSnapshot> snapshots, DateTimeOffset time,
-        CompleteUntil completeUntil)
+        TimesOf timesOf)
     {
-        if (!last.Snapshot.Changes.IsLinked(last.Point) || completeUntil(last.Snapshot, last.Point) is not { } best)
+        if (!last.Snapshot.Changes.IsLinked(last.Point)
+            || timesOf(last.Snapshot, last.Point) is not { CompleteUntil: var best })
             return last;
         var newest = last;
         foreach (var snapshot in snapshots.Where(snapshot => snapshot.IsUsable))
@@ -51,7 +49,7 @@ internal static class PointChoice
             // No point is complete beyond its own time, so few files are read.
             foreach (var rival in snapshot.Changes.BranchEnds(time).TakeWhile(file => file.Point > best))
             {
-                if (rival != last.Point && completeUntil(snapshot, rival) is { } until && until > best)
+                if (rival != last.Point && timesOf(snapshot, rival)?.CompleteUntil is { } until && until > best)
                     (newest, best) = ((snapshot, rival), until);
             }
         }
@@ -89,13 +87,18 @@ internal static class PointChoice
 
     /// <summary>After clocks have stepped back, ring time leads them for weeks.</summary>
     private static string WhyUnclear(
-        List<StoredSnapshot> followed, ChangeFile byRingTime, DateTimeOffset time, TimeSpan lead)
+        List<StoredSnapshot> followed, PointTimes byRingTime, DateTimeOffset time, TimesOf timesOf)
     {
-        var byDate = followed.SelectMany(snapshot => snapshot.Changes.Points)
-            .Where(file => file.WrittenAt <= time).Max(file => file.Point) ?? byRingTime.Point;
-        return $"Points are dated by ring time, which was {lead.TotalSeconds:N0} s ahead of the dates of their files. "
-            + $"So give --at the exact time of a point: {Cells.Time(byDate!.Value)} if you have meant a clock's time, "
-            + $"or {Cells.Time(byRingTime.Point!.Value)} if you have meant ring time.";
+        var datedEarlier =
+            from snapshot in followed
+            from file in snapshot.Changes.Points
+            where file.WrittenAt <= time
+            orderby file.Point descending
+            select timesOf(snapshot, file);
+        var byClocks = datedEarlier.FirstOrDefault(times => times?.ByClocks <= time) ?? byRingTime;
+        return $"Points are dated by ring time, which was {byRingTime.Lead.TotalSeconds:N0} s ahead of the clocks. "
+            + $"So give --at the exact time of a point: {Cells.Time(byClocks.File.Point!.Value)} if you have meant a "
+            + $"clock's time, or {Cells.Time(byRingTime.File.Point!.Value)} if you have meant ring time.";
     }
 
     private static string WhyNone(

@@ -8,8 +8,10 @@ internal sealed record StoredSnapshot(
 {
     public ChangeChain Changes { get; init; } = ChangeChain.None;
 
-    /// <summary>That of the last linked point. Only a listing for the user reads it.</summary>
-    public DateTimeOffset? CompleteUntil { get; init; }
+    /// <summary>Those of the last linked point. Only a listing for the user reads them.</summary>
+    public PointTimes? Times { get; init; }
+
+    public DateTimeOffset? CompleteUntil => Times?.CompleteUntil;
 
     /// <summary>Why its newest points cannot be restored, as far as a listing for the user has noticed.</summary>
     public string? ChainProblem { get; init; }
@@ -31,13 +33,8 @@ internal sealed record StoredSnapshot(
 
     public bool IsMarkedAbandoned => Files.Any(file => file.Name == SnapshotNames.Abandoned);
 
-    /// <summary>
-    /// How far its last linked point lags behind; null without such a point. The file's date counts too, since ring
-    /// time may have been far ahead.
-    /// </summary>
-    public TimeSpan? LagAt(DateTimeOffset now) => IsUsable && CompleteUntil is { } until
-        ? now - new[] { until, Changes.LastLinkedPoint!.WrittenAt }.Min()
-        : null;
+    /// <summary>How far its last linked point lags behind; null without such a point.</summary>
+    public TimeSpan? LagAt(DateTimeOffset now) => IsUsable ? Times?.LagAt(now) : null;
 
     public bool IsUsable => Status == SnapshotStatus.Complete && !IsMarkedAbandoned;
 

@@ -20,24 +20,34 @@ public abstract class ArchiveTest : SnapshotTest
 
     internal Progress Progress => new(Said, false, Time);
 
+    /// <summary>How far the store's clock is ahead.</summary>
+    internal TimeSpan StoreLead { get; set; }
+
+    /// <summary>How far the follower's clock is ahead.</summary>
+    internal TimeSpan FollowerLead { get; set; }
+
+    private WatchedStore DatedStore => new(Store, new Leading(Time, () => StoreLead));
+
+    private TimeProvider FollowerClock => new Leading(Time, () => FollowerLead);
+
     /// <summary>Saves <see cref="SnapshotTest.Source"/>, a second later.</summary>
     internal async Task<ChainWriter> Begin(string prefix = "", int fileLength = 1 << 20)
     {
         Time.Advance(TimeSpan.FromSeconds(1));
         using var client = new KvClient(new KvClientOptions().WithNodes(Source.Urls), new HttpClient(Views));
         using var probe = Source.Probe();
-        var store = new WatchedStore(Store, Time);
+        var store = DatedStore;
         var saver = new SnapshotSaver(client, new(client, probe, TimeSpan.Zero, Time), store, Progress, Time);
         var id = SnapshotNames.Id(Time.GetUtcNow(), chance: 0);
         await saver.SaveFollowedAsync(id, prefix, Source.Identity!, beforeEach: () => { });
-        return new(store, id, $"{++_writers:x6}", fileLength) { Position = "here" };
+        return new(store, id, $"{++_writers:x6}", fileLength) { Position = "here", Clock = FollowerClock };
     }
 
     /// <summary>A second writer, which continues the chain's tip.</summary>
     internal ChainWriter Fork(string id)
     {
         var snapshot = Catalog.Get(id);
-        var writer = new ChainWriter(new WatchedStore(Store, Time), id, $"{++_writers:x6}", fileLength: 1 << 20);
+        var writer = new ChainWriter(DatedStore, id, $"{++_writers:x6}", fileLength: 1 << 20) { Clock = FollowerClock };
         var tip = snapshot.Changes.Tip!;
         writer.Continue(snapshot.Changes, tip, new ChainReader(Store, snapshot).TrailerOf(tip));
         return writer;
@@ -79,4 +89,9 @@ public abstract class ArchiveTest : SnapshotTest
         Directory.GetFiles(Path.Combine(Store.Name, SnapshotNames.ChangesOf(id)), $"{number:D8}-*").Single();
 
     internal string TargetText() => string.Join(' ', Target.Values.Select(entry => $"{entry.Key}={entry.Value}"));
+
+    private sealed class Leading(TimeProvider time, Func<TimeSpan> lead) : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => time.GetUtcNow() + lead();
+    }
 }
