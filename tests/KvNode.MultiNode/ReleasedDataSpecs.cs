@@ -34,7 +34,7 @@ public sealed class ReleasedDataSpecs : IAsyncLifetime
         ("7476095", "ccas19"), ("378cccb", "ccounter"),
         ("1a02457", "ctxn1"), ("1a02457", "ctxn2"), ("ffebee5", "ctxn1"), ("ffebee5", "ctxn2"),
         ("9cb0725", "ctxn1"), ("9cb0725", "ctxn2"), ("b0f8ac7", "ctxn1"), ("b0f8ac7", "ctxn2"),
-        ("f22d68b", "ctxn1"), ("f22d68b", "ctxn2"),
+        ("f22d68b", "ctxn1"), ("f22d68b", "ctxn2"), ("ac782fd", "ctxn1"), ("ac782fd", "ctxn2"),
     ];
 
     /// <summary>The port in each node's name, and the one that it listens on.</summary>
