@@ -22,6 +22,9 @@ internal static partial class SnapshotNames
     /// <summary>Ids sort by time.</summary>
     public static string Id(DateTimeOffset start, int chance) => $"{Stamp(start)}-{chance & 0xFFFFFF:x6}";
 
+    /// <summary>The ring time in an id; the earliest time if that is no date.</summary>
+    public static DateTimeOffset StartOf(string id) => TimeIn(id.Split('-')[0]) ?? DateTimeOffset.MinValue;
+
     /// <summary>A time as it stands in a name.</summary>
     public static string Stamp(DateTimeOffset time) =>
         time.UtcDateTime.ToString(StampFormat, CultureInfo.InvariantCulture);

@@ -58,6 +58,38 @@ public sealed class StoreClockTests : ArchiveTest
         Assert.Equal(2 * Minute, Lag);
     }
 
+    [Theory]
+    [InlineData(-3)]
+    [InlineData(0)]
+    [InlineData(3)]
+    public async Task Pruning_goes_by_ring_time(int days)
+    {
+        StoreLead = TimeSpan.FromDays(days);
+        var ids = new List<string>();
+        for (var day = 0; day < 4; day++)
+        {
+            Time.Advance(TimeSpan.FromDays(1));
+            using var writer = await Begin();
+            Point(writer);
+            ids.Add(writer.Id);
+        }
+
+        var plan = new SnapshotRetention(Keep: null, TimeSpan.FromHours(36))
+            .AfterSave(Catalog.List(), ids[^1], Time.GetUtcNow(), Time.GetUtcNow());
+
+        Assert.Equal(ids[0], Assert.Single(plan.Surplus).Id);
+    }
+
+    [Fact]
+    public void A_save_that_has_just_begun_is_not_abandoned_in_a_slow_store()
+    {
+        var now = Time.GetUtcNow();
+        var running = new StoredSnapshot(SnapshotNames.Id(now, chance: 0), [new("00001.jsonl.gz", 1, now.AddDays(-1))]);
+
+        Assert.False(SnapshotRetention.IsAbandoned(running, now));
+        Assert.True(SnapshotRetention.IsAbandoned(running, now.AddHours(12)));
+    }
+
     [Fact]
     public async Task A_follower_continues_the_last_file_although_the_stores_clock_has_stepped_back()
     {
