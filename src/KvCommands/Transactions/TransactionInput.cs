@@ -32,17 +32,20 @@ internal static class TransactionInput
             || json.Next().Type != JsonTokenType.StartArray)
             throw json.Error($"This is no transaction. {Shape}");
         List<KvOperation> operations =
-            [.. json.Elements().Select((one, index) => OperationIn(one.Value, one.Location, index, warnings))];
+            [.. json.Elements().Select((one, index) => OperationIn(text, one.Value, one.Location, index, warnings))];
         return json.Next().Type == JsonTokenType.EndObject && json.Next().Type == JsonTokenType.None
             ? operations
             : throw json.Error($"Something follows the operations. {Shape}");
     }
 
-    private static KvOperation OperationIn(JsonElement element, Location location, int index, List<string> warnings)
+    private static KvOperation OperationIn(
+        InputText text, JsonElement element, Location location, int index, List<string> warnings)
     {
         var place = $"Line {location.Line}, operations[{index}]";
         try
         {
+            if (text.HasBadBytes(element.GetRawText()))
+                throw new FormatException("It is not valid Unicode. Save it as UTF-8.");
             return index < MaxOperations
                 ? OperationInput.Read(element, warning => warnings.Add($"{place}: {warning}"))
                 : throw new FormatException($"A transaction has at most {MaxOperations} operations.");

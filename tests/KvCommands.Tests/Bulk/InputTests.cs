@@ -30,22 +30,42 @@ public sealed class InputTests
     public void Characters_that_look_like_a_mark_or_like_damage_stay(string name)
     {
         var encoding = Encoding.GetEncoding(name);
-        byte[] marked = [.. encoding.Preamble, .. encoding.GetBytes("key,value\n\uFEFFa,\uFFFD\n")];
+        byte[] marked = [.. encoding.Preamble, .. encoding.GetBytes("key,value\n\uFEFFa,\uFFFD\uFFFF\n")];
 
         var item = Assert.Single(Inputs.Read(new MemoryStream(marked), encoding: "windows-1252"));
 
-        Assert.Equal(("\uFEFFa", "\uFFFD"), (item.Key, Encoding.UTF8.GetString(item.Value)));
+        Assert.Equal(("\uFEFFa", "\uFFFD\uFFFF"), (item.Key, Encoding.UTF8.GetString(item.Value)));
     }
 
     [Theory]
     [InlineData("utf-8")]
     [InlineData("shift_jis")]
     [InlineData("us-ascii")]
-    public void A_bad_byte_is_found_beyond_the_first_block(string encoding)
+    public void A_bad_byte_beyond_the_first_block_makes_only_its_line_a_bad_one(string encoding)
     {
-        var bytes = Encoding.Latin1.GetBytes($"key,value\na,{new string('x', 70_000)}\nb,\u0081 \n");
+        var bytes = Encoding.Latin1.GetBytes($"key,value\na,{new string('x', 70_000)}\nb,\u0081 \nc,3\n");
 
-        AssertUndecodable(bytes, encoding);
+        var read = Inputs.Read(new MemoryStream(bytes), encoding: encoding).Show();
+
+        Assert.Equal(["a=xxx", "c=3"], [read[0][..5], read[2]]);
+        Assert.StartsWith($"Line 3: It has bytes that are not valid {encoding.ToUpperInvariant()}.", read[1]);
+    }
+
+    [Theory]
+    [InlineData("key,value\na,é\nb,caf#\nc,é", "Line 3")]
+    [InlineData("{'key':'a','value':'é'}\n{'key':'b#','value':''}\n{'key':'c','value':'é'}", "Line 2")]
+    [InlineData(
+        "[{'key':'a','flags':0,'value':'w6k='},\n{'key':'#','flags':0,'value':''},{'key':'c','flags':0,'value':'w6k='}]",
+        "Line 2, entry 2")]
+    public void A_character_that_was_cut_in_half_changes_no_other_record(string text, string location)
+    {
+        var bytes = Encoding.UTF8.GetBytes(text.Replace('\'', '"'));
+        bytes.AsSpan().Replace((byte)'#', (byte)0xC3);
+
+        var read = Inputs.Read(new MemoryStream(bytes)).Show();
+
+        Assert.Equal(["a=é", "c=é"], [read[0], read[2]]);
+        Assert.StartsWith($"{location}: It has bytes that are not valid UTF-8. Correct them.", read[1]);
     }
 
     [Theory]
@@ -59,8 +79,8 @@ public sealed class InputTests
         var encoding = Encoding.GetEncoding(marked);
         byte[] start = [.. encoding.Preamble, .. encoding.GetBytes("value,key\n1,a"), .. Convert.FromHexString(bad)];
 
-        AssertUndecodable(start, named);
-        AssertUndecodable([.. start, .. encoding.GetBytes("b\n")], named);
+        AssertBadLine(start, named);
+        AssertBadLine([.. start, .. encoding.GetBytes("b\n")], named);
     }
 
     [Theory]
@@ -157,7 +177,7 @@ public sealed class InputTests
     {
         var bytes = Encoding.Latin1.GetBytes(text);
 
-        AssertUndecodable(bytes);
+        AssertBadLine(bytes);
         Assert.Equal(["a=é"], Inputs.Read(new MemoryStream(bytes), encoding: "windows-1252").Show());
     }
 
@@ -238,7 +258,10 @@ public sealed class InputTests
         new DateTimeOffset(2030, 1, 31, 12, 0, 0, TimeSpan.Zero),
         Assert.Single(Inputs.Read($"key,value,expires_at\na,1,{time}")).ExpiresAt);
 
-    private static void AssertUndecodable(byte[] bytes, string? encoding = null) => Assert.StartsWith(
+    private static void AssertBadLine(byte[] bytes, string? encoding = null) => Assert.Contains(
+        "bytes that are not valid", Assert.Single(Inputs.Read(new MemoryStream(bytes), null, encoding)).Problem);
+
+    private static void AssertUndecodable(byte[] bytes) => Assert.StartsWith(
         "The input is not valid ",
-        Assert.Throws<InvalidDataException>(() => Inputs.Read(new MemoryStream(bytes), null, encoding).Show()).Message);
+        Assert.Throws<InvalidDataException>(() => Inputs.Read(new MemoryStream(bytes)).Show()).Message);
 }

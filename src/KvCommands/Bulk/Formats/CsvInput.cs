@@ -54,6 +54,7 @@ internal sealed class CsvInput(InputText text, Action<string> note)
 
     private Item Parse(CsvHeader header, Location location, string[] row, string raw)
     {
+        text.CheckDecoded(raw);
         if (header.Resembles(row))
             note($"{location} looks like the header again, but is imported as an entry.");
         var item = header.Parse(location, row);

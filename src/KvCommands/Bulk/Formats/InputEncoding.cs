@@ -8,7 +8,7 @@ internal static class InputEncoding
     /// <summary>The mark of UTF-32 begins with that of UTF-16, so it comes first.</summary>
     private static readonly string[] Marked = ["utf-32", "utf-32BE", "utf-16", "utf-16BE", "utf-8"];
 
-    /// <summary><see cref="StreamReader"/> would choose one that replaces bad bytes, and so changes keys.</summary>
+    /// <summary>The one that <see cref="StreamReader"/> would choose does not tell of bad bytes.</summary>
     /// <returns>Null without a byte-order mark. Nothing is consumed.</returns>
     public static Encoding? ByMark(PipeReader input)
     {
@@ -18,15 +18,12 @@ internal static class InputEncoding
         return Marked.Select(Named).FirstOrDefault(encoding => start.AsSpan().StartsWith(encoding.Preamble));
     }
 
-    /// <summary>The encoding throws at bytes that it cannot decode.</summary>
     /// <exception cref="ArgumentException">There is no such encoding.</exception>
     public static Encoding Named(string name)
     {
-        var (encoder, decoder) = (EncoderFallback.ExceptionFallback, DecoderFallback.ExceptionFallback);
         try
         {
-            return CodePagesEncodingProvider.Instance.GetEncoding(name, encoder, decoder)
-                ?? Encoding.GetEncoding(name, encoder, decoder);
+            return CodePagesEncodingProvider.Instance.GetEncoding(name) ?? Encoding.GetEncoding(name);
         }
         catch (Exception e) when (e is ArgumentException or NotSupportedException)
         {

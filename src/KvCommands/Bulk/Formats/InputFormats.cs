@@ -16,7 +16,7 @@ internal static class InputFormats
         // An export of no entries looks the same as one that has failed at once.
         if (text.IsEmpty)
             note("The input is empty. If you expected entries, check the command that wrote it.");
-        return (format ?? Detect(text.Head)) switch
+        return (format ?? Detect(text)) switch
         {
             not FileFormat.Jsonl when values is not null => throw CommandFailure.Usage(
                 "--values is only for JSON Lines. In CSV, the column 'encoding' marks Base64."),
@@ -27,7 +27,7 @@ internal static class InputFormats
         };
     }
 
-    private static FileFormat Detect(string head)
+    private static FileFormat Detect(InputText text)
     {
         if (Has(@"\A\s*\{\s*""(header|kvs)""\s*:"))
             return FileFormat.Etcd;
@@ -37,8 +37,12 @@ internal static class InputFormats
             return FileFormat.Jsonl;
         if (Has(@"\A(retry: \d+\s+event: |data: \{)"))
             throw new InvalidDataException($"The input has the events of /v0/watch. {WatchAdvice}");
-        return CsvHeader.Find(head) is null && Has(@"(\A|[\r\n])\s*\{") ? FileFormat.Jsonl : FileFormat.Csv;
+        if (CsvHeader.Find(text.Head) is not null)
+            return FileFormat.Csv;
+        if (text.HasBadBytes(text.Head))
+            throw text.Undecodable();
+        return Has(@"(\A|[\r\n])\s*\{") ? FileFormat.Jsonl : FileFormat.Csv;
 
-        bool Has(string pattern) => Regex.IsMatch(head, pattern, RegexOptions.NonBacktracking);
+        bool Has(string pattern) => Regex.IsMatch(text.Head, pattern, RegexOptions.NonBacktracking);
     }
 }

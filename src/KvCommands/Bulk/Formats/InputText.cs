@@ -8,22 +8,23 @@ internal sealed class InputText : TextReader
     private const int BlockSize = 1 << 16;
 
     private readonly StreamReader _reader;
+    private readonly MarkingFallback _badBytes = new();
     private readonly char[] _chars = new char[BlockSize];
     private int _start;
     private int _end;
     private bool _hasEnded;
 
     /// <param name="encoding">See <see cref="InputEncoding.Named"/>; null = UTF-8. A byte-order mark beats it.</param>
-    /// <exception cref="InvalidDataException">Also from any read: the input is not text in that encoding.</exception>
+    /// <exception cref="InvalidDataException">The input is UTF-16 without a byte-order mark, or no text.</exception>
     public InputText(Stream stream, Encoding? encoding, int maxRecordSize)
     {
         var bytes = PipeReader.Create(stream, new(bufferSize: BlockSize, leaveOpen: true));
-        _reader = new StreamReader(
-            bytes.AsStream(), InputEncoding.ByMark(bytes) ?? encoding ?? InputEncoding.Named("utf-8"),
-            detectEncodingFromByteOrderMarks: false, BlockSize / 4);
+        var marking = (Encoding)(InputEncoding.ByMark(bytes) ?? encoding ?? Encoding.UTF8).Clone();
+        marking.DecoderFallback = _badBytes;
+        _reader = new StreamReader(bytes.AsStream(), marking, detectEncodingFromByteOrderMarks: false, BlockSize / 4);
         MaxRecordSize = maxRecordSize;
         TooLong = $"It is longer than {MaxRecordSize:N0} characters. If that is right, raise --max-line-size.";
-        Fill(_reader.ReadBlock);
+        _end = _reader.ReadBlock(_chars);
         _hasEnded = _end < BlockSize;
         IsEmpty = _end == 0;
         while (_start < _end && _chars[_start] == '\uFEFF')
@@ -47,6 +48,27 @@ internal sealed class InputText : TextReader
 
     /// <summary>The problem of a record beyond <see cref="MaxRecordSize"/>.</summary>
     public string TooLong { get; }
+
+    private string EncodingName => _reader.CurrentEncoding.WebName.ToUpperInvariant();
+
+    /// <param name="text">A part of this input.</param>
+    public bool HasBadBytes(ReadOnlySpan<char> text) => _badBytes.IsIn(text);
+
+    /// <exception cref="FormatException">The record had bytes that the encoding does not allow.</exception>
+    public void CheckDecoded(ReadOnlySpan<char> record)
+    {
+        if (HasBadBytes(record))
+        {
+            throw new FormatException(
+                $"It has bytes that are not valid {EncodingName}. Correct them. Only if all of the input has another "
+                + "encoding, name that, as in --encoding windows-1252: a wrong one garbles the other lines.");
+        }
+    }
+
+    /// <summary>For an input in which nothing can be recognized.</summary>
+    public InvalidDataException Undecodable() => new(
+        $"The input is not valid {EncodingName} text. Save it as UTF-8, or give import its encoding, as in --encoding "
+        + "utf-16. Unpack a compressed file first, and save a workbook as CSV.");
 
     public override int Read(char[] buffer, int index, int count) => Read(buffer.AsSpan(index, count));
 
@@ -102,28 +124,10 @@ internal sealed class InputText : TextReader
         if (_start == _end && !_hasEnded)
         {
             // What a slow pipe has sent is imported without a wait for more.
-            Fill(_reader.Read);
+            (_start, _end) = (0, _reader.Read(_chars, 0, BlockSize));
             _hasEnded = _end == 0;
         }
 
         return _chars.AsSpan(_start, _end - _start);
     }
-
-    private void Fill(Func<char[], int, int, int> read)
-    {
-        try
-        {
-            (_start, _end) = (0, read(_chars, 0, BlockSize));
-        }
-        catch (DecoderFallbackException e)
-        {
-            throw Undecodable(e);
-        }
-    }
-
-    private InvalidDataException Undecodable(Exception? cause = null) => new(
-        $"The input is not valid {_reader.CurrentEncoding.WebName.ToUpperInvariant()} text. Save it as UTF-8, or give "
-        + "import its encoding, as in --encoding windows-1252 or --encoding utf-16. Unpack a compressed file first, "
-        + "and save a workbook as CSV.",
-        cause);
 }

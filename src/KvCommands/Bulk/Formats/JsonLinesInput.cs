@@ -35,6 +35,7 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
     {
         try
         {
+            text.CheckDecoded(line);
             using var json = Document(line);
             var members = new JsonMembers(json.RootElement);
             if (IsPage(members))

@@ -36,7 +36,13 @@ internal sealed class JsonStream(InputText text)
     public IEnumerable<Item> Entries(Func<Location, JsonMembers, Item> parse)
     {
         foreach (var (location, entry) in Elements())
-            yield return Item.Parse(location, () => parse(location, new(entry)));
+        {
+            yield return Item.Parse(location, () =>
+            {
+                text.CheckDecoded(entry.GetRawText());
+                return parse(location, new(entry));
+            });
+        }
     }
 
     public InvalidDataException Error(string problem) => new($"{new Location(_line)}: {problem}");
