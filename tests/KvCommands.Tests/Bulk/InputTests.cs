@@ -170,6 +170,16 @@ public sealed class InputTests
     public void What_is_ambiguous_is_not_guessed(string text, string cause) =>
         Assert.Contains(cause, Assert.Single(Inputs.Read(text).Show()));
 
+    [Fact]
+    public void An_array_without_flags_has_values_in_Base64_once_the_user_names_Consul()
+    {
+        const string Text = """[{"key":"a","value":"dGVzdA=="}]""";
+        using var named = new InputText(new MemoryStream(Encoding.UTF8.GetBytes(Text)), null, Inputs.Limit);
+
+        Assert.Contains("add --format consul", Assert.Single(Inputs.Read(Text)).Problem);
+        Assert.Equal(["a=test"], InputFormats.Read(named, FileFormat.Consul, Assert.Fail).Show());
+    }
+
     [Theory]
     [InlineData("key,value\n\na,é")]
     [InlineData("\n\n{\"key\":\"a\",\"value\":\"é\"}")]

@@ -3,25 +3,27 @@ namespace KvCommands.Bulk.Formats;
 /// <summary>Reads what <c>consul kv export</c> writes: an array of keys as text, flags, and values in Base64.</summary>
 internal static class ConsulInput
 {
-    public static IEnumerable<Item> Read(JsonStream json)
+    /// <param name="isNamed">The user has named the format, and so vouches that the values are Base64.</param>
+    public static IEnumerable<Item> Read(JsonStream json, bool isNamed)
     {
         while (json.Next().Type is var start and not JsonTokenType.None)
         {
             if (start != JsonTokenType.StartArray)
                 throw json.Error("The input is not the output of 'consul kv export'. Expected one JSON array.");
-            foreach (var item in json.Entries(Parse))
+            foreach (var item in json.Entries((location, members) => Parse(location, members, isNamed)))
                 yield return item;
         }
     }
 
-    private static Item Parse(Location location, JsonMembers members)
+    private static Item Parse(Location location, JsonMembers members, bool isNamed)
     {
         // Consul always writes the flags. In somebody's own array, a value such as "test" only looks like Base64.
-        if (!members.Names.Contains("flags"))
+        if (!isNamed && !members.Names.Contains("flags"))
         {
             throw new FormatException(
-                "It has no 'flags', so the array is not from 'consul kv export'. To import an array of your own, "
-                + "turn it into JSON Lines: jq -c '.[]' FILE | akka-kv import");
+                "It has no 'flags', so the array is not from 'consul kv export'. If its values are Base64, as for "
+                + "Consul, add --format consul. If they are text, turn the array into JSON Lines: "
+                + "jq -c '.[]' FILE | akka-kv import");
         }
 
         if (!members.Names.Contains("value"))

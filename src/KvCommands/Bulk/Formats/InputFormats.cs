@@ -22,7 +22,7 @@ internal static class InputFormats
                 "--values is only for JSON Lines. In CSV, the column 'encoding' marks Base64."),
             FileFormat.Csv => new CsvInput(text, note).Rows(),
             FileFormat.Etcd => EtcdInput.Read(new(text), note),
-            FileFormat.Consul => ConsulInput.Read(new(text)),
+            FileFormat.Consul => ConsulInput.Read(new(text), isNamed: format is not null),
             _ => new JsonLinesInput(text, values, note).Items(),
         };
     }
