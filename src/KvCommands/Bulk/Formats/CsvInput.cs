@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using CsvHelper;
 
 namespace KvCommands.Bulk.Formats;
@@ -15,22 +14,50 @@ internal sealed class CsvInput(InputText text, Action<string> note)
     public IEnumerable<Item> Rows()
     {
         var header = ReadHeader();
-        var quoting = new Quoting(header.Delimiter);
+        var quoting = new CsvQuoting(header.Delimiter);
+        foreach (var (location, lines, row, raw) in RowsBelow(header))
+        {
+            if (quoting.HasBackslashes(raw))
+                throw new InvalidDataException($"{location}: {CsvQuoting.Backslashes}");
+            if (quoting.ProblemIn(raw) is { } problem)
+                yield return StrayQuote(location, lines, problem);
+            else if (!row.All(string.IsNullOrWhiteSpace) && !header.IsRepeatedIn(row))
+                yield return Item.Parse(location, () => Parse(header, location, row, raw));
+        }
+    }
+
+    /// <summary>Reads the input in place of <see cref="Rows"/>, up to any flaw that would end those.</summary>
+    /// <param name="isCutOff">The input is only a start, so its last row tells nothing.</param>
+    /// <returns>The first row that <see cref="CsvQuoting.HasBackslashes"/>; null if there is none.</returns>
+    public Location? FindBackslashes(bool isCutOff)
+    {
+        try
+        {
+            var header = ReadHeader();
+            var quoting = new CsvQuoting(header.Delimiter);
+            return RowsBelow(header).SkipLast(isCutOff ? 1 : 0).Where(row => quoting.HasBackslashes(row.Raw))
+                .Select(Location? (row) => row.Location).FirstOrDefault();
+        }
+        catch (InvalidDataException)
+        {
+            // The import reports it when its turn comes, after the rows before it.
+            return null;
+        }
+    }
+
+    private IEnumerable<(Location Location, int Lines, string[] Cells, string Raw)> RowsBelow(CsvHeader header)
+    {
         using var reader = CsvReader.Create(
             text, CsvHeader.OptionsFor(header.Delimiter) with { MaxRecordSize = text.MaxRecordSize }, leaveOpen: true);
         for (long line = header.Line; ReadRow(reader, new(line)) is var (row, raw);)
         {
-            var location = new Location(line);
             var lines = LinesIn(raw);
             // The reader begins at the header, since it would drop a U+FEFF that begins the first key.
-            var isHeader = line == header.Line;
+            if (line == header.Line)
+                RequireOneLine(new(line), lines);
+            else
+                yield return (new(line), lines, row, raw);
             line += lines;
-            if (isHeader)
-                RequireOneLine(location, lines);
-            else if (quoting.ProblemIn(raw) is { } problem)
-                yield return StrayQuote(location, lines, problem);
-            else if (!row.All(string.IsNullOrWhiteSpace) && !header.IsRepeatedIn(row))
-                yield return Item.Parse(location, () => Parse(header, location, row, raw));
         }
     }
 
@@ -107,31 +134,5 @@ internal sealed class CsvInput(InputText text, Action<string> note)
     {
         raw = raw.TrimEnd("\r\n");
         return 1 + raw.Count('\n') + raw.Count('\r') - raw.Count("\r\n");
-    }
-
-    /// <summary>
-    /// Judges the quotes of a row. CsvHelper names only a row's first flaw, which may be a harmless one: a quote inside
-    /// a cell, as in 5" or {"a":1}, is only a character.
-    /// </summary>
-    private sealed class Quoting
-    {
-        private readonly string _delimiter;
-        private readonly Regex _valid;
-        private readonly Regex _spaced;
-
-        public Quoting(string delimiter)
-        {
-            var cell = $"""("([^"]|"")*"| *([^ "{delimiter}][^{delimiter}]*)?)""";
-            _delimiter = delimiter;
-            _valid = new($@"\A({cell}[{delimiter}])*{cell}\z", RegexOptions.NonBacktracking);
-            _spaced = new($"""\A({cell}[{delimiter}])* +["]""", RegexOptions.NonBacktracking);
-        }
-
-        public string? ProblemIn(string raw) =>
-            !raw.Contains('"') || _valid.IsMatch(raw) ? null
-            : _spaced.IsMatch(raw)
-                ? $"There is a space outside a cell's quotes. Remove the space after each '{_delimiter}' between cells."
-                : "A quote is not closed, or there is text outside a cell's quotes. "
-                    + "Put the whole cell in double quotes, and double each quote inside it.";
     }
 }

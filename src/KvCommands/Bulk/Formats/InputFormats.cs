@@ -27,7 +27,8 @@ internal static class InputFormats
         };
     }
 
-    private static FileFormat Detect(InputText text)
+    /// <exception cref="InvalidDataException">It is in none of the formats.</exception>
+    public static FileFormat Detect(InputText text)
     {
         if (Has(@"\A\s*\{\s*""(header|kvs)""\s*:"))
             return FileFormat.Etcd;

@@ -34,14 +34,64 @@ internal sealed class ImportInput(
         (_copy ?? source).Position = start;
     }
 
-    public IEnumerable<Item> Read(Action<string> note) =>
-        InputFormats.Read(_text = new(_copy ?? source, encoding, maxRecordSize), format, note, values);
+    /// <exception cref="InvalidDataException">Also while it is read: the input cannot be understood.</exception>
+    public IEnumerable<Item> Read(Action<string> note)
+    {
+        var stream = _copy ?? source;
+        if (stream.CanSeek)
+            RequireDoubledQuotes(stream);
+        _text = new(stream, encoding, maxRecordSize);
+        if (!stream.CanSeek && IsCsv(_text))
+        {
+            // Of a pipe, only the start can be checked before the first write.
+            using var start = new InputText(new MemoryStream(Encoding.UTF8.GetBytes(_text.Head)), null, maxRecordSize);
+            RequireDoubledQuotes(start, isCutOff: !_text.IsAllInHead);
+        }
+
+        return InputFormats.Read(_text, format, note, values);
+    }
 
     public void Dispose()
     {
         _text?.Dispose();
         _copy?.Dispose();
     }
+
+    private static void RequireDoubledQuotes(InputText csv, bool isCutOff)
+    {
+        if (new CsvInput(csv, note: _ => { }).FindBackslashes(isCutOff) is { } row)
+            throw new InvalidDataException($"{row}: {CsvQuoting.Backslashes}");
+    }
+
+    private void RequireDoubledQuotes(Stream file)
+    {
+        var start = file.Position;
+        if (HasEscapedQuote(file))
+        {
+            file.Position = start;
+            using var text = new InputText(file, encoding, maxRecordSize);
+            RequireDoubledQuotes(text, isCutOff: false);
+        }
+
+        file.Position = start;
+    }
+
+    /// <summary>Many times quicker than reading the rows, which few files then need.</summary>
+    private bool HasEscapedQuote(Stream file)
+    {
+        using var text = new InputText(file, encoding, maxRecordSize);
+        if (!IsCsv(text))
+            return false;
+        while (text.NextLine(out _) is { } line)
+        {
+            if (line.Contains(CsvQuoting.EscapedQuote, StringComparison.Ordinal))
+                return true;
+        }
+
+        return false;
+    }
+
+    private bool IsCsv(InputText text) => (format ?? InputFormats.Detect(text)) == FileFormat.Csv;
 
     /// <summary>It is deleted while open, so that even a killed process leaves no values behind.</summary>
     private static FileStream CreateNamelessFile()
