@@ -70,7 +70,11 @@ public sealed class OwnOutputTests
     private List<Item> Read(string lines, ValueForm? form = null)
     {
         var json = lines.Replace("#", "'version':'1a1fc30134807e32'").Replace('\'', '"');
-        using var input = new ImportInput(new MemoryStream(Cells.Utf8.GetBytes(json)), null, Inputs.Limit, null, form);
+        using var input = new ImportInput(new MemoryStream(Cells.Utf8.GetBytes(json)), null, Inputs.Limit, null, form)
+        {
+            AllowsMissingKeys = true,
+            AllowsLostExpiry = true,
+        };
         return [.. input.Read(_notes.Add)];
     }
 }

@@ -14,7 +14,7 @@ public sealed class StrictImportTests
     {
         using var input = Open(Rows, isPipe);
 
-        input.RequireFlawless(prefix: "");
+        input.RequireFlawless();
 
         Assert.Equal(Enumerable.Repeat("a= 1", 20_000), input.Read(Assert.Fail).Show());
     }
@@ -34,7 +34,7 @@ public sealed class StrictImportTests
     private static string Refusal(string text)
     {
         using var input = Open(text, isPipe: true);
-        return Assert.Throws<CommandFailure>(() => input.RequireFlawless(prefix: "")).Message;
+        return Assert.Throws<CommandFailure>(() => input.RequireFlawless()).Message;
     }
 
     private static ImportInput Open(string text, bool isPipe)

@@ -8,7 +8,8 @@ internal static class EtcdInput
 {
     private const string Expected = "The input is not the output of 'etcdctl get --prefix -w json'.";
 
-    public static IEnumerable<Item> Read(JsonStream json, Action<string> note)
+    /// <param name="lacksKeys">Told if the dump is incomplete.</param>
+    public static IEnumerable<Item> Read(JsonStream json, Action<string> note, Action<string> lacksKeys)
     {
         while (json.Next().Type is var start and not JsonTokenType.None)
         {
@@ -29,7 +30,7 @@ internal static class EtcdInput
                 }
                 else if (json.Value().ValueKind == JsonValueKind.True && name == "more")
                 {
-                    note("etcd had more keys than this input holds. To get all, run etcdctl without --limit.");
+                    lacksKeys("etcd had more keys than this input holds. To get all, run etcdctl without --limit.");
                 }
             }
         }
@@ -56,5 +57,6 @@ internal static class EtcdInput
         Cells.FromBase64(members.Text("value") ?? "", "value"))
     {
         Loss = members.IsSet("lease") ? "had an etcd lease of unknown length, and will not expire" : null,
+        LosesExpiry = members.IsSet("lease"),
     };
 }

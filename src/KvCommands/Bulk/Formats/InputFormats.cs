@@ -9,9 +9,11 @@ internal static class InputFormats
 
     /// <param name="note">Told of what is ignored, or looks like a mistake.</param>
     /// <param name="values">What the user has said of JSON Lines.</param>
+    /// <param name="lacksKeys">Told if the input shows that it is incomplete; null = it is a note.</param>
     /// <exception cref="InvalidDataException">While it is read: the rest of the input cannot be understood.</exception>
     public static IEnumerable<Item> Read(
-        InputText text, FileFormat? format, Action<string> note, ValueForm? values = null)
+        InputText text, FileFormat? format, Action<string> note, ValueForm? values = null,
+        Action<string>? lacksKeys = null)
     {
         // An export of no entries looks the same as one that has failed at once.
         if (text.IsEmpty)
@@ -21,9 +23,9 @@ internal static class InputFormats
             not FileFormat.Jsonl when values is not null => throw CommandFailure.Usage(
                 "--values is only for JSON Lines. In CSV, the column 'encoding' marks Base64."),
             FileFormat.Csv => new CsvInput(text, note).Rows(),
-            FileFormat.Etcd => EtcdInput.Read(new(text), note),
+            FileFormat.Etcd => EtcdInput.Read(new(text), note, lacksKeys ?? note),
             FileFormat.Consul => ConsulInput.Read(new(text), isNamed: format is not null),
-            _ => new JsonLinesInput(text, values, note).Items(),
+            _ => new JsonLinesInput(text, values, lacksKeys ?? note).Items(),
         };
     }
 

@@ -11,6 +11,9 @@ internal sealed record Item(Location Location, string Key, byte[] Value, DateTim
     /// <summary>What the source keeps with this entry and the store cannot, as a sentence's end.</summary>
     public string? Loss { get; init; }
 
+    /// <summary>Whether the <see cref="Loss"/> is an expiry, which needs the user's consent.</summary>
+    public bool LosesExpiry { get; init; }
+
     /// <summary>False if it is empty in a format where a value that was left out looks the same.</summary>
     public bool HasValue { get; init; } = Value.Length > 0;
 

@@ -24,8 +24,18 @@ internal static class JsonEntry
             "value" when form == ValueForm.Text => members.Bytes("value")!,
             var name => Cells.FromBase64(members.Text(name)!, "value"),
         };
-        return new(location, key, value, ExpiryIn(members)) { HasValue = true };
+        var isOfRange = form == ValueForm.Base64 && IsOfRange(members);
+        return new(location, key, value, ExpiryIn(members))
+        {
+            HasValue = true,
+            Loss = isOfRange ? "came from a range, which shows no expiry, and will not expire" : null,
+            LosesExpiry = isOfRange,
+        };
     }
+
+    /// <summary>Listings, batches and watches show an expiry, and write the version before the value.</summary>
+    private static bool IsOfRange(JsonMembers members) =>
+        members.Names.ToArray() is ["key", "value" or "text", "version"] && ValueFormChoice.HasVersion(members);
 
     private static bool IsKnown(string name, JsonMembers members) =>
         Known.Contains(name) || (name is "size" or "status" && ValueFormChoice.HasVersion(members));

@@ -2,11 +2,12 @@ namespace KvCommands.Bulk.Formats;
 
 /// <summary>Reads one JSON object a line: an entry, or a page of <c>/v0/keys</c>.</summary>
 /// <param name="form">Null if the lines are to tell it.</param>
-internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<string> note)
+/// <param name="lacksKeys">Told if a listing is incomplete.</param>
+internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<string> lacksKeys)
 {
     private readonly ValueFormChoice _choice = new(Preview(text.Head));
     private readonly Lazy<string?> _layoutAdvice = new(() => JsonLayout.AdviceOn(text));
-    private bool _lacksKeys;
+    private bool _hasMorePages;
 
     public IEnumerable<Item> Items()
     {
@@ -27,8 +28,8 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
             }
         }
 
-        if (_lacksKeys)
-            note("The listing has more pages than this input holds. To get all keys, use 'akka-kv export'.");
+        if (_hasMorePages)
+            lacksKeys("The listing has more pages than this input holds. To get all keys, use 'akka-kv export'.");
     }
 
     private Item[] Parse(Location location, string line)
@@ -58,9 +59,9 @@ internal sealed class JsonLinesInput(InputText text, ValueForm? form, Action<str
 
     private Item[] EntriesOf(Location line, JsonMembers page)
     {
-        _lacksKeys = page.Has("next");
+        _hasMorePages = page.Has("next");
         if (page["folders"] is { ValueKind: JsonValueKind.Array } folders && folders.GetArrayLength() > 0)
-            note($"{line}: The keys in the listing's folders are missing. To get them, list without a delimiter.");
+            lacksKeys($"{line}: The keys in the listing's folders are missing. To get them, list without a delimiter.");
         return [.. page["entries"].EnumerateArray().Select((entry, index) =>
         {
             var location = line with { Entry = index + 1 };

@@ -33,6 +33,12 @@ internal static class ImportCommand
     private static readonly Option<bool> AllowBlanking =
         DataCommand.Flag("--allow-blanking", "let an input without values replace existing values with empty ones");
 
+    private static readonly Option<bool> AllowMissingKeys =
+        DataCommand.Flag("--allow-missing-keys", "import a dump or listing that shows that it is incomplete");
+
+    private static readonly Option<bool> AllowLostExpiry = DataCommand.Flag(
+        "--allow-lost-expiry", "store keys with an etcd lease, and those of a saved range, without an expiry");
+
     private static readonly Option<bool> Resume =
         DataCommand.Flag("--resume", "continue an interrupted import of this input, if there is one");
 
@@ -56,7 +62,7 @@ internal static class ImportCommand
         new("import", "Stores the entries of a file or pipe: JSON Lines, CSV, or an export of etcd or Consul")
         {
             Source, Prefix, Format, Values, TextEncoding, Warnings.Strict, SkipBadLines, NoOverwrite, AllowBlanking,
-            DryRunOption.Flag, Resume, AssumeStopped, State, MaxLineSize,
+            AllowMissingKeys, AllowLostExpiry, DryRunOption.Flag, Resume, AssumeStopped, State, MaxLineSize,
         },
         RunAsync);
 
@@ -73,12 +79,6 @@ internal static class ImportCommand
             AllowBlanking = parsed.GetValue(AllowBlanking),
             DryRunOutput = DryRunOption.OutputOf(command),
         };
-        var encoding = parsed.GetValue(TextEncoding) is { } name
-            ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
-            : null;
-        var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= MaxLineMiB
-            ? size << 20
-            : throw CommandFailure.Usage($"--max-line-size must be from 1 to {MaxLineMiB}.");
         if (parsed.GetValue(Warnings.Strict) && settings.SkipBadLines)
             throw CommandFailure.Usage("Give either --strict or --skip-bad-lines, not both.");
 
@@ -86,9 +86,9 @@ internal static class ImportCommand
         var length = stream.CanSeek ? stream.Length : 0;
         using var checkpoints = new Checkpoints(
             StateOf(parsed, length > 0 ? path : null), settings, command.Probe, progress.Note, TimeProvider.System);
-        using var input = new ImportInput(stream, encoding, limit, parsed.GetValue(Format), parsed.GetValue(Values));
+        using var input = InputOf(parsed, stream, settings.Prefix);
         if (parsed.GetValue(Warnings.Strict))
-            input.RequireFlawless(settings.Prefix);
+            input.RequireFlawless();
         var items = input.Read(progress.Note);
         var ringTime = new RingTime(command.Client, TimeProvider.System);
         var importer = new Importer(command.Client, settings, checkpoints, progress, ringTime);
@@ -97,6 +97,22 @@ internal static class ImportCommand
             items, parsed.GetValue(Resume), () => length > 0 ? (double)input.BytesRead / length : null);
         foreach (var line in settings.IsDryRun ? tally.DescribeDryRun() : tally.Describe())
             progress.Note(line);
+    }
+
+    private static ImportInput InputOf(ParseResult parsed, Stream stream, string prefix)
+    {
+        var encoding = parsed.GetValue(TextEncoding) is { } name
+            ? CommandFailure.FromOptions(() => InputEncoding.Named(name))
+            : null;
+        var limit = parsed.GetValue(MaxLineSize) is var size and >= 1 and <= MaxLineMiB
+            ? size << 20
+            : throw CommandFailure.Usage($"--max-line-size must be from 1 to {MaxLineMiB}.");
+        return new(stream, encoding, limit, parsed.GetValue(Format), parsed.GetValue(Values))
+        {
+            Prefix = prefix,
+            AllowsMissingKeys = parsed.GetValue(AllowMissingKeys),
+            AllowsLostExpiry = parsed.GetValue(AllowLostExpiry),
+        };
     }
 
     private static Stream Open(string? path, ParseResult parsed)

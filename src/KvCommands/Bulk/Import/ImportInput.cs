@@ -7,13 +7,20 @@ internal sealed class ImportInput(
     private FileStream? _copy;
     private InputText? _text;
 
+    /// <summary>Other keys are not imported, so they lose nothing.</summary>
+    public string Prefix { get; init; } = "";
+
+    /// <summary>An input that shows that it lacks keys gets only a note.</summary>
+    public bool AllowsMissingKeys { get; init; }
+
+    public bool AllowsLostExpiry { get; init; }
+
     public long BytesRead => source.CanSeek ? source.Position : 0;
 
     /// <summary>Reads the whole input in advance, for <c>--strict</c>. A pipe is kept in a temporary file.</summary>
-    /// <param name="prefix">Other keys are not imported, so they lose nothing.</param>
     /// <exception cref="CommandFailure">Importing it would cause a warning, or stop at a bad line.</exception>
     /// <exception cref="InvalidDataException">The input cannot be understood.</exception>
-    public void RequireFlawless(string prefix)
+    public void RequireFlawless()
     {
         var start = source.CanSeek ? source.Position : 0;
         if (!source.CanSeek)
@@ -27,14 +34,14 @@ internal sealed class ImportInput(
         {
             if (item.Problem is not null)
                 throw Warnings.Refusal($"{item.Location}: {item.Problem}");
-            if (item.Loss is not null && item.Key.StartsWith(prefix, StringComparison.Ordinal))
+            if (item.Loss is not null && IsImported(item))
                 throw Warnings.Refusal($"{item.Location}: The key {Cells.Quote(item.Key)} {item.Loss}.");
         }
 
         (_copy ?? source).Position = start;
     }
 
-    /// <exception cref="InvalidDataException">Also while it is read: the input cannot be understood.</exception>
+    /// <exception cref="InvalidDataException">Also while it is read: the input cannot be imported.</exception>
     public IEnumerable<Item> Read(Action<string> note)
     {
         var stream = _copy ?? source;
@@ -48,7 +55,8 @@ internal sealed class ImportInput(
             RequireDoubledQuotes(start, isCutOff: !_text.IsAllInHead);
         }
 
-        return InputFormats.Read(_text, format, note, values);
+        return InputFormats.Read(_text, format, note, values, AllowsMissingKeys ? note : RefuseMissingKeys)
+            .Select(RequireExpiry);
     }
 
     public void Dispose()
@@ -56,6 +64,17 @@ internal sealed class ImportInput(
         _text?.Dispose();
         _copy?.Dispose();
     }
+
+    private static void RefuseMissingKeys(string why) =>
+        throw new InvalidDataException($"{why} To import only the keys that it has, add --allow-missing-keys.");
+
+    private Item RequireExpiry(Item item) => item.LosesExpiry && !AllowsLostExpiry && IsImported(item)
+        ? throw new InvalidDataException(
+            $"{item.Location}: The key {Cells.Quote(item.Key)} {item.Loss}. To store such keys for good, add "
+            + "--allow-lost-expiry. From a ring, 'akka-kv export' keeps the expiry.")
+        : item;
+
+    private bool IsImported(Item item) => item.Key.StartsWith(Prefix, StringComparison.Ordinal);
 
     private static void RequireDoubledQuotes(InputText csv, bool isCutOff)
     {
