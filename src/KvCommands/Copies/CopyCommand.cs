@@ -56,7 +56,9 @@ internal static class CopyCommand
     public static (string From, string To) PrefixesIn(ParseResult parsed, IReadOnlyList<string> arguments)
     {
         var from = Read(Prefix) ?? "";
-        return (from, Read(ToPrefix) ?? from);
+        var to = Read(ToPrefix);
+        Operands.CheckNew(to, ToPrefix.Name);
+        return (from, to ?? from);
 
         string? Read(Option<string> option)
         {

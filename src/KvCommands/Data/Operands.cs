@@ -15,6 +15,20 @@ internal static class Operands
     public static string CheckKey(string key) =>
         key.Length > 0 ? CheckLength(key, "The key") : throw CommandFailure.Usage("The key is empty.");
 
+    /// <summary>
+    /// Checks an argument that would be newly stored. The runtime has put U+FFFD in place of bytes that are not UTF-8,
+    /// which would make two keys one, or damage a value. A stored key may have that character all the same.
+    /// </summary>
+    /// <exception cref="CommandFailure">It has that character.</exception>
+    public static void CheckNew(string? text, string what, string advice = "Convert it to UTF-8.")
+    {
+        if (text?.Contains('\uFFFD') == true)
+        {
+            throw CommandFailure.Usage(
+                $"{what} is not UTF-8, or contains U+FFFD, which stands for such bytes. {advice}");
+        }
+    }
+
     /// <exception cref="CommandFailure">It is longer than any key.</exception>
     public static string CheckLength(string text, string what) =>
         Encoding.UTF8.GetByteCount(text) is var size and > MaxKeySize
@@ -38,7 +52,7 @@ internal static class Operands
     }
 
     /// <param name="allowsDash">A lone "-" names a standard stream.</param>
-    /// <exception cref="CommandFailure">An argument is a mistyped option, or was damaged on its way.</exception>
+    /// <exception cref="CommandFailure">An argument is a mistyped option.</exception>
     public static void Check(ParseResult parsed, bool allowsDash = false)
     {
         // The parser takes an unknown option for an argument: `put k --if-absnt` would store that text.
@@ -52,14 +66,6 @@ internal static class Operands
             throw CommandFailure.Usage(
                 $"'{stray.Value}' is not an option of {parsed.CommandResult.Command.Name}. "
                 + "If it is a key or a value, put -- before it, after all options.");
-        }
-
-        // The runtime has replaced what is not UTF-8, which would make two keys one, or damage a value.
-        if (parsed.Tokens.Any(token => token.Value.EnumerateRunes().Contains(Rune.ReplacementChar)))
-        {
-            throw CommandFailure.Usage(parsed.CommandResult.Command.Options.Any(option => option.Name == "--file")
-                ? "An argument is not UTF-8, or contains U+FFFD. Pass such a value with --file or through a pipe."
-                : "An argument is not UTF-8, or contains U+FFFD, which stands for such bytes. Convert it to UTF-8.");
         }
     }
 

@@ -78,6 +78,9 @@ internal static class WriteCommands
     {
         var key = Operands.CheckKey(parsed.GetRequiredValue(Key));
         var condition = ConditionOf(parsed);
+        if (parsed.GetValue(IfVersion) is null)
+            Operands.CheckNew(key, "The key", "Convert it to UTF-8. To replace such a key's value, add --if-version.");
+        Operands.CheckNew(parsed.GetValue(Value), "The value", "Pass such a value with --file or through a pipe.");
         var value = ValueInput.Read(parsed.GetValue(Value), parsed.GetValue(ValueFile));
         if (OperandSlips.OfValue(parsed.GetValue(Value)) is { } slip)
             throw new CommandFailure(ExitCode.Failure, $"Nothing was written. {slip}");

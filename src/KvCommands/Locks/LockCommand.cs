@@ -73,6 +73,7 @@ internal static class LockCommand
         var ttl = parsed.GetValue(Ttl) ?? DefaultTtl;
         if (ttl < TimeSpan.FromSeconds(1))
             throw CommandFailure.Usage($"--ttl is {ttl.TotalMilliseconds}ms, but a lock needs at least 1s.");
+        Operands.CheckNew(name, "The lock's name");
         return new(Operands.CheckKey(name), words, ttl)
         {
             Wait = parsed.GetValue(NoWait) ? TimeSpan.Zero : parsed.GetValue(Wait) ?? Timeout.InfiniteTimeSpan,
@@ -87,6 +88,8 @@ internal static class LockCommand
         {
             var settings = SettingsIn(parsed);
             var program = Find(settings.Command[0]);
+            if (settings.Command.Any(StartFaults.IsDamaged))
+                DataCommand.Report("In its arguments, the command gets U+FFFD for any bytes that are not UTF-8.");
             using var signals = new EndSignals();
             using var client = DataCommand.Connect(parsed, new WarningLog(DataCommand.Report) { HidesRetries = true });
             status = await new LockRun(client, settings, signals).RunAsync(program);

@@ -7,8 +7,8 @@ internal static class StartFaults
 {
     private const int UnknownFormat = 8;
 
-    /// <summary>The runtime has decoded the variables, and cannot give a child other bytes than UTF-8.</summary>
-    public static bool IsDamaged(string variable) => !OperatingSystem.IsWindows() && variable.Contains('\uFFFD');
+    /// <summary>The runtime has decoded arguments and variables, and can give a child only UTF-8.</summary>
+    public static bool IsDamaged(string text) => !OperatingSystem.IsWindows() && text.Contains('\uFFFD');
 
     /// <summary>The file is neither a program nor a script that names its interpreter.</summary>
     public static bool LacksInterpreter(Win32Exception error) =>

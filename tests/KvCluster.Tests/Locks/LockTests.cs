@@ -43,7 +43,9 @@ public sealed class LockTests(SharedRing ring) : IDisposable
 
     [Theory, OnlyOn(Systems.Linux)]
     [InlineData(@"X=$'\xe9' akka-kv lock bytes -- true", "In the variable X, the command gets U+FFFD")]
-    [InlineData(@"akka-kv lock bytes -- echo $'\xe9'", "Convert it to UTF-8")]
+    [InlineData(@"akka-kv lock bytes -- echo ran $'\xe9'", "ran \uFFFD")]
+    [InlineData(@"akka-kv lock bytes -- true $'\xe9'", "In its arguments, the command gets U+FFFD")]
+    [InlineData(@"akka-kv lock $'\xe9' -- true", "Convert it to UTF-8")]
     [InlineData("echo true > job; chmod +x job; akka-kv lock bytes -- ./job", "#!/bin/sh")]
     public async Task What_cannot_reach_the_command_is_explained(string script, string message)
     {

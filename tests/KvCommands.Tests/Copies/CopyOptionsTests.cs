@@ -9,6 +9,7 @@ public sealed class CopyOptionsTests
     [InlineData("--prefix a/", "a/", "a/")]
     [InlineData("--prefix a/ --to-prefix ''", "a/", "")]
     [InlineData("--prefix '' --to-prefix=-b/", "", "-b/")]
+    [InlineData("--prefix a\uFFFD/ --to-prefix b/", "a\uFFFD/", "b/")]
     public void The_new_prefix_is_the_old_one_unless_one_is_given(string line, string from, string to) =>
         Assert.Equal((from, to), CopyCommand.PrefixesIn(Parse(line), Words(line)));
 
@@ -30,6 +31,16 @@ public sealed class CopyOptionsTests
             () => (CopyCommand.PrefixesIn(parsed, Words(line)), CopyCommand.OtherRingIn(parsed)));
 
         Assert.Equal(2, failure.Code);
+    }
+
+    [Fact]
+    public void A_new_prefix_that_was_damaged_on_its_way_is_refused()
+    {
+        const string Line = "--prefix a/ --to-prefix b\uFFFD/";
+
+        var failure = Assert.Throws<CommandFailure>(() => CopyCommand.PrefixesIn(Parse(Line), Words(Line)));
+
+        Assert.StartsWith("--to-prefix is not UTF-8", failure.Message);
     }
 
     [Fact]
