@@ -87,17 +87,20 @@ internal static class SecureCommand
     {
         var name = new Argument<string>("name") { Description = "a name for the key, such as its application's" };
         var (read, write) = (Prefixes("--read", "read"), Prefixes("--write", "read and write"));
+        var readAll = new Option<bool>("--read-all") { Description = "may read all entries" };
+        var writeAll = new Option<bool>("--write-all") { Description = "may read and write all entries" };
         var monitor = new Option<bool>("--monitor") { Description = "may read metrics and status" };
         var admin = new Option<bool>("--admin") { Description = "may do everything" };
         var expires = Duration.Option(
             "--expires", "lifetime of the key, such as 90d; without it, the key never expires", Duration.LongestTtl);
         return new Command("add", "Creates an API key and prints it once")
         {
-            name, Dir, read, write, monitor, admin, expires,
+            name, Dir, read, write, readAll, writeAll, monitor, admin, expires,
         }.Running(async parsed =>
         {
             var roles = new KeyRoles(
-                PrefixesIn(parsed, read), PrefixesIn(parsed, write), parsed.GetValue(monitor), parsed.GetValue(admin));
+                PrefixesIn(parsed, read, readAll), PrefixesIn(parsed, write, writeAll), parsed.GetValue(monitor),
+                parsed.GetValue(admin));
             Print(parsed, await Keys(parsed).AddAsync(parsed.GetRequiredValue(name), roles, parsed.GetValue(expires)));
         });
     }
@@ -157,13 +160,18 @@ internal static class SecureCommand
             ? new(path)
             : throw new SettingsException($"{option.Name} must name a folder");
 
-    /// <summary>Where the prefix was forgotten, the parser takes the next option for it.</summary>
-    private static string[] PrefixesIn(ParseResult parsed, Option<string[]> option)
+    /// <param name="all">The option that stands for the empty prefix.</param>
+    private static string[] PrefixesIn(ParseResult parsed, Option<string[]> option, Option<bool> all)
     {
         var prefixes = parsed.GetValue(option) ?? [];
-        return parsed.CommandResult.Command.Options.FirstOrDefault(other => prefixes.Contains(other.Name)) is { } next
-            ? throw new SettingsException($"{option.Name} needs a prefix before {next.Name}; '' grants all entries")
-            : prefixes;
+        var advice = $"To grant all entries, use {all.Name}";
+        // Where the prefix was forgotten, the parser takes the next option for it.
+        if (parsed.CommandResult.Command.Options.FirstOrDefault(other => prefixes.Contains(other.Name)) is { } next)
+            throw new SettingsException($"{option.Name} needs a prefix before {next.Name}. {advice}");
+        // An unset shell variable must not grant every key.
+        if (prefixes.Contains(""))
+            throw new SettingsException($"{option.Name} needs a prefix, but its value is empty. {advice}");
+        return parsed.GetValue(all) ? [.. prefixes, ""] : prefixes;
     }
 
     private static TextWriter Notes(ParseResult parsed) => parsed.InvocationConfiguration.Error;
@@ -177,7 +185,7 @@ internal static class SecureCommand
 
     private static Option<string[]> Prefixes(string name, string verb) => new(name)
     {
-        Description = $"may {verb} the entries under this prefix; '' for all; repeatable",
+        Description = $"may {verb} the entries under this prefix; repeatable",
         HelpName = "PREFIX",
     };
 }

@@ -13,7 +13,7 @@ public sealed class KeyCommandsTests : SecureCommandTest
         await File.AppendAllTextAsync(Keys, "# Ask Ann first.");
         var before = await File.ReadAllTextAsync(Keys);
 
-        var (key, _) = await Run("key add shop --write shop/ --read config/ --monitor --read", "");
+        var (key, _) = await Run("key add shop --write shop/ --read config/ --monitor --read-all");
         Assert.All(["a", "b"], host => Assert.Equal("shop", Load(host).Keys.Find(key)!.Name));
         Assert.Equal(
             "admin  admin\nshop   monitor, write \"shop/\", read \"config/\", read everything",
@@ -58,6 +58,19 @@ public sealed class KeyCommandsTests : SecureCommandTest
         await Run("key add app --write", prefix);
 
         Assert.Equal([prefix], Assert.Single(AccessFile.Read(Keys)).Write);
+    }
+
+    [Theory]
+    [InlineData("--read")]
+    [InlineData("--write")]
+    public async Task Only_an_option_of_its_own_grants_all_entries(string option)
+    {
+        await Run("init --hosts a");
+
+        await AssertRefused($"its value is empty. To grant all entries, use {option}-all", $"key add app {option} ");
+        await Run($"key add app {option}-all");
+
+        Assert.Contains($"app    {option[2..]} everything", (await Run("key list")).Output);
     }
 
     [Theory]
