@@ -29,10 +29,7 @@ internal sealed class Routes(WebApplication application, HttpSettings settings, 
         var discards = new DiscardPace(settings);
         var entity = new EntityRoute(settings, grants, check, gate, admission, discards, node.QueueResponse);
         var batches = new BatchRunner(settings, ring, gate, admission, node.Meter, log);
-        var batch = new BatchRoute(settings, grants, new BatchCheck(settings, ring), batches, admission, discards)
-        {
-            IsFollowerBehind = ring.IsFollowerBehind,
-        };
+        var batch = new BatchRoute(settings, grants, new BatchCheck(settings, ring), batches, admission, discards);
         var transactions = new TransactionRunner(settings, gate, admission.Windows);
         var transaction =
             new BatchRoute(settings, grants, new TransactionCheck(settings, ring), transactions, admission, discards);

@@ -45,7 +45,7 @@ internal static class SnapshotListCommand
         var finding = lag is { } behind
             ? $"The newest intact point in {store} lacks the writes of the last {behind.TotalSeconds:N0} s, and "
                 + $"--max-lag allows {maxLag.TotalSeconds:0.###} s."
-            : $"{store} holds no intact point.";
+            : $"{store} holds no snapshot whose last point is intact.";
         throw new CommandFailure(
             ExitCode.Degraded, $"{finding} Check that 'akka-kv snapshot follow' runs, and read its messages.");
     }

@@ -57,6 +57,8 @@ internal sealed class BatchRunner : IBatchRunner
         HttpContext context, IReadOnlyList<BatchOperation> operations, BatchMemory memory, TimeSpan left,
         IResultSink? sink = null)
     {
+        if (_ring.IsFollowerBehind())
+            context.Response.Headers["Kv-Follower-Behind"] = "1";
         var windows = WindowsOf(operations);
         var isFull = windows.IsFullFor(operations.Sum(one => one.Work.Cost));
         var isPrompt = isFull && windows.PromptWait() is { Ticks: > 0 } promptWait
