@@ -55,14 +55,14 @@ function read(method) {
     const options = new URLSearchParams({ id: key });
     for (const name of method === 'PUT' ? ['ack', 'from', 'ttl'] : ['ack', 'from']) {
         if (textOf(name) !== '')
-            options.set(name, textOf(name));
+            options.set(name, textOf(name) + (name === 'ttl' ? 'ms' : ''));
     }
     return {
         method,
         key,
         url: new URL(`v0/entity?${options}`, document.baseURI).href,
         headers: conditionHeaders(),
-        expires: Number(options.get('ttl')) > 0,
+        expires: parseFloat(options.get('ttl')) > 0,
         body: method === 'PUT' ? textOf('value') : undefined,
     };
 }
