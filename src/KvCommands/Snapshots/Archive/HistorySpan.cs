@@ -11,6 +11,9 @@ namespace KvCommands.Snapshots.Archive;
 internal sealed record HistorySpan(
     StoredSnapshot Snapshot, ChangeFile Last, DateTimeOffset? CoveredUntil, DateTimeOffset? PointBefore)
 {
+    /// <summary>Whether an earlier chain has a point after this one's save began.</summary>
+    public bool IsSaveOverlapped { get; private init; }
+
     /// <summary>The time of its first point.</summary>
     public DateTimeOffset First => Snapshot.Changes.Points.First(Snapshot.Changes.IsLinked).Point!.Value;
 
@@ -29,7 +32,10 @@ internal sealed record HistorySpan(
             var earlier = chains.SelectMany(chain => chain.Points).Select(file => file.Point).ToList();
             var start = snapshot.Manifest!.StartedAt;
             var covered = earlier.Max() >= until ? EndOf(Latest().Points, until).Point : null;
-            yield return new(snapshot, last, covered, earlier.Where(time => time <= start).Max());
+            yield return new(snapshot, last, covered, earlier.Where(time => time <= start).Max())
+            {
+                IsSaveOverlapped = earlier.Max() > start,
+            };
         }
 
         (StoredSnapshot, List<ChangeFile> Points) Latest() => chains.MaxBy(chain => chain.Points[^1].Point);

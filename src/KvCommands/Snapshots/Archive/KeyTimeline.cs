@@ -60,8 +60,9 @@ internal sealed class KeyTimeline(ISnapshotStore store, HistorySpan span, string
         }
 
         // The save ran beside the first changes, and may have seen any of them.
-        var isSeen = first.Changes.Exists(change => KeyState.IsRepeat(change, Saved));
-        return StatesOf(isSeen ? first.Changes : [Saved, .. first.Changes], first.UndoAt);
+        // An earlier chain that ran beside it too may end with a later state, and the saved one has no version to tell.
+        var isTold = first.Changes.Exists(change => span.IsSaveOverlapped || KeyState.IsRepeat(change, Saved));
+        return StatesOf(isTold ? first.Changes : [Saved, .. first.Changes], first.UndoAt);
     }
 
     /// <returns>The newest first: those in which the key occurs, and the span's first in any case.</returns>
@@ -79,7 +80,10 @@ internal sealed class KeyTimeline(ISnapshotStore store, HistorySpan span, string
                 if (interval?.Outcome is not null)
                     yield return InOrder(interval);
                 points.Pop();
-                interval = new(file, points.TryPeek(out var earlier) ? earlier.Point : span.PointBefore);
+                interval = new(file, points.TryPeek(out var earlier) ? earlier.Point : span.PointBefore)
+                {
+                    CompleteUntil = trailer.CompleteUntil,
+                };
                 corrections = trailer.Corrections;
             }
 

@@ -10,6 +10,9 @@ internal sealed record PointInterval(ChangeFile Point, DateTimeOffset? UndoAt)
     /// <summary>What the point holds instead of the last change; null if it has no image of the key.</summary>
     public Change? Image { get; set; }
 
+    /// <inheritdoc cref="ChangeTrailer.CompleteUntil"/>
+    public DateTimeOffset? CompleteUntil { get; init; }
+
     /// <summary>What the point holds; null if that is what the point before holds.</summary>
     public Change? Outcome => Image ?? Changes.LastOrDefault();
 
@@ -35,12 +38,19 @@ internal sealed record PointInterval(ChangeFile Point, DateTimeOffset? UndoAt)
         later.AddRange(all[end..]);
     }
 
-    /// <summary>A deletion has no version, so the image stands for the nearest one, an earlier one first.</summary>
+    /// <summary>
+    /// A deletion has no version, so the image stands for the nearest one, an earlier one first. But it follows every
+    /// put from before the cut, even if the stream has skipped the deletion.
+    /// </summary>
     private int EndOfAbsence(List<Change> all, Func<bool> wasAbsent)
     {
         var last = Changes.FindLastIndex(change => change.Value is null);
-        if (last >= 0 || wasAbsent())
+        var held = all.FindLastIndex(change =>
+            change.Version is { } version && SnapshotManifest.TimeOf(version.ToString()) < CompleteUntil);
+        if (last > held || (held < 0 && wasAbsent()))
             return last + 1;
-        return all.FindIndex(change => change.Value is null) is >= 0 and var next ? next + 1 : Changes.Count;
+        return all.FindIndex(held + 1, change => change.Value is null) is >= 0 and var next
+            ? next + 1
+            : Math.Max(held + 1, Changes.Count);
     }
 }

@@ -70,7 +70,8 @@ public abstract class ArchiveTest : SnapshotTest
     {
         foreach (var word in changes.Split(' ', StringSplitOptions.RemoveEmptyEntries))
         {
-            _versions.TryAdd(word, ((ulong)Samples.Now.ToUnixTimeMilliseconds() << 20) + (ulong)_versions.Count);
+            _versions.TryAdd(
+                word, ((ulong)Time.GetUtcNow().ToUnixTimeMilliseconds() << 20) + (ulong)_versions.Count);
             writer.Add(word.Split('=') is [var key, var value]
                 ? new(key, Encoding.UTF8.GetBytes(value)) { Version = new(_versions[word]), Point = point }
                 : new(word[1..], Value: null) { Point = point });
