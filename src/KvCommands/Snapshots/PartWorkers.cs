@@ -19,7 +19,7 @@ internal sealed class PartWorkers<T>(int atOnce, Action<T> take) : IDisposable
     {
         var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
         _running.Enqueue(result.Task);
-        if (_threads.Count < _running.Count)
+        if (_threads.Count < _running.Count(task => !task.IsCompleted))
         {
             _threads.Add(Task.Factory.StartNew(
                 Work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
