@@ -25,7 +25,7 @@ internal sealed class ChainAudit(FollowContext context, string id)
         Running.GetAwaiter().GetResult();
         _begunAt = context.Time.GetTimestamp();
         Running = Task.Factory.StartNew(
-            () => Run(last, stop), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            () => Run(last, stop), CancellationToken.None, TaskCreationOptions.LongRunning, context.Threads);
     }
 
     private void Run(ChangeFile last, CancellationToken stop)

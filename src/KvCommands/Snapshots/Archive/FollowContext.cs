@@ -13,6 +13,9 @@ internal sealed record FollowContext(
     KvClient Client, RingChecks Ring, ISnapshotStore Store, FollowSettings Settings, Progress Progress,
     TimeProvider Time, Func<int> Chance)
 {
+    /// <summary>Runs the work that blocks beside the recording.</summary>
+    public TaskScheduler Threads { get; init; } = TaskScheduler.Default;
+
     public SnapshotCatalog Catalog { get; } = new(Store);
 
     /// <summary>The ids of the snapshots in which damage was found. Their chains must end.</summary>
@@ -21,7 +24,11 @@ internal sealed record FollowContext(
     public IAsyncEnumerable<BackupEvent> Watch(string? position, CancellationToken stop) =>
         Client.WatchForBackupAsync(Settings.Prefix, position, stop);
 
-    public SnapshotSaver NewSaver() => new(Client, Ring, Store, Progress, Time) { ViewTimeout = Settings.ViewTimeout };
+    public SnapshotSaver NewSaver() => new(Client, Ring, Store, Progress, Time)
+    {
+        ViewTimeout = Settings.ViewTimeout,
+        PartLength = Settings.FileLength,
+    };
 
     public ChainWriter NewWriter(string id) =>
         new(Store, id, $"{1 + (Chance() % 0xFFFFFF):x6}", Settings.FileLength) { Clock = Time };

@@ -8,6 +8,6 @@ internal sealed record FollowSettings(string Prefix, TimeSpan? KeepFor, TimeSpan
     /// <summary>How long a save waits while the ring has no view to spare.</summary>
     public TimeSpan ViewTimeout { get; init; } = WholeListing.DefaultTimeout;
 
-    /// <summary>The bytes of lines after which a file of changes ends, though it has reached no point.</summary>
+    /// <summary>The bytes of lines after which a part ends, or a file of changes that has reached no point.</summary>
     public int FileLength { get; init; } = SnapshotPart.FullLength;
 }

@@ -25,7 +25,7 @@ internal sealed class SeriesPruner(FollowContext context, TimeProvider ringTime)
                 context.Progress.Warn($"{e.Message} Pruning is tried again before the next snapshot.");
             }
         },
-        CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        CancellationToken.None, TaskCreationOptions.LongRunning, context.Threads);
 
     private void Prune(string ring, string? verified)
     {
