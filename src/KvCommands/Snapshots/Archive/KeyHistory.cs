@@ -53,7 +53,7 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
                 if (overlap is not null && (change.Value is null || change.Version >= overlap))
                 {
                     deletion = change.Value is null ? state : null;
-                    if (change.Version == overlap && last!.Change.Value is not null)
+                    if (change.Version == overlap && KeyState.IsRepeat(last!.Change, change))
                         yield return state;
                     // This chain has skipped that put, so its last point does not come before the put.
                     else if (change.Version > overlap && last!.UndoAt == span.Last.Point)

@@ -157,6 +157,19 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_change_is_listed_once_although_a_later_point_of_another_chain_lacks_it()
+    {
+        using var old = await Begin();
+        Point(old);
+        using var next = await Begin();
+        Point(old, "a=1");
+        var lacking = Point(next);
+        Point(next, "a=1");
+
+        Assert.Equal([("1", lacking), ("0", null)], History("a"));
+    }
+
+    [Fact]
     public async Task An_image_of_a_deletion_that_the_stream_has_skipped_follows_the_puts_from_before_the_cut()
     {
         using var writer = await Begin();
