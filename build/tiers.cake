@@ -64,14 +64,14 @@ static class Tiers
             Filter.Needs("Time", "Mounts", "SlowDisks", "NetworkNamespaces") & !(Packages | Filter.Needs("Releases")),
             "e2fsprogs gcc iproute2 libc6-dev nftables postgresql strace"),
         ["packages"] = new(
-            Packages,
+            Packages & !Filter.Needs("Releases"),
             $"curl js-client nodejs redis-tools typescript {PythonTools} "
             + "python3-build python3-setuptools python3-venv python3-wheel")
         {
             Packs = true,
         },
         ["postgres"] = new(Filter.Needs("Postgres"), "e2fsprogs postgresql"),
-        ["releases"] = new(Filter.Needs("Releases"), "gcc git libc6-dev") { Releases = Releases },
+        ["releases"] = new(Filter.Needs("Releases"), "gcc git js-client libc6-dev nodejs") { Releases = Releases },
         ["s3"] = new(S3, "curl seaweedfs"),
         ["web"] = new(Web, "axe chromium-headless-shell curl nodejs"),
     };

@@ -45,7 +45,7 @@ public sealed class SetupTests
 
         await kv.PutAsync("k", "v", TimeSpan.FromTicks(1));
 
-        Assert.Contains("&ttl=1 ", node.Requests[0].Line);
+        Assert.Contains("&ttl=1ms ", node.Requests[0].Line);
     }
 
     [Theory]

@@ -188,7 +188,7 @@ public sealed class SlidingTests : IDisposable
             var answer = await send();
             var ttl = HttpUtility.ParseQueryString(request.RequestUri!.Query)["ttl"];
             if (answer.StatusCode is HttpStatusCode.Created or HttpStatusCode.NoContent)
-                expiry = _app.Time.GetUtcNow().AddMilliseconds(long.Parse(ttl!, CultureInfo.InvariantCulture));
+                expiry = _app.Time.GetUtcNow().AddMilliseconds(long.Parse(ttl![..^2], CultureInfo.InvariantCulture));
             return answer;
         };
         return () => expiry;

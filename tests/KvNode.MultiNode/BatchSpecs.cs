@@ -15,7 +15,7 @@ public sealed class BatchSpecs(SharedRing ring)
             results => (int)results[0]!["status"]! == 412, "the ring takes conditions", TimeSpan.FromSeconds(30));
 
         var writes = await Task.WhenAll(cluster.Nodes.Take(2).Select(node => Post(
-            node, keys.Select(key => new { op = "put", key, value = "aGk=", ttl = 600_000, ifNoneMatch = "*" }))));
+            node, keys.Select(key => new { op = "put", key, value = "aGk=", ttl = "600000ms", ifNoneMatch = "*" }))));
         var reads = await Post(cluster[2], keys.Select(key => new { op = "get", key }));
 
         var won = writes.SelectMany(results => results).Where(result => (int)result!["status"]! == 201).ToList();

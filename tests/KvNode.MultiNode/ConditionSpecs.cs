@@ -41,15 +41,15 @@ public sealed class ConditionSpecs(SharedRing ring) : IAsyncLifetime
     public async Task An_expired_value_is_absent_and_a_renewal_sets_the_time_anew()
     {
         var (first, second) = (ring.Cluster[0].Client, ring.Cluster[1].Client);
-        var taken = await Is(201, first.PutIf(Absent, "lease", "first", "ttl=60000"));
-        await Is(412, second.PutIf(Absent, "lease", "second", "ttl=60000"));
+        var taken = await Is(201, first.PutIf(Absent, "lease", "first", "ttl=60000ms"));
+        await Is(412, second.PutIf(Absent, "lease", "second", "ttl=60000ms"));
 
-        var renewed = await Is(201, first.PutIf(taken.IfMatch, "lease", "first", "ttl=200"));
+        var renewed = await Is(201, first.PutIf(taken.IfMatch, "lease", "first", "ttl=200ms"));
 
         await Eventually.Holds(
             () => first.Get("lease"), get => get.Status == HttpStatusCode.NotFound, "it expires", Repairs.Patience);
-        Assert.Null((await Is(412, first.PutIf(renewed.IfMatch, "lease", "first", "ttl=60000"))).Version);
-        var next = await Is(201, second.PutIf(Absent, "lease", "second", "ttl=60000"));
+        Assert.Null((await Is(412, first.PutIf(renewed.IfMatch, "lease", "first", "ttl=60000ms"))).Version);
+        var next = await Is(201, second.PutIf(Absent, "lease", "second", "ttl=60000ms"));
         Assert.True(next.Version > renewed.Version, "the fencing token has not risen");
     }
 
@@ -90,7 +90,7 @@ public sealed class ConditionSpecs(SharedRing ring) : IAsyncLifetime
             .ToDictionary(node => node, _ => newStorage());
         await StartAll(node => storage[node]);
         await LiveAndDie("other", _cluster.Nodes);
-        var put = await Is(201, _cluster[0].Client.Put("k", "v", "ack=3&ttl=600000"));
+        var put = await Is(201, _cluster[0].Client.Put("k", "v", "ack=3&ttl=600000ms"));
         var before = (await _cluster.Held("k"))[0]!;
 
         await _cluster.Inspector.AbandonBallot(_cluster[0].Address, before);

@@ -22,7 +22,7 @@ public sealed class ExpirySpecs
         var before = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
 
         await Eventually.Holds(
-            () => cluster[0].Client.Put("k", "v", "ack=3&from=3&ttl=40000"), put => put.IsSuccess, "it is put", Limit);
+            () => cluster[0].Client.Put("k", "v", "ack=3&from=3&ttl=40s"), put => put.IsSuccess, "it is put", Limit);
 
         var after = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
         // The lower bound allows for the round trip in which the clocks are read.

@@ -65,7 +65,7 @@ public sealed class WatchSpecs : IAsyncLifetime
     public async Task Expiry_ends_a_long_poll_without_waiting_for_the_sweep()
     {
         await Start(1);
-        var put = await Put("w/a", "2", "ttl=200");
+        var put = await Put("w/a", "2", "ttl=200ms");
 
         Assert.Equal(HttpStatusCode.NotFound, (await First.Client.Poll("w/a", put.Version)).Status);
     }
@@ -82,7 +82,7 @@ public sealed class WatchSpecs : IAsyncLifetime
 
         Assert.Equal(("2", swapped.Version), ((await poll).Body, (await poll).Version));
         await _watcher.Reaches("w/a=2");
-        await Put("w/a", "3", "ttl=200");
+        await Put("w/a", "3", "ttl=200ms");
         await _watcher.Reaches("");
     }
 

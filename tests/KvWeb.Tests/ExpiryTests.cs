@@ -59,7 +59,7 @@ public sealed class ExpiryTests(WebCluster cluster)
         await browser.Visit("#key=expiry/late");
         await browser.Content.FillAsync("mine");
 
-        (await browser.Other.PatchAsync("/v0/entity?id=expiry/late&ttl=1", null)).EnsureSuccessStatusCode();
+        (await browser.Other.PatchAsync("/v0/entity?id=expiry/late&ttl=1ms", null)).EnsureSuccessStatusCode();
         await Expect(browser.Conflict).ToContainTextAsync("it will no longer expire unless you choose an expiry");
         await browser.Click("Save mine anyway");
 

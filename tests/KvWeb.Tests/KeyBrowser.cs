@@ -103,7 +103,7 @@ internal sealed class KeyBrowser : IAsyncDisposable
     public Task Put(string key, string value, long ttl = 0) => Put(key, Encoding.UTF8.GetBytes(value), ttl);
 
     public async Task Put(string key, byte[] value, long ttl = 0) =>
-        (await Other.PutAsync($"{PathOf(key)}&ttl={ttl}", new ByteArrayContent(value))).EnsureSuccessStatusCode();
+        (await Other.PutAsync($"{PathOf(key)}&ttl={ttl}ms", new ByteArrayContent(value))).EnsureSuccessStatusCode();
 
     /// <summary>Each key is its own value.</summary>
     public async Task PutAll(params string[] keys)

@@ -41,10 +41,10 @@ export function encodeBase64(value: Value | undefined): string | undefined {
 }
 
 /** To a node, 0 means for ever. A computed time that has run out must not come to mean that. */
-export function encodeTtl(ttl: number | undefined): number | undefined {
+export function encodeTtl(ttl: number | undefined): string | undefined {
   if (ttl === undefined) return undefined;
   if (!(ttl > 0)) throw new RangeError(`The ttl is ${ttl}, but must be a positive number of milliseconds.`);
-  return ttl === Infinity ? 0 : Math.ceil(ttl);
+  return `${ttl === Infinity ? 0 : Math.ceil(ttl)}ms`;
 }
 
 export function encodeInteger(integer: number | bigint | undefined): string | undefined {

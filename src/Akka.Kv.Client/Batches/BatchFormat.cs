@@ -67,7 +67,7 @@ internal static class BatchFormat
         if (operation.Max is { } max)
             json.WriteNumber("max", max);
         if (operation.Ttl is { } ttl)
-            json.WriteNumber("ttl", ttl);
+            json.WriteString("ttl", Expiry.WithUnit(ttl));
         if (operation.Condition?.ExpectedValue is { } expected)
             json.WriteBase64String("ifValue", expected);
         else if (operation.Condition is { } condition)

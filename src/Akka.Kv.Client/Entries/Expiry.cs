@@ -14,6 +14,9 @@ internal static class Expiry
             : throw new ArgumentOutOfRangeException(nameof(ttl), span, "A ttl must be positive, or null for none.");
     }
 
+    /// <summary>A <c>ttl</c> as it is sent. A node refuses one without a unit.</summary>
+    public static string WithUnit(long milliseconds) => milliseconds.ToString(CultureInfo.InvariantCulture) + "ms";
+
     /// <summary>The store's times reach beyond the year 9999.</summary>
     public static DateTimeOffset? FromUnixMilliseconds(long? time) => time is { } value
         ? DateTimeOffset.FromUnixTimeMilliseconds(Math.Min(value, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds()))

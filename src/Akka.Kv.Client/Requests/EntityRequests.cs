@@ -82,7 +82,7 @@ internal sealed class EntityRequests(Ring ring, string quorum, SharingQueues? sh
                 $"A proxy has encoded the value with {coding}. Turn that off, or set AutomaticDecompression")
             : answer.Body;
 
-    private static string TtlOf(long? milliseconds) => Parameter("ttl", milliseconds);
+    private static string TtlOf(long? milliseconds) => milliseconds is { } ttl ? $"&ttl={Expiry.WithUnit(ttl)}" : "";
 
     private static string Parameter(string name, long? number) =>
         number is { } given ? $"&{name}={given.ToString(CultureInfo.InvariantCulture)}" : "";

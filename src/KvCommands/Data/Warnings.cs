@@ -10,15 +10,6 @@ internal static class Warnings
     public static Option<bool> AlwaysStrict { get; } =
         DataCommand.Flag("--strict", "has no effect, since doubtful input is always refused");
 
-    /// <summary>Call it before the command's first write.</summary>
-    /// <exception cref="CommandFailure">The command has <c>--strict</c>.</exception>
-    public static void Raise(ParseResult parsed, string warning)
-    {
-        if (parsed.GetValue(Strict))
-            throw Refusal(warning);
-        DataCommand.Report($"Warning: {warning} To refuse such input, add --strict.");
-    }
-
     /// <summary>For a slip that harms no data, in a command without <c>--strict</c>.</summary>
     public static void Note(string? warning)
     {

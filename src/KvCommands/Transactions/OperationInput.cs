@@ -10,7 +10,7 @@ internal static class OperationInput
     private static readonly string[] Known = ["op", "key", "by", "min", "max", .. OfPuts, .. Conditions];
 
     /// <exception cref="CommandFailure">The key is empty or too long, or a duration is wrong.</exception>
-    public static KvOperation Read(JsonElement element, Action<string> warn)
+    public static KvOperation Read(JsonElement element)
     {
         var members = new JsonMembers(element);
         // Ignoring a field would lose a misspelled condition.
@@ -22,7 +22,7 @@ internal static class OperationInput
         }
 
         var key = Operands.CheckKey(members.Text("key") ?? throw new FormatException("It has no 'key'."));
-        return Operation(members, key, ConditionIn(members), ValueMembers.OfPut.Read(members), TtlIn(members, warn));
+        return Operation(members, key, ConditionIn(members), ValueMembers.OfPut.Read(members), TtlIn(members));
     }
 
     private static KvOperation Operation(
@@ -89,18 +89,16 @@ internal static class OperationInput
             $"'{name}' must be a whole number from {long.MinValue} to {long.MaxValue}, written in digits.");
     }
 
-    private static TimeSpan? TtlIn(JsonMembers members, Action<string> warn)
+    /// <summary>A bare number could be seconds or milliseconds. Only 0 means the same in both.</summary>
+    private static TimeSpan? TtlIn(JsonMembers members)
     {
-        if (members.Bytes("ttl") is not { } number)
+        if (members.Bytes("ttl") is not { } bytes)
             return null;
-        if (Encoding.UTF8.GetString(number) is [.., var last] text && char.IsAsciiLetter(last))
+        var text = Encoding.UTF8.GetString(bytes);
+        if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var bare))
             return Duration.MillisecondsIn(text) is 0 ? null : Duration.Read("'ttl'", text, Duration.LongestTtl);
-        var longest = (long)Duration.LongestTtl.TotalMilliseconds;
-        if (!long.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var ttl)
-            || ttl < 0 || ttl > longest)
-            throw new FormatException($"'ttl' must be whole milliseconds from 0 to {longest}, or text such as 60s.");
-        if (ttl is > 0 and < TimeSpan.MillisecondsPerSecond)
-            warn($"A 'ttl' without a unit is in milliseconds. Write \"{ttl}s\" or \"{ttl}ms\".");
-        return ttl == 0 ? null : TimeSpan.FromMilliseconds(ttl);
+        return bare == 0
+            ? null
+            : throw new FormatException("'ttl' must be positive and have its unit, as in \"60s\" or \"500ms\".");
     }
 }

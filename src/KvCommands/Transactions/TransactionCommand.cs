@@ -18,7 +18,7 @@ internal static class TransactionCommand
             """transaction <<< '{"operations":[{"op":"add","key":"a","by":-5,"min":0},"""
             + """{"op":"add","key":"b","by":5}]}'""")
         {
-            Source, Warnings.Strict,
+            Source, Warnings.AlwaysStrict,
         }.Running(RunAsync);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
@@ -26,9 +26,7 @@ internal static class TransactionCommand
         var file = parsed.GetValue(Source);
         if (file is null && !Console.IsInputRedirected)
             throw CommandFailure.Usage("The transaction is missing. Give its JSON with --file, or through a pipe.");
-        var warnings = new List<string>();
-        var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray(), warnings);
-        warnings.ForEach(warning => Warnings.Raise(parsed, warning));
+        var operations = TransactionInput.Read(ValueInput.Read(argument: null, file).ToArray());
         var result = await SendAsync(client, operations);
         if (TransactionText.Refusal(operations, result) is { } refusal)
             throw refusal;

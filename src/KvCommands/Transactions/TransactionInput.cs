@@ -8,16 +8,15 @@ internal static class TransactionInput
 
     private const string Shape = """Write one object, as in {"operations":[{"op":"get","key":"a"}]}.""";
 
-    /// <param name="warnings">Gets what looks like a mistake, with its place.</param>
     /// <exception cref="CommandFailure">It is no transaction. The message has the place.</exception>
-    public static List<KvOperation> Read(byte[] input, List<string>? warnings = null)
+    public static List<KvOperation> Read(byte[] input)
     {
         try
         {
             // The caller has limited the whole input, and no part of it grows past this as UTF-8.
             var longest = (3 * input.Length) + 1;
             using var text = new InputText(new MemoryStream(input), encoding: null, longest);
-            return Parse(text, warnings ?? []);
+            return Parse(text);
         }
         catch (InvalidDataException e)
         {
@@ -25,21 +24,20 @@ internal static class TransactionInput
         }
     }
 
-    private static List<KvOperation> Parse(InputText text, List<string> warnings)
+    private static List<KvOperation> Parse(InputText text)
     {
         var json = new JsonStream(text);
         if (json.Next().Type != JsonTokenType.StartObject || json.Next().Name != "operations"
             || json.Next().Type != JsonTokenType.StartArray)
             throw json.Error($"This is no transaction. {Shape}");
         List<KvOperation> operations =
-            [.. json.Elements().Select((one, index) => OperationIn(text, one.Value, one.Location, index, warnings))];
+            [.. json.Elements().Select((one, index) => OperationIn(text, one.Value, one.Location, index))];
         return json.Next().Type == JsonTokenType.EndObject && json.Next().Type == JsonTokenType.None
             ? operations
             : throw json.Error($"Something follows the operations. {Shape}");
     }
 
-    private static KvOperation OperationIn(
-        InputText text, JsonElement element, Location location, int index, List<string> warnings)
+    private static KvOperation OperationIn(InputText text, JsonElement element, Location location, int index)
     {
         var place = $"Line {location.Line}, operations[{index}]";
         try
@@ -47,7 +45,7 @@ internal static class TransactionInput
             if (text.HasBadBytes(element.GetRawText()))
                 throw new FormatException("It is not valid Unicode. Save it as UTF-8.");
             return index < MaxOperations
-                ? OperationInput.Read(element, warning => warnings.Add($"{place}: {warning}"))
+                ? OperationInput.Read(element)
                 : throw new FormatException($"A transaction has at most {MaxOperations} operations.");
         }
         catch (Exception e) when (e is FormatException or CommandFailure)

@@ -23,8 +23,8 @@ internal class BatchParser(HttpSettings settings, EntityCheck check, EntityOptio
     /// <summary>The first Base64 that is probably plain text, as a strict request's refusal.</summary>
     public ProblemDocument? DoubtfulValue { get; private set; }
 
-    /// <summary>Likewise the first <c>ttl</c> that looks like seconds.</summary>
-    public ProblemDocument? ShortTtl { get; private set; }
+    /// <summary>Likewise the first <c>ttl</c> that is a bare number other than 0.</summary>
+    public ProblemDocument? BareTtl { get; private set; }
 
     protected virtual bool MayBeEmpty => true;
 
@@ -80,8 +80,8 @@ internal class BatchParser(HttpSettings settings, EntityCheck check, EntityOptio
         var member = NextMember(ref json, _seen);
         if (member is "ttl" && json.TokenType == JsonTokenType.Number)
         {
-            if (json.TryGetDouble(out var ttl) && DurationText.LooksLikeSeconds(ttl))
-                ShortTtl ??= Locate(Malformed(DurationText.UnitWarning), member);
+            if (json.TryGetDouble(out var ttl) && ttl > 0)
+                BareTtl ??= Locate(Malformed(DurationText.UnitWarning), member);
         }
         else if (member is not null && DoubtfulValue is null && ValueMember.WarningOf(member, ref json) is { } warning)
         {

@@ -40,7 +40,7 @@ internal static class MemberValues
     public static Key KeyOf(ref Utf8JsonReader json) =>
         Key.TryFrom(Text(ref json), out var key, out var error) ? key : throw new BatchException(error);
 
-    /// <summary>Also takes <c>60000.0</c> and <c>6e4</c>, as some languages write a computed number.</summary>
+    /// <summary>A number is in milliseconds, also as <c>60000.0</c> or <c>6e4</c>. The parser warns of it.</summary>
     public static long? TimeToLiveOf(ref Utf8JsonReader json) => json.TokenType switch
     {
         JsonTokenType.Null => null,
@@ -49,9 +49,7 @@ internal static class MemberValues
         // Digits alone are refused in a string, where they are most likely seconds that lack their unit.
         JsonTokenType.String when Text(ref json) is [.., > '9'] text
             && DurationText.TryParse(Encoding.UTF8.GetBytes(text), out var ttl) => ttl,
-        _ => throw new BatchException(
-            $"expected a whole number of milliseconds, from 0 to {long.MaxValue}, "
-            + "or a string with the unit ms, s, m, h or d, as in 60s"),
+        _ => throw new BatchException($"expected a string that has {DurationText.Forms}"),
     };
 
     /// <summary>

@@ -6,16 +6,16 @@ namespace KvHttp.Queries;
 internal static class DurationText
 {
     /// <summary>Completes a message that begins "ttl must be".</summary>
-    public const string Forms = "whole milliseconds, or a number with the unit ms, s, m, h or d, as in 60s";
+    public const string Forms =
+        "a number with the unit ms, s, m, h or d, as in 60s, and no fraction of a millisecond";
 
+    /// <summary>Other stores count a bare time to live in seconds.</summary>
     public const string UnitWarning =
-        "this ttl is less than a second because a bare number is in milliseconds; add a unit (as in 60s or 500ms)";
+        "a ttl needs its unit (as in 60s or 500ms) because a bare number counts milliseconds. If an older akka-kv or "
+        + "client package has sent it then upgrade that program: clients are upgraded before the nodes";
 
     /// <summary>A decimal holds a number of this length exactly, even as the milliseconds of so many days.</summary>
     private const int MaxDigits = 20;
-
-    /// <summary>Whether a time to live without a unit is so short that its sender probably means seconds.</summary>
-    public static bool LooksLikeSeconds(double ttl) => ttl is > 0 and < TimeSpan.MillisecondsPerSecond;
 
     /// <summary>Fails on a fraction of a millisecond: rounded to 0, a time to live would never end.</summary>
     public static bool TryParse(ReadOnlySpan<byte> text, out long milliseconds)

@@ -36,7 +36,8 @@ internal struct EntityQuery : IQueryParameters
 
     public readonly bool HasTtl => (_given & Given.Ttl) != 0;
 
-    public bool TtlLooksLikeSeconds { get; private set; }
+    /// <summary>Whether <c>ttl</c> is a bare number other than 0.</summary>
+    public bool TtlLacksUnit { get; private set; }
 
     public readonly bool KeepsExpiry => _keepExpiry;
 
@@ -135,8 +136,10 @@ internal struct EntityQuery : IQueryParameters
 
     private ParameterError? TakeTtl(ReadOnlySpan<char> value, Span<byte> buffer)
     {
-        var error = QueryText.ReadDuration("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl);
-        TtlLooksLikeSeconds = DurationText.LooksLikeSeconds(_ttl) && !value.ContainsAnyExceptInRange('0', '9');
+        if (QueryText.ReadDuration("ttl", value, buffer, min: 0, max: long.MaxValue, out _ttl) is { } malformed)
+            return malformed;
+        var error = QueryText.ReadWord("ttl", value, buffer, out var word);
+        TtlLacksUnit = _ttl != 0 && Digits.TryParse(word, out _);
         return error;
     }
 

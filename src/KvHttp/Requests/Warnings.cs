@@ -34,10 +34,6 @@ internal static class Warnings
         return IfStrict(context, slip, isWrite);
     }
 
-    /// <summary>Refuses only on request: a computed lifetime must not fail whenever it happens to be short.</summary>
-    public static ProblemDocument? WarnOfShortTtl(this HttpContext context, ProblemDocument? slip, string reason) =>
-        context.Warn(slip, reason, isWrite: false);
-
     private static ProblemDocument? WarnOfEach(HttpContext context, IgnoredParameters ignored, bool isWrite)
     {
         var names = ignored.Slips.Take(MaxParameters).ToArray();

@@ -45,8 +45,9 @@ internal sealed class EntityCheck(HttpSettings settings, LiveRing ring)
         var taken = TakenBy(operation);
         if (context.Warn(query.IgnoredBeyond(taken), isWrite: operation != Operation.Get) is { } refusal)
             return refusal;
-        return query.TtlLooksLikeSeconds && taken.HasFlag(EntityParameters.Ttl)
-            ? context.WarnOfShortTtl(Problems.BadParameter(new("ttl", DurationText.UnitWarning)), SlipRecorder.InQuery)
+        return query.TtlLacksUnit && taken.HasFlag(EntityParameters.Ttl)
+            ? context.Warn(
+                Problems.BadParameter(new("ttl", DurationText.UnitWarning)), SlipRecorder.InQuery, isWrite: true)
             : null;
     }
 

@@ -33,7 +33,7 @@ public sealed class LeaseTimingTests
         Assert.Equal(TimeSpan.Zero, lease.Remaining);
         // The fake clock leaves its due timers to the renewal's thread, if that one is just setting a timer.
         await lease.Lost.Cancelled();
-        Assert.Contains("ttl=100000", node.Requests[0].Line);
+        Assert.Contains("ttl=100000ms", node.Requests[0].Line);
     }
 
     [Fact]

@@ -52,7 +52,7 @@ public sealed class TransactionFormatTests
         Assert.Equal(
             """
             {"operations":[{"op":"check","key":"a","ifValue":""},{"op":"get","key":"b","ifMatch":"*"},
-            {"op":"put","key":"c","value":"aGk=","ttl":1000,"ifNoneMatch":"*"},
+            {"op":"put","key":"c","value":"aGk=","ttl":"1000ms","ifNoneMatch":"*"},
             {"op":"delete","key":"d","ifMatch":"0000000000000007"}]}
             """.ReplaceLineEndings(""),
             Assert.Single(node.Requests).Body);

@@ -39,7 +39,7 @@ public sealed class TransactionIncrementTests
         var result = await kv.TransactAsync(Transfer);
 
         Assert.Equal(
-            """{"operations":[{"op":"add","key":"a","by":-7,"min":0},{"op":"add","key":"b","by":7,"ttl":1000}]}""",
+            """{"operations":[{"op":"add","key":"a","by":-7,"min":0},{"op":"add","key":"b","by":7,"ttl":"1000ms"}]}""",
             Assert.Single(node.Requests).Body);
         Assert.True(result is { IsApplied: true, FoundCounter: null });
         Assert.True(result.Results is [{ Counter: 3, Version: null, Entry: null }, { Counter: 7, Version.Value: 6 }]);

@@ -9,7 +9,7 @@ internal sealed class Entries(Uri node) : IDisposable
 
     public async Task Put(string key, byte[] value, long ttl = 0) =>
         (await Succeed(() => _http.PutAsync(
-            $"/v0/entity?id={Uri.EscapeDataString(key)}&ttl={ttl}", new ByteArrayContent(value)))).Dispose();
+            $"/v0/entity?id={Uri.EscapeDataString(key)}&ttl={ttl}ms", new ByteArrayContent(value)))).Dispose();
 
     /// <returns>The entries, with the prefix cut off their keys.</returns>
     public async Task<List<Entry>> Under(string prefix)

@@ -34,19 +34,19 @@ public sealed class RecipeTests(SharedRing ring)
     [Theory]
     [InlineData("fault=answer; append a x; append a y; kv GET a; echo $body", "x y")]
     [InlineData("append b x; fault=request; append b y; kv GET b; echo $body", "x y")]
-    [InlineData("fault=answer; allow c 5 60000 || kv GET c; echo $body", "1")]
+    [InlineData("fault=answer; allow c 5 60000ms || kv GET c; echo $body", "1")]
     [InlineData("fault=answer; reserve g me && ! reserve g you && echo $body", "me")]
     [InlineData("fault=request; reserve h me && kv GET h && echo $body", "me")]
-    [InlineData("fault=answer; take d 60000 && fault=answer && renew d 60000 && release d; echo $status", "202")]
-    [InlineData("take e 60000; fault=request; renew e 60000 || echo failed", "failed")]
-    [InlineData("take f 60000; fault=answer; take f 60000 || echo failed", "failed")]
+    [InlineData("fault=answer; take d 60000ms && fault=answer && renew d 60000ms && release d; echo $status", "202")]
+    [InlineData("take e 60000ms; fault=request; renew e 60000ms || echo failed", "failed")]
+    [InlineData("take f 60000ms; fault=answer; take f 60000ms || echo failed", "failed")]
     public async Task A_recipe_stays_right_after_an_unknown_outcome(string script, string printed) =>
         Assert.Equal(printed + "\n", await RunWithFunctions(script));
 
     [Theory]
-    [InlineData("for i in {1..12}; do allow crowd 3 600000 && echo in & done; wait", "in\nin\nin")]
+    [InlineData("for i in {1..12}; do allow crowd 3 600000ms && echo in & done; wait", "in\nin\nin")]
     [InlineData("kv PUT rare --data-raw 5; for i in {1..8}; do buy rare 2 && echo sold & done; wait", "sold\nsold")]
-    [InlineData("allow window 1 300; until allow window 1 300; do :; done; echo $body", "1")]
+    [InlineData("allow window 1 300ms; until allow window 1 300ms; do :; done; echo $body", "1")]
     [InlineData("for i in {1..6}; do reserve wanted $i && echo mine & done; wait", "mine")]
     public async Task A_recipe_admits_as_many_as_it_should(string script, string printed) =>
         Assert.Equal(printed + "\n", await RunWithFunctions(script));
@@ -56,9 +56,9 @@ public sealed class RecipeTests(SharedRing ring)
         Assert.Equal("served\n", await RunWithFunctions(
             """
             unset -f sleep
-            take eager 600000
-            (acquire eager 600000 && kv PUT eager.served -d yes && release eager) &
-            until kv GET eager.served; [[ $status = 200 ]]; do release eager; acquire eager 600000; done
+            take eager 600000ms
+            (acquire eager 600000ms && kv PUT eager.served -d yes && release eager) &
+            until kv GET eager.served; [[ $status = 200 ]]; do release eager; acquire eager 600000ms; done
             wait; echo served
             """));
 

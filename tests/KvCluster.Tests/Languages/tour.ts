@@ -46,13 +46,13 @@ async function counters(id: string) {
   await put(id, '9007199254740993');
   same((await kv.incrementEntity({ query: { id, by: 1, max: 10 } })).error?.counter, '9007199254740993');
 
-  const expiry = await kv.incrementEntity({ query: { id, ttl: 3_600_000 } });
+  const expiry = await kv.incrementEntity({ query: { id, ttl: '1h' } });
   same([expiry.response?.status, Boolean(expiry.data)], [204, false]);
 }
 
 async function listings(prefix: string) {
   const operations: kv.BatchOperation[] = [
-    { op: 'put', key: `${prefix}a`, text: 'Zoë', ttl: 3_600_000 },
+    { op: 'put', key: `${prefix}a`, text: 'Zoë', ttl: '1h' },
     { op: 'put', key: `${prefix}b`, value: '/w==' },
   ];
   const batch = await kv.runBatch({ body: { operations }, throwOnError });

@@ -139,7 +139,7 @@ public sealed class MixedLeaseTests : IDisposable
     }
 
     private Task<Answer> Acquire(Node node, string key) =>
-        _clients[node].PutIf("If-None-Match: *", key, node.Name, $"ttl={Ttl.TotalMilliseconds}");
+        _clients[node].PutIf("If-None-Match: *", key, node.Name, $"ttl={Ttl.TotalMilliseconds}ms");
 
     private Task<Answer> PutInBatch(Node node, string key, string value, long notAfter)
     {

@@ -14,6 +14,24 @@ internal sealed class ReleasedBuild(string commit)
 
     public string Pbm => Path.Combine(Folder, "Pbm", "Pbm.dll");
 
+    /// <summary>Starts a ring of one node of this release.</summary>
+    public async Task<Cluster> StartNode()
+    {
+        await Make();
+        var ring = Cluster.Of(1);
+        try
+        {
+            ring[0].Binary = Node;
+            await ring.StartStopped();
+            return ring;
+        }
+        catch
+        {
+            ring.Dispose();
+            throw;
+        }
+    }
+
     /// <summary>Does nothing if the build script or an earlier run has built it.</summary>
     public async Task Make()
     {

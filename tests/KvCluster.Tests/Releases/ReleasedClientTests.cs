@@ -10,13 +10,19 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
     private readonly string _folder = Directory.CreateTempSubdirectory("kv-tour").FullName;
 
     [Fact, Needs(Need.Releases)]
-    public async Task A_program_for_the_released_client_works_with_todays_nodes_and_todays_client()
+    public async Task A_program_for_the_released_client_is_told_to_upgrade_it_and_then_works_with_old_and_new_nodes()
     {
-        await _released.Make();
+        using var old = await _released.StartNode();
         await Compile();
 
-        await Tour(clientOf: _released.Node);
-        await Tour(clientOf: KvNodeBinary.Path);
+        await Dotnet(Tour(clientOf: KvNodeBinary.Path, old));
+        await Dotnet(Tour(clientOf: KvNodeBinary.Path, today.Cluster));
+
+        // It ends at its first write with an expiry.
+        NodeErrors.Expect("Unhandled exception. Akka.Kv.Client.KvRefusedException");
+        using var refused = new ChildProcess(Tour(clientOf: _released.Node, today.Cluster));
+        await refused.WaitForExit(TimeSpan.FromMinutes(2));
+        Assert.Contains("clients are upgraded before the nodes", refused.Output);
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
@@ -54,9 +60,9 @@ public sealed class ReleasedClientTests(SharedRing today) : IDisposable
         await Dotnet("build", project, "--output", Path.Combine(_folder, "bin"), "--disable-build-servers");
     }
 
-    private Task Tour(string clientOf)
+    private string[] Tour(string clientOf, Cluster ring)
     {
         File.Copy(ClientBeside(clientOf), Path.Combine(_folder, "bin", Client), overwrite: true);
-        return Dotnet([Path.Combine(_folder, "bin", "Tour.dll"), .. today.Cluster.Nodes.Select(node => $"{node.Url}")]);
+        return [Path.Combine(_folder, "bin", "Tour.dll"), .. ring.Nodes.Select(node => $"{node.Url}")];
     }
 }

@@ -66,7 +66,7 @@ internal sealed partial class RollingUpgrade(Cluster cluster)
     private async Task Keep(Node through)
     {
         using var client = new RawClient(through.Url);
-        foreach (var options in new[] { "", "ttl=3600000" })
+        foreach (var options in new[] { "", "ttl=3600000ms" })
         {
             var key = $"kept{_kept.Count}";
             var written = await client.Put(key, key, options);

@@ -91,8 +91,8 @@ public sealed class TransactionTests(SharedRing ring)
     public async Task Each_put_of_a_transaction_expires_by_its_own_ttl()
     {
         await First.Commit(
-            new { op = "put", key = "tx/ttl/brief", value = Bytes("v"), ttl = 200 },
-            new { op = "put", key = "tx/ttl/long", value = Bytes("v"), ttl = 3_600_000 },
+            new { op = "put", key = "tx/ttl/brief", value = Bytes("v"), ttl = "200ms" },
+            new { op = "put", key = "tx/ttl/long", value = Bytes("v"), ttl = "3600000ms" },
             Put("tx/ttl/lasting", "v"));
 
         await Eventually.Holds(

@@ -179,7 +179,7 @@ internal sealed class FakeRing : HttpMessageHandler
     private object Put(JsonNode? put)
     {
         var (key, value) = ((string)put!["key"]!, Encoding.UTF8.GetString(Convert.FromBase64String($"{put["value"]}")));
-        Puts.Add((key, value, (long?)put["ttl"]));
+        Puts.Add((key, value, MillisecondsOf((string?)put["ttl"])));
         if (Fault(key, value) is { } status)
             return new { key, status, problem = Problem(status) };
         if (put["ifNoneMatch"] is not null && Values.ContainsKey(key))
@@ -187,4 +187,6 @@ internal sealed class FakeRing : HttpMessageHandler
         Values[key] = value;
         return new { key, status = 201, version = AnyVersion };
     }
+
+    private static long? MillisecondsOf(string? ttl) => (long?)KvCommands.Data.Duration.MillisecondsIn(ttl ?? "");
 }

@@ -8,7 +8,7 @@ public sealed class TransactionInputTests
         """
         { "operations": [
           {"op":"check","key":"a","ifValueBase64":"w6k="},
-          {"op":"put","key":"é","text":"é","ttl":6e4,"ifText":""},
+          {"op":"put","key":"é","text":"é","ttl":"1m","ifText":""},
           {"op":"put","key":"c","valueBase64":"aGk=","ttl":null,"ifNoneMatch":"*"},
           {"op":"delete","key":"d","ifMatch":"0000000000000007"},
           {"op":"get","key":"e","ifMatch":"*"}
@@ -45,7 +45,7 @@ public sealed class TransactionInputTests
     [InlineData("-5.0", -5)]
     public void An_add_takes_numbers_as_the_ring_does(string json, long number)
     {
-        var text = $$"""{"operations":[{"op":"add","key":"a","by":{{json}},"min":{{json}},"ttl":1000}]}""";
+        var text = $$"""{"operations":[{"op":"add","key":"a","by":{{json}},"min":{{json}},"ttl":"1000ms"}]}""";
 
         var add = Assert.Single(TransactionInput.Read(Encoding.UTF8.GetBytes(text)));
 
@@ -64,7 +64,7 @@ public sealed class TransactionInputTests
     [InlineData("""{"op":"add","key":"b","by":1,"ifMatch":"*"}""", "An add takes no condition")]
     [InlineData("""{"op":"add","key":"b","by":1,"text":"1"}""", "Only a put")]
     [InlineData("""{"op":"put","key":"b","text":"1","min":0}""", "Only an add")]
-    [InlineData("""{"op":"get","key":"b","ttl":1}""", "Only a put or an add")]
+    [InlineData("""{"op":"get","key":"b","ttl":"1ms"}""", "Only a put or an add")]
     [InlineData("""{"op":"get","key":""}""", "The key is empty")]
     [InlineData("""{"op":"check","key":"b"}""", "A check needs a condition")]
     [InlineData("""{"op":"put","key":"b"}""", "A put needs")]

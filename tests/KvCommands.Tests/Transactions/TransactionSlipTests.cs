@@ -4,24 +4,26 @@ namespace KvCommands.Tests.Transactions;
 
 public sealed class TransactionSlipTests
 {
-    private readonly List<string> _warnings = [];
-
     [Theory]
     [InlineData("60s")]
     [InlineData("1m")]
-    [InlineData("60000")]
-    public void A_ttl_may_have_a_unit(string ttl) =>
+    [InlineData("60000ms")]
+    public void A_ttl_is_read_in_its_unit(string ttl) =>
         Assert.Equal(TimeSpan.FromMinutes(1), Put($"'text':'','ttl':'{ttl}'").Lifetime);
 
-    [Fact]
-    public void A_ttl_below_a_second_warns_unless_it_has_a_unit()
-    {
-        Assert.Equal(Put("'text':'','ttl':'60ms'").Lifetime, Put("'text':'','ttl':60").Lifetime);
-        Assert.Contains("60s", Assert.Single(_warnings));
-    }
+    [Theory]
+    [InlineData("60")]
+    [InlineData("3600")]
+    [InlineData("6e4")]
+    [InlineData("'60000'")]
+    public void A_ttl_without_a_unit_is_refused(string ttl) =>
+        Assert.Contains("its unit", Assert.Throws<CommandFailure>(() => Put($"'text':'','ttl':{ttl}")).Message);
 
-    [Fact]
-    public void A_ttl_of_zero_never_ends_as_over_HTTP() => Assert.Null(Put("'text':'','ttl':'0s'").Lifetime);
+    [Theory]
+    [InlineData("0")]
+    [InlineData("'0s'")]
+    public void A_ttl_of_zero_never_ends_as_over_HTTP(string ttl) =>
+        Assert.Null(Put($"'text':'','ttl':{ttl}").Lifetime);
 
     [Theory]
     [InlineData("'valueBase64':'hello'", "use 'text'")]
@@ -32,9 +34,9 @@ public sealed class TransactionSlipTests
     public void A_refusal_names_the_right_way(string members, string advice) =>
         Assert.Contains(advice, Assert.Throws<CommandFailure>(() => Put(members)).Message);
 
-    private KvOperation Put(string members)
+    private static KvOperation Put(string members)
     {
         var json = $$"""{'operations':[{'op':'put','key':'a',{{members}} }]}""".Replace('\'', '"');
-        return Assert.Single(TransactionInput.Read(Encoding.UTF8.GetBytes(json), _warnings));
+        return Assert.Single(TransactionInput.Read(Encoding.UTF8.GetBytes(json)));
     }
 }

@@ -57,7 +57,7 @@ public sealed class BatchEdgeTests
         AssertRefused(await Put(Key.MaxBytes + 1, 0), 400, "1024 bytes");
 
         Task<RawResponse> Put(int keySize, int valueSize) => listener.PostAsync(Batch.Of(
-            $"{{'op':'put','key':'{string.Concat(Enumerable.Repeat(@"\u0001", keySize))}','ttl':{long.MaxValue},"
+            $"{{'op':'put','key':'{string.Concat(Enumerable.Repeat(@"\u0001", keySize))}','ttl':'{long.MaxValue}ms',"
             + $"'value':'{Convert.ToBase64String(new byte[valueSize], lines).ReplaceLineEndings(@"\r\n")}',"
             + "'keepExpiry':true,'ifNoneMatch':'0000000000000001'}"));
     }

@@ -16,7 +16,7 @@ public sealed class BatchTests : IAsyncLifetime
 
         var response = await _listener.PostAsync(
             Batch.Of(
-                "{'op':'get','key':'a\\n\\'\\u00e9'}", "{'op':'put','key':'b','value':'aG8=','ttl':500}",
+                "{'op':'get','key':'a\\n\\'\\u00e9'}", "{'op':'put','key':'b','value':'aG8=','ttl':'500ms'}",
                 "{'op':'delete','key':'c'}", "{'op':'get','key':'d'}"),
             Query);
 
@@ -50,7 +50,7 @@ public sealed class BatchTests : IAsyncLifetime
     [Theory]
     [InlineData("{'op':'get'}", "", "", "\"operation\":1,\"member\":\"key\"")]
     [InlineData("{'op':'delete','key':'b','ifMatch':'*'}", "?ack=1", "", "\"parameter\":\"ack\",\"operation\":1")]
-    [InlineData("{'op':'get','key':'b'}", "?ttl=5", "", "\"parameter\":\"ttl\"")]
+    [InlineData("{'op':'get','key':'b'}", "?ttl=5ms", "", "\"parameter\":\"ttl\"")]
     [InlineData("{'op':'get','key':'b'}", "", "\r\nIf-Match: *", "conditional headers")]
     public async Task Nothing_of_a_faulty_batch_runs(string second, string query, string header, string expected)
     {

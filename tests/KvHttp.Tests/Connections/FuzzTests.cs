@@ -99,7 +99,7 @@ public sealed class FuzzTests
                 string.Concat(Enumerable.Range(0, random.Next(1, 30)).Select(_ => Pieces[random.Next(Pieces.Length)])));
 
         var bytes = new List<byte>(
-            Encoding.Latin1.GetBytes(Listener.Request("PUT", "/v0/entity?id=key&replicas=2/3&ttl=5", "value1")));
+            Encoding.Latin1.GetBytes(Listener.Request("PUT", "/v0/entity?id=key&replicas=2/3&ttl=5ms", "value1")));
         for (var i = random.Next(1, 6); i > 0; i--)
         {
             var at = random.Next(bytes.Count);

@@ -99,10 +99,22 @@ public sealed class OpenApiTests
 
     [Theory]
     [InlineData("add")]
-    [InlineData("ttl")]
     [InlineData("limit")]
     public void A_64_bit_parameter_is_described_as_int64(string name) =>
         Assert.Equal("int64", FormatIn(ApiDescription.At("components", "parameters", name, "schema")));
+
+    [Theory]
+    [InlineData("parameters/ttl/schema")]
+    [InlineData("schemas/BatchOperation/properties/ttl")]
+    [InlineData("schemas/TransactionOperation/properties/ttl")]
+    public void A_ttl_is_described_as_text_with_a_unit(string path)
+    {
+        var schema = ApiDescription.At(["components", .. path.Split('/')]);
+
+        Assert.Equal("string", schema.GetProperty("type").GetString());
+        Assert.Matches(schema.GetProperty("pattern").GetString()!, "1.5h");
+        Assert.DoesNotMatch(schema.GetProperty("pattern").GetString()!, "3600");
+    }
 
     /// <summary>A generated client may parse only JSON, and hand over any other body as it came.</summary>
     [Fact]

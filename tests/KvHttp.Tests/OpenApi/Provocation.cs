@@ -59,7 +59,7 @@ internal static class Provocation
         if (ReplyFor(path, status) is { } reply)
             listener.Front.Answer = _ => reply;
         else if (status is "200" or "202" or "204" or "304" or "412")
-            await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000", "v");
+            await listener.SendAsync("PUT", "/v0/entity?id=k&ttl=3600000ms", "v");
         if (problem != "no-report")
             listener.Reporter.Answer = Report;
         Prepare(listener, problem);
@@ -139,8 +139,8 @@ internal static class Provocation
     private static string QueryFor(string method, string status, string problem) => (method, status, problem) switch
     {
         (_, _, "bad-parameter") => "?limit=0&quorum=x&brief=2",
-        ("PATCH", "204" or "404" or "412", _) or ("PATCH", _, "bad-condition") => "?id=k&ttl=1",
-        ("PATCH", _, _) => "?id=k&add=1&ttl=1",
+        ("PATCH", "204" or "404" or "412", _) or ("PATCH", _, "bad-condition") => "?id=k&ttl=1ms",
+        ("PATCH", _, _) => "?id=k&add=1&ttl=1ms",
         ("PUT" or "DELETE", _, _) => "?id=k",
         _ => "?id=k&start=k&seen=0000000000000001",
     };

@@ -58,30 +58,48 @@ public sealed class FirstGuessTests : IAsyncLifetime
         var answer = await _listener.SendAsync(
             "PUT", "/v0/entity?id=k" + query, "v", header, "Prefer: handling=lenient");
 
-        Assert.Equal((400, query == "&ttl=60" ? 201 : 400, 201), (refusal.Status, usual.Status, answer.Status));
+        Assert.Equal((400, 400, 201), (refusal.Status, usual.Status, answer.Status));
         Assert.Contains(advice, answer[Warnings.Header]);
         var metrics = await _listener.SendAsync("GET", "/metrics");
         Assert.Contains($"kv_requests_warned_total{{reason=\"{reason}\"}} 3\n", metrics.Text);
     }
 
     [Theory]
-    [InlineData("60", true)]
-    [InlineData("'60ms'", false)]
-    [InlineData("0", false)]
-    [InlineData("1000", false)]
-    public async Task A_ttl_below_a_second_warns_on_every_route_unless_it_has_a_unit(string ttl, bool warns)
+    [InlineData("60", "60", 60)]
+    [InlineData("3600", "3.6e3", 3600)]
+    [InlineData("%33%30", "30.0", 30)]
+    public async Task A_bare_ttl_is_refused_on_every_route_and_counts_milliseconds_if_handling_is_lenient(
+        string inQuery, string inJson, long milliseconds)
     {
-        var target = "/v0/entity?id=k&ttl=" + ttl.Trim('\'');
-        var body = Batch.Of($"{{'op':'put','key':'k','text':'v','ttl':{ttl}}}");
+        var refusals = await WriteOnEveryRoute(inQuery, inJson);
+        Assert.Empty(_listener.Front.Requests);
+        var answers = await WriteOnEveryRoute(inQuery, inJson, "Prefer: handling=lenient");
 
-        RawResponse[] answers =
+        Assert.All(refusals, refusal => Assert.Equal(400, refusal.Status));
+        Assert.All(refusals, refusal => Assert.Contains("clients are upgraded before the nodes", refusal.Text));
+        Assert.All(answers, answer => Assert.InRange(answer.Status, 200, 204));
+        Assert.All(answers, answer => Assert.Contains("as in 60s", answer[Warnings.Header]));
+        Assert.Equal(milliseconds, _listener.Front.Requests.OfType<ExpireEntity>().Single().TimeToLive);
+    }
+
+    [Theory]
+    [InlineData("60ms", "'60ms'")]
+    [InlineData("60%73", "'60s'")]
+    [InlineData("0", "0")]
+    public async Task A_ttl_with_a_unit_or_of_zero_is_no_slip(string inQuery, string inJson) =>
+        Assert.All(await WriteOnEveryRoute(inQuery, inJson, Strict), answer => Assert.InRange(answer.Status, 200, 204));
+
+    private async Task<RawResponse[]> WriteOnEveryRoute(string inQuery, string inJson, string header = "Accept: */*")
+    {
+        var body = Batch.Of($"{{'op':'put','key':'k','text':'v','ttl':{inJson}}}");
+        var headers = $"{Batch.Json}\r\n{header}";
+        return
         [
-            await _listener.SendAsync("PUT", target, "v"),
-            await _listener.SendAsync("PATCH", target),
-            await _listener.PostAsync(body),
-            await _listener.PostAsync(body, path: "/v0/transaction"),
+            await _listener.SendAsync("PUT", $"/v0/entity?id=k&ttl={inQuery}", "v", header),
+            await _listener.SendAsync("PATCH", $"/v0/entity?id=k&ttl={inQuery}", "", header),
+            await _listener.SendAsync("PATCH", $"/v0/entity?id=n&add=1&ttl={inQuery}", "", header),
+            await _listener.PostAsync(body, headers: headers),
+            await _listener.PostAsync(body, headers: headers, path: "/v0/transaction"),
         ];
-
-        Assert.All(answers, answer => Assert.Equal(warns, answer[Warnings.Header] is not null));
     }
 }

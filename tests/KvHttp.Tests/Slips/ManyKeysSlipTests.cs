@@ -37,10 +37,9 @@ public sealed class ManyKeysSlipTests : IAsyncLifetime
     [Theory]
     [InlineData("?atomic=1", "{'op':'get','key':'a'}", 200)]
     [InlineData("?atomic=1", "{'op':'get','key':'a'},{'op':'delete','key':'b'}", 400)]
-    [InlineData("", "{'op':'put','key':'a','text':'','ttl':5}", 200)]
-    [InlineData("", "{'op':'put','key':'a','text':'','ttl':5},{'op':'put','key':'b','value':'not found'}", 400)]
-    public async Task By_default_only_a_batch_that_writes_is_refused_and_not_for_a_short_ttl(
-        string query, string operations, int status)
+    [InlineData("", "{'op':'put','key':'a','text':'','ttl':5}", 400)]
+    [InlineData("", "{'op':'put','key':'a','text':'','ttl':'5s'},{'op':'put','key':'b','value':'not found'}", 400)]
+    public async Task By_default_only_a_batch_that_writes_is_refused(string query, string operations, int status)
     {
         var answer = await _listener.PostAsync(Batch.Of(operations), query);
 

@@ -129,11 +129,11 @@ public sealed class WarningTests
 
     [Theory]
     [InlineData("add=+1", "add begins with +,")]
-    [InlineData("ttl=1&b", "'b' is unknown")]
-    [InlineData("ttl=1&b", "write an & in a key")]
-    [InlineData("ttl=soon", "ttl must be whole milliseconds, or a number with the unit")]
-    [InlineData("ttl=1&timeout=0s", "timeout must be at least 1 ms")]
-    [InlineData("ttl=1&timeout=1m", "timeout must be at most 30000 ms")]
+    [InlineData("ttl=1s&b", "'b' is unknown")]
+    [InlineData("ttl=1s&b", "write an & in a key")]
+    [InlineData("ttl=soon", "ttl must be a number with the unit")]
+    [InlineData("ttl=1s&timeout=0s", "timeout must be at least 1 ms")]
+    [InlineData("ttl=1s&timeout=1m", "timeout must be at most 30000 ms")]
     public async Task A_refusal_is_readable_without_a_JSON_parser(string query, string text)
     {
         await using var listener = await Listener.StartAsync();

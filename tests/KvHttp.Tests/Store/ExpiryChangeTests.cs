@@ -5,7 +5,7 @@ namespace KvHttp.Tests.Store;
 
 public sealed class ExpiryChangeTests : IAsyncLifetime
 {
-    private const string Target = "/v0/entity?id=k&ttl=5";
+    private const string Target = "/v0/entity?id=k&ttl=5ms";
 
     private Listener _listener = null!;
 
@@ -20,8 +20,8 @@ public sealed class ExpiryChangeTests : IAsyncLifetime
     {
         await _listener.SendAsync("PUT", "/v0/entity?id=k", "v");
 
-        var single = await _listener.SendAsync("PATCH", $"/v0/entity?id=k&ttl={ttl}");
-        var batch = await _listener.PostAsync(Batch.Of($"{{'op':'expire','key':'k','ttl':{ttl}}}"));
+        var single = await _listener.SendAsync("PATCH", $"/v0/entity?id=k&ttl={ttl}ms");
+        var batch = await _listener.PostAsync(Batch.Of($"{{'op':'expire','key':'k','ttl':'{ttl}ms'}}"));
 
         Assert.Equal((204, 204), (single.Status, (int)batch.Results()[0]["status"]!));
         Assert.NotNull(single["ETag"]);
@@ -40,7 +40,7 @@ public sealed class ExpiryChangeTests : IAsyncLifetime
         var tag = (await _listener.SendAsync("PUT", "/v0/entity?id=k", "v"))["ETag"];
         var refused = await _listener.SendAsync("PATCH", Target, null, other);
         var batch = await _listener.PostAsync(
-            Batch.Of("{'op':'expire','key':'k','ttl':5,'ifMatch':'0000000000000001'}"));
+            Batch.Of("{'op':'expire','key':'k','ttl':'5ms','ifMatch':'0000000000000001'}"));
 
         Assert.Equal((412, tag), (refused.Status, refused["ETag"]));
         Assert.Equal(412, (int)batch.Results()[0]["status"]!);
@@ -69,8 +69,8 @@ public sealed class ExpiryChangeTests : IAsyncLifetime
 
     [Theory]
     [InlineData("?id=k&ttl=0", "Expire")]
-    [InlineData("?id=k&ttl=5&add=1", "Add")]
-    [InlineData("?id=k&ttl=5&by=1&max=2", "Add")]
+    [InlineData("?id=k&ttl=5ms&add=1", "Add")]
+    [InlineData("?id=k&ttl=5ms&by=1&max=2", "Add")]
     public void It_is_counted_as_an_operation_of_its_own(string query, string operation) =>
         Assert.Equal(operation, $"{Operations.Of("/v0/entity", "PATCH", query)}");
 }

@@ -23,8 +23,8 @@ public sealed class IncrementTests : IAsyncLifetime
     [InlineData("-9223372036854775808", "-9223372036854775808", long.MinValue)]
     public async Task The_amount_and_the_sum_keep_all_their_bits(string query, string json, long amount)
     {
-        var single = await _listener.SendAsync("PATCH", $"/v0/entity?id=k&add={query}&ttl=5&replicas=2/3");
-        var batch = await _listener.PostAsync(Batch.Of($"{{'op':'add','key':'k','by':{json},'ttl':5}}"));
+        var single = await _listener.SendAsync("PATCH", $"/v0/entity?id=k&add={query}&ttl=5ms&replicas=2/3");
+        var batch = await _listener.PostAsync(Batch.Of($"{{'op':'add','key':'k','by':{json},'ttl':'5ms'}}"));
 
         Assert.Equal((200, $"{amount}"), (single.Status, single.Text));
         var value = Convert.FromBase64String((string)batch.Results()[0]["value"]!);
@@ -102,7 +102,7 @@ public sealed class IncrementTests : IAsyncLifetime
     [InlineData("PATCH", "add=-1&min=0", "send by=-1 in place of add=-1")]
     [InlineData("PATCH", "add=1&by=1&max=5", "both given")]
     [InlineData("PATCH", "by=1", "needs min or max")]
-    [InlineData("PATCH", "max=5&ttl=9", "by is missing")]
+    [InlineData("PATCH", "max=5&ttl=9ms", "by is missing")]
     [InlineData("PATCH", "by=1&max=", "max must be a whole number")]
     [InlineData("PATCH", "by=1&min=2&max=1", "at most max")]
     [InlineData("PUT", "by=1&max=5", "send a PATCH", "Content-Length: 0")]

@@ -14,8 +14,8 @@ public sealed class KeepExpiryTests
         await using var listener = await Listener.StartAsync();
         listener.Front.Answer = _ => new Written(new(1), 2, 3) { ExpiresAt = 77 };
 
-        var single = await listener.SendAsync("PUT", $"/v0/entity?id=k&ttl=5&keepExpiry={query}", "v", "If-Match: *");
-        var batch = await listener.PostAsync(Batch.Of($"{{{Put},'ttl':5,'keepExpiry':{json},'ifMatch':'*'}}"));
+        var single = await listener.SendAsync("PUT", $"/v0/entity?id=k&ttl=5ms&keepExpiry={query}", "v", "If-Match: *");
+        var batch = await listener.PostAsync(Batch.Of($"{{{Put},'ttl':'5ms','keepExpiry':{json},'ifMatch':'*'}}"));
 
         Assert.Equal(("77", 77), (single["Kv-Expires-At"], (int)batch.Results()[0]["expiresAt"]!));
         Assert.All(

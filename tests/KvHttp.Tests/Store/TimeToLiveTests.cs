@@ -7,9 +7,9 @@ public sealed class TimeToLiveTests
     [Theory]
     [InlineData("", null)]
     [InlineData("&ttl=0", null)]
-    [InlineData("&ttl=1", Now + 1)]
-    [InlineData("&ttl=86400000", Now + 86_400_000)]
-    [InlineData("&ttl=9223372036854775807", null)]
+    [InlineData("&ttl=1ms", Now + 1)]
+    [InlineData("&ttl=86400000ms", Now + 86_400_000)]
+    [InlineData("&ttl=9223372036854775807ms", null)]
     public async Task A_ttl_becomes_an_absolute_time_and_one_that_overflows_never_expires(string query, long? expiresAt)
     {
         var clock = new FakeTimeProvider(DateTimeOffset.FromUnixTimeMilliseconds(Now));
@@ -23,7 +23,7 @@ public sealed class TimeToLiveTests
     [Theory]
     [InlineData("", null)]
     [InlineData("&ttl=0", null)]
-    [InlineData("&ttl=600000", 600_000L)]
+    [InlineData("&ttl=600000ms", 600_000L)]
     public async Task The_coordinator_also_gets_the_ttl_itself(string query, long? timeToLive)
     {
         await using var listener = await Listener.StartAsync();

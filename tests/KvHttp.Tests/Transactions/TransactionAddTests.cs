@@ -6,7 +6,8 @@ namespace KvHttp.Tests.Transactions;
 public sealed class TransactionAddTests : IAsyncLifetime
 {
     private static readonly string Transfer = Batch.Of(
-        "{'op':'add','key':'a','by':-7,'min':0}", "{'max':'9007199254740993','by':7,'ttl':500,'key':'b','op':'add'}");
+        "{'op':'add','key':'a','by':-7,'min':0}",
+        "{'max':'9007199254740993','by':7,'ttl':'0.5s','key':'b','op':'add'}");
 
     private Listener _listener = null!;
 

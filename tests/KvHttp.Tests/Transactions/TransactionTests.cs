@@ -21,7 +21,7 @@ public sealed class TransactionTests : IAsyncLifetime
 
         var response = await _listener.TransactAsync(Batch.Of(
             $"{{'op':'check','key':'lease','ifMatch':'{lease}'}}", "{'op':'check','key':'free','ifNoneMatch':'*'}",
-            "{'op':'put','key':'a','value':'aG8=','ttl':500}", "{'op':'delete','key':'b'}",
+            "{'op':'put','key':'a','value':'aG8=','ttl':'500ms'}", "{'op':'delete','key':'b'}",
             "{'op':'delete','key':'c','ifNoneMatch':'*'}", "{'op':'get','key':'read'}", "{'op':'get','key':'d'}"));
 
         var written = (string?)response.Results()[2]["version"];
@@ -66,7 +66,7 @@ public sealed class TransactionTests : IAsyncLifetime
     [Theory]
     [InlineData("?ack=1", "", "ack is 1, but a transaction uses the default quorum")]
     [InlineData("?replicas=2/2", "", "from is 2")]
-    [InlineData("?ttl=5", "", "set it on each put")]
+    [InlineData("?ttl=5ms", "", "set it on each put")]
     [InlineData("?keepExpiry=1", "", "keepExpiry does not apply to a transaction")]
     [InlineData("?min=0", "", "give each add the field by")]
     [InlineData("?timeout=30001", "", "at most 30000 ms")]

@@ -47,7 +47,7 @@ public sealed class RestartSpecs(RestartSpecs.Ring ring) : IClassFixture<Restart
         ["cluster"] = spec => spec.JoinsTheCluster(),
         ["flusher"] = spec => spec.Flushes(),
         ["promise-closer"] = spec => spec.ClosesPromises(),
-        ["sweeper"] = spec => spec.Removes(key => spec.Node.Client.Put(key, "v", $"{All}&ttl=1")),
+        ["sweeper"] = spec => spec.Removes(key => spec.Node.Client.Put(key, "v", $"{All}&ttl=1ms")),
         ["expiries"] = spec => spec.ReportsExpiries(),
         ["tombstones"] = spec => spec.Removes(key => spec.Node.Client.Delete(key, All)),
         ["scrubber"] = spec => spec.Logs("scrub"),

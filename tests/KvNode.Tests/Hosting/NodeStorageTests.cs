@@ -66,8 +66,8 @@ public sealed class NodeStorageTests : IDisposable
         {
             using var client = PreparedFolders.ClientOf(node);
             var before = new StoredFiles(_folder).LastEvent();
-            await Put(client, "gone&ttl=1", new byte[10]);
-            await Put(client, "kept&ttl=1", new byte[10]);
+            await Put(client, "gone&ttl=1ms", new byte[10]);
+            await Put(client, "kept&ttl=1ms", new byte[10]);
             await Put(client, "kept", new byte[10]);
             // Each write was an event, and the tombstone is one.
             await Eventually.Holds(

@@ -59,7 +59,7 @@ test('reads and writes share apart, and a put keeps its ttl and the bytes that i
   const calls = keysOf(3).flatMap((key) => [kv.get(key), kv.put(key, value, { ttl: 1.5 }), kv.delete(`d${key}`)]);
   value[0] = 2;
   await Promise.all([...calls, kv.get('last')]);
-  const put = (key: string) => ({ op: 'put', key, value: 'AQ==', ttl: 2 });
+  const put = (key: string) => ({ op: 'put', key, value: 'AQ==', ttl: '2ms' });
   expect(new Set(node.requests.filter(isShared).map(operationsOf))).toEqual(new Set([
     [{ op: 'get', key: 'k2' }, { op: 'get', key: 'last' }],
     [put('k1'), { op: 'delete', key: 'dk1' }, put('k2'), { op: 'delete', key: 'dk2' }],

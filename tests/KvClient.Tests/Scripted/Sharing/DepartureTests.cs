@@ -49,7 +49,7 @@ public sealed class DepartureTests : IDisposable
 
         var batch = await _nodes.Next();
         Assert.Equal(
-            ["""{"op":"put","key":"a","value":"dg==","ttl":60000}""", """{"op":"delete","key":"b"}"""],
+            ["""{"op":"put","key":"a","value":"dg==","ttl":"60000ms"}""", """{"op":"delete","key":"b"}"""],
             batch.Operations.Select(operation => operation.ToJsonString()));
         Assert.Equal("application/x-ndjson", batch.Header("Accept"));
         await batch.Succeed();
