@@ -42,7 +42,7 @@ class Session {
     this.#name = name;
   }
 
-  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, autoBatch, failFast = true, followNewRing = true }) {
+  open({ urls, timeoutMs, attemptTimeoutMs, watchIdleTimeoutMs, autoBatch, failFast = true, followNewRing }) {
     this.#kv = new Kv({
       urls,
       autoBatch,

@@ -76,7 +76,7 @@ class Session:
         self.kv = self.style.client(
             self.urls,
             watch_idle_timeout=request["watchIdleTimeoutMs"] / 1000,
-            follow_new_ring=request.get("followNewRing", True),
+            **({"follow_new_ring": request["followNewRing"]} if "followNewRing" in request else {}),
             **self.times,
         )
 

@@ -22,6 +22,9 @@ public sealed class AkkaKvLeaseOption : LeaseOptionBase
     /// <summary>A PEM file with the only CAs to trust. By default, the machine's.</summary>
     public string? CertificateAuthorityFile { get; set; }
 
+    /// <summary>Whether to go on when the URLs lead to a new ring, which may be empty. False by default.</summary>
+    public bool? FollowNewRing { get; set; }
+
     /// <summary>What a lease's key has before its name. <c>akka/leases/</c> by default.</summary>
     public string? Prefix { get; set; }
 
@@ -54,6 +57,7 @@ public sealed class AkkaKvLeaseOption : LeaseOptionBase
         var lines = Line("nodes", Nodes.Count == 0 ? null : string.Join(',', Nodes).Trim())
             + Line("api-key", ApiKey?.Trim())
             + Line("certificate-authority-file", CertificateAuthorityFile)
+            + Line("follow-new-ring", FollowNewRing is { } follows ? follows ? "on" : "off" : null)
             + Line("prefix", Prefix)
             + Line("heartbeat-timeout", HeartbeatTimeout)
             + Line("heartbeat-interval", HeartbeatInterval)

@@ -34,7 +34,7 @@ internal sealed record KvLeaseSettings(string Key, KvLeaseOptions Options, Conne
             },
             new(
                 nodes, config.GetString("api-key", ""), config.GetString("certificate-authority-file", ""),
-                times.OperationTimeout));
+                times.OperationTimeout, config.GetBoolean("follow-new-ring")));
     }
 
     public static ConfigurationException Wrong(LeaseSettings settings, string faults, Exception? cause = null) =>

@@ -16,7 +16,7 @@ public sealed class KvTestNode : IAsyncDisposable, IDisposable
         _process = process;
         Url = new(url);
         ConnectionString = url;
-        Client = new(url);
+        Client = new(new KvClientOptions { FollowNewRing = true }.WithNodes(url));
     }
 
     /// <summary>The root of its HTTP API.</summary>
@@ -25,7 +25,7 @@ public sealed class KvTestNode : IAsyncDisposable, IDisposable
     /// <summary>For the application under test: a connection string, which is also a valid list of nodes.</summary>
     public string ConnectionString { get; }
 
-    /// <summary>A client with the default options. It is disposed of with the node.</summary>
+    /// <summary>A client that follows a new ring, and else has the defaults. It is disposed of with the node.</summary>
     public KvClient Client { get; }
 
     /// <summary>The last 1,000 lines that the node has logged. They remain after disposal.</summary>

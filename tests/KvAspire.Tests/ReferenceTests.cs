@@ -26,7 +26,8 @@ public sealed class ReferenceTests : IDisposable
     {
         var application = _builder.AddExecutable("web", "web", ".").WithReference(_builder.AddAkkaKv("kv"), name);
         var variables = (await Resolve(application.Resource)).EnvironmentVariables;
-        var (variable, url) = Assert.Single(variables, pair => pair.Key != $"ConnectionStrings__{name}");
+        var (variable, url) = Assert.Single(
+            variables, pair => pair.Key != $"ConnectionStrings__{name}" && pair.Value != "true");
         _configuration[variable.Replace("__", ":", StringComparison.Ordinal)] = url;
         var services = new ServiceCollection().AddSingleton<IConfiguration>(_configuration);
         services.AddKvClient(name);
@@ -34,6 +35,19 @@ public sealed class ReferenceTests : IDisposable
 
         Assert.Equal([new Uri(url)], provider.GetRequiredService<IOptions<KvClientOptions>>().Value.Nodes);
         Assert.Equal([new Uri(url)], Read(name).Nodes);
+    }
+
+    [Theory]
+    [InlineData("kv")]
+    [InlineData("orders-kv")]
+    [InlineData("1st")]
+    public async Task The_client_of_an_application_follows_a_new_ring(string name)
+    {
+        var application = _builder.AddExecutable("web", "web", ".").WithReference(_builder.AddAkkaKv("kv"), name);
+        foreach (var (variable, value) in (await Resolve(application.Resource)).EnvironmentVariables)
+            _configuration[variable.Replace("__", ":", StringComparison.Ordinal)] = value;
+
+        Assert.True(Read(name).FollowNewRing);
     }
 
     [Theory]

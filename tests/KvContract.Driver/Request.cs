@@ -5,7 +5,7 @@ internal sealed record Request(
     long Id, string Op, string Client, string[] Urls, int TimeoutMs, int AttemptTimeoutMs, int WatchIdleTimeoutMs,
     string Key, string Prefix, string Value, long By, string? IfVersion, bool? IfExists, Request[] Operations,
     bool Wait, int TtlMs, int? RenewIntervalMs, int? SafetyMarginMs, string? Signal, bool AutoBatch,
-    bool FollowNewRing = true)
+    bool? FollowNewRing = null)
 {
     public KvCondition? Condition => this switch
     {
@@ -28,7 +28,7 @@ internal sealed record Request(
         options.Timeout = TimeSpan.FromMilliseconds(TimeoutMs);
         options.AttemptTimeout = TimeSpan.FromMilliseconds(AttemptTimeoutMs);
         options.WatchIdleTimeout = TimeSpan.FromMilliseconds(WatchIdleTimeoutMs);
-        options.FollowNewRing = FollowNewRing;
+        options.FollowNewRing = FollowNewRing ?? options.FollowNewRing;
     }
 
     public KvLeaseOptions ToLeaseOptions() => new()

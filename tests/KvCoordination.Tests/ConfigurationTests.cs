@@ -52,6 +52,23 @@ public sealed class ConfigurationTests(SharedRing ring) : IAsyncLifetime
         Assert.Contains("nodes is empty", Refusal(() => LeaseOf(_systems.Start(Quiet))));
 
     [Fact]
+    public async Task An_emptied_store_grants_a_lease_only_to_a_system_that_follows_a_new_ring()
+    {
+        using var store = await Cluster.Start(1);
+        var staying = _systems.Start([store[0].Url], "lease-operation-timeout = 5s");
+        var following = _systems.Start([store[0].Url], "follow-new-ring = on");
+        Assert.True(await LeaseOf(following, name: "first").Acquire());
+        Assert.False(await LeaseOf(staying, "other", "first").Acquire());
+
+        await store[0].Kill();
+        Directory.Delete(store[0].DataFolder, recursive: true);
+        await store.Restart(store[0]);
+
+        Assert.True(await LeaseOf(following, name: "second").Acquire());
+        await Assert.ThrowsAnyAsync<LeaseException>(() => LeaseOf(staying, "other", "third").Acquire());
+    }
+
+    [Fact]
     public async Task A_secured_store_grants_it_to_a_key_that_may_write_under_the_prefix()
     {
         using var secure = new TestSecureFolder();

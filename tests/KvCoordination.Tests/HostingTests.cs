@@ -82,6 +82,13 @@ public sealed class HostingTests(SharedRing ring)
         Assert.Equal(("former", "akka/leases/"), (config.GetString("api-key"), config.GetString("prefix")));
     }
 
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    public void A_new_ring_is_followed_only_on_request(bool? option, bool follows) =>
+        Assert.Equal(follows, SectionOf(new() { FollowNewRing = option }).GetBoolean("follow-new-ring", !follows));
+
     [Fact]
     public void What_HOCON_would_misread_is_refused()
     {

@@ -13,4 +13,11 @@ public sealed class AkkaKvResource : Resource, IResourceWithConnectionString
     internal string? DataFolder { get; set; }
 
     internal Dictionary<string, string> Settings { get; } = [];
+
+    /// <summary>Whether the AppHost runs the ring. A published application's ring has data that matters.</summary>
+    internal bool IsLocal { get; init; }
+
+    /// <summary>Applications get it as a variable, so that the connection string stays a list of URLs.</summary>
+    IEnumerable<KeyValuePair<string, ReferenceExpression>> IResourceWithConnectionString.GetConnectionProperties() =>
+        IsLocal ? [new("FollowNewRing", ReferenceExpression.Create($"true"))] : [];
 }

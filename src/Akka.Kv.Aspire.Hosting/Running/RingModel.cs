@@ -14,7 +14,7 @@ internal static class RingModel
     {
         var nodes = Enumerable.Range(0, count).Select(index => new NodeResource(name, index, Ports.Take())).ToList();
         var urls = new LoopbackUrls(name, nodes);
-        var resource = new AkkaKvResource(name, ReferenceExpression.Create($"{urls}"));
+        var resource = new AkkaKvResource(name, ReferenceExpression.Create($"{urls}")) { IsLocal = true };
         var run = new RingRun(resource, nodes);
         var ring = Describe(
             builder.AddResource(resource), "Akka.Kv", nodes[0].Url,

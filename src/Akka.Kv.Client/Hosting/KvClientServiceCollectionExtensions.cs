@@ -57,20 +57,24 @@ public static class KvClientServiceCollectionExtensions
     private static Action<KvClientOptions, IServiceProvider> From(string[] nodes)
     {
         var texts = KvClientOptions.NotNull(nodes, nameof(nodes));
-        return (options, provider) => options.WithNodes(
-            texts is [var text] && IsName(text) ? new[] { ConnectionStringNamed(text, provider) } : texts);
+        return texts is [var text] && IsName(text)
+            ? (options, provider) => ReadNamed(text, provider, options)
+            : (options, _) => options.WithNodes(texts);
     }
 
     /// <summary>Every URL has a colon, and every connection string an equals sign.</summary>
     private static bool IsName(string text) =>
         text.Length > 0 && text.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.');
 
-    private static string ConnectionStringNamed(string text, IServiceProvider provider)
+    private static void ReadNamed(string text, IServiceProvider provider, KvClientOptions options)
     {
         var name = new ConnectionName(text);
-        return name.FindIn(provider.GetService<IConfiguration>()) ?? throw new ArgumentException(
-            $"'{text}' is not an HTTP URL, and {name.IsNotSet}. Write a URL as http://host:port, or set the "
-            + "connection string, as WithReference does in an Aspire AppHost.");
+        if (!name.TryRead(provider.GetService<IConfiguration>(), options))
+        {
+            throw new ArgumentException(
+                $"'{text}' is not an HTTP URL, and {name.IsNotSet}. Write a URL as http://host:port, or set the "
+                + "connection string, as WithReference does in an Aspire AppHost.");
+        }
     }
 
     private static Action<KvClientOptions> From(IConfiguration section)

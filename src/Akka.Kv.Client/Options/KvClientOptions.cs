@@ -6,8 +6,11 @@ namespace Akka.Kv.Client;
 /// <summary>How a <see cref="KvClient"/> reaches its ring. The client reads them once, when it is created.</summary>
 public sealed class KvClientOptions
 {
+    /// <summary>Null until it is set.</summary>
+    private bool? _followNewRing;
+
     /// <summary>The URLs of one or more nodes of a ring, such as <c>http://localhost:8080</c>, or of a proxy.</summary>
-    public IList<Uri> Nodes { get; } = [];
+    public IList<Uri> Nodes { get; private set; } = [];
 
     /// <summary>The API key for a secured ring. It is sent only over HTTPS, or to loopback.</summary>
     public string? ApiKey { get; set; }
@@ -52,9 +55,13 @@ public sealed class KvClientOptions
     /// </remarks>
     public bool AutoBatch { get; set; }
 
-    /// <summary>Whether to go on when the URLs lead to a new ring, as after a restore. The default is true.</summary>
-    /// <remarks>Turn it off for a job whose writes must all reach one ring.</remarks>
-    public bool FollowNewRing { get; set; } = true;
+    /// <summary>Whether to go on when the URLs lead to a new ring, as after a restore. The default is false.</summary>
+    /// <remarks>A new ring may be empty, so turn it on only if the program can bear to lose all its keys.</remarks>
+    public bool FollowNewRing
+    {
+        get => _followNewRing ?? false;
+        set => _followNewRing = value;
+    }
 
     /// <summary>Whether a call for one key goes to a replica, which saves a hop. The default is false.</summary>
     /// <remarks>
@@ -99,8 +106,8 @@ public sealed class KvClientOptions
         ArgumentNullException.ThrowIfNull(configuration);
         ArgumentException.ThrowIfNullOrEmpty(name);
         var connection = new ConnectionName(name);
-        return WithConnectionString(connection.FindIn(configuration) ?? throw new ArgumentException(
-            $"{connection.IsNotSet}. Set the connection string, as WithReference does in an Aspire AppHost."));
+        return connection.TryRead(configuration, this) ? this : throw new ArgumentException(
+            $"{connection.IsNotSet}. Set the connection string, as WithReference does in an Aspire AppHost.");
     }
 
     /// <summary>Takes the options that a section sets. <c>Nodes</c> is a list, or one text with commas.</summary>
@@ -118,7 +125,7 @@ public sealed class KvClientOptions
         WatchIdleTimeout = section.GetValue(nameof(WatchIdleTimeout), WatchIdleTimeout);
         MaxRequestsPerNode = section.GetValue(nameof(MaxRequestsPerNode), MaxRequestsPerNode);
         AutoBatch = section.GetValue(nameof(AutoBatch), AutoBatch);
-        FollowNewRing = section.GetValue(nameof(FollowNewRing), FollowNewRing);
+        _followNewRing = section.GetValue(nameof(FollowNewRing), _followNewRing);
         PreferReplicas = section.GetValue(nameof(PreferReplicas), PreferReplicas);
         Zone = section[nameof(Zone)] ?? Zone;
         if (section is IConfigurationSection { Value: { Length: > 0 } connectionString })
@@ -128,6 +135,19 @@ public sealed class KvClientOptions
             ? WithNodes(nodes.GetChildren().Select(node => node.Value ?? ""))
             : WithNodes(nodes.Value);
     }
+
+    /// <summary>Makes the options for a library's own client, such as that of a configuration source.</summary>
+    /// <returns>A copy in which <see cref="FollowNewRing"/> is on, unless it was set to false.</returns>
+    public KvClientOptions FollowingByDefault()
+    {
+        var copy = (KvClientOptions)MemberwiseClone();
+        copy.Nodes = [.. Nodes];
+        copy._followNewRing ??= true;
+        return copy;
+    }
+
+    /// <summary>Sets <see cref="FollowNewRing"/>, unless the user has.</summary>
+    internal void SuggestFollowing(bool? follows) => _followNewRing ??= follows;
 
     internal static string[] NotNull(IEnumerable<string>? texts, string name) =>
         texts?.ToArray() is { } all && Array.TrueForAll(all, text => text is not null)

@@ -37,17 +37,19 @@ public static class KvConfigurationBuilderExtensions
     }
 
     /// <summary>Adds settings with a client of their own, which is disposed of with the configuration.</summary>
+    /// <remarks>It follows a new ring, unless <see cref="KvClientOptions.FollowNewRing"/> was set to false.</remarks>
     public static IConfigurationBuilder AddKv(
         this IConfigurationBuilder builder, KvClientOptions client, string prefix = "config/", bool optional = false) =>
         builder.AddKv(client, prefix, options => options.Optional = optional);
 
     /// <summary>Adds settings with a client of their own, which is disposed of with the configuration.</summary>
+    /// <remarks>It follows a new ring, unless <see cref="KvClientOptions.FollowNewRing"/> was set to false.</remarks>
     public static IConfigurationBuilder AddKv(
         this IConfigurationBuilder builder, KvClientOptions client, string prefix,
         Action<KvConfigurationOptions> configure)
     {
         ArgumentNullException.ThrowIfNull(client);
-        return Add(builder, () => new KvClient(client), ownsClient: true, prefix, configure);
+        return Add(builder, () => new KvClient(client.FollowingByDefault()), ownsClient: true, prefix, configure);
     }
 
     private static IConfigurationBuilder Add(

@@ -23,23 +23,25 @@ internal static class DataCommand
 
     /// <summary>Adds the shared options, and the action.</summary>
     public static Command Running(
-        this Command command, Func<ParseResult, KvClient, Task> run, ILoggerFactory? log = null)
+        this Command command, Func<ParseResult, KvClient, Task> run, ILoggerFactory? log = null,
+        bool followsNewRing = false)
     {
         command.Add(Json);
         Runner.AddRingOptions(command);
         command.SetAction(parsed => Runner.RunAsync(parsed, Report, async () =>
         {
-            using var client = Connect(parsed, log);
+            using var client = Connect(parsed, log, followsNewRing);
             await run(parsed, client);
         }));
         return command;
     }
 
     /// <exception cref="CommandFailure">The options are wrong.</exception>
-    public static KvClient Connect(ParseResult parsed, ILoggerFactory? log)
+    public static KvClient Connect(ParseResult parsed, ILoggerFactory? log, bool followsNewRing = false)
     {
         var options = Runner.ClientOptionsIn(parsed);
         options.LoggerFactory = log;
+        options.SuggestFollowing(followsNewRing);
         // A node that hangs must leave time for another.
         options.AttemptTimeout = options.Nodes.Count > 1 ? options.Timeout / 2 : options.Timeout;
         return CommandRunner.Connect(options);

@@ -11,7 +11,7 @@ internal static class WatchCommand
 
     public static Command Create() =>
         new Command("watch", "Prints the entries of a key or prefix, then each change, until Ctrl+C") { Key, Prefix }
-            .Running(RunAsync, new WarningLog(DataCommand.Report));
+            .Running(RunAsync, new WarningLog(DataCommand.Report), followsNewRing: true);
 
     private static async Task RunAsync(ParseResult parsed, KvClient client)
     {

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Configuration;
+
 namespace Akka.Kv.Client.Tests.Scripted;
 
 public sealed class OneRingTests
@@ -23,7 +25,7 @@ public sealed class OneRingTests
     public async Task A_URL_that_comes_to_lead_elsewhere_is_not_used_even_when_the_ring_is_down(string other)
     {
         using ScriptedNode own = NodeOf("aa", Reply.Created(1)), stray = NodeOf("aa", Reply.Created(2));
-        var options = Clients.OptionsFor(own, stray);
+        var options = OptionsToFollow(own, stray);
         options.Timeout = TimeSpan.FromSeconds(4);
         using var kv = new KvClient(options);
         await kv.PutAsync("k", "v");
@@ -42,7 +44,7 @@ public sealed class OneRingTests
     {
         var page = Reply.Of(200, """{"entries":[{"key":"a","version":"0000000000000001"}],"next":"a"}""");
         using ScriptedNode one = NodeOf("aa", page), two = NodeOf("aa", page);
-        using var kv = Clients.Of(one, two);
+        using var kv = Following(one, two);
         await using var listing = kv.ListKeysAsync().GetAsyncEnumerator();
         await listing.Next();
 
@@ -57,7 +59,7 @@ public sealed class OneRingTests
     {
         using var live = NodeOf("aa", Reply.NotFound);
         var dead = NodeOf("aa", Reply.NotFound);
-        using var kv = Clients.Of(dead, live);
+        using var kv = Following(dead, live);
         dead.Dispose();
         await kv.GetAsync("k");
 
@@ -71,7 +73,7 @@ public sealed class OneRingTests
     {
         var last = NodeOf("aa", Reply.NotFound);
         using ScriptedNode one = NodeOf("aa", Reply.NotFound), two = NodeOf("aa", Reply.NotFound);
-        var options = Clients.OptionsFor(one, two, last);
+        var options = OptionsToFollow(one, two, last);
         options.Timeout = TimeSpan.FromSeconds(4);
         using var kv = new KvClient(options);
         await kv.GetAsync("k");
@@ -88,7 +90,7 @@ public sealed class OneRingTests
     public async Task A_prefix_watch_starts_over_in_a_new_ring()
     {
         using var node = NodeOf("aa", Reply.Events("event: synced\nid: 7\ndata: {}\n\n") with { Closes = true });
-        using var kv = Clients.Of(node);
+        using var kv = Following(node);
         var watch = kv.WatchPrefixAsync("").GetAsyncEnumerator();
         await watch.Next();
 
@@ -103,7 +105,7 @@ public sealed class OneRingTests
     public async Task A_lease_is_lost_when_its_client_follows_to_a_new_ring()
     {
         using var node = NodeOf("aa", Reply.Created(1));
-        using var kv = Clients.Of(node);
+        using var kv = Following(node);
         var lease = await kv.AcquireLeaseAsync("lock", new() { Duration = TimeSpan.FromHours(1) });
 
         node.Ring = "bb";
@@ -117,7 +119,7 @@ public sealed class OneRingTests
     {
         using var balancer = NodeOf("aa", Reply.Created(1));
         var time = new FakeTimeProvider();
-        var options = Clients.OptionsFor(balancer);
+        var options = OptionsToFollow(balancer);
         options.TimeProvider = time;
         using var kv = new KvClient(options);
         await kv.PutAsync("k", "v");
@@ -129,6 +131,57 @@ public sealed class OneRingTests
             Assert.Equal(balancer.Ring == "aa", (await kv.CheckNodesAsync())[0].IsReady);
         }
     }
+
+    [Fact]
+    public async Task By_default_the_client_stays_with_its_ring_and_says_what_to_do()
+    {
+        using var node = NodeOf("aa", Reply.Created(1));
+        var options = Clients.OptionsFor(node);
+        options.Timeout = TimeSpan.FromSeconds(4);
+        using var kv = new KvClient(options);
+        await kv.PutAsync("k", "v");
+
+        node.Ring = "bb";
+
+        var error = await Assert.ThrowsAsync<KvUnavailableException>(() => kv.PutAsync("k", "v"));
+        Assert.Contains("restart this program, or turn on its client's FollowNewRing", error.Message);
+        node.Ring = "aa";
+        await kv.PutAsync("k", "v");
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("false", false)]
+    public void A_copy_follows_by_default_unless_that_was_turned_off(string? setting, bool follows)
+    {
+        using var configuration = new ConfigurationManager { ["Nodes"] = "http://a", ["FollowNewRing"] = setting };
+        var options = new KvClientOptions().Read(configuration);
+
+        var copy = options.FollowingByDefault();
+
+        Assert.Equal((false, follows), (options.FollowNewRing, copy.FollowNewRing));
+        Assert.Equal(options.Nodes, copy.Nodes);
+    }
+
+    [Theory]
+    [InlineData("http://a", null, false)]
+    [InlineData("http://a", "true", true)]
+    [InlineData("http://a;FollowNewRing=false", "true", false)]
+    public void A_named_connection_follows_if_an_AppHost_says_so(string text, string? property, bool follows)
+    {
+        using var configuration = new ConfigurationManager
+        {
+            ["ConnectionStrings:orders-kv"] = text,
+            ["ORDERS_KV_FOLLOWNEWRING"] = property,
+        };
+
+        Assert.Equal(follows, new KvClientOptions().ReadConnectionString(configuration, "orders-kv").FollowNewRing);
+    }
+
+    private static KvClient Following(params ScriptedNode[] nodes) => new(OptionsToFollow(nodes));
+
+    private static KvClientOptions OptionsToFollow(params ScriptedNode[] nodes) =>
+        Clients.OptionsFor(nodes).FollowingByDefault();
 
     private static ScriptedNode NodeOf(string ring, Reply reply) =>
         new(reply) { Ring = ring, Readiness = Reply.Of(200) };

@@ -42,6 +42,23 @@ public sealed class WatchCommandTests(SharedRing ring) : IDisposable
     }
 
     [Fact]
+    public async Task A_watch_follows_a_new_ring()
+    {
+        using var replaced = await Cluster.Start(1);
+        using var shell = new Shell(replaced[0].Url);
+        using var watch = shell.Start("exec akka-kv watch --prefix ''");
+        Assert.Equal("", await shell.Run("akka-kv put before 1"));
+        await Shell.Says(watch, "before");
+
+        await replaced[0].Kill();
+        Directory.Delete(replaced[0].DataFolder, recursive: true);
+        await replaced.Restart(replaced[0]);
+        Assert.Equal("", await shell.Run("akka-kv put after 2"));
+
+        await Shell.Says(watch, "put\tafter");
+    }
+
+    [Fact]
     public async Task A_closed_pipe_ends_a_watch_that_has_nothing_more_to_print() => Assert.Equal(
         "synced\n0", await _shell.Run("akka-kv watch --prefix quiet/ | head -1; echo ${PIPESTATUS[0]}"));
 

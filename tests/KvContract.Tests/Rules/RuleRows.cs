@@ -21,9 +21,9 @@ internal static class RuleRows
         ["call: uploads stay parallel when answers turn slow"] = BurstRules.SlowAnswers,
         ["call: more uploads are sent at once on a distant link"] = BurstRules.DistantLink,
         ["call: a write after a freeze uses no old connection"] = CallRules.Freeze,
-        ["call: it follows a replaced ring while one URL is dead"] = (scene, _) => CallRules.ReplacedRing(scene),
-        ["call without followNewRing: it stays with a ring that was replaced"] =
-            (scene, _) => CallRules.KeptRing(scene),
+        ["call with followNewRing: it follows a replaced ring while one URL is dead"] =
+            (scene, _) => CallRules.ReplacedRing(scene),
+        ["call: it stays with a ring that was replaced"] = (scene, _) => CallRules.KeptRing(scene),
         ["call: every request has a User-Agent"] = CallRules.UserAgent,
         ["call: a false condition is a conflict"] = (scene, _) => CallRules.Conflict(scene),
         ["call: a prefix that was partly deleted is deleted whole"] = (scene, _) => CallRules.PartlyDeleted(scene),

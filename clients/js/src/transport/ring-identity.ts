@@ -69,7 +69,7 @@ export class RingIdentity {
     if (name === own) return undefined;
     const advice = this.#mayMove
       ? 'The client changes rings only once most of its URLs lead to the new one, and the others are dead.'
-      : 'Check the URL. With followNewRing off, only a new client can use another ring.';
+      : 'Check the URL. To use that ring, restart this program, or turn on followNewRing.';
     return `${url} belongs to the ring ${name}, but this client uses the ring ${own}. ${advice}`;
   }
 

@@ -67,7 +67,8 @@ test('a client stays while the last URL of its ring restarts', () => {
 test('a running client follows a replaced ring while one of its URLs is dead', async () => {
   const [replaced, dead] = [await fakeNode(answer(201)), await fakeNode()];
   dead.stop();
-  using kv = new Kv({ urls: [replaced.url, dead.url], timeout: 600_000, attemptTimeout: 600_000 });
+  const urls = [replaced.url, dead.url];
+  using kv = new Kv({ urls, timeout: 600_000, attemptTimeout: 600_000, followNewRing: true });
   await kv.put('a', 'b');
   replaced.ring = 'second';
   expect(await kv.put('a', 'b')).toBe(VERSION);
@@ -125,7 +126,7 @@ test('a client that moves loses its locks, fails its listings and starts its wat
   const page = answer(200, JSON.stringify({ entries: [{ key: 'a' }], next: 'a' }));
   const synced = events('event: synced\nid: first\n\n');
   const node = await fakeNode(problem(404, 'not-found'), answer(201), page, synced, answer(201), page, synced);
-  using kv = new Kv({ urls: node.url, timeout: 600_000, watchIdleTimeout: 600_000 });
+  using kv = new Kv({ urls: node.url, timeout: 600_000, watchIdleTimeout: 600_000, followNewRing: true });
   const lock = await kv.lock('a', { ttl: 600_000 });
   const [keys, watch] = [kv.keys(), kv.watch()];
   await keys.next();
@@ -146,16 +147,16 @@ test('without followNewRing, a client never moves', () => {
   expect(identity).toMatchObject({ name: 'old', hasSuccessor: false, leaving: { aborted: false } });
 });
 
-test('without followNewRing, a watch waits for its own ring, and keeps its copy', async () => {
+test('by default, a watch waits for its own ring, and keeps its copy', async () => {
   const node = await fakeNode(events('event: synced\nid: first\n\n', 'end'));
-  using kv = new Kv({ urls: node.url, timeout: 500, followNewRing: false });
+  using kv = new Kv({ urls: node.url, timeout: 500 });
   const watch = kv.watch();
   await watch.next();
 
   node.ring = 'second';
   expect(await take(watch, 1)).toMatchObject([{ type: 'disconnected' }]);
   const resumed = take(watch, 1);
-  await expect.poll(() => kv.put('a', 'b').catch(String)).toMatch(/KvUnavailableError.*With followNewRing off/);
+  await expect.poll(() => kv.put('a', 'b').catch(String)).toMatch(/KvUnavailableError.*restart this program/);
   node.ring = 'first';
   expect(await resumed).toMatchObject([{ type: 'synced' }]);
   expect(node.requests.at(-1)?.headers).toMatchObject({ 'kv-ring': 'first', 'last-event-id': 'first' });
@@ -166,5 +167,19 @@ test('the Keyv store passes followNewRing on to its client', async () => {
   const store = new KeyvAkkaKv({ urls: node.url, timeout: 500, followNewRing: false });
   await expect.poll(() => store.set('a', 'b')).toBeUndefined();
   node.ring = 'second';
-  await expect.poll(() => store.set('a', 'b').catch(String)).toMatch('With followNewRing off');
+  await expect.poll(() => store.set('a', 'b').catch(String)).toMatch('restart this program');
+});
+
+test('by default, the Keyv store follows a new ring only with a client of its own', async () => {
+  const node = await fakeNode(answer(201));
+  using kv = new Kv({ urls: node.url, timeout: 500 });
+  const [owning, sharing] = [new KeyvAkkaKv({ urls: node.url, timeout: 600_000 }), new KeyvAkkaKv(kv)];
+  await owning.set('a', 'b');
+  await expect.poll(() => sharing.set('a', 'b')).toBeUndefined();
+
+  node.ring = 'second';
+  await owning.set('a', 'b');
+  expect(node.requests.at(-1)?.headers['kv-ring']).toBe('second');
+  await expect.poll(() => sharing.set('a', 'b').catch(String)).toMatch('turn on followNewRing');
+  await owning.disconnect();
 });

@@ -35,7 +35,7 @@ class BaseKv(ABC):
         attempt_timeout: Duration = 5,
         watch_idle_timeout: Duration = 15,
         fail_fast: bool = False,
-        follow_new_ring: bool = True,
+        follow_new_ring: bool = False,
     ) -> None:
         """Checks the options, and connects only when it is first used. Times are seconds or a `timedelta`.
 
@@ -51,8 +51,8 @@ class BaseKv(ABC):
             watch_idle_timeout: The silence after which a watch moves to another node.
             fail_fast: For a cache. While all nodes have been failing or silent for a second, a call gives up after a
                 twentieth of `attempt_timeout`.
-            follow_new_ring: Whether to go on when the URLs lead to a new ring, as after a restore. Turn it off if all
-                calls must reach one ring, or if a watch must not start over on a ring that may be empty.
+            follow_new_ring: Whether to go on when the URLs lead to a new ring, as after a restore. A new ring may be
+                empty, so turn it on only if the program can bear to lose all its keys.
         """
         resolved = resolve_urls(urls)
         timeout = check_duration("timeout", timeout)

@@ -52,3 +52,8 @@ def test_without_fail_fast_calls_give_up_early_once_an_outage_has_lasted_for_the
 def test_fail_fast_must_be_a_bool(new_cache, flag):
     with pytest.raises(ImproperlyConfigured, match=r"'fail_fast' is .*, but must be True or False"):
         new_cache(OPTIONS={"fail_fast": flag})
+
+
+@pytest.mark.parametrize(("options", "follows"), [({}, True), ({"follow_new_ring": False}, False)])
+def test_the_cache_follows_a_new_ring_unless_that_is_turned_off(new_cache, options, follows):
+    assert new_cache(OPTIONS=options).client._ring().settings.follow_new_ring is follows

@@ -189,23 +189,33 @@ def test_a_node_is_avoided_until_a_probe_finds_it_ready(connect, server):
         eventually(lambda: kv.put("k", "v") and "PUT" in sick.seen)
 
 
+def serve(ring):
+    def script(exchange):
+        is_stray = exchange.headers.get("Kv-Ring", ring) != ring
+        body = {"type": "urn:akka-kv:problem:other-ring"} if is_stray else ring.encode()
+        exchange.answer(421 if is_stray else 200, body, {"Kv-Ring": ring})
+
+    return script
+
+
 @pytest.mark.parametrize("has_dead_url", [False, True])
-def test_a_client_follows_its_url_to_a_new_ring(connect, server, has_dead_url):
-    def serve(ring):
-        def script(exchange):
-            is_stray = exchange.headers.get("Kv-Ring", ring) != ring
-            body = {"type": "urn:akka-kv:problem:other-ring"} if is_stray else ring.encode()
-            exchange.answer(421 if is_stray else 200, body, {"Kv-Ring": ring})
-
-        return script
-
+def test_a_client_may_follow_its_url_to_a_new_ring(connect, server, has_dead_url):
     with Server() as dead:
         dead.script = lambda exchange: exchange.hang_up()
-        kv = connect([server.url, dead.url] if has_dead_url else server.url)
+        kv = connect([server.url, dead.url] if has_dead_url else server.url, follow_new_ring=True)
         server.script = serve("old")
         assert kv.get("k").text() == "old"
         server.script = serve("new")
         assert kv.get("k").text() == "new"
+
+
+def test_by_default_a_client_stays_with_its_ring(connect, server):
+    kv = connect(server.url, timeout=3)
+    server.script = serve("old")
+    assert kv.get("k").text() == "old"
+    server.script = serve("new")
+    with pytest.raises(UnavailableError, match="restart this program"):
+        kv.get("k")
 
 
 def test_a_connection_is_reused_unless_it_has_ended_or_was_long_idle(server, monkeypatch):

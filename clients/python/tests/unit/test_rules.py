@@ -128,6 +128,6 @@ def test_a_client_that_may_not_move_keeps_its_ring():
     objections = {identity.hear("a", "new", now) for now in range(100)}
     assert objections == {
         "a belongs to the ring new, but this client uses the ring old. "
-        "Check the URL, or create a new client to use that ring."
+        "Check the URL. To use that ring, restart this program, or turn on follow_new_ring."
     }
     assert (identity.name, identity.successor, identity.leaving.is_set) == ("old", None, False)

@@ -91,7 +91,7 @@ internal sealed class RingIdentity(int urls, TimeSpan timeout, bool mayMove, Act
             : $"{node} belongs to another ring ({name}); this client uses the ring {own}. "
                 + (mayMove
                     ? "The client changes rings only once most of its URLs lead to the new one, and no other answers."
-                    : "Check the URL.");
+                    : "Check the URL. To use that ring, restart this program, or turn on its client's FollowNewRing.");
     }
 
     private bool IsOnlyRing(string name, TimeSpan now)

@@ -64,7 +64,7 @@ public abstract class FollowerTest : ArchiveTest, IAsyncLifetime
     {
         // A slow machine must not make the follower reconnect.
         var options = new KvClientOptions { TimeProvider = Clock, WatchIdleTimeout = TimeSpan.FromHours(1) };
-        using var client = new KvClient(options.WithNodes(Source.Urls), new HttpClient(Watches));
+        using var client = new KvClient(options.WithNodes(Source.Urls).FollowingByDefault(), new HttpClient(Watches));
         using var probe = Source.Probe();
         var store = new WatchedStore(Store, Clock) { Before = call => BeforeStore(call), After = NotePoint };
         var progress = new Progress(TextWriter.Synchronized(Said), false, Clock);

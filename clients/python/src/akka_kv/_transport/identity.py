@@ -55,7 +55,7 @@ class RingIdentity:
         advice = (
             "The client changes rings only once most of its URLs lead to the new one, and no other answers."
             if self._may_move
-            else "Check the URL, or create a new client to use that ring."
+            else "Check the URL. To use that ring, restart this program, or turn on follow_new_ring."
         )
         return f"{url} belongs to the ring {name}, but this client uses the ring {own}. {advice}"
 

@@ -7,7 +7,7 @@ from django.core.exceptions import ImproperlyConfigured
 
 from akka_kv import Kv
 
-_OPTIONS = ("api_key", "allow_plain_api_key", "ca_file", "timeout", "attempt_timeout", "fail_fast")
+_OPTIONS = ("api_key", "allow_plain_api_key", "ca_file", "timeout", "attempt_timeout", "fail_fast", "follow_new_ring")
 
 
 class CacheClient(Kv):
@@ -31,9 +31,10 @@ class SharedClient:
                 raise ImproperlyConfigured(f"KvCache has no option {name!r}. Its options are {', '.join(_OPTIONS)}.")
         # Django's own backends split a location at semicolons too.
         self._urls = location.replace(";", ",") if isinstance(location, str) else ",".join(location)
-        self._options: dict[str, Any] = {"fail_fast": True, **options}
-        if not isinstance(flag := self._options["fail_fast"], bool):
-            raise ImproperlyConfigured(f"KvCache's option 'fail_fast' is {flag!r}, but must be True or False.")
+        self._options: dict[str, Any] = {"fail_fast": True, "follow_new_ring": True, **options}
+        for name in ("fail_fast", "follow_new_ring"):
+            if not isinstance(flag := self._options[name], bool):
+                raise ImproperlyConfigured(f"KvCache's option {name!r} is {flag!r}, but must be True or False.")
         self._identity = (self._urls, frozenset(self._options.items()))
 
     def get(self) -> CacheClient:
