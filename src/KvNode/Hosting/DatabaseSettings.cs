@@ -1,6 +1,5 @@
 using System.Text;
 using KvNode.Storage;
-using Npgsql;
 
 namespace KvNode.Hosting;
 
@@ -31,25 +30,9 @@ public sealed record DatabaseSettings(bool IsPostgres, string ConnectionString, 
         if (connection.Length == 0)
             reader.Fault(
                 ConnectionKey, $"{ConnectionKey} is missing: set it, or the environment variable KV_POSTGRES");
-        else if (!IsConnection(connection))
-            reader.Fault(
-                ConnectionKey,
-                $"{ConnectionKey} is not a valid Npgsql connection string (name=value;name=value). Quote any value "
-                + "that contains a semicolon or a quote, as in Password='a;b'");
+        else if (ConnectionFault.In(connection) is { } fault)
+            reader.Fault(ConnectionKey, $"{ConnectionKey} {fault}");
         return new DatabaseSettings(true, connection, SchemaOf(reader));
-    }
-
-    /// <summary>Discards Npgsql's error message, which may quote a part of the password.</summary>
-    private static bool IsConnection(string text)
-    {
-        try
-        {
-            return new NpgsqlConnectionStringBuilder(text).Count > 0;
-        }
-        catch (Exception e) when (e is ArgumentException or FormatException or NotSupportedException)
-        {
-            return false;
-        }
     }
 
     private static Type? ClassOf(string name, SettingsReader reader)

@@ -27,7 +27,9 @@ public sealed class DatabaseSettingsTests
     [InlineData("Host=db;Password=hush;hush")]
     [InlineData("Host=db;Password='hush")]
     [InlineData("Host=db;Port=hush")]
-    [InlineData("Host=db;hush=1")]
+    [InlineData("postgres://kv:hush@db/kv?sslmode=require")]
+    [InlineData("Host=db;Password hush;Port=1")]
+    [InlineData("Host=db;Password hush=1")]
     [InlineData("hush")]
     public void A_malformed_connection_string_is_refused_without_quoting_it(string connection)
     {
@@ -35,6 +37,22 @@ public sealed class DatabaseSettingsTests
 
         Assert.Contains($"{Key} is not a valid Npgsql connection string", error);
         Assert.DoesNotContain("hush", error);
+    }
+
+    [Theory]
+    [InlineData("Host=db;Multiplexing=false", "the keyword 'multiplexing'")]
+    [InlineData("Host=db;Password=hush;Multiplexing=false", "the keyword 'multiplexing'")]
+    [InlineData("Host=db;Pasword=hush;hush=1", "the keyword 'pasword'")]
+    [InlineData("Host=db;Password='hush;hush=1';Comand Timeout=5", "the keyword 'comand timeout'")]
+    [InlineData("Password=hush;Host=db;Comand Timeout=5", "the keyword 'comand timeout'")]
+    [InlineData("Host=db;Password=hush;hush=1", "right after the password")]
+    [InlineData("Host=db;PWD = a b;; Hush =1", "right after the password")]
+    public void An_unknown_keyword_is_named_unless_it_may_be_a_part_of_the_password(string connection, string said)
+    {
+        var error = Assert.Throws<SettingsException>(() => Read(connection)).Message;
+
+        Assert.Contains(said, error);
+        Assert.DoesNotContain("hush", error, StringComparison.OrdinalIgnoreCase);
     }
 
     private static NodeSettings Read(string connection) => NodeSettings.Read(
