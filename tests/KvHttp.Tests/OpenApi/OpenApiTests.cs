@@ -31,9 +31,10 @@ public sealed class OpenApiTests
         var headers = NamesIn(described, "headers").Where(_ => problem != "media-type-unsupported");
         // Kv-Version-Time takes the place of ETag after a missed window, which WindowTests shows.
         // ViewTests shows Kv-View and Kv-Transactions, and LeftOutTests shows Kv-Left-Out.
-        Assert.Equal(
-            headers.Except(["Kv-Ring", "Kv-Version-Time", "Kv-View", "Kv-Transactions", "Kv-Left-Out"]).Order(),
-            Headers.Where(name => answer[name] is not null).Order());
+        // StreamedBatchTests shows Kv-Follower-Behind.
+        string[] shownElsewhere =
+            ["Kv-Ring", "Kv-Version-Time", "Kv-View", "Kv-Transactions", "Kv-Left-Out", "Kv-Follower-Behind"];
+        Assert.Equal(headers.Except(shownElsewhere).Order(), Headers.Where(name => answer[name] is not null).Order());
         Assert.Equal("none", answer["Kv-Ring"]);
         if (answer["Content-Type"] is { } type)
             Assert.Contains(type.Split(';')[0], NamesIn(described, "content"));
