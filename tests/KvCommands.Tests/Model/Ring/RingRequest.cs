@@ -124,7 +124,8 @@ internal sealed class RingRequest(ModelRing ring, HttpRequestMessage request, Li
         var value = (string?)operation["value"] is { } text
             ? Encoding.UTF8.GetString(Convert.FromBase64String(text))
             : null;
-        DateTimeOffset? end = (long?)operation["ttl"] is { } ttl
+        var lifetime = (long?)KvCommands.Data.Duration.MillisecondsIn((string?)operation["ttl"] ?? "");
+        DateTimeOffset? end = lifetime is { } ttl
             ? DateTimeOffset.FromUnixTimeMilliseconds(caller.GetUtcNow().ToUnixTimeMilliseconds() + ttl)
             : null;
         var written = ring.Apply(new(key, value, end, caller.Name));
