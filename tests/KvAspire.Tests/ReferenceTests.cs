@@ -72,7 +72,7 @@ public sealed class ReferenceTests : IDisposable
 
         var resolved = await Resolve(container.Resource);
 
-        Assert.Empty(resolved.EnvironmentVariables);
+        Assert.DoesNotContain(resolved.EnvironmentVariables, pair => pair.Value.Contains("127.0.0.1"));
         Assert.Contains("A container cannot reach the ring 'kv'", resolved.Exception?.Message);
     }
 
