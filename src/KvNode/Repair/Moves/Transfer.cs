@@ -146,22 +146,8 @@ internal sealed class Transfer(
         var atOnce = RefillRules.AtOnce(stage, participants, repair.Settings);
         var jobs = new Queue<Job>(work);
         string? fault = null;
-        RepairException? ringChange = null;
-        await Task.WhenAll(Enumerable.Range(0, Math.Max(atOnce, exchange.Overlap)).Select(_ => TryWorkAsync()));
-        return ringChange is null ? fault : throw ringChange;
-
-        // If the node stopped before the other workers had ended, a failed task would be reported as a bug.
-        async Task TryWorkAsync()
-        {
-            try
-            {
-                await WorkAsync();
-            }
-            catch (RepairException e)
-            {
-                ringChange ??= e;
-            }
-        }
+        await Workers.RunAsync(Math.Max(atOnce, exchange.Overlap), WorkAsync);
+        return fault;
 
         async Task WorkAsync()
         {
