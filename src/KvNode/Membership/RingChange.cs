@@ -172,5 +172,5 @@ internal sealed record EndStage(ulong Finished) : RingChange
 internal sealed record Renew : RingChange
 {
     public override RingState ApplyTo(RingState ring, RingNode self, long now) =>
-        RingMove.WithoutSwitch(ring.With(self.Renew(Math.Max(now, self.Incarnation + 1))));
+        RingMove.WithoutSwitch(ring.With(self.RenewAt(now)));
 }

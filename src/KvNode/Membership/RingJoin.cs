@@ -51,7 +51,7 @@ internal static class RingJoin
         }
 
         var self = ring.Find(address)!;
-        self = self.Renew(Math.Max(time.GetUtcNow().ToUnixTimeMilliseconds(), self.Incarnation + 1));
+        self = self.RenewAt(time.GetUtcNow().ToUnixTimeMilliseconds());
         return SwitchRules.Enter(ring.With(hasData ? self.Renew(self.Incarnation + 1) : self), address, source);
     }
 

@@ -54,6 +54,13 @@ public sealed record RingNode(int Ordinal, string Address, RingStatus Status, lo
 
     public RingNode Turn(bool isWanted) => (Turns % 2 == 0) == isWanted ? this : this with { Turns = Turns + 1 };
 
+    /// <summary>
+    /// Dates the new incarnation by the clock. One that is behind still adds its milliseconds: a node that starts twice
+    /// on one copy of its folder would otherwise take the same incarnation twice, and its peers would miss a loss.
+    /// </summary>
+    /// <param name="now">In Unix milliseconds.</param>
+    internal RingNode RenewAt(long now) => Renew(now > Incarnation ? now : Incarnation + 1 + (now % 1000));
+
     internal RingNode Wanting(CountedZone zone) => this with { Zones = Zones with { Wanted = zone } };
 
     internal ZonePlace? PlaceIn(string? zone) => zone is null ? null : new ZonePlace(zone, Place);

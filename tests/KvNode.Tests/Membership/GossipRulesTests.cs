@@ -86,6 +86,16 @@ public sealed class GossipRulesTests
         Assert.Equal(incarnation, rules.Known.Find(Self)!.Incarnation);
     }
 
+    [Fact]
+    public void A_node_whose_clock_is_behind_takes_a_new_incarnation_for_each_rollback_to_one_ring()
+    {
+        var first = RulesOf(Pair).Propose(new Renew(), now: 3).Find(Self)!.Incarnation;
+        var second = RulesOf(Pair).Propose(new Renew(), now: 7).Find(Self)!.Incarnation;
+
+        Assert.NotEqual(first, second);
+        Assert.True(Math.Min(first, second) > Pair.Find(Self)!.Incarnation);
+    }
+
     [Theory]
     [InlineData(RingStatus.Joining)]
     [InlineData(RingStatus.Up)]

@@ -27,7 +27,8 @@ public sealed class FixedPlacementTests
         yield return ring = ring.Started().Identified().AtLeast(RingLevel.Conditions);
         yield return ring = ring.Copying(new TakeIn("late:4053"), new CancelMove());
         yield return ring = ring.Copying(new TakeIn("new:4053"), new DeclareDead("node2:4053"), new SetCopies(3));
-        yield return ring = ring.Copying(new Renew()).Switched().Copying(new TakeOut("node1:4053"));
+        ring = new Together([new Renew()]).ApplyTo(ring, ring.Nodes[0], now: 0);
+        yield return ring = ring.Switched().Copying(new TakeOut("node1:4053"));
         yield return ring = RingMove.Advance(ring);
         yield return ring.Moved();
     }
