@@ -71,7 +71,8 @@ internal sealed class BatchChunk(
 
     private bool HasProgressed(List<BatchSlot> sent, Failure? failure)
     {
-        if (sent.Exists(slot => slot.Result is { Error: null or KvRefusedException }))
+        if (sent.Exists(slot => slot.Result is
+            { Error: null or KvRefusedException or { ProblemType: Failure.ExpiredEarly } }))
             progress.Advance();
         else if (failure is not { IsBusy: true } || progress.Served == _seenProgress)
             return false;
@@ -119,7 +120,7 @@ internal sealed class BatchChunk(
             else
             {
                 slot.Failed(failure);
-                if (failure.Status == HttpStatusCode.ServiceUnavailable)
+                if (failure is { Status: HttpStatusCode.ServiceUnavailable, Kind: not FailureKind.Refused })
                     pausing = failure with { RetryAfter = PauseWhenBusy };
                 else if (failure.Kind != FailureKind.Refused)
                     pausing ??= failure;

@@ -56,6 +56,9 @@ internal sealed class Contender : IAsyncDisposable
         // The key stays free until the next in line takes it, and for good if that one is dead.
         if (_hasGivenWay)
             await _ring.PauseAsync(Backoff.AfterFailures(1), cancellationToken).ConfigureAwait(false);
+        // No event tells of the end of that delay.
+        else if (_record.HasMetEarlyExpiry)
+            await _ring.PauseAsync(Backoff.AfterRefusals(1), cancellationToken).ConfigureAwait(false);
         var claimable = UntilClaimableAsync(watch);
         while (!await claimable.EndsWithinAsync(WaitHistory.Beat).ConfigureAwait(false))
             _position.Keep();

@@ -39,6 +39,9 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     /// <summary>The other contender's entry that the last read found, if any.</summary>
     public KvEntry? Rival { get; private set; }
 
+    /// <summary>The last claim found no entry, but the holder of one that has expired may still be at work.</summary>
+    public bool HasMetEarlyExpiry { get; private set; }
+
     /// <summary>Whether the key may have the entry, or may yet get it.</summary>
     public bool MayExist => _version is not null || _strays > 0;
 
@@ -62,9 +65,15 @@ internal sealed class LeaseRecord(Ring ring, string key, KvLeaseOptions options)
     public async Task<Grant?> ClaimAsync(bool isRenewal, TimeSpan until, CancellationToken cancellationToken)
     {
         _lateWrites = 0;
+        HasMetEarlyExpiry = false;
         try
         {
             return await WriteUntilSettledAsync(isRenewal, until, cancellationToken).ConfigureAwait(false);
+        }
+        catch (KvUnavailableException e) when (e.ProblemType == Failure.ExpiredEarly)
+        {
+            HasMetEarlyExpiry = true;
+            return null;
         }
         catch (KvUnavailableException e) when (IsRingTooSlow)
         {

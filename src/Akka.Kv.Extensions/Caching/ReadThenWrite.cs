@@ -26,7 +26,7 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
     {
         try
         {
-            await RepeatAsync().ConfigureAwait(false);
+            await WriteAsync().ConfigureAwait(false);
             return _written;
         }
         catch (KvException e) when (_doubt is not null && e is not KvOutcomeUnknownException)
@@ -41,6 +41,19 @@ internal sealed class ReadThenWrite(IKvClient client, string key, CacheRecord? r
         entry is null || entry.Value.AsSpan().SequenceEqual(CacheRecord.Placeholder)
             ? null
             : CacheRecord.Parse(entry.Value)?.SetId ?? entry.Version.Value;
+
+    private async Task WriteAsync()
+    {
+        try
+        {
+            await RepeatAsync().ConfigureAwait(false);
+        }
+        catch (KvUnavailableException e) when (e.ProblemType == "expired-early" && record is not null)
+        {
+            // For up to a minute the key takes no placeholder. This write is never repeated after an unknown outcome.
+            _written = await client.PutAsync(key, _bytes!, record.Lifetime.TtlAt(clock.Now)).ConfigureAwait(false);
+        }
+    }
 
     private async Task RepeatAsync()
     {

@@ -15,6 +15,9 @@ public class HeldStore : DispatchProxy
     /// <summary>False for a substitute that knows no more of a condition than whether an entry meets it.</summary>
     public bool KnowsTimely { get; set; } = true;
 
+    /// <summary>Refuses each write that needs its key to be absent, as a node may after a jump of the clocks.</summary>
+    public bool DelaysAbsence { get; set; }
+
     public Func<Task> BeforeRead { get; set; } = () => Task.CompletedTask;
 
     /// <summary>Gets the stored bytes, or null for a delete.</summary>
@@ -39,6 +42,7 @@ public class HeldStore : DispatchProxy
     {
         ("GetAsync" or "GetOrFailFastAsync", [string key, ..]) => ReadAsync(key),
         ("TryPutAsync", [string key, byte[] value, KvCondition condition, ..]) => WriteAsync(key, value, condition),
+        ("PutAsync", [string key, byte[] value, ..]) => PutAsync(key, value),
         ("TryDeleteAsync", [string key, KvCondition condition, ..]) => WriteAsync(key, null, condition),
         _ => throw new NotSupportedException(targetMethod?.Name),
     };
@@ -51,15 +55,20 @@ public class HeldStore : DispatchProxy
             return _entries.GetValueOrDefault(key);
     }
 
-    private async Task<KvWriteResult> WriteAsync(string key, byte[]? value, KvCondition condition)
+    private async Task<KvVersion> PutAsync(string key, byte[] value) =>
+        (await WriteAsync(key, value, condition: null)).Version!.Value;
+
+    private async Task<KvWriteResult> WriteAsync(string key, byte[]? value, KvCondition? condition)
     {
+        if (DelaysAbsence && condition == KvCondition.Absent)
+            throw new KvUnavailableException("The value has expired early.") { ProblemType = "expired-early" };
         var before = BeforeWrite(value);
         Interlocked.Increment(ref _writes);
         await before;
         lock (_entries)
         {
             var current = _entries.GetValueOrDefault(key);
-            if (!(KnowsTimely && condition == KvCondition.Timely) && !condition.IsMetBy(current))
+            if (!(KnowsTimely && condition == KvCondition.Timely) && condition?.IsMetBy(current) == false)
                 return new(false, current?.Version);
             var version = new KvVersion(++_version);
             if (value is null)

@@ -4,7 +4,8 @@ import * as entity from '../entity.js';
 import { Entry } from '../entry.js';
 import { KvUnavailableError } from '../errors.js';
 import { logFailure } from '../log.js';
-import { afterFailures } from '../transport/backoff.js';
+import { afterFailures, afterRefusals } from '../transport/backoff.js';
+import { isEarlyExpiry } from '../transport/retry-rule.js';
 import type { Ring } from '../transport/ring.js';
 import { Lock } from './lock.js';
 import { NOTE_INTERVAL, QueuePosition } from './queue-position.js';
@@ -23,6 +24,8 @@ export class Contender implements AsyncDisposable {
   readonly #position: QueuePosition;
   readonly #signal?: AbortSignal;
   #lock?: Lock;
+  /** The key has no value, but its last holder may still be at work. No event tells of the end of that. */
+  #hasMetEarlyExpiry = false;
 
   constructor(ring: Ring, key: string, options: LockOptions) {
     const owner = options.owner ?? `${hostname()}:${process.pid}`;
@@ -35,11 +38,14 @@ export class Contender implements AsyncDisposable {
   async tryAcquire(): Promise<Lock | undefined> {
     // A late write of this contender may have the key, which is then of no use to the next in line.
     if (!this.#record.mayExist && (await this.#position.mustGiveWay(this.#signal))) return undefined;
-    const claim = await this.#record.claim(this.#signal);
+    const claim = await this.#record.claim(this.#signal).catch((error: unknown) => {
+      if (!isEarlyExpiry(error)) throw error;
+    });
+    this.#hasMetEarlyExpiry = !claim;
     this.#signal?.throwIfAborted();
     this.#ring.closed.throwIfAborted();
     if (claim instanceof Entry) this.#position.saw(claim);
-    else this.#lock = new Lock(this.#record, claim, [this.#ring.closed, this.#ring.leaving]);
+    else if (claim) this.#lock = new Lock(this.#record, claim, [this.#ring.closed, this.#ring.leaving]);
     return this.#lock;
   }
 
@@ -48,7 +54,7 @@ export class Contender implements AsyncDisposable {
     let lock = await this.tryAcquire();
     while (!lock) {
       // The key stays free until the next in line takes it, and for good if that one is dead.
-      await this.#ring.pause(afterFailures(1), this.#signal);
+      await this.#ring.pause(this.#hasMetEarlyExpiry ? afterRefusals(1) : afterFailures(1), this.#signal);
       try {
         await this.#untilClaimable();
         lock = await this.tryAcquire();

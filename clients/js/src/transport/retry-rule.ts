@@ -4,7 +4,12 @@ import type { Effect } from './request.js';
 
 /** Whether another attempt, or another node, might end differently. */
 export function isTransient(error: unknown): error is KvUnavailableError | KvOutcomeUnknownError {
-  return error instanceof KvUnavailableError || error instanceof KvOutcomeUnknownError;
+  return (error instanceof KvUnavailableError || error instanceof KvOutcomeUnknownError) && !isEarlyExpiry(error);
+}
+
+/** The key does not count as absent yet. The node serves other keys, and the wait may be far longer than a call. */
+export function isEarlyExpiry(error: unknown): boolean {
+  return error instanceof KvUnavailableError && error.code === 'expired-early';
 }
 
 /** The rule for retries of docs/use/guarantees.md, applied to the attempts of one operation. */

@@ -4,6 +4,9 @@ namespace Akka.Kv.Client.Transport.Messages;
 /// <param name="Text">A sentence that names the node.</param>
 internal sealed record Failure(FailureKind Kind, string Text)
 {
+    /// <summary>The problem of a key that does not count as absent yet, since the clocks have jumped.</summary>
+    public const string ExpiredEarly = "expired-early";
+
     public HttpStatusCode? Status { get; init; }
 
     public string? ProblemType { get; init; }
@@ -34,6 +37,8 @@ internal sealed record Failure(FailureKind Kind, string Text)
             302 or 303 or 499 when problem is null => FailureKind.Unknown,
             >= 300 and < 500 or 501 or 505 when problem is null => FailureKind.NotApplied,
             >= 300 and < 500 or 501 or 505 => FailureKind.Refused,
+            // The node is well and serves other keys, and the wait may be far longer than a call.
+            503 when problem?.Name == ExpiredEarly => FailureKind.Refused,
             503 when problem is not null => FailureKind.NotApplied,
             _ => problem?.Outcome == "not-applied" ? FailureKind.NotApplied : FailureKind.Unknown,
         };
@@ -50,8 +55,9 @@ internal sealed record Failure(FailureKind Kind, string Text)
         return new(FailureKind.Unknown, text) { Status = status };
     }
 
-    public KvException AsRefusal() =>
-        new KvRefusedException(Text, Cause) { StatusCode = Status, ProblemType = ProblemType };
+    public KvException AsRefusal() => ProblemType == ExpiredEarly
+        ? AsUnavailable("Nothing was written.")
+        : new KvRefusedException(Text, Cause) { StatusCode = Status, ProblemType = ProblemType };
 
     public KvException AsUnavailable(string summary) =>
         new KvUnavailableException($"{summary} {Text}", Cause) { StatusCode = Status, ProblemType = ProblemType };

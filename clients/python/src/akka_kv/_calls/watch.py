@@ -8,7 +8,7 @@ from .._errors import KvError, UnavailableError
 from .._transport.call import Options, send
 from .._transport.job import Job
 from .._transport.request import MALFORMED, Request, error_of, parse_problem
-from .._transport.retry import TRANSIENT, after_failures
+from .._transport.retry import after_failures, is_transient
 from .._transport.ring import Ring, stop_error
 from .._transport.runtime import Answer, BrokenExchangeError, Signal, Stream
 from .events import Deleted, Disconnected, EventParser, Fields, Reset, Stored, Synced, WatchEvent, decode_event
@@ -46,7 +46,7 @@ class _Connection:
         if fields[b"event"] == b"end":
             problem = parse_problem(fields.get(b"data", b""))
             error = error_of(self.url, problem["status"] if problem else 503, problem)
-            raise BrokenExchangeError(str(error)) if isinstance(error, TRANSIENT) else error
+            raise BrokenExchangeError(str(error)) if is_transient(error) else error
         return fields
 
     def close(self) -> None:

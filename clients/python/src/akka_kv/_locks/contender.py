@@ -5,7 +5,7 @@ from .._clock import monotonic
 from .._entry import Entry
 from .._errors import KvError, UnavailableError, log
 from .._transport.call import Options, send
-from .._transport.retry import after_failures
+from .._transport.retry import after_failures, after_refusals, is_early_expiry
 from .._transport.ring import Ring
 from .._transport.runtime import Signal
 from .position import NOTE_INTERVAL, QueuePosition
@@ -27,6 +27,8 @@ class Contender:
         self._stop = stop
         self._stops = (ring.closed, stop)
         self._position = QueuePosition(ring, record.key, owner, self._stops)
+        # The key has no value, but its last holder may still be at work. No event tells of the end of that.
+        self._has_met_early_expiry = False
 
     async def acquire(self, waits: bool) -> Grant | None:
         """The first try fails as any call does, so that a wrong URL is noticed."""
@@ -35,7 +37,7 @@ class Contender:
             self.has_tried.set()
         while not grant and waits:
             # The key stays free until the next in line takes it, and for good if that one is dead.
-            await self._ring.pause(after_failures(1), self._stop)
+            await self._ring.pause(after_refusals(1) if self._has_met_early_expiry else after_failures(1), self._stop)
             try:
                 await self._until_claimable()
                 grant = await self._try()
@@ -50,7 +52,14 @@ class Contender:
         # A late write of this contender may have the key, which is then of no use to the next in line.
         if not self._record.may_exist and await self._position.must_give_way():
             return None
-        claim = await self._record.claim(self._stops)
+        self._has_met_early_expiry = False
+        try:
+            claim = await self._record.claim(self._stops)
+        except UnavailableError as error:
+            if not is_early_expiry(error):
+                raise
+            self._has_met_early_expiry = True
+            return None
         if isinstance(claim, Grant):
             return claim
         self._position.saw(claim)

@@ -8,7 +8,7 @@ from .extension import Extension
 from .node import Node
 from .queue import Queue
 from .request import Request
-from .retry import TRANSIENT, RetryRule, after_failures
+from .retry import RetryRule, after_failures, is_transient
 from .ring import TIME_INQUIRY, Ring, stop_error
 from .runtime import Signal, Signals
 from .schedule import Schedule
@@ -219,7 +219,7 @@ class Call:
         self._deadline = extension.limit
         now = monotonic()
         self.last_duration = now - sent_at
-        if not isinstance(result, TRANSIENT):
+        if not isinstance(result, KvError) or not is_transient(result):
             if in_flight:
                 ring.delivered(node, Delivery(sent_at, size, in_flight), now)
             node.served(now)

@@ -6,11 +6,18 @@ from .._errors import KvError, OutcomeUnknownError, UnavailableError, restate
 # A versioned write has one version as its condition, and so cannot apply twice.
 Effect: TypeAlias = Literal["read", "versioned-write", "write"]
 
-# After these, another attempt or another node might end differently.
-TRANSIENT = (UnavailableError, OutcomeUnknownError)
-
 # Leaves the application's seeded generator alone, and differs between forked workers.
 chance = random.SystemRandom()
+
+
+def is_transient(error: KvError) -> bool:
+    """Whether another attempt, or another node, might end differently."""
+    return isinstance(error, (UnavailableError, OutcomeUnknownError)) and not is_early_expiry(error)
+
+
+def is_early_expiry(error: KvError | None) -> bool:
+    """The key does not count as absent yet. The node serves other keys, and the wait may be far longer than a call."""
+    return isinstance(error, UnavailableError) and error.code == "expired-early"
 
 
 def after_failures(count: int) -> float:
@@ -43,7 +50,7 @@ class RetryRule:
     def failed(self, error: KvError) -> None:
         if error.outcome == "unknown" and self._effect != "read":
             self._doubt = self._doubt or error
-        self.may_repeat = isinstance(error, TRANSIENT) and not (self._doubt and self._effect == "write")
+        self.may_repeat = is_transient(error) and not (self._doubt and self._effect == "write")
         # A node's answer explains more than a later attempt that got none.
         if error.status or not self.may_repeat or not (self._last and self._last.status):
             self._last = error
@@ -55,6 +62,6 @@ class RetryRule:
             return restate(OutcomeUnknownError, f"The write may or may not be applied.{note}", self._doubt)
         if not self._last:
             return UnavailableError(f"The time ran out before the request could be sent.{note}")
-        if isinstance(self._last, TRANSIENT):
+        if is_transient(self._last):
             return restate(UnavailableError, f"No node has served the request.{note}", self._last)
         return self._last
