@@ -195,8 +195,13 @@ internal static class Problems
     public static ProblemDocument NotReady(string reason, TimeSpan retryAfter) =>
         new(Kind + "not-ready", "Not Ready", 503, reason) { RetryAfter = retryAfter };
 
-    public static ProblemDocument Unavailable(ClientRequest request, Unavailable reply) =>
-        Unavailable(reply.Detail, reply.RetryAfter, IsWrite(request));
+    public static ProblemDocument Unavailable(ClientRequest request, Unavailable reply) => reply.IsEarlyExpiry
+        ? new(Kind + "expired-early", "Expired Early", 503, reply.Detail)
+        {
+            RetryAfter = reply.RetryAfter,
+            Outcome = "not-applied",
+        }
+        : Unavailable(reply.Detail, reply.RetryAfter, IsWrite(request));
 
     public static ProblemDocument Unavailable(string detail, TimeSpan retryAfter, bool isWrite) =>
         new(Kind + "unavailable", "Service Unavailable", 503, detail)

@@ -33,4 +33,8 @@ public sealed record NotEnoughReplicas(int Needed, int Acks, int From, bool Outc
     : ClientReply(Acks, From);
 
 /// <summary>The node cannot take the request now (capacity, no clock ceiling, stopping); nothing was written.</summary>
-public sealed record Unavailable(string Detail, TimeSpan RetryAfter) : ClientReply(0, 0);
+public sealed record Unavailable(string Detail, TimeSpan RetryAfter) : ClientReply(0, 0)
+{
+    /// <summary>The node is well, but the key's value has expired early, so it does not count as absent yet.</summary>
+    internal bool IsEarlyExpiry { get; init; }
+}

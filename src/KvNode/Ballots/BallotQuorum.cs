@@ -50,6 +50,12 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
     /// <summary>Asked when the ballot could write. If not, it lifts, and leaves the write to the next ballot.</summary>
     public Func<bool> MayWrite { get; init; } = static () => true;
 
+    /// <summary>Gives the <see cref="Delay"/> for a basis that is not live, if the condition holds.</summary>
+    public Func<Entry?, Unavailable?> DelayFor { get; init; } = static _ => null;
+
+    /// <summary>Why the key does not count as absent yet; null = nothing delays the write.</summary>
+    public Unavailable? Delay { get; private set; }
+
     /// <inheritdoc cref="AmendEntity.Change"/>
     public Func<Entry, Entry>? Amendment { get; init; }
 
@@ -152,7 +158,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         _isImpatient = false;
         if (Amendment is not null || IsBlocked)
             return Lift(basis);
-        if (_isFirm && _fate == Fate.Dead && ConditionHolds() && MayWrite())
+        Delay = Live is null && ConditionHolds() ? DelayFor(basis) : null;
+        if (_isFirm && _fate == Fate.Dead && ConditionHolds() && Delay is null && MayWrite())
         {
             _phase = Phase.Writing;
             Attempt = new Attempt(ballot, IsTraceable: true);
@@ -189,6 +196,8 @@ internal sealed class BallotQuorum(Key key, Acceptors acceptors, Version ballot,
         Attempt = Attempt.None;
         if (IsBlocked)
             return BallotStep.Blocked;
+        if (Delay is not null)
+            return BallotStep.Delayed;
         return ConditionHolds() ? BallotStep.Continue : BallotStep.Refused;
     }
 

@@ -63,6 +63,7 @@ internal sealed class BallotSeries(IBallotPlan plan, IWriteClock clock, IBallotH
         {
             PreparedAt = clock.ExpiryTime,
             MayWrite = IsTimely,
+            DelayFor = basis => EarlyExpiry.Refusal(plan.Request.Condition, basis, clock),
             UsesBasis = plan.Request is AddEntity,
             Amendment = (plan.Request as AmendEntity)?.Change,
         };

@@ -21,6 +21,9 @@ internal enum BallotStep
     /// <summary>The condition does not hold for <see cref="BallotQuorum.LiveTag"/>, and nothing is applied.</summary>
     Refused,
 
+    /// <summary>The answer is <see cref="BallotQuorum.Delay"/>, and nothing is applied.</summary>
+    Delayed,
+
     /// <summary>The basis has an intent, so no condition or sum can be evaluated. Nothing is applied.</summary>
     Blocked,
 

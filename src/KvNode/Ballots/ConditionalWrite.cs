@@ -252,6 +252,9 @@ internal sealed class ConditionalWrite(IBallotPlan plan, IWriteClock clock, IBal
             case BallotStep.Refused:
                 Answer(Observe(quorum.LiveTag, quorum.Acks, from));
                 break;
+            case BallotStep.Delayed:
+                Answer(quorum.Delay!);
+                break;
             case BallotStep.Blocked or BallotStep.Amended:
                 Answer(new Stored(quorum.Lifted, quorum.Acks, from));
                 break;

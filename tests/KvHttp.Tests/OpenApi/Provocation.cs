@@ -10,6 +10,7 @@ internal static class Provocation
     private static readonly Dictionary<string, Func<ClientRequest, object?>> Replies = new()
     {
         ["unavailable"] = _ => new Unavailable("it is full", TimeSpan.FromSeconds(1)),
+        ["expired-early"] = _ => new Unavailable("it is early", TimeSpan.FromSeconds(1)) { IsEarlyExpiry = true },
         ["not-a-counter"] = request => RefuseAdd(request, AddRefusal.NotANumber),
         ["counter-overflow"] = request => RefuseAdd(request, AddRefusal.Overflow),
         ["counter-out-of-bounds"] = request => RefuseAdd(request, AddRefusal.OutOfBounds),

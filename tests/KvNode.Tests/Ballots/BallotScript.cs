@@ -120,6 +120,7 @@ internal sealed class BallotScript : IBallotPlan, IBallotHost
         ["step"] = () => _clock.IsInDoubt = true,
         ["checked"] = () => _clock.IsInDoubt = false,
         ["checked-meanwhile"] = () => _clock.AfterLatestTime = () => _clock.IsInDoubt = false,
+        ["jump"] = () => _clock.TimeLeft = TimeSpan.FromSeconds(5),
         ["later"] = () => _clock.HeardAhead = 1000,
         ["expiry"] = () => _clock.Observe(V(15)),
         ["bad-clock"] = () => _clock.IsHindered = true,

@@ -40,14 +40,13 @@ public sealed class JumpingClockTests : IDisposable
     [InlineData]
     [InlineData(0L, Day)]
     [InlineData(Day, Day)]
-    public void Versions_expiry_and_the_sweep_follow_a_majority_at_once_and_do_not_return(params long[] peers)
+    public void Versions_and_expiry_follow_a_majority_at_once_and_do_not_return(params long[] peers)
     {
         long[] right = [.. peers.Select(_ => 0L)];
         Poll(right);
 
         _time.Set(Day);
         Poll(peers);
-        Assert.Equal(True + Day - Drift, _clock.Expiry.SweepUpTo);
         AssertAllAreAhead();
 
         _time.Set(-Day);

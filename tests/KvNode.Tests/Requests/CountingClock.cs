@@ -36,6 +36,9 @@ internal sealed class CountingClock : IWriteClock
 
     public bool IsInDoubt { get; set; }
 
+    /// <summary>The answer of <see cref="TimeLeftOf"/>.</summary>
+    public TimeSpan TimeLeft { get; set; }
+
     public int OpenProvisional { get; private set; }
 
     public void Observe(Version seen) => _last = seen.Milliseconds > 100 ? _last : Math.Max(_last, seen.Milliseconds);
@@ -45,6 +48,8 @@ internal sealed class CountingClock : IWriteClock
         version = IsHindered ? Version.None : Version.Of(++_last, 0, 0);
         return !IsHindered;
     }
+
+    public TimeSpan TimeLeftOf(Entry expired) => TimeLeft;
 
     /// <summary>A value that expires 1,000 after its version.</summary>
     public Entry Stamp(ClientRequest write, Version version) =>

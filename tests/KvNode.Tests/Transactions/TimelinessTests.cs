@@ -21,6 +21,34 @@ public sealed class TimelinessTests : StoryTest
         Assert.Equal(began + waited + timeToLive, Ring.Row(Key.Of("a"))!.ExpiresAt);
     }
 
+    [Theory]
+    [InlineData(TransactionVerb.Put, true, true)]
+    [InlineData(TransactionVerb.Delete, true, true)]
+    [InlineData(TransactionVerb.Check, true, true)]
+    [InlineData(TransactionVerb.Get, true, true)]
+    [InlineData(TransactionVerb.Put, false, false)]
+    [InlineData(TransactionVerb.Add, false, false)]
+    [InlineData(TransactionVerb.Get, false, false)]
+    internal void Only_a_condition_of_absence_waits_for_a_value_that_has_expired_early(
+        TransactionVerb verb, bool needsAbsence, bool isDelayed)
+    {
+        Begin(Put("a", "1") with { TimeToLive = 1000 }).Finish();
+        Ring.Now += TimeSpan.FromSeconds(2);
+        Ring.TimeLeft = TimeSpan.FromSeconds(5);
+        var operation = new TransactionOperation(verb, Key.Of("a"))
+        {
+            Condition = needsAbsence ? Condition.Absent : null,
+        };
+
+        var delayed = Begin(operation, Put("b", "1"));
+        delayed.Finish();
+
+        Assert.Equal(isDelayed, delayed.Reply is Unavailable { IsEarlyExpiry: true });
+        Assert.Equal(isDelayed, LocalRows.EndsWith("b=0", StringComparison.Ordinal));
+        // The value must still be there to delay the next one.
+        Assert.True(!isDelayed || Ring.Row(Key.Of("a")) is { ExpiresAt: > 0, Intent: null });
+    }
+
     [Fact]
     public void A_doubt_that_outlasts_the_timeout_applies_nothing()
     {

@@ -103,9 +103,9 @@ internal sealed class Roster
         for (var index = 0; index < transaction.Operations.Count; index++)
         {
             var operation = transaction.Operations[index];
-            if (_keys[operation.Key] is not { IsKnown: true, Live: var live })
+            if (_keys[operation.Key] is not { IsKnown: true, Live: var live } key)
                 continue;
-            if (OperationRules.Refusal(operation, index, live, _host.Quorum) is { } refusal)
+            if ((OperationRules.Refusal(operation, index, live, _host.Quorum) ?? key.DelayOf(operation)) is { } refusal)
                 return refusal;
             bytes += live?.Value.Length ?? 0;
         }

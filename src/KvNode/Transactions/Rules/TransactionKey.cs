@@ -59,6 +59,11 @@ internal sealed class TransactionKey(Key key, IWriteClock clock)
     /// <summary>The value that the next transaction finds; null = none.</summary>
     public Entry? Live => (_written ?? Entry) is { } entry && entry.IsLiveAt(_knownAt) ? entry : null;
 
+    /// <summary>For an operation whose condition holds.</summary>
+    /// <returns>Null unless the key does not count as absent yet.</returns>
+    public Unavailable? DelayOf(TransactionOperation operation) =>
+        Live is null && _written is null ? EarlyExpiry.Refusal(operation.Condition, Entry, clock) : null;
+
     public Task RunAsync(Func<TransactionKey, Task> step) => Step = TryAsync(step);
 
     /// <param name="askedAt">Ring time before the step that has found the entry.</param>

@@ -60,6 +60,11 @@ internal sealed class RegisterRing : IWriteClock
 
     string IWriteClock.Hindrance => "the clock is behind";
 
+    /// <summary>The answer of <see cref="TimeLeftOf"/>.</summary>
+    public TimeSpan TimeLeft { get; set; }
+
+    public TimeSpan TimeLeftOf(Entry expired) => TimeLeft;
+
     public Entry? Row(Key key) => _rows.GetValueOrDefault(key);
 
     /// <summary>Carries out a request for one key, and answers as to a step.</summary>

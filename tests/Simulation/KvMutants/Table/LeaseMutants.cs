@@ -26,6 +26,22 @@ internal static class LeaseMutants
             Limit = 10,
         },
         new(
+            "no-delay-after-a-jump",
+            "A value that a jump of the clocks has expired counts as absent at once, while its holder works on",
+            new Edit("src/KvNode/Ballots/EarlyExpiry.cs", "clock.TimeLeftOf(dead);", "TimeSpan.Zero;"))
+        {
+            Options = Leases,
+            Says = "two holders",
+            Limit = 10,
+        },
+        new(
+            "sweep-follows-a-jump-at-once",
+            "The sweep removes a value that a jump has expired, and with it the reason to delay a rival",
+            new Edit("src/KvNode/Clock/ExpiryClock.cs", "clock.Jumps.TimeWithout(clock.Steady, Offset) ?? now", "now"))
+        {
+            Test = "EarlyExpiryTests.The_delay_and_that_of_the_sweep_end_after_a_minute",
+        },
+        new(
             "step-checked-by-nobody",
             "A resumed node whose connections were closed trusts its ring time before any peer is back",
             new Edit("src/KvNode/Clock/ClockPoll.cs", "(read > 0 && read ==", "(read =="))

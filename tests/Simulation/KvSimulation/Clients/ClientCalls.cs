@@ -53,7 +53,12 @@ internal static class ClientCalls
             Status = 504,
             Reason = few.Detail,
         },
-        Unavailable refusal => new Answer(node, Outcome.Refused) { Status = 503, Reason = refusal.Detail },
+        Unavailable refusal => new Answer(node, Outcome.Refused)
+        {
+            Status = 503,
+            Reason = refusal.Detail,
+            HasExpiredEarly = refusal.IsEarlyExpiry,
+        },
         _ => throw new InvalidOperationException($"{reply} is no answer to a single key"),
     };
 

@@ -5,7 +5,8 @@ using KvSimulation.Listening;
 namespace KvSimulation.Leases;
 
 /// <summary>Sends calls, any number at once, and records them with the bounds of their times.</summary>
-internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, History history, RingTimeBounds bounds)
+internal sealed class LeaseClient(
+    SimulationWorld world, Cluster cluster, History history, LeasePlan plan, RingTimeBounds bounds)
 {
     private static readonly TimeSpan Patience = LeaseCall.Timeout + TimeSpan.FromSeconds(1);
 
@@ -15,6 +16,8 @@ internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, Histor
     /// <summary>The last <c>Kv-Time</c>, minus the client's monotonic clock at its arrival.</summary>
     private DateTimeOffset _told = cluster.Machines[0].Listener.Time - world.Now;
     private int _open;
+
+    public HolderCheck Holders { get; } = new(plan, bounds);
 
     public bool IsIdle => _open == 0;
 
@@ -30,6 +33,7 @@ internal sealed class LeaseClient(SimulationWorld world, Cluster cluster, Histor
             _open--;
             var operation = Record(call, start, answer);
             history.Add(operation);
+            Holders.Observe(call, operation, answer, start - _began, world.Now - _began);
             done?.Invoke(operation);
         });
         open.GiveUpAfter(Patience);

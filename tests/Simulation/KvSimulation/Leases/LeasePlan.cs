@@ -96,6 +96,9 @@ internal sealed class LeasePlan
             _stories.Add(one.StopsClocks
                 ? (_chance.Between(one.End - moment, one.End + moment), node)
                 : (_chance.Between(one.At - (Lead / 2), one.At), _chance.Next(Nodes)));
+            // These leases meet the jump with which the wall clocks are corrected.
+            if (one.Kind == InterruptionKind.Standstill)
+                _stories.Add((one.End + one.Correction - ((story + 1) * moment / 2), node));
         }
     }
 

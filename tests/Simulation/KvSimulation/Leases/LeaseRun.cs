@@ -102,7 +102,7 @@ internal sealed class LeaseRun
     private void Run()
     {
         var bounds = new RingTimeBounds(_plan, _world.Options.Epoch + _world.Now);
-        var client = new LeaseClient(_world, _cluster, _history, bounds);
+        var client = new LeaseClient(_world, _cluster, _history, _plan, bounds);
         var stories = new LeaseStories(_world, _plan, client, bounds);
         var interrupter = new Interrupter(_world, _cluster, _history);
         foreach (var one in _plan.Interruptions)
@@ -116,6 +116,8 @@ internal sealed class LeaseRun
             stories.SendInTime(machine.Number, RequireSuccess);
         _world.RunFor(Settling);
         Wait(() => client.IsIdle, "the last requests have not ended");
+        _objections.AddRange(client.Holders.Objections);
+        _cluster.Reached.Add("leases: rival delayed by a jump", client.Holders.Delays);
         _cluster.HealthWatch.AwaitHealthy();
     }
 

@@ -47,6 +47,7 @@ internal sealed class RequestProgress(Cluster cluster, RunOptions options)
             + (TransactionKeys.Contains(operation.Key) ? options.IntentDelay : TimeSpan.Zero);
         if (planned.Timeout >= deadline && planned.Patience > planned.Timeout && HasQuorum(operation, faulty)
             && planned.Window is not { MayRunOut: true } && !answer.WasMisdated
+            && !(answer.HasExpiredEarly && cluster.Health.HasWrongClocks)
             && (!operation.NeedsBallot || Level.Since + options.Latencies.Round < start))
             _due.Add(new Due(operation, faulty, answer.Reason, IsBatched: planned.Batch is not null));
     }
