@@ -60,8 +60,6 @@ public sealed class EarlyExpiryTests
         _ when IsClaim(request) && tries-- > 0 => Delayed,
         ["PUT", ..] => Reply.Created(1),
         ["DELETE", ..] => Reply.Deleted,
-        [_, var path, ..] when path.StartsWith("/v0/watch", StringComparison.Ordinal) =>
-            Reply.Events("event: delete\ndata: {\"key\":\"k\"}\n\nevent: synced\ndata: {}\n\n"),
         _ => Reply.NotFound,
     });
 }

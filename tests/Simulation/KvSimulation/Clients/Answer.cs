@@ -33,7 +33,7 @@ internal sealed record Answer(int Node, Outcome? Outcome, string? Value = null, 
     /// <summary>The answer's <c>Kv-Time</c> shows that the batch's <c>Kv-Not-After</c> has cut its timeout.</summary>
     public bool WasMisdated { get; init; }
 
-    /// <summary>The store says that a jump of ring time has expired the key's value, so the request must wait.</summary>
+    /// <summary>The request was refused, since a jump of ring time has expired the key's value.</summary>
     public bool HasExpiredEarly { get; init; }
 
     public static Answer NobodyThere { get; } = new(-1, null);
