@@ -46,6 +46,17 @@ public sealed class S3AccessTests : S3Test
         Assert.Empty(new SnapshotCatalog(store).List());
     }
 
+    [Fact]
+    public void A_bucket_that_neither_deletes_nor_replaces_passes_every_trial()
+    {
+        using var store = Open();
+        Refuse("DELETE", 403, "AccessDenied");
+        store.RequireAccess();
+        Bucket.Intercept = http => http.Request.Method == "GET" ? null : FakeBucket.Refuse(http, 403, "AccessDenied");
+
+        Assert.Null(Record.Exception(store.RequireAccess));
+    }
+
     private void Refuse(string method, int status, string code) =>
         Bucket.Intercept = http => http.Request.Method == method ? FakeBucket.Refuse(http, status, code) : null;
 }

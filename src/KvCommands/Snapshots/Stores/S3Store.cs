@@ -83,10 +83,11 @@ internal sealed class S3Store(S3Address address, S3Connection connection) : ISna
     {
         try
         {
-            Write(Trial, Trial, new byte[1]);
+            // A store that refuses to delete the file may also refuse to replace it.
+            if (Files(Trial).Count == 0)
+                Write(Trial, Trial, new byte[1]);
             // Another follower may have deleted it already, so only a failure counts.
             Read(Trial, Trial, limit: 1);
-            Files(Trial);
         }
         catch (StoreFailure e) when (e.Trouble == StoreTrouble.Denial)
         {
