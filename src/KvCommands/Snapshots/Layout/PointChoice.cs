@@ -96,9 +96,15 @@ internal static class PointChoice
             orderby file.Point descending
             select timesOf(snapshot, file);
         var byClocks = datedEarlier.FirstOrDefault(times => times?.ByClocks <= time) ?? byRingTime;
-        return $"Points are dated by ring time, which was {byRingTime.Lead.TotalSeconds:N0} s ahead of the clocks. "
-            + $"So give --at the exact time of a point: {Cells.Time(byClocks.File.Point!.Value)} if you have meant a "
-            + $"clock's time, or {Cells.Time(byRingTime.File.Point!.Value)} if you have meant ring time.";
+        var (lead, ringsPoint) = ($"{byRingTime.Lead.TotalSeconds:N0} s", Cells.Time(byRingTime.File.Point!.Value));
+        var clocksPoint = Cells.Time(byClocks.File.Point!.Value);
+        return byRingTime.StoredAt is null
+            ? $"Either the store's clock was {lead} slow, or ring time was that far ahead. So give --at the exact time "
+                + $"of a point: {ringsPoint}, unless the nodes' clocks had stepped back. If they had, and you have "
+                + $"meant a clock's time, give {clocksPoint}."
+            : $"Points are dated by ring time, which was {lead} ahead of the clocks. So give --at the exact time of a "
+                + $"point: {clocksPoint} if you have meant a clock's time, or {ringsPoint} if you have meant ring "
+                + "time.";
     }
 
     private static string WhyNone(

@@ -13,15 +13,15 @@ internal sealed record PointTimes(ChangeFile File, DateTimeOffset CompleteUntil,
     public static readonly TimeSpan NotableLead = TimeSpan.FromMinutes(1);
 
     /// <summary>When the point was stored, by the clocks.</summary>
-    public DateTimeOffset ByClocks => new[] { StoredAt ?? File.Point!.Value, File.WrittenAt }.Max();
+    public DateTimeOffset ByClocks => new[] { StoredAt ?? File.WrittenAt, File.WrittenAt }.Max();
 
-    /// <summary>How far ring time was ahead of the clocks.</summary>
+    /// <summary>How far ring time was ahead. Without the follower's time, the store may have been slow.</summary>
     public TimeSpan Lead => File.Point!.Value - ByClocks;
 
     /// <summary>The age of the newest writes that the point is sure to hold.</summary>
     public TimeSpan LagAt(DateTimeOffset now)
     {
-        var lag = now - new[] { CompleteUntil, ByClocks }.Min();
+        var lag = now - new[] { CompleteUntil, StoredAt is null ? CompleteUntil : ByClocks }.Min();
         // A point from the future shows that the follower's clock was ahead as well, as by the site's time server.
         return lag < -NotableLead ? now - File.WrittenAt : lag;
     }
