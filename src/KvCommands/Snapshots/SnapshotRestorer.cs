@@ -62,7 +62,7 @@ internal sealed class SnapshotRestorer(
         var isGuarded = settings is { IsDryRun: false, Existing: not ExistingKeys.Keep }
             && settings.Keys?.Sorted is not [_];
         if (isGuarded)
-            await OpenAsync(guard, prefix);
+            await (settings.Keys is { } named ? OpenAsync(guard, named) : guard.OpenAsync(prefix));
         // An empty ring has nothing of the interrupted run, whatever its state says.
         var resumes = canResume && hasKeys;
         var overwrites = settings.Existing == ExistingKeys.Overwrite;
@@ -85,17 +85,17 @@ internal sealed class SnapshotRestorer(
     /// <inheritdoc cref="WholeListing.Interrupt"/>
     public void Interrupt() => _guard?.Interrupt();
 
-    private async Task OpenAsync(TransactionGuard guard, string prefix)
+    private static async Task OpenAsync(TransactionGuard guard, KeySet keys)
     {
         try
         {
-            await guard.OpenAsync(settings.Keys?.CommonPrefix ?? prefix);
+            await guard.OpenAsync(keys.CommonPrefix);
         }
-        catch (KvRefusedException e) when (e.StatusCode == HttpStatusCode.Forbidden && settings.Keys is { } keys)
+        catch (KvRefusedException e) when (e.StatusCode == HttpStatusCode.Forbidden && keys.Sorted.Count > 1)
         {
-            // The API key may read these keys, but not all between them.
-            foreach (var key in keys.Sorted)
-                await guard.OpenAsync(key);
+            // The API key may read these keys, but not all between them. Views are too few for one on each key.
+            foreach (var part in keys.Split())
+                await OpenAsync(guard, part);
         }
     }
 

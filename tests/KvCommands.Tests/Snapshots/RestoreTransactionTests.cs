@@ -58,13 +58,13 @@ public sealed class RestoreTransactionTests : SnapshotTest
     }
 
     [Fact]
-    public async Task Named_keys_get_a_view_each_if_their_common_prefix_is_denied()
+    public async Task Named_keys_share_as_few_views_as_the_API_key_allows()
     {
         await Save();
         var opens = 0;
         TargetViews.Fault = call => call == "open" && ++opens == 1 ? FakeViews.Problem(403, "forbidden") : null;
 
-        await Restore(new() { Keys = new(["k0001", "k2000"]) });
+        await Restore(new() { Keys = new(["k0001", "k0002", "k0150", "k2000"]) });
 
         Assert.Equal(["open", "open", "open", "close 1", "close 2"], TargetViews.Calls);
     }

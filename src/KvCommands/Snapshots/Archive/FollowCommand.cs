@@ -32,6 +32,12 @@ internal static class FollowCommand
     private static Option<TimeSpan?> Repeatable(Option<TimeSpan?> option)
     {
         option.Arity = ArgumentArity.OneOrMore;
+        // Otherwise an unset variable would leave the earlier value in force.
+        option.Validators.Add(given =>
+        {
+            if (given.Tokens.Count < given.IdentifierTokenCount)
+                given.AddError($"{option.Name} needs a value, such as 7d.");
+        });
         return option;
     }
 

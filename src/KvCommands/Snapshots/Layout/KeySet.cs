@@ -25,6 +25,14 @@ internal sealed class KeySet
         }
     }
 
+    /// <summary>Parts whose common prefixes are longer, or are a whole key. It needs at least two keys.</summary>
+    public IEnumerable<KeySet> Split()
+    {
+        var length = CommonPrefix.Length;
+        return _sorted.GroupBy(key => key.Length > length ? Rune.GetRuneAt(key, length) : (Rune?)null)
+            .Select(keys => new KeySet(keys));
+    }
+
     public bool Contains(string key) => _keys.Contains(key);
 
     /// <summary>Whether any of the keys lies in the part's range.</summary>

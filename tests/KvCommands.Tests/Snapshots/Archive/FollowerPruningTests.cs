@@ -1,8 +1,16 @@
+using KvCommands.Snapshots.Archive;
+
 namespace KvCommands.Tests.Snapshots.Archive;
 
 public sealed class FollowerPruningTests : FollowerTest
 {
     public FollowerPruningTests() => Settings = Settings with { KeepFor = TimeSpan.FromMinutes(30) };
+
+    [Theory]
+    [InlineData("place --keep-for 7d --keep-for 90d", 0)]
+    [InlineData("place --keep-for 7d --keep-for", 1)]
+    public void A_repeated_limit_needs_a_value_too(string line, int errors) =>
+        Assert.Equal(errors, FollowCommand.Create().Parse(line).Errors.Count);
 
     [Fact]
     public async Task The_old_watch_goes_on_until_the_new_snapshot_has_a_point()
