@@ -17,8 +17,13 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     /// <summary>Hashes, since the keys of a whole ring may not fit into memory.</summary>
     private readonly List<long> _covered = [];
 
+    private readonly List<string> _prefixes = [];
+
     private volatile View[] _views = [];
     private string? _prefixWithoutView;
+
+    /// <summary>All keys that the command may write; null if it may write any under its prefixes.</summary>
+    public IReadOnlyList<string>? Keys { get; init; }
 
     /// <summary>Whether the ring had written a transaction when the guard was opened.</summary>
     public bool HasView => _views.Length > 0;
@@ -29,6 +34,7 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
     public async Task<View?> OpenAsync(string prefix)
     {
         var view = await OpenViewAsync(prefix);
+        _prefixes.Add(prefix);
         if (view is null)
             _prefixWithoutView = prefix;
         else
@@ -69,6 +75,8 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         if (_covered.Count == 0)
             return [];
         _covered.Sort();
+        if (overwrites)
+            await AwaitTransactionsAsync();
         try
         {
             return await _views.ToAsyncEnumerable().SelectMany(view => view.ListImagesAsync())
@@ -122,6 +130,15 @@ internal sealed class TransactionGuard(KvClient client, string noun, TimeSpan ti
         SHA256.HashData(MemoryMarshal.AsBytes(key.AsSpan()), hash);
         return BinaryPrimitives.ReadInt64LittleEndian(hash);
     }
+
+    /// <summary>
+    /// A plain write replaces a key that a running transaction has locked, and that transaction writes its images only
+    /// later. If any of its other locks has survived, a read of that key waits until it has ended.
+    /// </summary>
+    private async Task AwaitTransactionsAsync() => _ = Keys is null
+        ? await _prefixes.ToAsyncEnumerable().SelectMany(prefix => client.ListKeysOfAllNodesAsync(prefix))
+            .LongCountAsync()
+        : await CurrentValues.ReadAsync(client, Keys).LongCountAsync();
 
     private Task<View?> OpenViewAsync(string prefix) => new ViewOpener(client.Ring, prefix, timeout, note).OpenAsync();
 }

@@ -56,7 +56,10 @@ internal sealed class SnapshotRestorer(
         // Those two steps can take minutes, in which clients may write.
         var hasKeys = await CheckKeysAsync(prefix, canResume);
 
-        await using var guard = new TransactionGuard(client, "restore", settings.ViewTimeout, progress.Note);
+        await using var guard = new TransactionGuard(client, "restore", settings.ViewTimeout, progress.Note)
+        {
+            Keys = settings.Keys?.Sorted,
+        };
         _guard = guard;
         // Skipping keys may split a transaction in any case, and one key cannot split any.
         var isGuarded = settings is { IsDryRun: false, Existing: not ExistingKeys.Keep }
@@ -73,10 +76,14 @@ internal sealed class SnapshotRestorer(
         }
 
         var entries = settings.Keys is { } keys ? snapshot.Read(keys) : snapshot.Read(prefix);
-        var tally = await ImportAsync(entries, ImportOf(snapshot.Choice, prefix), state, resumes, total);
+        var import = ImportOf(snapshot.Choice, prefix);
+        var surplus = resumes && guard.HasView && settings.Keys is null
+            ? new SurplusKeys(client, prefix, _ringTime, import.LongestBatch)
+            : null;
+        var tally = await ImportAsync(entries, import, state, resumes, total, surplus);
         _hasWrittenAll = isGuarded && tally.Taken == 0;
-        if (_hasWrittenAll && guard.HasView && tally.Earlier > 0)
-            await RequireUnchangedAsync(entries.TakeWhile((_, index) => index < tally.Earlier));
+        if (_hasWrittenAll && guard.HasView && resumes)
+            await RequireUnchangedAsync(entries.TakeWhile((_, index) => index < tally.Earlier), surplus);
         if (_hasWrittenAll)
             await guard.RequireNoneSplitAsync(overwrites, progress.Warn);
         return tally;
@@ -100,13 +107,16 @@ internal sealed class SnapshotRestorer(
     }
 
     private async Task<Tally> ImportAsync(
-        IEnumerable<Item> entries, ImportSettings import, StateFile<ImportState>? state, bool resumes, long total)
+        IEnumerable<Item> entries, ImportSettings import, StateFile<ImportState>? state, bool resumes, long total,
+        SurplusKeys? surplus)
     {
         using var checkpoints = new Checkpoints(state, import, probe, progress.Note, time);
         _importer = new(client, import, checkpoints, progress, _ringTime);
         var read = 0L;
         progress.Begin(settings.IsDryRun ? "Comparing" : "Restoring");
-        return await _importer.RunAsync(Items(), resumes, () => (double)read / Math.Max(total, 1));
+        var input = Items().ToAsyncEnumerable();
+        return await _importer.RunAsync(
+            surplus?.CompareAsync(input) ?? input, resumes, () => (double)read / Math.Max(total, 1));
 
         IEnumerable<Item> Items()
         {
@@ -123,8 +133,9 @@ internal sealed class SnapshotRestorer(
     }
 
     /// <summary>No view has watched the time between the two runs, in which a transaction may have run.</summary>
-    /// <param name="earlier">The entries that the interrupted run has written.</param>
-    private async Task RequireUnchangedAsync(IEnumerable<Item> earlier)
+    /// <param name="earlier">The entries that the interrupted run has written before its last checkpoint.</param>
+    /// <param name="surplus">Shows a transaction that has renamed a key from after that checkpoint.</param>
+    private async Task RequireUnchangedAsync(IEnumerable<Item> earlier, SurplusKeys? surplus)
     {
         progress.Begin("Comparing");
         await _ringTime.RefreshAsync();
@@ -145,12 +156,18 @@ internal sealed class SnapshotRestorer(
             progress.Show(compared += some.Length, share: null);
         }
 
+        foreach (var key in surplus is null ? [] : await surplus.FindAsync(hasTransactions: true))
+        {
+            changed++;
+            progress.Warn($"A client has written the key '{key}' since the interrupted run began.");
+        }
+
         if (changed > 0)
         {
             throw new CommandFailure(
                 ExitCode.Failure,
-                $"Clients have changed {Progress.Entries(changed)} of the interrupted run. If a transaction did that, "
-                + "this run may have undone a part of it.");
+                $"Clients have changed {Progress.Entries(changed)} since the interrupted run began. If a transaction "
+                + "did that, this run may have undone a part of it.");
         }
     }
 

@@ -43,6 +43,22 @@ public sealed class CopyTransactionTests : CopyTest
         await Fails(1, Copy(settings: new() { Resume = true }));
     }
 
+    [Theory]
+    [InlineData(5, false)]
+    [InlineData(3600, true)]
+    public async Task A_copied_key_fails_a_resume_if_its_expiry_is_later_than_a_slow_write_explains(
+        int seconds, bool fails)
+    {
+        (Views.AreNeeded, Target.RingTime) = (true, Samples.Now);
+        var end = Samples.Now.AddHours(1).ToUnixTimeMilliseconds();
+        (Source.Expiries["a/0000"], Target.Expiries["a/0000"]) = (end, end + (1000 * seconds));
+        Target.Values["a/0000"] = "0";
+
+        var failure = await Record.ExceptionAsync(() => Copy(settings: new() { Resume = true }));
+
+        Assert.Equal(fails ? 1 : null, ((CommandFailure?)failure)?.Code);
+    }
+
     [Fact]
     public async Task Overwriting_fails_only_if_a_transaction_of_the_destination_writes_a_key_of_the_source()
     {

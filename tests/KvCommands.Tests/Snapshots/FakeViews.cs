@@ -16,7 +16,7 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
 
     public ConcurrentDictionary<int, bool> Open { get; } = new();
 
-    /// <summary>Gets a call: "check", "open", "page 1" (0 = no view), "renew 1" or "close 1". Null = none.</summary>
+    /// <summary>Gets a call: "check", "keys", "open", "page 1" (0 = no view), "renew 1" or "close 1".</summary>
     public Func<string, HttpResponseMessage?> Fault { get; set; } = _ => null;
 
     /// <summary>What every view lists as its images: each key, and whether it had no value.</summary>
@@ -48,7 +48,10 @@ internal sealed class FakeViews(FakeRing ring) : DelegatingHandler(ring)
         if (query["limit"] == "1" && Fault("check") is { } refusal)
             return refusal;
         if (query["values"] != "1" && query["images"] != "1")
-            return await base.SendAsync(request, token);
+        {
+            var isOfKeys = request.RequestUri.AbsolutePath == "/v0/keys" && query["limit"] != "1";
+            return (isOfKeys ? Fault("keys") : null) ?? await base.SendAsync(request, token);
+        }
 
         if (Fault($"page {view}") is { } fault)
             return fault;

@@ -58,6 +58,38 @@ public sealed class RestoreTransactionTests : SnapshotTest
     }
 
     [Fact]
+    public async Task A_resumed_restore_fails_if_a_key_from_after_its_checkpoint_was_renamed()
+    {
+        await Save();
+        Target.Fault = (key, _) => key == "k2500" ? 403 : null;
+        await Assert.ThrowsAsync<KvRefusedException>(() => Restore());
+        Target.Fault = (_, _) => null;
+        Assert.True(Target.Values.Remove("k2499"));
+        Target.Values["done"] = "renamed";
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore(new(Resume: true)));
+
+        Assert.Contains("A client has written the key 'done'", Said.ToString());
+    }
+
+    [Fact]
+    public async Task An_overwrite_waits_for_a_running_transaction_before_it_looks_for_images()
+    {
+        await Save();
+        // Only a listing of the keys waits for the transaction, which has then written its image.
+        TargetViews.Fault = call =>
+        {
+            if (call == "keys" && Target.Values.Count == 3000)
+                TargetViews.Images["k0007"] = false;
+            return null;
+        };
+
+        await Assert.ThrowsAsync<CommandFailure>(() => Restore(new(Existing: ExistingKeys.Overwrite)));
+
+        Assert.Contains("A transaction has written the key 'k0007'", Said.ToString());
+    }
+
+    [Fact]
     public async Task Named_keys_share_as_few_views_as_the_API_key_allows()
     {
         await Save();
