@@ -50,6 +50,20 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         IReadOnlyList<StoredSnapshot> snapshots, DateTimeOffset time, string source) =>
         PointChoice.At(snapshots, time, source, TimesOf);
 
+    /// <returns>Null if the point's file is damaged.</returns>
+    public PointTimes? TimesOf(StoredSnapshot snapshot, ChangeFile point)
+    {
+        try
+        {
+            return new ChainReader(store, snapshot).TrailerOf(point).TimesOf(point);
+        }
+        catch (InvalidDataException)
+        {
+            // If this point is chosen, opening it reports the damage.
+            return null;
+        }
+    }
+
     /// <param name="point">The point for which it is read, if any.</param>
     /// <exception cref="CommandFailure">It has no usable manifest.</exception>
     public SnapshotReader ReaderOf(StoredSnapshot found, ChangeFile? point = null) => found switch
@@ -202,17 +216,4 @@ internal sealed class SnapshotCatalog(ISnapshotStore store)
         StoredSnapshot last, IEnumerable<StoredSnapshot> snapshots) => last.Changes.Points is [.., var point]
         ? PointChoice.Newest((last, point), snapshots, DateTimeOffset.MaxValue, TimesOf)
         : null;
-
-    private PointTimes? TimesOf(StoredSnapshot snapshot, ChangeFile point)
-    {
-        try
-        {
-            return new ChainReader(store, snapshot).TrailerOf(point).TimesOf(point);
-        }
-        catch (InvalidDataException)
-        {
-            // If this point is chosen, opening it reports the damage.
-            return null;
-        }
-    }
 }

@@ -5,7 +5,7 @@ namespace KvCommands.Snapshots.Archive;
 /// <summary>The part of one chain that a history reads. Chains overlap, and may have gaps between them.</summary>
 /// <param name="Last">The point at which it ends.</param>
 /// <param name="CoveredUntil">
-/// The end of the earlier span, if that reaches this one's first point, and so tells of its save; otherwise null.
+/// The end of the earlier span, if that has all writes up to this one's first point; otherwise null.
 /// </param>
 /// <param name="PointBefore">The last point before the snapshot; null if there is none.</param>
 internal sealed record HistorySpan(
@@ -19,7 +19,7 @@ internal sealed record HistorySpan(
 
     /// <param name="snapshots">Each has a manifest.</param>
     /// <returns>The newest first. They leave out the points behind a missing file.</returns>
-    public static IEnumerable<HistorySpan> AllOf(IEnumerable<StoredSnapshot> snapshots)
+    public static IEnumerable<HistorySpan> AllOf(ISnapshotStore store, IEnumerable<StoredSnapshot> snapshots)
     {
         var chains = snapshots.Select(snapshot => (Snapshot: snapshot, Points: LinkedPointsOf(snapshot)))
             .Where(chain => chain.Points.Count > 0).ToList();
@@ -31,7 +31,7 @@ internal sealed record HistorySpan(
             chains.RemoveAll(chain => chain.Points[0].Point >= until);
             var earlier = chains.SelectMany(chain => chain.Points).Select(file => file.Point).ToList();
             var start = snapshot.Manifest!.StartedAt;
-            var covered = earlier.Max() >= until ? EndOf(Latest().Points, until).Point : null;
+            var covered = earlier.Max() >= until ? EndIfComplete(store, Latest(), until) : null;
             yield return new(snapshot, last, covered, earlier.Where(time => time <= start).Max())
             {
                 IsSaveOverlapped = earlier.Max() > start,
@@ -44,6 +44,14 @@ internal sealed record HistorySpan(
     /// <returns>Null unless a file of its chain is missing.</returns>
     public string? HoleWarning(ISnapshotStore store) =>
         new ChainReader(store, Snapshot).HoleText is { } hole ? $"Some changes are left out: {hole}" : null;
+
+    /// <summary>A point's own time does not tell, since a delayed stream stores an old state.</summary>
+    private static DateTimeOffset? EndIfComplete(
+        ISnapshotStore store, (StoredSnapshot Snapshot, List<ChangeFile> Points) chain, DateTimeOffset until)
+    {
+        var end = EndOf(chain.Points, until);
+        return new SnapshotCatalog(store).TimesOf(chain.Snapshot, end)?.CompleteUntil >= until ? end.Point : null;
+    }
 
     private static ChangeFile EndOf(List<ChangeFile> points, DateTimeOffset until) =>
         points.Find(file => file.Point >= until) ?? points[^1];

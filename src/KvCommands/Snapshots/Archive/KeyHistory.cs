@@ -42,7 +42,7 @@ internal sealed class KeyHistory(ISnapshotStore store, string key, Progress prog
     {
         KvVersion? lowest = null;
         KeyState? last = null;
-        foreach (var span in HistorySpan.AllOf(snapshots))
+        foreach (var span in HistorySpan.AllOf(store, snapshots))
         {
             // A key's versions only rise, so all that is newer than such a put is in the overlap.
             var overlap = lowest;

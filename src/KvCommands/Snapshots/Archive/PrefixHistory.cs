@@ -20,7 +20,7 @@ internal sealed class PrefixHistory(ISnapshotStore store, string prefix, Progres
     {
         progress.Begin("Reading changes");
         var spans = new Stack<HistorySpan>();
-        foreach (var span in HistorySpan.AllOf(snapshots))
+        foreach (var span in HistorySpan.AllOf(store, snapshots))
         {
             spans.Push(span);
             if (span.First < since)

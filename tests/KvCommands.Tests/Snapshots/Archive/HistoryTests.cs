@@ -170,6 +170,19 @@ public sealed class HistoryTests : ArchiveTest
     }
 
     [Fact]
+    public async Task A_change_is_listed_although_the_earlier_chain_ends_later_and_lacks_it()
+    {
+        using var old = await Begin();
+        var before = Point(old);
+        using var next = await Begin();
+        var first = Point(next, "a=mistake");
+        old.EndPoint(old.BeginPoint(), completeUntil: before, first.AddSeconds(1));
+        Point(next);
+
+        Assert.Equal([("mistake", before), ("0", null)], History("a"));
+    }
+
+    [Fact]
     public async Task An_image_of_a_deletion_that_the_stream_has_skipped_follows_the_puts_from_before_the_cut()
     {
         using var writer = await Begin();
